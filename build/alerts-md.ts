@@ -3,11 +3,11 @@ import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row, ruleLink } from './markdown';
 import { ExportedMetric } from '../src/core/metrics/jmx-exporter';
-import { AlertDefinition, ALERTS, Watched } from '../src/systems/kafka/alerts';
-import { EXPORTED } from '../src/systems/kafka/metrics';
+import { AlertDefinition, ALERTS, MonitoredCluster } from '../src/systems/kafka/alerts';
+import { EXPORTED_METRICS } from '../src/systems/kafka/metrics';
 
 /** The cluster of the examples. */
-const EVENTS: Watched = {
+const EVENTS: MonitoredCluster = {
   name: 'events',
   namespaceName: 'orders',
   claimPrefix: 'data-events-',
@@ -56,7 +56,7 @@ export function alertsMarkdown(): string {
     "no metric for consumer lag, so use the consumer's metric `records-lag-max`, or a program that compares offsets.",
     '',
     ...head('metric', 'MBean', 'attribute', 'description'),
-    ...EXPORTED.map(metricRow),
+    ...EXPORTED_METRICS.map(metricRow),
     '',
     '## Sources',
     '',

@@ -4,7 +4,7 @@ import { join } from 'path';
 import { anchor, head, row } from './markdown';
 import { ACCEPTED_FILE } from '../src/cli/check/accepted';
 import { USAGE } from '../src/cli/check/arguments';
-import { CLASSES, ChangeClass, stops } from '../src/cli/check/change-class';
+import { CLASSES_BY_SEVERITY, ChangeClass, isFailingClass } from '../src/cli/check/change-class';
 import { RULES } from '../src/cli/check/rules';
 
 const MEANING: Record<ChangeClass, string> = {
@@ -57,7 +57,7 @@ const ACCEPTED = `
 `.trim();
 
 export function changesMarkdown(): string {
-  const worstFirst = [...CLASSES].reverse();
+  const worstFirst = [...CLASSES_BY_SEVERITY].reverse();
   return [
     '# `check`: is this change safe to apply?',
     '',
@@ -90,7 +90,7 @@ export function changesMarkdown(): string {
     '## Classes of changes and exit codes',
     '',
     ...head('class', 'what happens', 'exit code'),
-    ...worstFirst.map((of) => row(of, MEANING[of], stops(of) ? '1' : '0')),
+    ...worstFirst.map((of) => row(of, MEANING[of], isFailingClass(of) ? '1' : '0')),
     row(
       'not judged',
       'unknown: no rule recognizes the change, it is not on the [list of harmless fields](../../src/cli/check/harmless.ts), and it [may touch data](signs-of-data.md)',

@@ -9,12 +9,12 @@ import { HELM_FLAGS, helmFlag, isChart } from './charts/source';
 import { head, row } from './markdown';
 import {
   DecidingField,
-  EVENT_WORDS,
+  EVENT_LABELS,
   EventName,
   EVENTS,
   Judgement,
   SystemReport,
-  VERDICT_WORDS,
+  VERDICT_LABELS,
 } from '../src/cli/survives/report';
 
 /** A shell script that writes the manifests of all set-ups to the current folder. */
@@ -45,7 +45,7 @@ export function chartsMarkdown(setUps: Record<string, SetUp[]>, folder: string):
     '- The verdicts come from the manifests and from the documented defaults of each system and operator. These set-ups were not run on a cluster.',
     '- Each set of suggested values was applied and judged again. Required placement rules need enough nodes and zones, or pods stay Pending.',
     '',
-    ...head('set-up', ...EVENTS.map((event) => EVENT_WORDS[event])),
+    ...head('set-up', ...EVENTS.map((event) => EVENT_LABELS[event])),
     ...all.flatMap(({ setUp, systems }) =>
       systems.map(({ before }) =>
         row(
@@ -105,7 +105,7 @@ function section({ setUp, systems }: Judged): string[] {
 
 /** The command has one verdict for all losses. A comparison of projects must distinguish the last writes from the whole database. */
 function wordsOf({ verdict, reason }: Judgement): string {
-  return verdict === 'loses-data' && /asynchronous/.test(reason) ? 'loses last writes' : VERDICT_WORDS[verdict];
+  return verdict === 'loses-data' && /asynchronous/.test(reason) ? 'loses last writes' : VERDICT_LABELS[verdict];
 }
 
 function outlook(judgement: Judgement): string {
@@ -117,7 +117,7 @@ function rowsOf({ events }: SystemReport, last: (event: EventName) => string): s
   const rows = new Map<string, { cells: string[]; names: string[] }>();
   for (const event of EVENTS) {
     const cells = [wordsOf(events[event]), events[event].reason, last(event)];
-    rows.set(cells.join(), { cells, names: [...(rows.get(cells.join())?.names ?? []), EVENT_WORDS[event]] });
+    rows.set(cells.join(), { cells, names: [...(rows.get(cells.join())?.names ?? []), EVENT_LABELS[event]] });
   }
   return [...rows.values()].map(({ cells, names }) => row(names.join(', '), ...cells));
 }

@@ -4,32 +4,32 @@ import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { address, head, row } from './markdown';
 import { withProofMarks } from './proof-marks';
-import { Given, withDefaults } from '../src/cli/decide/answers';
-import { decide, verdict } from '../src/cli/decide/decision';
-import { belowFloor, expiry } from '../src/cli/decide/maturity';
+import { GivenAnswers, withDefaultAnswers } from '../src/cli/decide/answers';
+import { decide, describeDecision } from '../src/cli/decide/decision';
+import { maturityGaps, expiryRisk } from '../src/cli/decide/maturity';
 import { CHECKED_ON, COMMITS_UNTIL } from '../src/cli/decide/projects';
-import { reportOf } from '../src/cli/decide/report';
+import { decisionReport } from '../src/cli/decide/report';
 import { Mechanism, System } from '../src/cli/decide/system';
-import { systemNamed, SYSTEMS } from '../src/cli/decide/systems';
-import { reportText } from '../src/cli/decide/text';
+import { findSystemByName, SYSTEMS } from '../src/cli/decide/systems';
+import { formatDecisionText } from '../src/cli/decide/text';
 import { OperationPlan } from '../src/core/plan';
 
 const DOCS = join(__dirname, '../docs/commands');
 
 const link = (text: string, source: string) => withProofMarks(`[${text}](${address(source)})`);
-const mechanismsOf = (system: System) => system.mechanisms(withDefaults(system, {}));
+const mechanismsOf = (system: System) => system.mechanisms(withDefaultAnswers(system, {}));
 
 function example(): string[] {
-  const report = reportOf(
-    { system: systemNamed('postgresql')!, given: {}, name: 'postgresql', file: '', set: [] },
+  const report = decisionReport(
+    { system: findSystemByName('postgresql')!, given: {}, name: 'postgresql', file: '', set: [] },
     CHECKED_ON,
   );
-  return ['```text', '$ npx cdk8s-data decide postgresql', ...reportText(report), '```'];
+  return ['```text', '$ npx cdk8s-data decide postgresql', ...formatDecisionText(report), '```'];
 }
 
 function usualAnswers(): string[] {
-  const cell = (system: System, given: Given) =>
-    verdict(decide({ system, given }, CHECKED_ON)).replace(', use a managed service', '');
+  const cell = (system: System, given: GivenAnswers) =>
+    describeDecision(decide({ system, given }, CHECKED_ON)).replace(', use a managed service', '');
   return [
     ...head('System', 'Operators are not allowed', 'Operators are allowed'),
     ...SYSTEMS.map((system) => row(system.title, cell(system, {}), cell(system, { mayInstallOperators: true }))),
@@ -65,8 +65,8 @@ function maturity(): string[] {
           project.api,
           project.topTwoPercent === undefined ? 'closed source' : `${project.topTwoPercent} %`,
           project.released,
-          expiry(project).from,
-          belowFloor(project)
+          expiryRisk(project).from,
+          maturityGaps(project)
             .map(({ id }) => `\`${id}\``)
             .join(', ') || 'no',
         ),

@@ -5,7 +5,7 @@ import { execFileSync } from 'child_process';
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { keyOf, KubeObject } from '../src/core/manifests/kube-object';
+import { objectKeyOf, KubeObject } from '../src/core/manifests/kube-object';
 import { readFolder } from '../src/core/manifests/read/folder';
 import { readYaml } from '../src/core/manifests/read/yaml';
 
@@ -18,7 +18,7 @@ function objectsIn(texts: string[]): KubeObject[] {
     .flatMap(readYaml)
     .map(({ value }) => value as KubeObject)
     .filter(Boolean);
-  const order = new Map(objects.map((object) => [object, keyOf(object) + JSON.stringify(object)]));
+  const order = new Map(objects.map((object) => [object, objectKeyOf(object) + JSON.stringify(object)]));
   return objects.sort((a, b) => (order.get(a)! < order.get(b)! ? -1 : 1));
 }
 

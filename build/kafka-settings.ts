@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { runWithJars } from './kafka-jars';
 import { minorOf } from '../src/core/props/version';
-import { isOwned } from '../src/systems/kafka/settings';
+import { isReservedSetting } from '../src/systems/kafka/settings';
 
 /** Oldest first. If two versions differ, the newer one counts. */
 const VERSIONS = ['4.2.0', '4.3.1', '4.4.0'];
@@ -62,7 +62,7 @@ export function settingDefinitions(): string {
     constant(
       'BROKER_SETTINGS',
       `Settings of brokers and controllers in Kafka ${VERSIONS.join(', ')}, without those that the library owns: name, type, bounds or words.`,
-      known('settings').filter((line) => !isOwned(line.split(' ')[0])),
+      known('settings').filter((line) => !isReservedSetting(line.split(' ')[0])),
     ),
     constant('TOPIC_SETTINGS', 'Settings of topics.', known('topic-settings')),
     constant(

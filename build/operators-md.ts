@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
-import { CATALOGUE } from '../src/catalogue/operators';
+import { OPERATOR_CATALOGUE } from '../src/catalogue/operators';
 import { CatalogueEntry, oldestVersion } from '../src/operators/vendor/entry';
 
 const FILE = join(__dirname, '../docs/operators/README.md');
@@ -16,18 +16,18 @@ function tables(): string {
       'watches',
       'Helm chart, or folder for Kustomize',
     ),
-    ...CATALOGUE.map((entry) =>
+    ...OPERATOR_CATALOGUE.map((entry) =>
       row(
         `\`${entry.name}\`, \`${entry.construct}\``,
         `${oldestVersion(entry)} (${entry.proven.join(', ')})`,
-        `1.${entry.sources[0].leastKubernetesMinor}`,
+        `1.${entry.sources[0].minKubernetesMinor}`,
         watchedNamespaces(entry),
         installedFrom(entry),
       ),
     ),
     '',
     ...head('operator', 'effect of deleting', 'ports, by client'),
-    ...CATALOGUE.map((entry) => row(`\`${entry.name}\``, entry.deleting.join('<br>'), portsByClient(entry))),
+    ...OPERATOR_CATALOGUE.map((entry) => row(`\`${entry.name}\``, entry.deleting.join('<br>'), portsByClient(entry))),
   ].join('\n');
 }
 

@@ -2,9 +2,9 @@
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { anchor, head, row } from './markdown';
-import { evenShare, majorityOf, toleratedBy } from '../src/core/guarantees/arithmetic';
+import { evenShare, majorityOf, toleratedFailures } from '../src/core/guarantees/arithmetic';
 import { RULES } from '../src/core/guarantees/rules';
-import { constantOf } from '../src/core/guarantees/verify';
+import { formatRuleConstant } from '../src/core/guarantees/verify';
 
 export function rulesMarkdown(): string {
   return [
@@ -24,7 +24,7 @@ export function rulesMarkdown(): string {
     '## All rules',
     '',
     ...head('id', 'constant', 'what it checks', 'source'),
-    ...RULES.map((rule) => row(anchor(rule.id), `\`${constantOf(rule.id)}\``, rule.proves, rule.source)),
+    ...RULES.map((rule) => row(anchor(rule.id), `\`${formatRuleConstant(rule.id)}\``, rule.proves, rule.source)),
     '',
     '## Limit a risk',
     '',
@@ -45,8 +45,8 @@ export function rulesMarkdown(): string {
       row(
         n,
         majorityOf(n),
-        toleratedBy(n),
-        ...[2, 3, 5].map((z) => `${evenShare(n, z)}${evenShare(n, z) <= toleratedBy(n) ? ', may be lost' : ''}`),
+        toleratedFailures(n),
+        ...[2, 3, 5].map((z) => `${evenShare(n, z)}${evenShare(n, z) <= toleratedFailures(n) ? ', may be lost' : ''}`),
       ),
     ),
     '',

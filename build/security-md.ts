@@ -6,13 +6,13 @@ import { App } from 'cdk8s';
 import { head, row } from './markdown';
 import { Account, Permission, serviceAccounts } from './security/accounts';
 import { variants } from './security/variants';
-import { indexed } from '../src/core/manifests/once';
+import { groupByKeys } from '../src/core/manifests/once';
 
 const FILE = join(__dirname, '../SECURITY.md');
 const EXAMPLES = join(__dirname, '../examples');
 
 function grouped<T>(items: T[], keyOf: (item: T) => string): [string, T[]][] {
-  return [...indexed(items, (item) => [keyOf(item)])].sort(([a], [b]) => (a < b ? -1 : 1));
+  return [...groupByKeys(items, (item) => [keyOf(item)])].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
 function cell(permissions: Permission[], scope: Permission['scope']): string {
@@ -28,7 +28,7 @@ function systemRows([system, accounts]: [string, Account[]]): string[] {
     const all = some.flatMap(({ permissions }) => permissions);
     return { name: `\`${component}\``, cells: [cell(all, 'named'), cell(all, 'namespace'), cell(all, 'cluster')] };
   });
-  const alike = indexed(components, ({ cells }) => [cells.join('|')]);
+  const alike = groupByKeys(components, ({ cells }) => [cells.join('|')]);
   return [...alike.values()].map((some) => row(system, some.map(({ name }) => name).join(', '), ...some[0].cells));
 }
 

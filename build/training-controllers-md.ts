@@ -3,26 +3,31 @@ import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { head, row } from './markdown';
 import { INTEGRATIONS } from '../src/operators/kueue/frameworks';
-import { RUNNERS } from '../src/systems/training/controllers/abilities';
+import { CONTROLLER_PROFILES } from '../src/systems/training/controllers/abilities';
 import { Ability } from '../src/workloads/training/needs';
 
 const FILE = join(__dirname, '../docs/training/controllers.md');
 
 function tables(): string {
   return [
-    ...head('', ...RUNNERS.map(({ kind }) => `\`${kind}\``)),
-    row('declared by', ...RUNNERS.map(({ construct }) => (construct.includes(' ') ? construct : `\`${construct}\``))),
-    row('runs', ...RUNNERS.map(({ systems }) => systems.join(', '))),
+    ...head('', ...CONTROLLER_PROFILES.map(({ kind }) => `\`${kind}\``)),
+    row(
+      'declared by',
+      ...CONTROLLER_PROFILES.map(({ construct }) => (construct.includes(' ') ? construct : `\`${construct}\``)),
+    ),
+    row('runs', ...CONTROLLER_PROFILES.map(({ systems }) => systems.join(', '))),
     ...Object.values(Ability).map((ability) =>
       row(
         ability,
-        ...RUNNERS.map(({ abilities }) => `${abilities[ability].can ? 'yes' : 'no'}: ${abilities[ability].how}`),
+        ...CONTROLLER_PROFILES.map(
+          ({ abilities }) => `${abilities[ability].isSupported ? 'yes' : 'no'}: ${abilities[ability].how}`,
+        ),
       ),
     ),
-    row('can wait in a queue of Kueue', ...RUNNERS.map(({ work }) => heldBack(work))),
+    row('can wait in a queue of Kueue', ...CONTROLLER_PROFILES.map(({ queueKind }) => heldBack(queueKind))),
     '',
     ...head('kind', 'sources'),
-    ...RUNNERS.map(({ kind, sources }) =>
+    ...CONTROLLER_PROFILES.map(({ kind, sources }) =>
       row(
         `\`${kind}\``,
         sources

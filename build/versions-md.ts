@@ -5,16 +5,16 @@ import { head, row } from './markdown';
 import { API_SERVER_VERSIONS, KUBERNETES_VERSION } from '../conformance/harness/artifacts';
 import { PYTORCH_IMAGE } from '../conformance/images/pytorch/recipe';
 import { TENSORFLOW_IMAGE } from '../conformance/images/tensorflow/recipe';
-import { CATALOGUE } from '../src/catalogue/operators';
-import { LOWEST_MINOR } from '../src/core/platform/kubernetes-version';
+import { OPERATOR_CATALOGUE } from '../src/catalogue/operators';
+import { MIN_KUBERNETES_MINOR } from '../src/core/platform/kubernetes-version';
 import { oldestVersion } from '../src/operators/vendor/entry';
-import { OLDEST_CASSANDRA, TESTED_CASSANDRA_MINORS } from '../src/systems/cassandra/cassandra-version';
+import { MIN_CASSANDRA_VERSION, TESTED_CASSANDRA_MINORS } from '../src/systems/cassandra/cassandra-version';
 import { OLDEST_FLINK, TESTED_FLINK_MINORS } from '../src/systems/flink/flink-version';
 import { OLDEST_KAFKA, TESTED_KAFKA_MINORS } from '../src/systems/kafka/kafka-version';
 import { OLDEST_KAFKA_STREAMS, TESTED_KAFKA_STREAMS_MINORS } from '../src/systems/kafka-streams/kafka-streams-version';
 import { OLDEST_POSTGRES, TESTED_POSTGRES_MAJORS } from '../src/systems/postgresql/postgres-version';
-import { OLDEST_SPARK, TESTED_SPARK_MINORS } from '../src/systems/spark/spark-version';
-import { OLDEST_VALKEY, TESTED_VALKEY_MINORS } from '../src/systems/valkey/valkey-version';
+import { MIN_SPARK_VERSION, TESTED_SPARK_MINORS } from '../src/systems/spark/spark-version';
+import { MIN_VALKEY_VERSION, TESTED_VALKEY_MINORS } from '../src/systems/valkey/valkey-version';
 
 const FILE = join(__dirname, '../docs/reference/versions.md');
 
@@ -24,16 +24,16 @@ function systemsTable(): string {
     ...head('Software', 'Accepted', 'Tested'),
     row(
       'Kubernetes',
-      `1.${LOWEST_MINOR} or later`,
+      `1.${MIN_KUBERNETES_MINOR} or later`,
       `${KUBERNETES_VERSION}; API servers of ${API_SERVER_VERSIONS.join(' and ')}`,
     ),
     row('Apache Kafka', `${OLDEST_KAFKA} or later`, TESTED_KAFKA_MINORS.join(', ')),
     row('PostgreSQL', `${OLDEST_POSTGRES} or later`, TESTED_POSTGRES_MAJORS.join(', ')),
-    row('Valkey', `${OLDEST_VALKEY} or later; Redis 7.2`, `${TESTED_VALKEY_MINORS.join(', ')}; Redis 7.2`),
-    row('Apache Cassandra', `${OLDEST_CASSANDRA} or later`, TESTED_CASSANDRA_MINORS.join(', ')),
+    row('Valkey', `${MIN_VALKEY_VERSION} or later; Redis 7.2`, `${TESTED_VALKEY_MINORS.join(', ')}; Redis 7.2`),
+    row('Apache Cassandra', `${MIN_CASSANDRA_VERSION} or later`, TESTED_CASSANDRA_MINORS.join(', ')),
     row('Apache Flink', `${OLDEST_FLINK} or later`, TESTED_FLINK_MINORS.join(', ')),
     row('Kafka Streams', `${OLDEST_KAFKA_STREAMS} or later`, TESTED_KAFKA_STREAMS_MINORS.join(', ')),
-    row('Apache Spark', `${OLDEST_SPARK} or later`, TESTED_SPARK_MINORS.join(', ')),
+    row('Apache Spark', `${MIN_SPARK_VERSION} or later`, TESTED_SPARK_MINORS.join(', ')),
     row('PyTorch', 'the version in your image', tag(PYTORCH_IMAGE)),
     row('TensorFlow', 'the version in your image', tag(TENSORFLOW_IMAGE)),
   ].join('\n');
@@ -42,7 +42,7 @@ function systemsTable(): string {
 function operatorsTable(): string {
   return [
     ...head('Operator', 'Accepted', 'Checked'),
-    ...CATALOGUE.map((entry) =>
+    ...OPERATOR_CATALOGUE.map((entry) =>
       row(`\`${entry.construct}\``, `${oldestVersion(entry)} or later`, entry.proven.join(', ')),
     ),
   ].join('\n');

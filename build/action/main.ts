@@ -5,14 +5,14 @@ import { dirname } from 'path';
 import { keepComment } from './comment';
 import { parseArguments as checkArguments } from '../../src/cli/check/arguments';
 import { check } from '../../src/cli/check/cli';
-import { annotationsText } from '../../src/cli/command/annotations';
-import { failed } from '../../src/cli/command/answer';
-import { code } from '../../src/cli/command/markdown';
+import { formatGithubAnnotations } from '../../src/cli/command/annotations';
+import { errorResult } from '../../src/cli/command/answer';
+import { markdownCode } from '../../src/cli/command/markdown';
 import { parseArguments as survivesArguments } from '../../src/cli/survives/arguments';
-import { github } from '../../src/cli/survives/github';
-import { markdown } from '../../src/cli/survives/markdown';
-import { resultOf } from '../../src/cli/survives/result';
-import { wrong } from '../../src/core/manifests/read/usage-error';
+import { formatAnnotations } from '../../src/cli/survives/github';
+import { formatMarkdown } from '../../src/cli/survives/markdown';
+import { judgeInputs } from '../../src/cli/survives/result';
+import { throwUsageError } from '../../src/core/manifests/read/usage-error';
 
 interface PullRequest {
   readonly number: number;
@@ -42,7 +42,7 @@ function folderOfManifests(): string {
 
 function isOn(name: string): boolean {
   if (!['true', 'false'].includes(input(name))) {
-    wrong('cdk8s-data', name, `'${input(name)}'`, 'true or false', `write ${name}: true`);
+    throwUsageError('cdk8s-data', name, `'${input(name)}'`, 'true or false', `write ${name}: true`);
   }
   return input(name) === 'true';
 }
@@ -61,7 +61,7 @@ function refuseCheckoutWithoutChanges({ head, merged, merge_commit_sha: mergeCom
     (merged && checkout === mergeCommit) ||
     git('merge-base', '--is-ancestor', head.sha, 'HEAD').status === 0;
   if (hasChanges) return;
-  wrong(
+  throwUsageError(
     'cdk8s-data',
     'checkout',
     'a commit without the changes of the pull request',
@@ -86,22 +86,26 @@ function changes(previous: string[], words: string[]): Omit<Section, 'title'> {
 }
 
 function failures(words: string[]): Omit<Section, 'title'> {
-  const result = resultOf(
+  const result = judgeInputs(
     survivesArguments([...(input('require') ? [`--require=${input('require')}`] : []), ...words]),
   );
-  return { exitCode: result.passed ? 0 : 1, markdown: markdown(result, input('path')), annotations: github(result) };
+  return {
+    exitCode: result.passed ? 0 : 1,
+    markdown: formatMarkdown(result, input('path')),
+    annotations: formatAnnotations(result),
+  };
 }
 
 function section(title: string, run: () => Omit<Section, 'title'>, exitCodeOfError: number): Section {
   try {
     return { title, ...run() };
   } catch (error) {
-    const text = failed(error).err.trim();
+    const text = errorResult(error).err.trim();
     return {
       title,
       exitCode: exitCodeOfError,
-      markdown: `${code(text)}\n`,
-      annotations: annotationsText([{ level: exitCodeOfError ? 'error' : 'warning', title, text }]),
+      markdown: `${markdownCode(text)}\n`,
+      annotations: formatGithubAnnotations([{ level: exitCodeOfError ? 'error' : 'warning', title, text }]),
     };
   }
 }
@@ -136,7 +140,7 @@ async function main(): Promise<number> {
     };
     await keepComment(thread, text, exitCode !== 0 || changed?.markdown !== '').catch((error: Error) => {
       process.stdout.write(
-        annotationsText([
+        formatGithubAnnotations([
           { level: 'warning', title: 'No comment', text: `${error.message}. The summary of the job has the text` },
         ]),
       );
@@ -150,7 +154,9 @@ main().then(
     process.exitCode = exitCode;
   },
   (error) => {
-    process.stdout.write(annotationsText([{ level: 'error', title: 'cdk8s-data', text: failed(error).err.trim() }]));
+    process.stdout.write(
+      formatGithubAnnotations([{ level: 'error', title: 'cdk8s-data', text: errorResult(error).err.trim() }]),
+    );
     process.exitCode = 2;
   },
 );

@@ -4,9 +4,9 @@ import { join } from 'path';
 import { parse, parseAllDocuments } from 'yaml';
 import { SetUp } from './set-ups';
 import { curlCommand, helmCommand, isChart } from './source';
-import { isWorse } from '../../src/cli/survives/judge/explain';
+import { isWorseVerdict } from '../../src/cli/survives/judge/explain';
 import { EVENTS, SystemReport } from '../../src/cli/survives/report';
-import { survey } from '../../src/cli/survives/survey';
+import { surveyManifests } from '../../src/cli/survives/survey';
 import { readManifests } from '../../src/core/manifests/read/manifests';
 
 export interface Judged {
@@ -32,7 +32,7 @@ export function judge(setUp: SetUp, folder: string): Judged {
   });
   const { id, mend } = setUp;
   const [plain, mended] = [text, rendered ?? withValues(text, mend ?? [])].map(
-    (one) => survey(readManifests([{ name: id, text: one }])).systems,
+    (one) => surveyManifests(readManifests([{ name: id, text: one }])).systems,
   );
   if (plain.length === 0) {
     throw new Error(`${id}.yaml in ${folder} has no data system. Write it again with: ${filesOf(setUp)[0].command}`);
@@ -42,7 +42,7 @@ export function judge(setUp: SetUp, folder: string): Judged {
     throw new Error(`The values that should mend ${id} rename or remove a data system. Make them a separate set-up.`);
   }
   const improves = systems.some(({ before, after }) =>
-    EVENTS.some((event) => isWorse(before.events[event].verdict, after.events[event].verdict)),
+    EVENTS.some((event) => isWorseVerdict(before.events[event].verdict, after.events[event].verdict)),
   );
   if (mend !== undefined && !improves) {
     throw new Error(`The values that should mend ${id} improve no verdict. Correct or remove them.`);

@@ -3,7 +3,7 @@ import { imageName, IMAGES, KnownImage } from '../../src/core/props/known-images
 import { CassandraVersion } from '../../src/systems/cassandra/cassandra-version';
 import { FlinkVersion } from '../../src/systems/flink/flink-version';
 import { CONFLUENT } from '../../src/systems/kafka/confluent/release';
-import { PLATFORMS } from '../../src/systems/kafka/confluent/render/images';
+import { CONFLUENT_PLATFORM_RELEASES } from '../../src/systems/kafka/confluent/render/images';
 import { KafkaVersion } from '../../src/systems/kafka/kafka-version';
 import { PostgresVersion } from '../../src/systems/postgresql/postgres-version';
 import { SparkVersion } from '../../src/systems/spark/spark-version';
@@ -24,7 +24,7 @@ const VERSIONS = new Map<KnownImage, readonly string[]>([
   [IMAGES.valkey, constantsOf(ValkeyVersion)],
   [IMAGES.cassandra, constantsOf(CassandraVersion)],
   [IMAGES.operatedCassandra, constantsOf(CassandraVersion)],
-  [IMAGES.confluentServer, Object.values(PLATFORMS)],
+  [IMAGES.confluentServer, Object.values(CONFLUENT_PLATFORM_RELEASES)],
   [IMAGES.confluentInit, CONFLUENT.proven],
   [IMAGES.flink, constantsOf(FlinkVersion)],
   [IMAGES.spark, constantsOf(SparkVersion)],

@@ -3,7 +3,7 @@ import { IConstruct } from 'constructs';
 import type * as k8s from '../../src/core/manifests/k8s';
 import { KubeObject, labelOf } from '../../src/core/manifests/kube-object';
 import { MechanismPlan, WorkloadPlan } from '../../src/core/plan';
-import { BUILTIN } from '../../src/render/builtin/builtin-renderer';
+import { BUILTIN_RENDERER } from '../../src/render/builtin/builtin-renderer';
 import { COMPONENT_LABEL } from '../../src/render/builtin/names';
 
 export interface Permission {
@@ -44,7 +44,9 @@ function isWorkload(construct: IConstruct): construct is Workload {
 }
 
 function systemName({ plan, mechanism }: Workload): string {
-  return mechanism.name === BUILTIN.name ? plan.system : `${plan.system} on ${mechanism.name.replace(/ v?\d\S*$/, '')}`;
+  return mechanism.name === BUILTIN_RENDERER.name
+    ? plan.system
+    : `${plan.system} on ${mechanism.name.replace(/ v?\d\S*$/, '')}`;
 }
 
 function manifests(scope: IConstruct, kinds: RegExp): KubeObject[] {

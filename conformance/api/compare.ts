@@ -1,7 +1,7 @@
 // Compares a live object with the applied one. Each applied field must have the same value, and each additional field must be a known default.
-import { worldOf } from '../../src/cli/check/change';
+import { diffManifests } from '../../src/cli/check/change';
 import { KubeObject } from '../../src/core/manifests/kube-object';
-import { isMap, same } from '../../src/core/manifests/value';
+import { isMap, isDeepEqual } from '../../src/core/manifests/value';
 
 /** A default in a CRD. The defaults of built-in kinds are in src/cli/check/api-defaults.ts. */
 export interface Default {
@@ -25,12 +25,14 @@ export function differences(
   defaults: readonly Default[],
   met: Set<Default>,
 ): Difference[] {
-  const changes = worldOf([ours as KubeObject], [live as KubeObject]).changes.flatMap((change) => change.differences);
+  const changes = diffManifests([ours as KubeObject], [live as KubeObject]).changes.flatMap(
+    (change) => change.differences,
+  );
   return changes
     .flatMap(({ path, was, is }) => leaves(path.join('.'), was, is))
     .filter(({ path, got, expected }) => {
       const known = defaults.find(
-        (row) => expected === undefined && row.kinds.includes(kind) && row.path === path && same(row.value, got),
+        (row) => expected === undefined && row.kinds.includes(kind) && row.path === path && isDeepEqual(row.value, got),
       );
       if (known) {
         met.add(known);

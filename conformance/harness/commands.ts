@@ -1,8 +1,8 @@
 // Runs the commands that read a cluster, with the kubectl and a kubeconfig of this run. They never see the kubeconfig of the machine.
 import { dirname } from 'path';
 import { LocalCluster } from './cluster/cluster';
-import { thisHost } from '../../src/cli/cluster/host';
-import { Answer } from '../../src/cli/command/answer';
+import { processHost } from '../../src/cli/cluster/host';
+import { CommandResult } from '../../src/cli/command/answer';
 import * as preflightCommand from '../../src/cli/preflight/cli';
 import * as statusCommand from '../../src/cli/status/cli';
 
@@ -10,13 +10,13 @@ import * as statusCommand from '../../src/cli/status/cli';
 export type Access = Pick<LocalCluster, 'kubectl' | 'admin'>;
 
 function hostOf({ kubectl, admin }: Access) {
-  return thisHost({ PATH: dirname(kubectl), KUBECONFIG: admin, HOME: dirname(admin) });
+  return processHost({ PATH: dirname(kubectl), KUBECONFIG: admin, HOME: dirname(admin) });
 }
 
-export function status(access: Access, ...words: string[]): Promise<Answer> {
+export function status(access: Access, ...words: string[]): Promise<CommandResult> {
   return statusCommand.run(words, hostOf(access));
 }
 
-export function preflight(access: Access, ...words: string[]): Promise<Answer> {
+export function preflight(access: Access, ...words: string[]): Promise<CommandResult> {
   return preflightCommand.run(words, hostOf(access));
 }

@@ -1,6 +1,6 @@
 import { suggestsData } from './data-names';
-import { kindOf, KubeObject } from '../core/manifests/kube-object';
-import { at, mapsOf } from '../core/manifests/value';
+import { groupKindOf, KubeObject } from '../core/manifests/kube-object';
+import { at, asMaps } from '../core/manifests/value';
 
 /**
  * Custom resources that are a data system, or data in it. Their operators' reactions to changes were not looked up, but each operator deletes
@@ -41,22 +41,22 @@ const DATA_KINDS: Record<string, string> = {
   'zookeeper.pravega.io': 'ZookeeperCluster',
 };
 
-const KINDS = new Set(
+const QUALIFIED_DATA_KINDS = new Set(
   Object.entries(DATA_KINDS).flatMap(([group, kinds]) => kinds.split(' ').map((kind) => `${group}/${kind}`)),
 );
 
 /** Whether the object is a data system of a known operator, or data in such a system. */
 export function holdsData(object: KubeObject): boolean {
-  return KINDS.has(kindOf(object));
+  return QUALIFIED_DATA_KINDS.has(groupKindOf(object));
 }
 
 /** Returns a test for the groups and their subgroups. */
-function groupsOf(...groups: string[]): RegExp {
+function groupPattern(...groups: string[]): RegExp {
   return new RegExp(`(^|\\.)(${groups.join(' ').replaceAll(' ', '|').replaceAll('.', '\\.')})$`);
 }
 
 /** Groups whose resources neither hold data nor decide what happens to it. */
-const UNRELATED_GROUPS = groupsOf(
+const UNRELATED_GROUPS = groupPattern(
   // routes and networks
   'networking.k8s.io networking.x-k8s.io externaldns.k8s.io k8s.cni.cncf.io istio.io linkerd.io cilium.io projectcalico.org',
   'traefik.io traefik.containo.us projectcontour.io konghq.com envoyproxy.io getambassador.io k8s.nginx.org metallb.io',
@@ -76,33 +76,34 @@ const UNRELATED_KINDS =
   /(Route|Ingress|NetworkPolicy|Certificate|Issuer|Secret|SecretStore|(Service|Pod)Monitor|(Service|Pod)Scrape|Dashboard|ServiceLevelObjective|Silence)$/;
 
 /** Groups for delivery, autoscaling and batch work. Their resources hold no data, but may deploy, scale or delete objects that do. */
-const CONTROLLING_GROUPS = groupsOf(
+const CONTROLLING_GROUPS = groupPattern(
   'k8s.io x-k8s.io karpenter.k8s.aws karpenter.sh keda.sh toolkit.fluxcd.io flagger.app argoproj.io tekton.dev skaffold',
   'kubeflow.org volcano.sh sparkoperator.k8s.io spark.apache.org flink.apache.org barmancloud.cnpg.io',
 );
 
 /** The exceptions in both lists of groups. */
-const WITH_DATA = /^(Prometheus|Alertmanager|ThanosRuler|Grafana|EventBus|Notebook|VolumeGroupSnapshot(Content)?)$/;
+const EXCEPTIONS_WITH_DATA =
+  /^(Prometheus|Alertmanager|ThanosRuler|Grafana|EventBus|Notebook|VolumeGroupSnapshot(Content)?)$/;
 
 /** The policies of Kyverno that create, change or delete other objects. */
 function changesOtherObjects({ apiVersion, kind, spec }: KubeObject): boolean {
   if (!apiVersion.includes('kyverno.io/')) return false;
   return (
     /Cleanup|Deleting|Generating|Mutating/.test(kind) ||
-    mapsOf(at(spec, 'rules')).some((rule) => 'generate' in rule || 'mutate' in rule)
+    asMaps(at(spec, 'rules')).some((rule) => 'generate' in rule || 'mutate' in rule)
   );
 }
 
 /** Whether a custom resource is known to neither hold data nor decide what happens to it. */
 export function isUnrelatedToData(object: KubeObject): boolean {
   const [group] = object.apiVersion.split('/');
-  if (UNRELATED_GROUPS.test(group)) return !WITH_DATA.test(object.kind) && !changesOtherObjects(object);
+  if (UNRELATED_GROUPS.test(group)) return !EXCEPTIONS_WITH_DATA.test(object.kind) && !changesOtherObjects(object);
   if (isSettingOfGke(object)) return true;
   return UNRELATED_KINDS.test(object.kind) && !suggestsData(group) && !OPERATOR_GROUPS.includes(group);
 }
 
 /** The resources of database operators that configure a system, or are data in a system which has its own resource. */
-const PARTS =
+const SUBORDINATE_KINDS =
   /(Topic|Database|Queue|Vhost|Node|NodePool|User|Role|[Rr]olebinding|Permission|Policy|Exchange|Binding|Backup|BackupSchedule|Schedule|Restore|RestoreJob|Task|Pooler|Rebalance|Connect|Connector|Bridge|MirrorMaker2|ImageCatalog|Publication|Subscription|Grant|Kibana|RestClass|PodSet)$/;
 
 const OPERATOR_GROUPS = [
@@ -115,11 +116,11 @@ const OPERATOR_GROUPS = [
 ];
 
 /** Whether a custom resource is known to run no data system. */
-export function holdsNoData(object: KubeObject): boolean {
+export function runsNoDataSystem(object: KubeObject): boolean {
   const { apiVersion, kind } = object;
   const [group] = apiVersion.split('/');
-  if (UNRELATED_GROUPS.test(group) || CONTROLLING_GROUPS.test(group)) return !WITH_DATA.test(kind);
-  return isUnrelatedToData(object) || (OPERATOR_GROUPS.includes(group) && PARTS.test(kind));
+  if (UNRELATED_GROUPS.test(group) || CONTROLLING_GROUPS.test(group)) return !EXCEPTIONS_WITH_DATA.test(kind);
+  return isUnrelatedToData(object) || (OPERATOR_GROUPS.includes(group) && SUBORDINATE_KINDS.test(kind));
 }
 
 /** The subgroups of `cloud.google.com` have the databases and buckets of Config Connector. */

@@ -1,7 +1,4 @@
-/*
- * The names by which charts, images, kinds and files show whether they are about data. A false match of a name with data costs a line of
- * output. A false entry among the charts without data hides a loss, so that list has only whole names.
- */
+/* The names that suggest whether a chart, an image, a kind or a file involves data. A name that is wrongly matched as data only adds a line of output. A wrong entry among the charts without data would hide data loss, so that list matches only whole names. */
 
 /** Names that are distinct enough to be found inside of another name. */
 const DISTINCT_NAMES = new RegExp(
@@ -24,22 +21,22 @@ const DISTINCT_NAMES = new RegExp(
 );
 
 /** Names that count only as a whole word. */
-const WORDS =
+const WHOLE_WORD_NAMES =
   /^((?!pdb$)[a-z]*db|dbs|pg|pgo|pxc|sql|rds|nats|sqs|queues?|topics?|vault|consul|solr|eck|loki|mimir|thanos|tempo|nexus|sentry|garage|s3|efs|ebs|nfs|smb|zfs|lvm|csi|ceph|rook|pv|pvcs?|volumes?|disks?|migrat(e|ions?))$/;
 
 /** Tools that have the name of a system, and only read from it. */
-const READERS = /(exporter|[-_]ui|[-_]dashboards?)$/;
+const READER_SUFFIX = /(exporter|[-_]ui|[-_]dashboards?)$/;
 
 /** Whether a name contains that of a database, a broker or a kind of storage: `orders-db`, `SQLInstance`, `apps/redis/values.yaml`. */
 export function suggestsData(name: string): boolean {
-  if (READERS.test(name)) return false;
+  if (READER_SUFFIX.test(name)) return false;
   const words = name
     .replace(/([a-z\d])([A-Z])|([A-Z])(?=[A-Z][a-z])/g, (_, lower, upper, last) =>
       last === undefined ? `${lower} ${upper}` : `${last} `,
     )
     .toLowerCase()
     .split(/[^a-z\d]+/);
-  return DISTINCT_NAMES.test(name.toLowerCase()) || words.some((word) => WORDS.test(word));
+  return DISTINCT_NAMES.test(name.toLowerCase()) || words.some((word) => WHOLE_WORD_NAMES.test(word));
 }
 
 /**

@@ -7,7 +7,7 @@ interface DatabaseField {
   readonly upgrade?: string;
 }
 
-const CLOUD_NATIVE_PG =
+const CLOUD_NATIVE_PG_UPGRADE =
   'CloudNativePG stops all instances of the cluster and runs pg_upgrade, and the applications wait: take a backup, try it on a copy, ' +
   'plan the downtime, then let this rule through';
 
@@ -15,8 +15,8 @@ const CLOUD_NATIVE_PG =
 export const DATABASE_FIELDS: Readonly<Record<string, readonly DatabaseField[]>> = {
   // https://cloudnative-pg.io/docs/1.30/postgres_upgrades
   'postgresql.cnpg.io/Cluster': [
-    { path: 'spec.imageName', upgrade: CLOUD_NATIVE_PG },
-    { path: 'spec.imageCatalogRef.major', system: 'postgresql', upgrade: CLOUD_NATIVE_PG },
+    { path: 'spec.imageName', upgrade: CLOUD_NATIVE_PG_UPGRADE },
+    { path: 'spec.imageCatalogRef.major', system: 'postgresql', upgrade: CLOUD_NATIVE_PG_UPGRADE },
   ],
   // https://opensource.zalando.com/postgres-operator/docs/administrator.html
   'acid.zalan.do/postgresql': [

@@ -16,7 +16,7 @@ import { TRAINING_OPERATOR } from '../systems/training/controllers/training-oper
 import { VOLCANO } from '../systems/training/controllers/volcano/release';
 
 /** All operators that the library supports. A new one needs a folder and a line here. */
-export const CATALOGUE: CatalogueEntry[] = [
+export const OPERATOR_CATALOGUE: CatalogueEntry[] = [
   STRIMZI,
   DRAIN_CLEANER,
   CONFLUENT,

@@ -1,30 +1,30 @@
 import { ISecret } from 'cdk8s-plus-27';
 import { Construct, IConstruct } from 'constructs';
 import { refuse, warn } from '../core/guarantees/message';
-import { nearest } from '../core/guarantees/nearest';
-import { replaced } from '../core/manifests/image-fields';
+import { nearestWord } from '../core/guarantees/nearest';
+import { replaceImage } from '../core/manifests/image-fields';
 import { dnsName } from '../core/platform/network';
 import { Platform } from '../core/platform/platform';
 import { imageName, IMAGES } from '../core/props/known-images';
 import { isNamespaceName } from '../core/props/namespace';
-import { respelled } from '../core/props/typed-values';
-import { shown } from '../core/props/values';
+import { suggestValidSpelling } from '../core/props/typed-values';
+import { formatValue } from '../core/props/values';
 import { ExistingKafka } from '../systems/kafka/existing/existing-kafka';
 import { KafkaLoginMethod } from '../systems/kafka/existing/kafka-login-method';
 import { IKafkaCluster } from '../systems/kafka/kafka-interface';
-import { CLIENTS, SCRAM } from '../systems/kafka/listeners';
+import { CLIENTS_LISTENER, SCRAM_LISTENER } from '../systems/kafka/listeners';
 import { ExistingPostgres } from '../systems/postgresql/existing/existing-postgres';
-import { hostName, PRIMARY, userRole } from '../systems/postgresql/identity';
+import { serviceHostName, PRIMARY, userRole } from '../systems/postgresql/identity';
 import { IPostgresCluster } from '../systems/postgresql/postgres-cluster-interface';
 import { ExistingValkey } from '../systems/valkey/existing-valkey';
 import { IValkeyCluster } from '../systems/valkey/valkey-interface';
-import { addAuthority, addCaBundle } from '../workloads/cluster/clients/ca-bundle';
+import { recordGrantCa, addCaBundle } from '../workloads/cluster/clients/ca-bundle';
 import { ClientMounts } from '../workloads/cluster/clients/client-mounts';
 import { GrantOptions } from '../workloads/cluster/clients/grant-options';
-import { copyName } from '../workloads/cluster/clients/secret-copies';
+import { crossNamespaceName } from '../workloads/cluster/clients/secret-copies';
 import { ExistingClusterProps, StatedGuarantees } from '../workloads/cluster/existing/existing-props';
 import { ServerCa } from '../workloads/cluster/existing/server-ca';
-import { granteesOf } from '../workloads/grantees/grantees';
+import { resolveGrantees } from '../workloads/grantees/grantees';
 
 /**
  * Properties of a `SharedUser`. The team that runs the cluster provides the values.
@@ -79,12 +79,17 @@ export interface SharedKafkaOptions extends SharedClusterOptions {
 
 /** The systems whose clusters have `share()`. */
 const SYSTEMS = ['cassandra', 'kafka', 'postgresql', 'valkey'];
-const OTHER_NAMES: Record<string, string> = { cnpg: 'postgresql', pg: 'postgresql', redis: 'valkey', strimzi: 'kafka' };
+const SYSTEM_ALIASES: Record<string, string> = {
+  cnpg: 'postgresql',
+  pg: 'postgresql',
+  redis: 'valkey',
+  strimzi: 'kafka',
+};
 
 /** The ID of the existing system. */
-const CLUSTER = 'cluster';
+const CLUSTER_CONSTRUCT_ID = 'cluster';
 
-const EXAMPLE: SharedUserProps = {
+const EXAMPLE_PROPS: SharedUserProps = {
   system: 'kafka',
   clusterName: 'events',
   clusterNamespace: 'orders',
@@ -111,18 +116,18 @@ export class SharedUser extends Construct {
    */
   constructor(scope: Construct, id: string, props: SharedUserProps) {
     super(scope, id);
-    for (const [what, example] of Object.entries(EXAMPLE)) {
-      const name = props?.[what as keyof SharedUserProps];
+    for (const [prop, example] of Object.entries(EXAMPLE_PROPS)) {
+      const name = props?.[prop as keyof SharedUserProps];
       if (typeof name === 'string' && isNamespaceName(name)) continue;
       refuse({
         path: this.node.path,
-        what,
-        got: shown(name),
+        what: prop,
+        got: formatValue(name),
         expected: 'lower-case letters, digits and hyphens, at most 63',
-        change: `write ${what}: ${respelled(name, isNamespaceName, example)}`,
+        change: `write ${prop}: ${suggestValidSpelling(name, isNamespaceName, example)}`,
       });
     }
-    this.objectName = copyName(
+    this.objectName = crossNamespaceName(
       { clusterName: props.clusterName, namespaceName: props.clusterNamespace },
       props.userName,
     );
@@ -140,10 +145,10 @@ export class SharedUser extends Construct {
    */
   public asPostgres(options: SharedClusterOptions = {}): IPostgresCluster {
     const { clusterName: name, clusterNamespace: namespaceName, userName } = this.props;
-    const { host = this.withDomain(hostName({ name, namespaceName }, PRIMARY)), username = userRole(userName) } =
+    const { host = this.withDomain(serviceHostName({ name, namespaceName }, PRIMARY)), username = userRole(userName) } =
       options;
     const props = this.existingProps('asPostgres', 'postgresql', { ...options, username });
-    return new ExistingPostgres(this, CLUSTER, { ...props, host });
+    return new ExistingPostgres(this, CLUSTER_CONSTRUCT_ID, { ...props, host });
   }
 
   /**
@@ -153,7 +158,7 @@ export class SharedUser extends Construct {
    */
   public asValkey(options: SharedClusterOptions = {}): IValkeyCluster {
     const props = this.existingProps('asValkey', 'valkey', options);
-    return new ExistingValkey(this, CLUSTER, { ...props, host: options.host ?? this.serviceHost });
+    return new ExistingValkey(this, CLUSTER_CONSTRUCT_ID, { ...props, host: options.host ?? this.serviceHost });
   }
 
   /**
@@ -163,9 +168,13 @@ export class SharedUser extends Construct {
    */
   public asKafka(options: SharedKafkaOptions = {}): IKafkaCluster {
     const { host = this.serviceHost, loginMethod = KafkaLoginMethod.certificate() } = options;
-    const port = loginMethod._certificate ? CLIENTS.number : SCRAM.number;
+    const port = loginMethod._certificate ? CLIENTS_LISTENER.number : SCRAM_LISTENER.number;
     const props = this.existingProps('asKafka', 'kafka', options);
-    return new ExistingKafka(this, CLUSTER, { ...props, bootstrapServers: `${host}:${port}`, loginMethod });
+    return new ExistingKafka(this, CLUSTER_CONSTRUCT_ID, {
+      ...props,
+      bootstrapServers: `${host}:${port}`,
+      loginMethod,
+    });
   }
 
   /**
@@ -177,8 +186,8 @@ export class SharedUser extends Construct {
     const call = { path: this.node.path, what: 'connect(workload)' };
     const files = { configMapName: this.objectName, secretName: this.objectName, trustSecretName: this.objectName };
     const { images = {}, imageRegistry } = Platform.of(this).toSite();
-    const scriptImage = replaced(images, imageName(IMAGES.bash, imageRegistry));
-    const grantees = granteesOf(call, workload, options.workloads);
+    const scriptImage = replaceImage(images, imageName(IMAGES.bash, imageRegistry));
+    const grantees = resolveGrantees(call, workload, options.workloads);
     if (grantees[0].isSelection) {
       refuse({
         ...call,
@@ -186,9 +195,9 @@ export class SharedUser extends Construct {
         change: `let the selected pods mount the Secret and the ConfigMap ${this.objectName}`,
       });
     }
-    for (const [grantee, containers] of this.mounts.containersOf(grantees, options.containers)) {
+    for (const [grantee, containers] of this.mounts.containersForGrant(grantees, options.containers)) {
       for (const container of containers) this.mounts.mount(grantee, container, files);
-      addAuthority(grantee, files);
+      recordGrantCa(grantee, files);
       if (options.caBundle !== undefined) addCaBundle(call, grantee, containers, options.caBundle, scriptImage);
     }
   }
@@ -208,7 +217,7 @@ export class SharedUser extends Construct {
       const problem = `the system of this user is '${this.props.system}'`;
       refuse({ ...call, problem, change: `write system: '${system}', or call the method of that system` });
     }
-    if (this.node.tryFindChild(CLUSTER)) {
+    if (this.node.tryFindChild(CLUSTER_CONSTRUCT_ID)) {
       refuse({ ...call, problem: 'it is called twice', change: 'use the result of the first call' });
     }
     const { clusterName = this.props.clusterName, username = this.props.userName, guarantees } = options;
@@ -219,12 +228,14 @@ export class SharedUser extends Construct {
   /** This is no error, because a program may read the mounted files under their wrong path. */
   private warnOfUnknownSystem(): void {
     const { system, clusterName } = this.props;
-    const meant = Object.hasOwn(OTHER_NAMES, system) ? OTHER_NAMES[system] : nearest(system, SYSTEMS).word;
+    const suggestion = Object.hasOwn(SYSTEM_ALIASES, system)
+      ? SYSTEM_ALIASES[system]
+      : nearestWord(system, SYSTEMS).word;
     warn({
       path: this.node.path,
       what: 'system',
-      problem: `the files are mounted in ${this.mountPath}, but the shared configuration names /etc/${meant}/${clusterName}`,
-      change: `write system: '${meant}'`,
+      problem: `the files are mounted in ${this.mountPath}, but the shared configuration names /etc/${suggestion}/${clusterName}`,
+      change: `write system: '${suggestion}'`,
     });
   }
 }

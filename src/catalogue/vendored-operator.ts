@@ -1,23 +1,23 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
-import { CATALOGUE } from './operators';
+import { OPERATOR_CATALOGUE } from './operators';
 import { refuse } from '../core/guarantees/message';
-import { isClusterScoped, isKnown } from '../core/manifests/kinds';
-import { kindOf, KubeObject } from '../core/manifests/kube-object';
+import { isClusterScoped, isStandardKind } from '../core/manifests/kinds';
+import { groupKindOf, KubeObject } from '../core/manifests/kube-object';
 import { PlannedObject } from '../core/manifests/write/planned-object';
 import { Platform } from '../core/platform/platform';
 import { withResolvedTokens } from '../core/props/tokens';
-import { shown } from '../core/props/values';
-import { withoutPrefix } from '../core/props/version';
-import { objectOf } from '../operators/install/installation';
-import { admitted, asAsked } from '../operators/vendor/controller';
+import { formatValue } from '../core/props/values';
+import { withoutVPrefix } from '../core/props/version';
+import { getInstalledObject } from '../operators/install/installation';
+import { withAdmissionRules, withInstallSettings } from '../operators/vendor/controller';
 import { CatalogueEntry, isVersion } from '../operators/vendor/entry';
-import { withImagesFrom } from '../operators/vendor/images';
-import { Part, PARTS } from '../operators/vendor/parts';
+import { withRewrittenImages } from '../operators/vendor/images';
+import { ReleasePart, RELEASE_PARTS } from '../operators/vendor/parts';
 import { readRelease, VENDOR_FOLDER } from '../operators/vendor/release';
-import { keptDefinitions } from '../operators/vendor/render';
-import { isOperatorName, unlisted } from '../operators/vendor/unlisted';
-import { watchNames } from '../render/unique-names';
+import { pruneProtectedCrds } from '../operators/vendor/render';
+import { isOperatorName, unlistedOperatorEntry } from '../operators/vendor/unlisted';
+import { addUniqueNameValidation } from '../render/unique-names';
 
 /**
  * Properties of a `VendoredOperator`.
@@ -55,13 +55,13 @@ export class VendoredOperator extends Construct {
     super(scope, id);
     const { path } = this.node;
     const { operatorName, folder = VENDOR_FOLDER, definitionsIn } = props;
-    const version = withoutPrefix(props.version);
-    const known = CATALOGUE.find(({ name }) => name === operatorName);
+    const version = withoutVPrefix(props.version);
+    const known = OPERATOR_CATALOGUE.find(({ name }) => name === operatorName);
     if (known && !known.alsoUnlisted) {
       refuse({
         path,
         what: 'operatorName',
-        got: shown(operatorName),
+        got: formatValue(operatorName),
         expected: 'an operator without a separate construct',
         change: `use ${known.construct}`,
       });
@@ -70,7 +70,7 @@ export class VendoredOperator extends Construct {
       refuse({
         path,
         what: 'operatorName',
-        got: shown(operatorName),
+        got: formatValue(operatorName),
         expected: 'lower case letters, digits and hyphens',
         change: 'write the name under which the release was vendored',
       });
@@ -79,20 +79,20 @@ export class VendoredOperator extends Construct {
       refuse({
         path,
         what: 'version',
-        got: shown(version),
+        got: formatValue(version),
         expected: 'a version in the form 1.2.0',
         change: "write the vendored version, such as '1.27.0'",
       });
     }
-    const entry = unlisted(operatorName, version);
+    const entry = unlistedOperatorEntry(operatorName, version);
     const release = readRelease(path, entry, version, folder);
-    const elsewhere = definitionsIn ? new Construct(definitionsIn, `${id}-definitions`) : this;
+    const crdScope = definitionsIn ? new Construct(definitionsIn, `${id}-definitions`) : this;
     const namespaceName = Chart.of(this).namespace;
-    this.definitions = keptDefinitions(release).map((object) => add(elsewhere, object, undefined));
-    const others = PARTS.filter((part) => part !== Part.DEFINITIONS).flatMap((part) => release[part]);
-    this.others = others.map((object) => add(this, onPlatform(this, entry, object), namespaceName));
-    watchNames(this);
-    if (definitionsIn) watchNames(elsewhere);
+    this.definitions = pruneProtectedCrds(release).map((object) => addObject(crdScope, object, undefined));
+    const others = RELEASE_PARTS.filter((part) => part !== ReleasePart.CRDS).flatMap((part) => release[part]);
+    this.others = others.map((object) => addObject(this, withPlatformSettings(this, entry, object), namespaceName));
+    addUniqueNameValidation(this);
+    if (definitionsIn) addUniqueNameValidation(crdScope);
   }
 
   /**
@@ -100,23 +100,27 @@ export class VendoredOperator extends Construct {
    * @throws if the object does not exist; the error lists the existing objects
    */
   public object(kind: string, name: string): ApiObject {
-    return objectOf(this.node.path, [{ definitions: this.definitions, objects: this.others }], kind, name);
+    return getInstalledObject(this.node.path, [{ definitions: this.definitions, objects: this.others }], kind, name);
   }
 }
 
 /** Returns an object with the images of the platform, and a Deployment also with its additions to pods. */
-function onPlatform(scope: Construct, entry: CatalogueEntry, object: KubeObject): KubeObject {
+function withPlatformSettings(scope: Construct, entry: CatalogueEntry, object: KubeObject): KubeObject {
   const site = withResolvedTokens(scope, Platform._appliedTo(scope)?.toSite());
-  const moved = withImagesFrom(entry, object, site?.imageRegistry, site?.images);
-  if (!site) return moved;
+  const withImages = withRewrittenImages(entry, object, site?.imageRegistry, site?.images);
+  if (!site) return withImages;
   return site.pods
-    ? asAsked(moved, {}, { path: scope.node.path, site, pods: site.pods, environment: {} })
-    : admitted(site, moved);
+    ? withInstallSettings(withImages, {}, { path: scope.node.path, site, pods: site.pods, environment: {} })
+    : withAdmissionRules(site, withImages);
 }
 
-function add(scope: Construct, object: KubeObject, home: string | undefined): ApiObject {
-  const { name, namespace = isKnown(kindOf(object)) && !isClusterScoped(kindOf(object)) ? home : undefined } =
-    object.metadata;
+function addObject(scope: Construct, object: KubeObject, defaultNamespace: string | undefined): ApiObject {
+  const {
+    name,
+    namespace = isStandardKind(groupKindOf(object)) && !isClusterScoped(groupKindOf(object))
+      ? defaultNamespace
+      : undefined,
+  } = object.metadata;
   const id = [object.kind, name, ...(namespace === undefined ? [] : [namespace])].join('-');
   return new PlannedObject(scope, id, { ...object, metadata: { ...object.metadata, name, namespace } });
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import * as check from './check/cli';
-import { Answer, failed } from './command/answer';
+import { CommandResult, errorResult } from './command/answer';
 import { isHelp } from './command/help';
 import { withProgress } from './command/progress';
 import * as cost from './cost/cli';
@@ -13,18 +13,18 @@ import * as status from './status/cli';
 import * as survives from './survives/cli';
 import * as types from './types/cli';
 import * as vendor from './vendor/cli';
-import { wrong } from '../core/manifests/read/usage-error';
+import { throwUsageError } from '../core/manifests/read/usage-error';
 
 interface Command {
   /** Its line in the list of commands. */
   readonly summary: string;
-  run(words: string[]): Answer | Promise<Answer>;
+  run(args: string[]): CommandResult | Promise<CommandResult>;
 }
 
 const COMMANDS: Record<string, Command> = {
   survives: {
     summary: 'report what the data systems in any manifests withstand',
-    run: (words) => survives.run(words, COST_SECTION),
+    run: (args) => survives.run(args, COST_SECTION),
   },
   check: { summary: 'report the effect of a change before it is applied', run: check.run },
   cost: { summary: 'estimate the monthly cost, beside the nearest managed service', run: cost.run },
@@ -51,8 +51,8 @@ function packageVersion(): string {
 }
 
 /** Runs a command and returns its output. The first argument is the name of the command, which gets the other arguments. */
-export async function run(words: string[]): Promise<Answer> {
-  const [name, ...rest] = words;
+export async function run(args: string[]): Promise<CommandResult> {
+  const [name, ...rest] = args;
   if (isHelp(name) || name === 'help') {
     return Object.hasOwn(COMMANDS, rest[0]) ? run([rest[0], '--help']) : { exitCode: 0, out: USAGE, err: '' };
   }
@@ -61,7 +61,7 @@ export async function run(words: string[]): Promise<Answer> {
   }
   try {
     if (name === undefined || !Object.hasOwn(COMMANDS, name)) {
-      wrong(
+      throwUsageError(
         'cdk8s-data',
         'command',
         name === undefined ? 'nothing' : `'${name}'`,
@@ -73,7 +73,7 @@ export async function run(words: string[]): Promise<Answer> {
     }
     return await COMMANDS[name].run(rest);
   } catch (error) {
-    return failed(error);
+    return errorResult(error);
   }
 }
 

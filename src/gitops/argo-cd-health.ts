@@ -3,7 +3,7 @@ import { ResourceHealth } from './resource-health';
 import { StatusCheck } from './status-check';
 
 /** From https://argo-cd.readthedocs.io/en/stable/operator-manual/health/#argocd-app. Argo CD removed this check in 1.8. */
-const APPLICATION = `local hs = { status = "Progressing", message = "" }
+const APPLICATION_HEALTH_LUA = `local hs = { status = "Progressing", message = "" }
 if obj.status ~= nil and obj.status.health ~= nil and obj.status.health.status ~= nil then
   hs.status = obj.status.health.status
   hs.message = obj.status.health.message or ""
@@ -11,16 +11,16 @@ end
 return hs
 `;
 
-const START = `local hs = { status = "Progressing", message = "" }
+const PREAMBLE_LUA = `local hs = { status = "Progressing", message = "" }
 local status = obj.status or {}
 `;
 
-const STALE = `if type(status.observedGeneration) == "number" and status.observedGeneration ~= obj.metadata.generation then
+const STALE_STATUS_LUA = `if type(status.observedGeneration) == "number" and status.observedGeneration ~= obj.metadata.generation then
   return hs
 end
 `;
 
-const CONDITION = `local function condition(kind, value, except)
+const CONDITION_LUA = `local function condition(kind, value, except)
   for _, c in ipairs(status.conditions or {}) do
     if c.type == kind and c.status == value and (except == nil or c.reason ~= except) then
       hs.message = c.message or ""
@@ -31,7 +31,7 @@ const CONDITION = `local function condition(kind, value, except)
 end
 `;
 
-const CONDITION_BECAUSE = `local function conditionBecause(kind, value, reason)
+const CONDITION_REASON_LUA = `local function conditionBecause(kind, value, reason)
   for _, c in ipairs(status.conditions or {}) do
     if c.type == kind and c.status == value and c.reason == reason then
       hs.message = c.message or ""
@@ -42,7 +42,7 @@ const CONDITION_BECAUSE = `local function conditionBecause(kind, value, reason)
 end
 `;
 
-const FIELD = `local function field(path, values)
+const FIELD_LUA = `local function field(path, values)
   local found = status
   for _, key in ipairs(path) do
     if type(found) ~= "table" then
@@ -61,28 +61,34 @@ end
 
 /** Returns the entries of `argocd-cm`: health checks for Applications, and for each kind without a check in Argo CD. */
 export function argoCdHealthChecks(health: ResourceHealth[]): Record<string, string> {
-  const own = health.filter((kind) => !(kind as Partial<KnownHealth>).inArgoCd);
-  const checks = own.map((kind) => [`resource.customizations.health.${kind.group}_${kind.kind}`, script(kind)]);
-  return Object.fromEntries([['resource.customizations.health.argoproj.io_Application', APPLICATION], ...checks]);
+  const missingInArgoCd = health.filter((kind) => !(kind as Partial<KnownHealth>).inArgoCd);
+  const checks = missingInArgoCd.map((kind) => [
+    `resource.customizations.health.${kind.group}_${kind.kind}`,
+    healthScript(kind),
+  ]);
+  return Object.fromEntries([
+    ['resource.customizations.health.argoproj.io_Application', APPLICATION_HEALTH_LUA],
+    ...checks,
+  ]);
 }
 
 /** Returns a Lua script. Argo CD only provides the basic Lua library. */
-function script({ ready, failed = [] }: ResourceHealth): string {
+function healthScript({ ready, failed = [] }: ResourceHealth): string {
   const checks = [...ready, ...failed];
-  const all = joined(ready, 'and');
+  const readyExpression = joinLua(ready, 'and');
   return [
-    START,
-    STALE,
-    ...(checks.some(({ _lua }) => _lua.includes('condition(')) ? [CONDITION] : []),
-    ...(checks.some(({ _lua }) => _lua.includes('conditionBecause(')) ? [CONDITION_BECAUSE] : []),
-    ...(checks.some(({ _lua }) => _lua.includes('field(')) ? [FIELD] : []),
+    PREAMBLE_LUA,
+    STALE_STATUS_LUA,
+    ...(checks.some(({ _lua }) => _lua.includes('condition(')) ? [CONDITION_LUA] : []),
+    ...(checks.some(({ _lua }) => _lua.includes('conditionBecause(')) ? [CONDITION_REASON_LUA] : []),
+    ...(checks.some(({ _lua }) => _lua.includes('field(')) ? [FIELD_LUA] : []),
     failed.length === 0
-      ? `if ${all} then\n  hs.status = "Healthy"\nend\n`
-      : `if ${joined(failed, 'or')} then\n  hs.status = "Degraded"\nelseif ${all} then\n  hs.status = "Healthy"\nend\n`,
+      ? `if ${readyExpression} then\n  hs.status = "Healthy"\nend\n`
+      : `if ${joinLua(failed, 'or')} then\n  hs.status = "Degraded"\nelseif ${readyExpression} then\n  hs.status = "Healthy"\nend\n`,
     'return hs\n',
   ].join('');
 }
 
-function joined(checks: StatusCheck[], word: 'and' | 'or'): string {
-  return checks.map(({ _lua }) => _lua).join(` ${word} `);
+function joinLua(checks: StatusCheck[], operator: 'and' | 'or'): string {
+  return checks.map(({ _lua }) => _lua).join(` ${operator} `);
 }

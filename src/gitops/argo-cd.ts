@@ -1,23 +1,23 @@
 import { ApiObject, ApiObjectProps } from 'cdk8s';
 import { argoCdHealthChecks } from './argo-cd-health';
 import { ArgoCdOptions } from './argo-cd-options';
-import { Delivered, Delivery } from './delivery';
+import { DeployedChart, GitOpsAdapter } from './delivery';
 import { isEndlessJob } from './endless-jobs';
-import { annotation, isDefinition, isKept } from './marks';
-import { checkedName } from './names';
+import { findUnpatchedAnnotation, isCrd, isProtectedFromDeletion } from './marks';
+import { checkGitOpsName } from './names';
 import { STAGES } from './stage';
 import { refuse } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { SYNC_OPTIONS } from '../core/manifests/size';
 import { lazy } from '../core/manifests/write/lazy';
 
-const WAVE = 'argocd.argoproj.io/sync-wave';
-const IGNORE_HEALTH = 'argocd.argoproj.io/ignore-healthcheck';
+const SYNC_WAVE_ANNOTATION = 'argocd.argoproj.io/sync-wave';
+const IGNORE_HEALTH_ANNOTATION = 'argocd.argoproj.io/ignore-healthcheck';
 
 /** Keeps an object when it is removed from git or when its Application is deleted: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/ */
-const KEPT = ['Prune=false', 'Delete=false'];
+const NEVER_DELETE_OPTIONS = ['Prune=false', 'Delete=false'];
 /** Many CRDs are larger than the annotation that client-side apply adds. */
-const ON_THE_SERVER = 'ServerSideApply=true';
+const SERVER_SIDE_APPLY = 'ServerSideApply=true';
 
 /**
  * Creates an Application for each chart. Within an Application there are no sync waves. With several waves, a sync waits without a time limit until each
@@ -25,23 +25,32 @@ const ON_THE_SERVER = 'ServerSideApply=true';
  * it ends when all objects are applied (https://github.com/argoproj/argo-cd/blob/v3.5.1/gitops-engine/pkg/sync/sync_context.go, Sync).
  * Argo CD itself orders objects by kind.
  */
-export function argoCd(options: ArgoCdOptions): Delivery {
+export function argoCdAdapter(options: ArgoCdOptions): GitOpsAdapter {
   const path = 'GitOpsTool.argoCd';
-  const repository = checkedText(path, 'repository', options.repository, 'https://git.example.com/shop/deploy.git');
-  const revision = checkedText(path, 'revision', options.revision ?? 'HEAD', 'main');
-  const project = checkedName(path, 'project', options.project ?? 'default');
-  const namespaceName = checkedName(path, 'namespaceName', options.namespaceName ?? 'argocd');
+  const repository = checkTextWithoutSpaces(
+    path,
+    'repository',
+    options.repository,
+    'https://git.example.com/shop/deploy.git',
+  );
+  const revision = checkTextWithoutSpaces(path, 'revision', options.revision ?? 'HEAD', 'main');
+  const project = checkGitOpsName(path, 'project', options.project ?? 'default');
+  const namespaceName = checkGitOpsName(path, 'namespaceName', options.namespaceName ?? 'argocd');
   const destination =
     options.clusterName === undefined
       ? { server: 'https://kubernetes.default.svc' }
-      : { name: checkedText(path, 'clusterName', options.clusterName, 'east') };
+      : { name: checkTextWithoutSpaces(path, 'clusterName', options.clusterName, 'east') };
 
-  const application = ({ name, stage, files }: Delivered): ApiObjectProps => {
+  const application = ({ name, stage, files }: DeployedChart): ApiObjectProps => {
     const wave = STAGES.indexOf(stage) - (STAGES.length - 1);
     return {
       apiVersion: 'argoproj.io/v1alpha1',
       kind: 'Application',
-      metadata: { name, namespace: namespaceName, ...(wave !== 0 && { annotations: { [WAVE]: String(wave) } }) },
+      metadata: {
+        name,
+        namespace: namespaceName,
+        ...(wave !== 0 && { annotations: { [SYNC_WAVE_ANNOTATION]: String(wave) } }),
+      },
       spec: {
         destination,
         project,
@@ -67,21 +76,22 @@ export function argoCd(options: ArgoCdOptions): Delivery {
     takesSingleFiles: true,
     runsHooks: true,
     title: 'Argo CD',
-    objects: (delivered) => ({
-      ...Object.fromEntries(delivered.map((one) => [`application-${one.name}`, application(one)])),
-      ...(options.healthChecks && { 'health-checks': healthChecks(namespaceName, delivered) }),
+    objects: (charts) => ({
+      ...Object.fromEntries(charts.map((one) => [`application-${one.name}`, application(one)])),
+      ...(options.healthChecks && { 'health-checks': healthChecksConfigMap(namespaceName, charts) }),
     }),
-    mark: (object) => {
-      if (isKept(object)) addOptions(object, [...(isDefinition(object) ? [ON_THE_SERVER] : []), ...KEPT]);
-      if (isEndlessJob(object) && annotation(object, IGNORE_HEALTH) === undefined) {
-        object.metadata.addAnnotation(IGNORE_HEALTH, 'true');
+    annotate: (object) => {
+      if (isProtectedFromDeletion(object))
+        addSyncOptions(object, [...(isCrd(object) ? [SERVER_SIDE_APPLY] : []), ...NEVER_DELETE_OPTIONS]);
+      if (isEndlessJob(object) && findUnpatchedAnnotation(object, IGNORE_HEALTH_ANNOTATION) === undefined) {
+        object.metadata.addAnnotation(IGNORE_HEALTH_ANNOTATION, 'true');
       }
     },
   };
 }
 
 /** Argo CD reads only this ConfigMap: https://argo-cd.readthedocs.io/en/stable/operator-manual/health/#custom-health-checks */
-function healthChecks(namespaceName: string, delivered: Delivered[]): k8s.ConfigMap {
+function healthChecksConfigMap(namespaceName: string, charts: DeployedChart[]): k8s.ConfigMap {
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -89,24 +99,24 @@ function healthChecks(namespaceName: string, delivered: Delivered[]): k8s.Config
       name: 'argocd-cm',
       namespace: namespaceName,
       labels: { 'app.kubernetes.io/name': 'argocd-cm', 'app.kubernetes.io/part-of': 'argocd' },
-      annotations: { [SYNC_OPTIONS]: [ON_THE_SERVER, ...KEPT].join(',') },
+      annotations: { [SYNC_OPTIONS]: [SERVER_SIDE_APPLY, ...NEVER_DELETE_OPTIONS].join(',') },
     },
-    data: lazy(() => argoCdHealthChecks(delivered.flatMap(({ health }) => health()))),
+    data: lazy(() => argoCdHealthChecks(charts.flatMap(({ health }) => health()))),
   };
 }
 
 /** Adds sync options. Options that the user set are kept. */
-function addOptions(object: ApiObject, options: string[]): void {
-  const said = (annotation(object, SYNC_OPTIONS) ?? '')
+function addSyncOptions(object: ApiObject, options: string[]): void {
+  const existing = (findUnpatchedAnnotation(object, SYNC_OPTIONS) ?? '')
     .split(',')
     .map((option) => option.trim())
     .filter((option) => option !== '');
-  const name = (option: string) => option.split('=')[0];
-  const missing = options.filter((option) => !said.some((other) => name(other) === name(option)));
-  if (missing.length > 0) object.metadata.addAnnotation(SYNC_OPTIONS, [...said, ...missing].join(','));
+  const optionName = (option: string) => option.split('=')[0];
+  const missing = options.filter((option) => !existing.some((other) => optionName(other) === optionName(option)));
+  if (missing.length > 0) object.metadata.addAnnotation(SYNC_OPTIONS, [...existing, ...missing].join(','));
 }
 
-function checkedText(path: string, what: string, text: string, example: string): string {
+function checkTextWithoutSpaces(path: string, what: string, text: string, example: string): string {
   if (typeof text !== 'string' || !/^\S+$/.test(text)) {
     refuse({
       path,

@@ -1,12 +1,12 @@
 import { App, Chart, YamlOutputType } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { isDefinition, isNamespace, kindOf } from './marks';
-import { objectsOf } from './objects';
+import { isCrd, isNamespace, groupAndKind } from './marks';
+import { chartApiObjects } from './objects';
 import { Stage, STAGES } from './stage';
-import { message } from '../core/guarantees/message';
+import { formatMessage } from '../core/guarantees/message';
 
 /** The stage of a chart in a layout. */
-export interface Placement {
+export interface StagedChart {
   readonly chart: Chart;
   readonly stage: Stage;
   /** The name of the Application or Kustomization for the chart. */
@@ -17,7 +17,7 @@ export interface Placement {
 const INITIAL_NAMESPACES = ['default', 'kube-node-lease', 'kube-public', 'kube-system'];
 
 /** The namespaced kinds of Kubernetes itself, from `kubectl api-resources --namespaced`. */
-const NAMESPACED = new Set([
+const NAMESPACED_KINDS = new Set([
   ...[
     'ConfigMap',
     'Endpoints',
@@ -42,23 +42,23 @@ const NAMESPACED = new Set([
 ]);
 
 /** Returns the errors of a layout, when all objects are known. */
-export function problems(layout: Chart, placements: Placement[], existingNamespaces: string[]): string[] {
+export function validateLayout(layout: Chart, stagedCharts: StagedChart[], existingNamespaces: string[]): string[] {
   const { path } = layout.node;
   return [
-    ...placements.flatMap((placement) => empty(path, placement)),
-    ...placements.flatMap((placement) => strayDefinitions(path, placement)),
-    ...placements.flatMap((placement) => nowhere(path, placement)),
-    ...missingNamespaces(path, placements, existingNamespaces),
-    ...placements.flatMap(({ chart }) => overwritten(path, chart)),
-    ...numberedFiles(layout),
+    ...stagedCharts.flatMap((staged) => validateNotEmpty(path, staged)),
+    ...stagedCharts.flatMap((staged) => validateCrdStage(path, staged)),
+    ...stagedCharts.flatMap((staged) => validateNamespacesSet(path, staged)),
+    ...validateNamespacesExist(path, stagedCharts, existingNamespaces),
+    ...stagedCharts.flatMap(({ chart }) => validateUniqueFileNames(path, chart)),
+    ...validateNoChartOrder(layout),
   ];
 }
 
 /** Git does not store empty folders, and the tools report an error for a missing folder. */
-function empty(path: string, { chart, stage }: Placement): string[] {
-  if (objectsOf(chart).length > 0) return [];
+function validateNotEmpty(path: string, { chart, stage }: StagedChart): string[] {
+  if (chartApiObjects(chart).length > 0) return [];
   return [
-    message({
+    formatMessage({
       path,
       what: stage,
       got: `${chart.node.path}, which has no objects`,
@@ -68,14 +68,14 @@ function empty(path: string, { chart, stage }: Placement): string[] {
   ];
 }
 
-function strayDefinitions(path: string, { chart, stage }: Placement): string[] {
+function validateCrdStage(path: string, { chart, stage }: StagedChart): string[] {
   if (stage === 'definitions') return [];
-  const stray = objectsOf(chart)
-    .filter(isDefinition)
+  const stray = chartApiObjects(chart)
+    .filter(isCrd)
     .map(({ name }) => name);
   if (stray.length === 0) return [];
   return [
-    message({
+    formatMessage({
       path,
       what: stage,
       got: `the CRD${stray.length > 1 ? 's' : ''} ${stray.join(', ')} in ${chart.node.path}`,
@@ -89,13 +89,13 @@ function strayDefinitions(path: string, { chart, stage }: Placement): string[] {
  * Finds objects without a namespace. kubectl would use the current namespace, but both tools reject them (`Namespace for ... is missing` in
  * https://github.com/argoproj/argo-cd/blob/v3.5.1/controller/state.go; https://github.com/fluxcd/flux2/issues/3742).
  */
-function nowhere(path: string, { chart, stage }: Placement): string[] {
-  const [object] = objectsOf(chart).filter(
-    (candidate) => NAMESPACED.has(kindOf(candidate)) && candidate.metadata.namespace === undefined,
+function validateNamespacesSet(path: string, { chart, stage }: StagedChart): string[] {
+  const [object] = chartApiObjects(chart).filter(
+    (candidate) => NAMESPACED_KINDS.has(groupAndKind(candidate)) && candidate.metadata.namespace === undefined,
   );
   if (!object) return [];
   return [
-    message({
+    formatMessage({
       path,
       what: stage,
       got: `${object.kind} ${object.name} of ${chart.node.path} without a namespace`,
@@ -105,54 +105,56 @@ function nowhere(path: string, { chart, stage }: Placement): string[] {
   ];
 }
 
-function missingNamespaces(path: string, placements: Placement[], existing: string[]): string[] {
-  const made = new Map<string, Stage>();
-  const firstUse = new Map<string, Placement>();
-  for (const placement of placements) {
-    for (const object of objectsOf(placement.chart)) {
+function validateNamespacesExist(path: string, stagedCharts: StagedChart[], existing: string[]): string[] {
+  const stageByNamespace = new Map<string, Stage>();
+  const firstUse = new Map<string, StagedChart>();
+  for (const staged of stagedCharts) {
+    for (const object of chartApiObjects(staged.chart)) {
       const { namespace } = object.metadata;
       if (isNamespace(object)) {
-        if (!made.has(object.name)) made.set(object.name, placement.stage);
+        if (!stageByNamespace.has(object.name)) stageByNamespace.set(object.name, staged.stage);
       } else if (namespace !== undefined && !firstUse.has(namespace)) {
-        firstUse.set(namespace, placement);
+        firstUse.set(namespace, staged);
       }
     }
   }
   return [...firstUse].flatMap(([namespace, { chart, stage }]) => {
     if (INITIAL_NAMESPACES.includes(namespace) || existing.includes(namespace)) return [];
-    const maker = made.get(namespace);
-    if (maker !== undefined && STAGES.indexOf(maker) <= STAGES.indexOf(stage)) return [];
+    const creationStage = stageByNamespace.get(namespace);
+    if (creationStage !== undefined && STAGES.indexOf(creationStage) <= STAGES.indexOf(stage)) return [];
     return [
-      message({
+      formatMessage({
         path,
         what: `namespace ${namespace} of ${chart.node.path}`,
         got:
-          maker === undefined
+          creationStage === undefined
             ? 'no object that creates it'
-            : `an object that creates it in ${maker}, which are applied later`,
+            : `an object that creates it in ${creationStage}, which are applied later`,
         expected: 'a Namespace object in a chart of definitions, or a namespace that exists already',
         change:
-          maker === undefined ? `create it there, or write existingNamespaces: ['${namespace}']` : 'move it there',
+          creationStage === undefined
+            ? `create it there, or write existingNamespaces: ['${namespace}']`
+            : 'move it there',
       }),
     ];
   });
 }
 
 /** Finds objects with the same file name. cdk8s uses the kind and the name, but not the namespace. */
-function overwritten(path: string, chart: Chart): string[] {
+function validateUniqueFileNames(path: string, chart: Chart): string[] {
   if (App.of(chart).yamlOutputType !== YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE) return [];
   const files = new Map<string, string>();
-  return objectsOf(chart).flatMap((object) => {
+  return chartApiObjects(chart).flatMap((object) => {
     const file = `${object.kind}.${object.name}`.replace(/[^0-9a-zA-Z-_.]/g, '');
-    const shown = `${object.kind} ${object.metadata.namespace ?? '(no namespace)'}/${object.name}`;
+    const description = `${object.kind} ${object.metadata.namespace ?? '(no namespace)'}/${object.name}`;
     const other = files.get(file);
-    files.set(file, shown);
-    if (other === undefined || other === shown) return []; // watchNames() reports duplicate objects
+    files.set(file, description);
+    if (other === undefined || other === description) return []; // watchNames() reports duplicate objects
     return [
-      message({
+      formatMessage({
         path,
         what: `file ${file} of ${chart.node.path}`,
-        got: `${other} and ${shown}`,
+        got: `${other} and ${description}`,
         expected: 'one object, because cdk8s names files by kind and name and would overwrite one of them',
         change: 'move one of them to another chart, or rename it',
       }),
@@ -161,7 +163,7 @@ function overwritten(path: string, chart: Chart): string[] {
 }
 
 /** Finds dependencies between charts. With them, cdk8s adds numbers to all file names, and the paths in the tool's objects would be wrong. */
-function numberedFiles(layout: Chart): string[] {
+function validateNoChartOrder(layout: Chart): string[] {
   const nested = layout.node.root.node.findAll().find((node) => Chart.isChart(node) && Chart.isChart(node.node.scope));
   const dependent = layout.node.root.node
     .findAll()
@@ -171,7 +173,7 @@ function numberedFiles(layout: Chart): string[] {
     : dependent && `${dependent.node.path}, which depends on another chart`;
   if (!found) return [];
   return [
-    message({
+    formatMessage({
       path: layout.node.path,
       what: 'order of charts',
       got: found,

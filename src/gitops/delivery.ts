@@ -1,14 +1,14 @@
 import { ApiObject, ApiObjectProps } from 'cdk8s';
-import { Files } from './files';
+import { ChartFiles } from './files';
 import { ResourceHealth } from './resource-health';
 import { Stage } from './stage';
 
 /** A chart that a GitOps tool applies. */
-export interface Delivered {
+export interface DeployedChart {
   /** The name of the Application or Kustomization. */
   readonly name: string;
   readonly stage: Stage;
-  readonly files: Files;
+  readonly files: ChartFiles;
   /** The names for the charts of the previous stage, if there is one. */
   readonly after: string[];
   /** Returns its objects. Called at synthesis. */
@@ -18,7 +18,7 @@ export interface Delivered {
 }
 
 /** The adapter for a GitOps tool. */
-export interface Delivery {
+export interface GitOpsAdapter {
   /** The namespace of the tool's own objects. */
   readonly namespaceName: string;
   /** Whether it can apply a single file of a folder. */
@@ -28,9 +28,9 @@ export interface Delivery {
   /** The tool's name for messages. */
   readonly title: string;
   /** Returns the tool's own objects by construct ID. */
-  objects(delivered: Delivered[]): Record<string, ApiObjectProps>;
+  objects(charts: DeployedChart[]): Record<string, ApiObjectProps>;
   /** Returns further objects of the tool, which depend on the content of the charts. Called at synthesis. */
-  lateObjects?(delivered: Delivered[]): Record<string, ApiObjectProps>;
+  lateObjects?(charts: DeployedChart[]): Record<string, ApiObjectProps>;
   /** Adds the annotations that the tool needs to an object. */
-  mark(object: ApiObject): void;
+  annotate(object: ApiObject): void;
 }

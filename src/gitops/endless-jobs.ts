@@ -1,21 +1,21 @@
 /* Both tools consider a Job healthy only when it is complete, so a chart with a Job that runs a server would never become healthy. */
 import { ApiObject } from 'cdk8s';
-import { kindOf } from './marks';
+import { groupAndKind } from './marks';
 import { ResourceHealth } from './resource-health';
 
 /** The labels of the Job with Flink's JobManagers. */
-const JOB_MANAGERS = {
+const JOB_MANAGER_LABELS = {
   'app.kubernetes.io/component': 'leader',
   'app.kubernetes.io/managed-by': 'cdk8s-data',
   'app.kubernetes.io/name': 'flink',
 };
 
-const WORKLOADS = ['apps/DaemonSet', 'apps/Deployment', 'apps/StatefulSet', 'batch/Job'];
+const WORKLOAD_KINDS = ['apps/DaemonSet', 'apps/Deployment', 'apps/StatefulSet', 'batch/Job'];
 
 export function isEndlessJob(object: ApiObject): boolean {
   return (
-    kindOf(object) === 'batch/Job' &&
-    Object.entries(JOB_MANAGERS).every(([key, value]) => object.metadata.getLabel(key) === value)
+    groupAndKind(object) === 'batch/Job' &&
+    Object.entries(JOB_MANAGER_LABELS).every(([key, value]) => object.metadata.getLabel(key) === value)
   );
 }
 
@@ -25,9 +25,9 @@ export function isEndlessJob(object: ApiObject): boolean {
  */
 export function fluxHealthChecks(objects: ApiObject[], health: ResourceHealth[]): object[] | undefined {
   if (!objects.some(isEndlessJob)) return undefined;
-  const kinds = [...WORKLOADS, ...health.map(({ group, kind }) => `${group}/${kind}`)];
+  const kinds = [...WORKLOAD_KINDS, ...health.map(({ group, kind }) => `${group}/${kind}`)];
   return objects
-    .filter((object) => kinds.includes(kindOf(object)) && !isEndlessJob(object))
+    .filter((object) => kinds.includes(groupAndKind(object)) && !isEndlessJob(object))
     .map((object) => object.toJson())
     .map(({ apiVersion, kind, metadata: { name, namespace } }) => ({ apiVersion, kind, name, namespace }));
 }

@@ -1,18 +1,18 @@
 import { App, Chart, Names, YamlOutputType } from 'cdk8s';
 import { refuse } from '../core/guarantees/message';
-import { respelled } from '../core/props/typed-values';
+import { suggestValidSpelling } from '../core/props/typed-values';
 
-const FOLDER = /^(\.|[\w.-]+(\/[\w.-]+)*)$/;
+const FOLDER_PATTERN = /^(\.|[\w.-]+(\/[\w.-]+)*)$/;
 
 /** The location of a chart's manifests in the repository. */
-export interface Files {
+export interface ChartFiles {
   readonly folder: string;
   /** The chart's file in the folder. Without it, all files belong to the chart. */
   readonly file?: string;
 }
 
 /** Returns the files that `app.synth` writes for a chart, below the folder `root` of the repository. */
-export function filesOf(chart: Chart, root: string): Files {
+export function chartFiles(chart: Chart, root: string): ChartFiles {
   const { yamlOutputType, outputFileExtension } = App.of(chart);
   const name = Names.toDnsLabel(chart);
   return yamlOutputType === YamlOutputType.FILE_PER_CHART
@@ -21,15 +21,15 @@ export function filesOf(chart: Chart, root: string): Files {
 }
 
 /** Checks that each chart has separate files, because the tool applies charts one by one. */
-export function checkOutput(
+export function checkYamlOutputType(
   path: string,
   app: App,
-  delivery: { readonly title: string; readonly takesSingleFiles: boolean },
+  adapter: { readonly title: string; readonly takesSingleFiles: boolean },
 ): void {
   const type = app.yamlOutputType;
   if (
     type === YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE ||
-    (type === YamlOutputType.FILE_PER_CHART && delivery.takesSingleFiles)
+    (type === YamlOutputType.FILE_PER_CHART && adapter.takesSingleFiles)
   ) {
     return;
   }
@@ -38,23 +38,23 @@ export function checkOutput(
     path,
     what: 'yamlOutputType of the app',
     got: YamlOutputType[type],
-    expected: delivery.takesSingleFiles
+    expected: adapter.takesSingleFiles
       ? 'a separate file or folder for each chart'
-      : `a folder for each chart, because ${delivery.title} applies whole folders`,
+      : `a folder for each chart, because ${adapter.title} applies whole folders`,
     change: `write new App({ yamlOutputType: ${folders} })`,
   });
 }
 
 /** Checks the path of a folder, relative to the root of the repository: `dist`, `clusters/east`, or `.`. */
-export function checkedFolder(path: string, folder: string): string {
-  const isFolder = (text: string) => FOLDER.test(text) && !text.split('/').includes('..');
+export function checkRepositoryFolder(path: string, folder: string): string {
+  const isFolder = (text: string) => FOLDER_PATTERN.test(text) && !text.split('/').includes('..');
   if (typeof folder !== 'string' || !isFolder(folder)) {
     refuse({
       path,
       what: 'folder',
       got: `'${folder}'`,
       expected: 'the path of a folder, relative to the root of the repository',
-      change: `write folder: ${respelled(folder, isFolder, 'dist')}`,
+      change: `write folder: ${suggestValidSpelling(folder, isFolder, 'dist')}`,
     });
   }
   return folder;

@@ -4,35 +4,35 @@
  * Source: ApplyAll in ssa/manager_apply.go of https://github.com/fluxcd/pkg.
  */
 import { ApiObject } from 'cdk8s';
-import { kindOf } from './marks';
-import { NAME_LIMIT } from './names';
+import { groupAndKind } from './marks';
+import { MAX_NAME_LENGTH } from './names';
 import { embeddedYaml } from '../core/manifests/write/yaml-texts';
 import { contentHash } from '../render/builtin/content-hash';
 
 /** Marks the earlier Kustomization, and the objects that it creates. */
-export const CREATED_FIRST = 'cdk8s-data/created-first';
+export const CREATED_FIRST_ANNOTATION = 'cdk8s-data/created-first';
 const HASH_LENGTH = 8;
 
-export function hasRuntimes(objects: ApiObject[]): boolean {
-  return objects.some((object) => kindOf(object) === 'trainer.kubeflow.org/TrainingRuntime');
+export function hasTrainingRuntimes(objects: ApiObject[]): boolean {
+  return objects.some((object) => groupAndKind(object) === 'trainer.kubeflow.org/TrainingRuntime');
 }
 
 /** Returns the name of the Kustomization that creates the runtimes for the Kustomization of a chart. */
-export function runtimesName(name: string): string {
-  const whole = `${name}-runtimes`;
-  if (whole.length <= NAME_LIMIT) return whole;
+export function runtimesKustomizationName(name: string): string {
+  const fullName = `${name}-runtimes`;
+  if (fullName.length <= MAX_NAME_LENGTH) return fullName;
   const suffix = `${contentHash(name, HASH_LENGTH)}-runtimes`;
-  return name.slice(0, NAME_LIMIT - suffix.length) + suffix;
+  return name.slice(0, MAX_NAME_LENGTH - suffix.length) + suffix;
 }
 
 /**
  * Returns the patches that reduce a chart to its runtimes and namespaces. These are only created if they are missing, so the chart's Kustomization
  * owns them afterwards, and prunes a runtime together with its TrainJob.
  */
-export function onlyRuntimes(): object[] {
+export function runtimesOnlyPatches(): object[] {
   // Kustomize requires a kind and a name in each patch, and ignores them if the patch has a target.
   const anyObject = { apiVersion: 'v1', kind: 'Any' };
-  const annotations = { [CREATED_FIRST]: 'true', 'kustomize.toolkit.fluxcd.io/ssa': 'IfNotPresent' };
+  const annotations = { [CREATED_FIRST_ANNOTATION]: 'true', 'kustomize.toolkit.fluxcd.io/ssa': 'IfNotPresent' };
   return [
     {
       patch: embeddedYaml({ ...anyObject, metadata: { name: 'any', annotations } }),
@@ -40,7 +40,7 @@ export function onlyRuntimes(): object[] {
     },
     {
       patch: embeddedYaml({ ...anyObject, metadata: { name: 'any' }, $patch: 'delete' }),
-      target: { annotationSelector: `!${CREATED_FIRST}` },
+      target: { annotationSelector: `!${CREATED_FIRST_ANNOTATION}` },
     },
   ];
 }

@@ -1,4 +1,4 @@
-import { checkedName } from './names';
+import { checkGitOpsName } from './names';
 
 /**
  * An existing source from which Flux reads manifests.
@@ -35,8 +35,8 @@ export class FluxSource {
   }
 
   private static of(kind: string, name: string, namespaceName?: string): FluxSource {
-    checkedName('FluxSource', 'name', name);
-    if (namespaceName !== undefined) checkedName('FluxSource', 'namespaceName', namespaceName);
+    checkGitOpsName('FluxSource', 'name', name);
+    if (namespaceName !== undefined) checkGitOpsName('FluxSource', 'namespaceName', namespaceName);
     return new FluxSource(kind, name, namespaceName);
   }
 

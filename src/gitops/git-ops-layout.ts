@@ -1,18 +1,18 @@
 import { ApiObject, ApiObjectProps, App, Chart, Names } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { Placement, problems } from './checks';
-import { Delivered, Delivery } from './delivery';
-import { checkedFolder, checkOutput, filesOf } from './files';
+import { StagedChart, validateLayout } from './checks';
+import { DeployedChart, GitOpsAdapter } from './delivery';
+import { checkRepositoryFolder, checkYamlOutputType, chartFiles } from './files';
 import { GitOpsTool } from './git-ops-tool';
 import { KNOWN_HEALTH } from './known-health';
-import { kindOf } from './marks';
-import { checkedName } from './names';
-import { objectsOf } from './objects';
+import { groupAndKind } from './marks';
+import { checkGitOpsName } from './names';
+import { chartApiObjects } from './objects';
 import { ResourceHealth } from './resource-health';
 import { Stage, STAGES } from './stage';
 import { refuse, warn } from '../core/guarantees/message';
-import { watchNames } from '../render/unique-names';
-import { deployedApart } from '../workloads/grantees/granted-hook';
+import { addUniqueNameValidation } from '../render/unique-names';
+import { markDeployedSeparately } from '../workloads/grantees/granted-hook';
 
 /**
  * Properties of a `GitOpsLayout`. At least one chart is required.
@@ -53,9 +53,9 @@ export interface GitOpsLayoutProps {
 }
 
 /** The layout and stage of each chart. */
-const places = new WeakMap<IConstruct, string>();
+const stageByChart = new WeakMap<IConstruct, string>();
 /** Charts without a layout that a warning was printed for. */
-const told = new WeakSet<IConstruct>();
+const warnedCharts = new WeakSet<IConstruct>();
 /** All layouts. `instanceof` can't be used, because every chart counts as an instance of every chart class. */
 const layouts = new WeakSet<IConstruct>();
 
@@ -67,25 +67,25 @@ const layouts = new WeakSet<IConstruct>();
  * `definitions`, if no object creates a namespace, or if files would overwrite each other.
  */
 export class GitOpsLayout extends Chart {
-  private readonly placements: Placement[];
-  private readonly delivery: Delivery;
-  private readonly delivered: Delivered[];
+  private readonly stagedCharts: StagedChart[];
+  private readonly adapter: GitOpsAdapter;
+  private readonly deployedCharts: DeployedChart[];
   private readonly existingNamespaces: string[];
-  private checked?: { readonly objects: number; readonly errors: string[] };
+  private lastValidation?: { readonly objects: number; readonly errors: string[] };
 
   constructor(scope: Construct, id: string, props: GitOpsLayoutProps) {
     const path = [scope.node.path, id].filter((part) => part !== '').join('/');
-    const delivery = deliveryOf(path, props.tool);
-    super(scope, id, { namespace: delivery.namespaceName });
+    const adapter = resolveAdapter(path, props.tool);
+    super(scope, id, { namespace: adapter.namespaceName });
     layouts.add(this);
-    this.delivery = delivery;
+    this.adapter = adapter;
     this.existingNamespaces = props.existingNamespaces ?? [];
     const health = props.health ?? [];
     for (const kind of health) checkHealth(path, kind);
-    checkOutput(path, App.of(this), delivery);
-    const folder = checkedFolder(path, props.folder ?? 'dist');
-    this.placements = STAGES.flatMap((stage) => (props[stage] ?? []).map((chart) => this.place(stage, chart)));
-    if (this.placements.length === 0) {
+    checkYamlOutputType(path, App.of(this), adapter);
+    const folder = checkRepositoryFolder(path, props.folder ?? 'dist');
+    this.stagedCharts = STAGES.flatMap((stage) => (props[stage] ?? []).map((chart) => this.assignStage(stage, chart)));
+    if (this.stagedCharts.length === 0) {
       refuse({
         path,
         what: STAGES.join(', '),
@@ -94,26 +94,26 @@ export class GitOpsLayout extends Chart {
         change: 'write workloads: [chart]',
       });
     }
-    this.delivered = this.placements.map(({ chart, stage, name }): Delivered => ({
+    this.deployedCharts = this.stagedCharts.map(({ chart, stage, name }): DeployedChart => ({
       name,
       stage,
-      files: filesOf(chart, folder),
-      after: this.before(stage),
-      objects: () => objectsOf(chart),
-      health: () => healthOf(objectsOf(chart), health),
+      files: chartFiles(chart, folder),
+      after: this.namesOfPreviousStage(stage),
+      objects: () => chartApiObjects(chart),
+      health: () => healthChecksFor(chartApiObjects(chart), health),
     }));
-    this.addMissing(delivery.objects(this.delivered));
-    watchNames(this);
-    this.node.addValidation({ validate: () => this.findings() });
+    this.addMissingObjects(adapter.objects(this.deployedCharts));
+    addUniqueNameValidation(this);
+    this.node.addValidation({ validate: () => this.finalizeAndValidate() });
   }
 
-  private addMissing(objects: Record<string, ApiObjectProps>): void {
+  private addMissingObjects(objects: Record<string, ApiObjectProps>): void {
     for (const [id, object] of Object.entries(objects)) {
       if (!this.node.tryFindChild(id)) new ApiObject(this, id, object);
     }
   }
 
-  private place(stage: Stage, chart: Chart): Placement {
+  private assignStage(stage: Stage, chart: Chart): StagedChart {
     const { path } = this.node;
     if (!Chart.isChart(chart)) {
       refuse({ path, what: stage, got: `'${chart}'`, expected: 'charts', change: `write ${stage}: [chart]` });
@@ -137,7 +137,7 @@ export class GitOpsLayout extends Chart {
         change: 'create the layout in the app of its charts',
       });
     }
-    const other = places.get(chart);
+    const other = stageByChart.get(chart);
     if (other !== undefined) {
       refuse({
         path,
@@ -147,45 +147,52 @@ export class GitOpsLayout extends Chart {
         change: 'remove one of them',
       });
     }
-    places.set(chart, `${stage} of ${path}`);
-    deployedApart(chart, this.delivery.runsHooks);
+    stageByChart.set(chart, `${stage} of ${path}`);
+    markDeployedSeparately(chart, this.adapter.runsHooks);
     return {
       chart,
       stage,
-      name: checkedName(path, `name for ${chart.node.path}`, `${Names.toDnsLabel(this)}-${Names.toDnsLabel(chart)}`),
+      name: checkGitOpsName(
+        path,
+        `name for ${chart.node.path}`,
+        `${Names.toDnsLabel(this)}-${Names.toDnsLabel(chart)}`,
+      ),
     };
   }
 
   /** Returns the names for the charts of the previous stage. Stages without charts are skipped. */
-  private before(stage: Stage): string[] {
+  private namesOfPreviousStage(stage: Stage): string[] {
     const earlier = STAGES.slice(0, STAGES.indexOf(stage)).reverse();
-    const nearest = earlier.find((candidate) => this.placements.some((placement) => placement.stage === candidate));
-    return this.placements.filter((placement) => placement.stage === nearest).map(({ name }) => name);
+    const nearest = earlier.find((candidate) => this.stagedCharts.some((placement) => placement.stage === candidate));
+    return this.stagedCharts.filter((placement) => placement.stage === nearest).map(({ name }) => name);
   }
 
   /**
    * cdk8s validates once for each chart before it renders. The result is reused until objects are added.
    * The annotations and late objects are added here, because objects can be created after the layout.
    */
-  private findings(): string[] {
+  private finalizeAndValidate(): string[] {
     const objects = this.node.root.node.findAll().length;
-    if (this.checked?.objects !== objects) {
-      for (const { chart } of this.placements) objectsOf(chart).forEach((object) => this.delivery.mark(object));
-      this.addMissing(this.delivery.lateObjects?.(this.delivered) ?? {});
-      warnOfForgotten(this.node.root);
-      this.checked = { objects, errors: problems(this, this.placements, this.existingNamespaces) };
+    if (this.lastValidation?.objects !== objects) {
+      for (const { chart } of this.stagedCharts)
+        chartApiObjects(chart).forEach((object) => this.adapter.annotate(object));
+      this.addMissingObjects(this.adapter.lateObjects?.(this.deployedCharts) ?? {});
+      warnOfUndeployedCharts(this.node.root);
+      this.lastValidation = { objects, errors: validateLayout(this, this.stagedCharts, this.existingNamespaces) };
     }
     // cdk8s adds the path
-    return this.checked.errors.map((error) => error.replace(`${this.node.path}: `, ''));
+    return this.lastValidation.errors.map((error) => error.replace(`${this.node.path}: `, ''));
   }
 }
 
 /** Warns about charts that no layout deploys. This can be intended. */
-function warnOfForgotten(root: IConstruct): void {
+function warnOfUndeployedCharts(root: IConstruct): void {
   for (const chart of root.node
     .findAll()
-    .filter((node) => Chart.isChart(node) && !places.has(node) && !layouts.has(node) && !told.has(node))) {
-    told.add(chart);
+    .filter(
+      (node) => Chart.isChart(node) && !stageByChart.has(node) && !layouts.has(node) && !warnedCharts.has(node),
+    )) {
+    warnedCharts.add(chart);
     warn(
       `${chart.node.path}: the chart is in no layout, so it is not deployed. ` +
         'Add it to definitions, operators or workloads of a layout.',
@@ -193,7 +200,7 @@ function warnOfForgotten(root: IConstruct): void {
   }
 }
 
-function deliveryOf(path: string, tool: GitOpsTool): Delivery {
+function resolveAdapter(path: string, tool: GitOpsTool): GitOpsAdapter {
   if (typeof tool !== 'object' || tool === null || !('_delivery' in tool)) {
     refuse({
       path,
@@ -228,9 +235,9 @@ function checkHealth(path: string, { group, kind, ready }: ResourceHealth): void
 }
 
 /** Returns the health checks for the kinds of the objects. The user's checks override those of the library. */
-function healthOf(objects: ApiObject[], said: ResourceHealth[]): ResourceHealth[] {
-  const kinds = new Set(objects.map(kindOf));
+function healthChecksFor(objects: ApiObject[], userChecks: ResourceHealth[]): ResourceHealth[] {
+  const kinds = new Set(objects.map(groupAndKind));
   const name = ({ group, kind }: ResourceHealth) => `${group}/${kind}`;
-  const known = KNOWN_HEALTH.filter((health) => !said.some((other) => name(other) === name(health)));
-  return [...said, ...known].filter((health) => kinds.has(name(health)));
+  const known = KNOWN_HEALTH.filter((health) => !userChecks.some((other) => name(other) === name(health)));
+  return [...userChecks, ...known].filter((health) => kinds.has(name(health)));
 }

@@ -1,7 +1,7 @@
-import { argoCd } from './argo-cd';
+import { argoCdAdapter } from './argo-cd';
 import { ArgoCdOptions } from './argo-cd-options';
-import { Delivery } from './delivery';
-import { flux } from './flux';
+import { GitOpsAdapter } from './delivery';
+import { fluxAdapter } from './flux';
 import { FluxOptions } from './flux-options';
 
 /**
@@ -13,7 +13,7 @@ export class GitOpsTool {
    * @throws if an option is not valid
    */
   public static argoCd(options: ArgoCdOptions): GitOpsTool {
-    return new GitOpsTool(argoCd(options ?? {}));
+    return new GitOpsTool(argoCdAdapter(options ?? {}));
   }
 
   /**
@@ -22,11 +22,11 @@ export class GitOpsTool {
    * @throws if an option is not valid
    */
   public static flux(options: FluxOptions = {}): GitOpsTool {
-    return new GitOpsTool(flux(options));
+    return new GitOpsTool(fluxAdapter(options));
   }
 
   private constructor(
     /** @internal */
-    public readonly _delivery: Delivery,
+    public readonly _delivery: GitOpsAdapter,
   ) {}
 }

@@ -7,10 +7,10 @@ export interface KnownHealth extends ResourceHealth {
   readonly inArgoCd: boolean;
 }
 
-const is = (type: string, status = 'True') => StatusCheck.condition(type, { status });
+const condition = (type: string, status = 'True') => StatusCheck.condition(type, { status });
 const field = (path: string, ...values: string[]) => StatusCheck.field(path, values);
 
-function kinds(
+function healthOfKinds(
   group: string,
   names: string,
   ready: StatusCheck[],
@@ -20,7 +20,7 @@ function kinds(
   return names.split(' ').map((kind) => ({ group, kind, ready, failed, inArgoCd }));
 }
 
-const BUILT_IN = true;
+const IN_ARGO_CD = true;
 /** Strimzi reports this reason while it creates a cluster. */
 const notReady = StatusCheck.condition('NotReady', { exceptReason: 'Creating' });
 /**
@@ -56,102 +56,117 @@ const restarting = field(
  */
 export const KNOWN_HEALTH: KnownHealth[] = [
   // Argo CD's own check ignores the generation, so it reports Healthy while a change is still being applied
-  ...kinds('kafka.strimzi.io', 'Kafka', [is('Ready'), StatusCheck.not(scaling)], [notReady]),
-  ...kinds(
+  ...healthOfKinds('kafka.strimzi.io', 'Kafka', [condition('Ready'), StatusCheck.not(scaling)], [notReady]),
+  ...healthOfKinds(
     'kafka.strimzi.io',
     'KafkaConnect KafkaConnector KafkaBridge KafkaUser',
-    [is('Ready')],
+    [condition('Ready')],
     [notReady],
-    BUILT_IN,
+    IN_ARGO_CD,
   ),
-  ...kinds('kafka.strimzi.io', 'KafkaTopic', [is('Ready')], [is('Ready', 'False')]),
-  ...kinds('kafka.strimzi.io', 'KafkaMirrorMaker2', [is('Ready')], [notReady]),
+  ...healthOfKinds('kafka.strimzi.io', 'KafkaTopic', [condition('Ready')], [condition('Ready', 'False')]),
+  ...healthOfKinds('kafka.strimzi.io', 'KafkaMirrorMaker2', [condition('Ready')], [notReady]),
   // from Confluent's examples, which wait for this condition; no status of a KafkaRestClass is documented
-  ...kinds('platform.confluent.io', 'Kafka KRaftController', [
+  ...healthOfKinds('platform.confluent.io', 'Kafka KRaftController', [
     field('phase', 'RUNNING'),
-    is('platform.confluent.io/cluster-ready'),
+    condition('platform.confluent.io/cluster-ready'),
   ]),
-  ...kinds('platform.confluent.io', 'KafkaTopic', [is('platform.confluent.io/app-ready')], [field('state', 'ERROR')]),
-  ...kinds('cert-manager.io', 'Certificate Issuer ClusterIssuer', [is('Ready')], [], BUILT_IN),
+  ...healthOfKinds(
+    'platform.confluent.io',
+    'KafkaTopic',
+    [condition('platform.confluent.io/app-ready')],
+    [field('state', 'ERROR')],
+  ),
+  ...healthOfKinds('cert-manager.io', 'Certificate Issuer ClusterIssuer', [condition('Ready')], [], IN_ARGO_CD),
   // a ScheduledBackup and an ObjectStore have no status that shows whether they work
-  ...kinds('postgresql.cnpg.io', 'Cluster', [is('Ready')], [], BUILT_IN),
-  ...kinds(
+  ...healthOfKinds('postgresql.cnpg.io', 'Cluster', [condition('Ready')], [], IN_ARGO_CD),
+  ...healthOfKinds(
     'postgresql.cnpg.io',
     'Backup',
     [field('phase', 'completed')],
     [field('phase', 'failed', 'walArchivingFailing')],
   ),
-  // paused as declared
-  ...kinds('postgresql.cnpg.io', 'Pooler', [field('phase', 'active', 'paused')], [field('phase', 'failed')]),
-  ...kinds(
+  // a Pooler is paused only if its spec says so, so that counts as ready
+  ...healthOfKinds('postgresql.cnpg.io', 'Pooler', [field('phase', 'active', 'paused')], [field('phase', 'failed')]),
+  ...healthOfKinds(
     'postgresql.cnpg.io',
     'Database Publication Subscription',
     [field('applied', 'true')],
     [field('applied', 'false')],
   ),
-  ...kinds(
+  ...healthOfKinds(
     'cassandra.datastax.com',
     'CassandraDatacenter',
-    [field('cassandraOperatorProgress', 'Ready'), is('Ready')],
-    [is('Valid', 'False')],
+    [field('cassandraOperatorProgress', 'Ready'), condition('Ready')],
+    [condition('Valid', 'False')],
   ),
-  ...kinds('control.k8ssandra.io', 'CassandraTask', [is('Complete')], [is('Failed')]),
+  ...healthOfKinds('control.k8ssandra.io', 'CassandraTask', [condition('Complete')], [condition('Failed')]),
   // The generation is observed when the datacenters and Reaper are ready. An error is often a conflict that passes. A MedusaBackupSchedule shows no failures.
-  ...kinds('k8ssandra.io', 'K8ssandraCluster', [is('CassandraInitialized'), field('error', 'None')]),
-  ...kinds('reaper.k8ssandra.io', 'Reaper', [is('Ready')]),
-  ...kinds('control.k8ssandra.io', 'K8ssandraTask', [is('Complete')], [is('Failed'), is('Invalid')]),
-  ...kinds('redis.redis.opstreelabs.in', 'RedisCluster', [field('state', 'Ready')], [field('state', 'Failed')]),
-  ...kinds('valkey.io', 'ValkeyCluster', [field('state', 'Ready'), is('Ready')], [field('state', 'Failed')]),
-  ...kinds(
+  ...healthOfKinds('k8ssandra.io', 'K8ssandraCluster', [condition('CassandraInitialized'), field('error', 'None')]),
+  ...healthOfKinds('reaper.k8ssandra.io', 'Reaper', [condition('Ready')]),
+  ...healthOfKinds(
+    'control.k8ssandra.io',
+    'K8ssandraTask',
+    [condition('Complete')],
+    [condition('Failed'), condition('Invalid')],
+  ),
+  ...healthOfKinds('redis.redis.opstreelabs.in', 'RedisCluster', [field('state', 'Ready')], [field('state', 'Failed')]),
+  ...healthOfKinds(
+    'valkey.io',
+    'ValkeyCluster',
+    [field('state', 'Ready'), condition('Ready')],
+    [field('state', 'Failed')],
+  ),
+  ...healthOfKinds(
     'scylla.scylladb.com',
     'ScyllaCluster ScyllaDBCluster',
-    [is('Available'), is('Progressing', 'False')],
-    [is('Degraded')],
+    [condition('Available'), condition('Progressing', 'False')],
+    [condition('Degraded')],
   ),
   // a single node can't store replicas, so it stays yellow
-  ...kinds(
+  ...healthOfKinds(
     'opensearch.org',
     'OpenSearchCluster',
     [field('phase', 'RUNNING'), field('health', 'green', 'yellow')],
     [field('health', 'red')],
   ),
-  ...kinds(
+  ...healthOfKinds(
     'opensearch.opster.io',
     'OpenSearchCluster',
     [field('phase', 'RUNNING'), field('health', 'green', 'yellow')],
     [field('health', 'red')],
   ),
-  ...kinds(
+  ...healthOfKinds(
     'elasticsearch.k8s.elastic.co',
     'Elasticsearch',
     [field('phase', 'Ready'), field('health', 'green', 'yellow')],
     [field('phase', 'Invalid')],
-    BUILT_IN,
+    IN_ARGO_CD,
   ),
   // red until its first start has succeeded
-  ...kinds('kibana.k8s.elastic.co', 'Kibana', [field('health', 'green')]),
-  ...kinds(
+  ...healthOfKinds('kibana.k8s.elastic.co', 'Kibana', [field('health', 'green')]),
+  ...healthOfKinds(
     'rabbitmq.com',
     'RabbitmqCluster',
-    [is('AllReplicasReady'), is('ClusterAvailable')],
-    [is('ReconcileSuccess', 'False')],
-    BUILT_IN,
+    [condition('AllReplicasReady'), condition('ClusterAvailable')],
+    [condition('ReconcileSuccess', 'False')],
+    IN_ARGO_CD,
   ),
   // a deployment stays STABLE while its job fails repeatedly; Argo CD's own check only reads the lifecycle
-  ...kinds(
+  ...healthOfKinds(
     'flink.apache.org',
     'FlinkDeployment FlinkSessionJob',
     [field('lifecycleState', 'STABLE', 'SUSPENDED'), StatusCheck.not(restarting)],
     [field('lifecycleState', 'FAILED', 'ROLLED_BACK'), field('jobStatus.state', 'FAILED')],
   ),
-  ...kinds(
+  ...healthOfKinds(
     'flink.apache.org',
     'FlinkStateSnapshot',
     [field('state', 'COMPLETED')],
     [field('state', 'FAILED', 'ABANDONED')],
   ),
   // the last two states follow both success and failure, so they don't show which one it was
-  ...kinds(
+  ...healthOfKinds(
     'spark.apache.org',
     'SparkApplication',
     [
@@ -175,32 +190,42 @@ export const KNOWN_HEALTH: KnownHealth[] = [
       ),
     ],
   ),
-  ...kinds(
+  ...healthOfKinds(
     'sparkoperator.k8s.io',
     'SparkApplication',
     [field('applicationState.state', 'RUNNING', 'COMPLETED', 'SUSPENDED')],
     [field('applicationState.state', 'FAILED', 'SUBMISSION_FAILED')],
-    BUILT_IN,
+    IN_ARGO_CD,
   ),
   // a schedule that is created suspended gets no status
-  ...kinds('sparkoperator.k8s.io', 'ScheduledSparkApplication', [StatusCheck.not(invalidSchedule)], [invalidSchedule]),
+  ...healthOfKinds(
+    'sparkoperator.k8s.io',
+    'ScheduledSparkApplication',
+    [StatusCheck.not(invalidSchedule)],
+    [invalidSchedule],
+  ),
   // a running job is neither ready nor failed; it is ready when it is done
-  ...kinds('kubeflow.org', 'TFJob PyTorchJob', [is('Succeeded')], [is('Failed')]),
-  ...kinds(
+  ...healthOfKinds('kubeflow.org', 'TFJob PyTorchJob', [condition('Succeeded')], [condition('Failed')]),
+  ...healthOfKinds(
     'batch.volcano.sh',
     'Job',
     [field('state.phase', 'Completed')],
     [field('state.phase', 'Failed', 'Aborted', 'Terminated')],
   ),
-  ...kinds('trainer.kubeflow.org', 'TrainJob', [is('Complete')], [is('Failed')]),
-  ...kinds('jobset.x-k8s.io', 'JobSet', [is('Completed')], [is('Failed')]),
+  ...healthOfKinds('trainer.kubeflow.org', 'TrainJob', [condition('Complete')], [condition('Failed')]),
+  ...healthOfKinds('jobset.x-k8s.io', 'JobSet', [condition('Completed')], [condition('Failed')]),
   // `stopPolicy` stops a queue intentionally
-  ...kinds(
+  ...healthOfKinds(
     'kueue.x-k8s.io',
     'ClusterQueue LocalQueue',
-    [StatusCheck.anyOf([is('Active'), StatusCheck.condition('Active', { status: 'False', reason: 'Stopped' })])],
+    [StatusCheck.anyOf([condition('Active'), StatusCheck.condition('Active', { status: 'False', reason: 'Stopped' })])],
     [StatusCheck.condition('Active', { status: 'False', exceptReason: 'Stopped' })],
   ),
-  ...kinds('ray.io', 'RayCluster', [is('RayClusterProvisioned'), is('HeadPodReady')], [is('ReplicaFailure')]),
-  ...kinds('leaderworkerset.x-k8s.io', 'LeaderWorkerSet', [is('Available')]),
+  ...healthOfKinds(
+    'ray.io',
+    'RayCluster',
+    [condition('RayClusterProvisioned'), condition('HeadPodReady')],
+    [condition('ReplicaFailure')],
+  ),
+  ...healthOfKinds('leaderworkerset.x-k8s.io', 'LeaderWorkerSet', [condition('Available')]),
 ];

@@ -1,17 +1,17 @@
 import { refuse } from '../core/guarantees/message';
 
 /** The longest value of a label. Both tools add labels with the names of their objects to everything that they apply. */
-export const NAME_LIMIT = 63;
+export const MAX_NAME_LENGTH = 63;
 
 /** Checks a name of lower-case letters, digits and dashes. */
-export function checkedName(path: string, what: string, name: string): string {
-  if (typeof name !== 'string' || name.length > NAME_LIMIT || !/^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(name)) {
+export function checkGitOpsName(path: string, what: string, name: string): string {
+  if (typeof name !== 'string' || name.length > MAX_NAME_LENGTH || !/^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(name)) {
     refuse({
       path,
       what,
       got: `'${name}'`,
-      expected: `at most ${NAME_LIMIT} lower-case letters, digits and dashes, beginning and ending with a letter or a digit`,
-      change: typeof name === 'string' && name.length > NAME_LIMIT ? 'shorten it' : 'use another name',
+      expected: `at most ${MAX_NAME_LENGTH} lower-case letters, digits and dashes, beginning and ending with a letter or a digit`,
+      change: typeof name === 'string' && name.length > MAX_NAME_LENGTH ? 'shorten it' : 'use another name',
     });
   }
   return name;

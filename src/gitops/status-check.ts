@@ -1,5 +1,5 @@
 import { refuse } from '../core/guarantees/message';
-import { at, Fields, mapsOf } from '../core/manifests/value';
+import { at, Fields, asMaps } from '../core/manifests/value';
 
 /**
  * Options of a check for a condition.
@@ -23,8 +23,8 @@ export interface StatusConditionOptions {
 }
 
 /** Characters that are valid in a condition type and need no escaping in CEL and Lua. */
-const WORD = /^[A-Za-z0-9]([A-Za-z0-9_./-]*[A-Za-z0-9])?$/;
-const FIELD = /^[A-Za-z_]\w*(\.[A-Za-z_]\w*)*$/;
+const SAFE_WORD = /^[A-Za-z0-9]([A-Za-z0-9_./-]*[A-Za-z0-9])?$/;
+const FIELD_PATH = /^[A-Za-z_]\w*(\.[A-Za-z_]\w*)*$/;
 
 /**
  * A check of a custom resource's status.
@@ -37,19 +37,19 @@ export class StatusCheck {
    */
   public static condition(type: string, options: StatusConditionOptions = {}): StatusCheck {
     const { status = 'True', reason, exceptReason } = options;
-    words(
+    checkSafeWords(
       'condition',
       [type, status, reason, exceptReason].filter((word) => word !== undefined),
     );
-    const because = reasonClause(options);
+    const reasonCheck = reasonClause(options);
     return new StatusCheck(
-      `status.?conditions.orValue([]).exists(c, c.type == '${type}' && c.status == '${status}'${because})`,
+      `status.?conditions.orValue([]).exists(c, c.type == '${type}' && c.status == '${status}'${reasonCheck})`,
       `${reason === undefined ? 'condition' : 'conditionBecause'}(${[type, status, reason ?? exceptReason]
         .filter((word) => word !== undefined)
-        .map(quoted)
+        .map(luaString)
         .join(', ')})`,
       (actual) =>
-        mapsOf(actual.conditions).some((one) => one.type === type && one.status === status && hasReason(one, options)),
+        asMaps(actual.conditions).some((one) => one.type === type && one.status === status && hasReason(one, options)),
     );
   }
 
@@ -59,7 +59,7 @@ export class StatusCheck {
    * @throws if the path or a value is not valid
    */
   public static field(path: string, values: string[]): StatusCheck {
-    if (!FIELD.test(path)) {
+    if (!FIELD_PATH.test(path)) {
       refuse({
         path: 'StatusCheck.field',
         what: 'path',
@@ -68,7 +68,7 @@ export class StatusCheck {
         change: "use a path such as 'phase'",
       });
     }
-    words('field', values);
+    checkSafeWords('field', values);
     if (values.length === 0) {
       refuse({
         path: 'StatusCheck.field',
@@ -83,7 +83,7 @@ export class StatusCheck {
       values.length === 1
         ? `${value} == '${values[0]}'`
         : `${value} in [${values.map((one) => `'${one}'`).join(', ')}]`,
-      `field({ ${path.split('.').map(quoted).join(', ')} }, { ${values.map(quoted).join(', ')} })`,
+      `field({ ${path.split('.').map(luaString).join(', ')} }, { ${values.map(luaString).join(', ')} })`,
       (actual) => values.includes(String(at(actual, ...path.split('.')) ?? '')),
     );
   }
@@ -134,17 +134,17 @@ function reasonClause({ reason, exceptReason }: StatusConditionOptions): string 
   return exceptReason !== undefined ? ` && c.?reason.orValue('') != '${exceptReason}'` : '';
 }
 
-function quoted(word: string): string {
+function luaString(word: string): string {
   return `"${word}"`;
 }
 
-function words(factory: string, given: string[]): void {
-  const wrong = given.find((word) => !WORD.test(word));
-  if (wrong === undefined) return;
+function checkSafeWords(factory: string, words: string[]): void {
+  const invalid = words.find((word) => !SAFE_WORD.test(word));
+  if (invalid === undefined) return;
   refuse({
     path: `StatusCheck.${factory}`,
     what: 'word',
-    got: `'${wrong}'`,
+    got: `'${invalid}'`,
     expected: 'letters and digits, with _./- between them',
     change: 'use the value from the status of the resource',
   });

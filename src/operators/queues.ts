@@ -1,22 +1,22 @@
 import { refuse } from '../core/guarantees/message';
-import { respelled } from '../core/props/typed-values';
-import { shown } from '../core/props/values';
+import { suggestValidSpelling } from '../core/props/typed-values';
+import { formatValue } from '../core/props/values';
 
 /** A SparkApplication as a kind of work in a queue. */
-export const SPARK_WORK = 'sparkoperator.k8s.io/sparkapplication';
+export const SPARK_QUEUE_KIND = 'sparkoperator.k8s.io/sparkapplication';
 
 /** The scheduler name for pods that Volcano places. */
 export const VOLCANO_SCHEDULER = 'volcano';
 
 /** @throws if the name is not valid */
-export function checkedQueue(path: string, name: string): string {
+export function checkQueueName(path: string, name: string): string {
   const valid = /^[a-z0-9]([-a-z0-9.]{0,61}[a-z0-9])?$/;
   if (typeof name === 'string' && valid.test(name)) return name;
   return refuse({
     path,
     what: 'name',
-    got: shown(name),
+    got: formatValue(name),
     expected: 'at most 63 lower-case letters, digits, hyphens and dots',
-    change: `write ${respelled(name, valid, 'research')}`,
+    change: `write ${suggestValidSpelling(name, valid, 'research')}`,
   });
 }

@@ -21,9 +21,7 @@ export interface CredentialFiles {
   readonly trustSecretName?: string;
 }
 
-/**
- * Labels and Secrets that clients need and that depend on the mechanism.
- */
+/** The labels and Secrets that clients need and that depend on the renderer. */
 export interface Access {
   /** The Secret with only the certificate authority, if the operator issues the certificates. */
   readonly caSecretName?: string;

@@ -1,7 +1,7 @@
-import { volumeBytesOf } from './builtin/limits';
+import { nodeDiskVolumeBytes } from './builtin/limits';
 import { hasAntiAffinity } from './builtin/placement';
 import { Problem } from '../core/guarantees/message';
-import { bytes as inWords } from '../core/guarantees/words';
+import { formatMiBOrGiB as inWords } from '../core/guarantees/words';
 import { ComponentLife, ComponentPlan, WorkloadPlan } from '../core/plan';
 
 /* The demands of a managed platform on the sizes of pods. They apply to built-in objects and to operators. */
@@ -9,22 +9,24 @@ import { ComponentLife, ComponentPlan, WorkloadPlan } from '../core/plan';
 /** With this node label a pod on GKE Autopilot selects machines that have other limits. */
 const COMPUTE_CLASS = 'cloud.google.com/compute-class';
 
-/** Returns the plan with the CPU that the platform demands of pods with anti-affinity. `operated`: operators add it to all members themselves. */
-export function withLeastCpu(plan: WorkloadPlan, operated: boolean): WorkloadPlan {
-  const least = plan.site.admission?.leastApartCpuMillis;
-  if (least === undefined) return plan;
-  const isApart = (component: ComponentPlan) =>
-    hasAntiAffinity(component) || (operated && component.life === ComponentLife.MEMBER);
+/** Returns the plan with the minimum CPU that the platform demands of pods with anti-affinity. `hasOperator`: operators add anti-affinity to all members themselves. */
+export function withPlatformMinCpu(plan: WorkloadPlan, hasOperator: boolean): WorkloadPlan {
+  const minCpuMillis = plan.site.admission?.leastApartCpuMillis;
+  if (minCpuMillis === undefined) return plan;
+  const needsMinCpu = (component: ComponentPlan) =>
+    hasAntiAffinity(component) || (hasOperator && component.life === ComponentLife.MEMBER);
   return {
     ...plan,
-    components: plan.components.map((component) => (isApart(component) ? requesting(least, component) : component)),
+    components: plan.components.map((component) =>
+      needsMinCpu(component) ? withMinCpuRequest(minCpuMillis, component) : component,
+    ),
   };
 }
 
-/** The requests of all containers of the pod count. */
-function requesting(least: number, component: ComponentPlan): ComponentPlan {
+/** Raises the CPU of the main container until all containers of the pod together request the minimum. */
+function withMinCpuRequest(minCpuMillis: number, component: ComponentPlan): ComponentPlan {
   const { resources, companions = [] } = component;
-  const cpuMillis = companions.reduce((rest, companion) => rest - (companion.cpuMillis ?? 0), least);
+  const cpuMillis = companions.reduce((rest, companion) => rest - (companion.cpuMillis ?? 0), minCpuMillis);
   if ((resources.cpuMillis ?? resources.cpuLimitMillis ?? 0) >= cpuMillis) return component;
   const cpuLimitMillis = resources.cpuLimitMillis && Math.max(resources.cpuLimitMillis, cpuMillis);
   return { ...component, resources: { ...resources, cpuMillis, cpuLimitMillis } };
@@ -34,26 +36,32 @@ function requesting(least: number, component: ComponentPlan): ComponentPlan {
 export function admissionWarnings(plan: WorkloadPlan): Omit<Problem, 'path'>[] {
   return plan.components
     .filter(({ pod }) => pod?.nodeSelector?.[COMPUTE_CLASS] === undefined)
-    .flatMap((component) => [...ofDisk(plan, component), ...ofModel(plan, component)]);
+    .flatMap((component) => [
+      ...ephemeralStorageWarnings(plan, component),
+      ...acceleratorModelWarnings(plan, component),
+    ]);
 }
 
-function ofDisk({ site: { admission } }: WorkloadPlan, component: ComponentPlan): Omit<Problem, 'path'>[] {
+function ephemeralStorageWarnings(
+  { site: { admission } }: WorkloadPlan,
+  component: ComponentPlan,
+): Omit<Problem, 'path'>[] {
   const { name, companions = [], temporaryBytes = 0, resources } = component;
   if (admission?.mostDiskBytes === undefined || resources.devices) return [];
-  const needed =
-    (admission.limits?.diskBytes ?? 0) * (1 + companions.length) + volumeBytesOf(component) + temporaryBytes;
-  return needed <= admission.mostDiskBytes
+  const requestedBytes =
+    (admission.limits?.diskBytes ?? 0) * (1 + companions.length) + nodeDiskVolumeBytes(component) + temporaryBytes;
+  return requestedBytes <= admission.mostDiskBytes
     ? []
     : [
         {
           what: `ephemeral storage of ${name}`,
-          problem: `the pods request ${inWords(needed)}, and the platform rejects more than ${inWords(admission.mostDiskBytes)}`,
+          problem: `the pods request ${inWords(requestedBytes)}, and the platform rejects more than ${inWords(admission.mostDiskBytes)}`,
           change: `declare less, keep the data on a persistent volume, or select larger machines with '${COMPUTE_CLASS}' in pods.nodeSelector`,
         },
       ];
 }
 
-function ofModel(
+function acceleratorModelWarnings(
   { site }: WorkloadPlan,
   { name, resources: { devices = {} }, pod }: ComponentPlan,
 ): Omit<Problem, 'path'>[] {

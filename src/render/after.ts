@@ -3,11 +3,11 @@ import { IConstruct } from 'constructs';
 import { starterName } from './builtin/starter';
 import { refuse } from '../core/guarantees/message';
 import { AfterPlan, WorkloadPlan } from '../core/plan';
-import { checkedImage, registryOf } from '../core/props/image';
+import { checkImage, checkImageRegistry } from '../core/props/image';
 import { imageName, IMAGES } from '../core/props/known-images';
 
 /** The kinds that report their end in conditions, by API group. */
-const ENDING = [
+const AWAITABLE_KINDS = [
   'batch/Job',
   'jobset.x-k8s.io/JobSet',
   'kubeflow.org/PyTorchJob',
@@ -16,19 +16,19 @@ const ENDING = [
 ];
 
 /** A job that another one waits for. */
-export interface Awaited {
+export interface AwaitedJob {
   readonly construct: IConstruct;
   readonly plan: WorkloadPlan;
 }
 
 /** The props that choose the image of the pod that waits. */
-interface ScriptImage {
+interface ScriptImageProps {
   readonly scriptImage?: string;
   readonly imageRegistry?: string;
 }
 
 /** @throws if a job with `after` also has a schedule, or is suspended */
-export function checkWaiting(path: string, scheduled: boolean, suspended = false): void {
+export function checkAfterIsAllowed(path: string, scheduled: boolean, suspended = false): void {
   if (scheduled) {
     refuse({
       path,
@@ -51,33 +51,35 @@ export function checkWaiting(path: string, scheduled: boolean, suspended = false
 export function afterPlan(
   path: string,
   namespaceName: string,
-  { construct, plan }: Awaited,
-  { scriptImage, imageRegistry }: ScriptImage,
+  { construct, plan }: AwaitedJob,
+  { scriptImage, imageRegistry }: ScriptImageProps,
 ): AfterPlan {
-  const complaint = { path, what: 'after' },
-    other = construct.node.path;
+  const location = { path, what: 'after' },
+    awaitedPath = construct.node.path;
   if (plan.namespaceName !== namespaceName) {
     refuse({
-      ...complaint,
-      problem: `${other} is in the namespace ${plan.namespaceName}, but a job in ${namespaceName} can't use its PVCs and Secrets`,
+      ...location,
+      problem: `${awaitedPath} is in the namespace ${plan.namespaceName}, but a job in ${namespaceName} can't use its PVCs and Secrets`,
       change: 'declare both jobs in the same namespace',
     });
   }
   const finish = plan.components.find((component) => component.finish)?.finish;
   if (finish?.schedule) {
     refuse({
-      ...complaint,
-      problem: `${other} has a schedule, so it never ends`,
+      ...location,
+      problem: `${awaitedPath} has a schedule, so it never ends`,
       change: 'run both steps in the command of the scheduled job',
     });
   }
   const object = construct.node.children
     .filter(ApiObject.isApiObject)
-    .find(({ apiGroup, kind }) => (finish?.after ? kind === 'CronJob' : ENDING.includes(`${apiGroup}/${kind}`)));
+    .find(({ apiGroup, kind }) =>
+      finish?.after ? kind === 'CronJob' : AWAITABLE_KINDS.includes(`${apiGroup}/${kind}`),
+    );
   if (!object) {
     refuse({
-      ...complaint,
-      problem: `the controller of ${other} reports no condition when the job ends`,
+      ...location,
+      problem: `the controller of ${awaitedPath} reports no condition when the job ends`,
       change: 'remove the controller or operator of that job',
     });
   }
@@ -86,6 +88,10 @@ export function afterPlan(
     resource: finish?.after ? 'jobs' : `${object!.kind.toLowerCase()}s`,
     name: object!.name,
     ...(finish?.after && { starter: starterName(plan) }),
-    image: checkedImage(path, 'scriptImage', scriptImage ?? imageName(IMAGES.bash, registryOf(path, imageRegistry))),
+    image: checkImage(
+      path,
+      'scriptImage',
+      scriptImage ?? imageName(IMAGES.bash, checkImageRegistry(path, imageRegistry)),
+    ),
   };
 }

@@ -3,7 +3,7 @@ import { IConstruct } from 'constructs';
 import { Problem } from '../core/guarantees/message';
 
 /** Two objects that cdk8s writes to the same file. The second one replaces the first. */
-interface SharedFile {
+interface FileCollision {
   readonly first: ApiObject;
   readonly second: ApiObject;
   readonly complaint: Omit<Problem, 'path'>;
@@ -13,7 +13,7 @@ interface SharedFile {
  * Finds objects that overwrite each other in the output. With a file for each resource, cdk8s names the file after the kind and the name alone, without
  * the namespace and the API group: https://github.com/cdk8s-team/cdk8s/issues/2821
  */
-export function sharedFiles(root: IConstruct, objects: readonly ApiObject[]): SharedFile[] {
+export function findFileCollisions(root: IConstruct, objects: readonly ApiObject[]): FileCollision[] {
   const { yamlOutputType } = root as Partial<App>;
   const inOneFolder = yamlOutputType === YamlOutputType.FILE_PER_RESOURCE;
   if (!inOneFolder && yamlOutputType !== YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE) return [];

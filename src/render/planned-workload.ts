@@ -1,19 +1,19 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { admissionWarnings, withLeastCpu } from './admission';
-import { BUILTIN } from './builtin/builtin-renderer';
-import { ownerWarnings } from './builtin/volume-check';
-import { addNeighbour, threatToNeighbours } from './neighbours';
+import { admissionWarnings, withPlatformMinCpu } from './admission';
+import { BUILTIN_RENDERER } from './builtin/builtin-renderer';
+import { volumeOwnerWarnings } from './builtin/volume-check';
+import { registerDataSystem, findPodDeletionRisk } from './neighbours';
 import { withPodOptions } from './pod-options';
 import { Renderer, Rendering } from './renderer';
 import { SecretEntry, secretRegister } from './secret-register';
-import { checkSizes } from './size-limits';
-import { onSteadyNodes } from './steady-nodes';
-import { Naming, watchNames } from './unique-names';
-import { unmountedVolumes } from './volume-references';
-import { message, warningOnce } from '../core/guarantees/message';
+import { validateObjectSizes } from './size-limits';
+import { withSteadyNodes } from './steady-nodes';
+import { Naming, addUniqueNameValidation } from './unique-names';
+import { unmountedVolumeWarnings } from './volume-references';
+import { formatMessage, createWarnOnce } from '../core/guarantees/message';
 import { unlimitedRiskWarnings } from '../core/guarantees/risk-limits';
-import { verify } from '../core/guarantees/verify';
+import { verifyPlan } from '../core/guarantees/verify';
 import {
   ComponentPlan,
   ConflictPlan,
@@ -38,37 +38,39 @@ export class PlannedWorkload {
   private readonly tasks = new Map<string, () => TaskPlan>();
   private readonly lateSecrets = new Map<string, SecretMountPlan[]>();
   /** The components that grants have changed. */
-  private readonly changed = new Map<string, ComponentPlan>();
+  private readonly changedComponents = new Map<string, ComponentPlan>();
   private readonly contents: (() => ContentPlan)[] = [];
   private readonly principals: (() => PrincipalPlan)[] = [];
   private readonly conflicts: ConflictPlan[] = [];
-  private readonly warnOnce = warningOnce();
+  private readonly warnOnce = createWarnOnce();
   /** Whether `changeTogether` is running. */
   private collectsChanges = false;
-  private checked?: { readonly state: string; readonly errors: string[] };
+  private cachedValidation?: { readonly state: string; readonly errors: string[] };
 
   /** `pods`: the user's additions to the pods of tasks that are declared later. `naming`: the names from which object names are made. */
   constructor(
     private readonly scope: Construct,
     declared: WorkloadPlan,
-    private readonly operatedBy: Renderer,
+    private readonly renderer: Renderer,
     naming: Naming,
     private readonly pods?: PodPlan,
   ) {
-    const base = (this.base = withLeastCpu(
-      onSteadyNodes(scope.node.path, withPodOptions(scope.node.path, withResolvedTokens(scope, declared))),
-      operatedBy !== BUILTIN,
+    const base = (this.base = withPlatformMinCpu(
+      withSteadyNodes(scope.node.path, withPodOptions(scope.node.path, withResolvedTokens(scope, declared))),
+      renderer !== BUILTIN_RENDERER,
     ));
-    this.rendering = operatedBy.render(scope, base);
-    watchNames(scope, naming);
+    this.rendering = renderer.render(scope, base);
+    addUniqueNameValidation(scope, naming);
     secretRegister(scope).addLate(() => this.createdSecrets());
-    addNeighbour(scope, base);
-    scope.node.addValidation({ validate: () => this.findings() });
+    registerDataSystem(scope, base);
+    scope.node.addValidation({ validate: () => this.validateCached() });
   }
 
   /** The components, including later mounts and variables. */
   public get components(): ComponentPlan[] {
-    return this.base.components.map((component) => this.withLateSecrets(this.changed.get(component.name) ?? component));
+    return this.base.components.map((component) =>
+      this.withLateSecrets(this.changedComponents.get(component.name) ?? component),
+    );
   }
 
   /** The platform. */
@@ -88,9 +90,9 @@ export class PlannedWorkload {
     };
   }
 
-  /** The mechanism and its supported operations. */
+  /** The renderer's name and its supported operations. */
   public get mechanism(): MechanismPlan {
-    const { name, operations, operationsOf } = this.operatedBy;
+    const { name, operations, operationsOf } = this.renderer;
     return { name, operations: operationsOf?.(this.base) ?? operations ?? this.base.operations ?? [] };
   }
 
@@ -101,9 +103,10 @@ export class PlannedWorkload {
 
   /** Adds a one-shot task. */
   public addTask(name: string, produce: () => TaskPlan): void {
-    const placed = () => withResolvedTokens(this.scope, { ...produce(), ...withoutUndefined({ pod: this.pods }) });
-    this.tasks.set(name, placed);
-    this.rendering.addTask(name, placed);
+    const produceWithPods = () =>
+      withResolvedTokens(this.scope, { ...produce(), ...withoutUndefined({ pod: this.pods }) });
+    this.tasks.set(name, produceWithPods);
+    this.rendering.addTask(name, produceWithPods);
   }
 
   /** Mounts a further Secret into the members of a component. */
@@ -118,9 +121,11 @@ export class PlannedWorkload {
 
   /** Adds mounts or variables to the pods of a component. */
   public changePods(componentName: string, change: (component: ComponentPlan) => ComponentPlan): void {
-    this.changed.set(
+    this.changedComponents.set(
       componentName,
-      change(this.changed.get(componentName) ?? this.base.components.find(({ name }) => name === componentName)!),
+      change(
+        this.changedComponents.get(componentName) ?? this.base.components.find(({ name }) => name === componentName)!,
+      ),
     );
     this.renderPods();
   }
@@ -133,7 +138,7 @@ export class PlannedWorkload {
     } finally {
       this.collectsChanges = false;
     }
-    if (this.changed.size + this.lateSecrets.size > 0) this.renderPods();
+    if (this.changedComponents.size + this.lateSecrets.size > 0) this.renderPods();
   }
 
   private renderPods(): void {
@@ -164,62 +169,69 @@ export class PlannedWorkload {
   }
 
   private createdSecrets(): SecretEntry[] {
-    const { plan, operatedBy, scope: owner } = this;
+    const { plan, renderer, scope: owner } = this;
     const { path } = owner.node;
     const sources = new Map<string, string>();
     for (const task of plan.tasks) {
       for (const name of task.createdSecrets ?? []) sources.set(name, `the ${task.name} Job of ${path}`);
     }
     // an operator that takes over the duty of a task creates its Secrets
-    for (const name of operatedBy.createdSecrets?.(plan) ?? []) sources.set(name, `the operator of ${path}`);
+    for (const name of renderer.createdSecrets?.(plan) ?? []) sources.set(name, `the operator of ${path}`);
     const { namespaceName } = plan;
     return [...sources].map(([name, source]) => ({ origin: 'generated', owner, source, namespaceName, name }));
   }
 
   /** cdk8s validates the whole app several times, so the result is cached until something changes. */
-  private findings(): string[] {
-    const threat = threatToNeighbours(this.scope, this.base);
-    if (threat) this.warnOnce(message(threat));
+  private validateCached(): string[] {
+    const deletionRisk = findPodDeletionRisk(this.scope, this.base);
+    if (deletionRisk) this.warnOnce(formatMessage(deletionRisk));
     const state = [this.conflicts.length, this.contents.length, this.principals.length, this.rendering.patches].join();
-    if (this.checked?.state !== state) this.checked = { state, errors: this.check() };
-    return this.checked.errors;
+    if (this.cachedValidation?.state !== state) this.cachedValidation = { state, errors: this.validate() };
+    return this.cachedValidation.errors;
   }
 
   /** The objects are only read back after a patch. Without patches they match the plan, as a test checks. */
   private readBack(): WorkloadPlan {
-    const read = this.rendering.readBack();
-    return { ...read, conflicts: [...read.conflicts, ...this.conflicts] };
+    const patchedPlan = this.rendering.readBack();
+    return { ...patchedPlan, conflicts: [...patchedPlan.conflicts, ...this.conflicts] };
   }
 
   /** Checks the plan against the rules, and also the objects if they were patched. */
-  private check(): string[] {
+  private validate(): string[] {
     const { path } = this.scope.node;
     const { plan } = this;
     const patchedPlan = this.rendering.patches === 0 ? plan : this.readBack();
-    const planned = verify(plan, path);
-    const rendered = patchedPlan === plan ? planned : verify(patchedPlan, path);
+    const planVerdict = verifyPlan(plan, path);
+    const patchedVerdict = patchedPlan === plan ? planVerdict : verifyPlan(patchedPlan, path);
     const unproven =
       this.base.unproven === undefined
         ? []
         : [
             `${path}: version: ${this.base.unproven} is not covered by this library's tests. Test it before you use it in production.`,
           ];
-    const needless = planned.warnings.filter((warning) => rendered.warnings.includes(warning));
-    const ofPlatform = [...admissionWarnings(plan), ...ownerWarnings(plan)].map((problem) =>
-      message({ path, ...problem }),
+    const ruleWarnings = planVerdict.warnings.filter((warning) => patchedVerdict.warnings.includes(warning));
+    const platformWarnings = [...admissionWarnings(plan), ...volumeOwnerWarnings(plan)].map((problem) =>
+      formatMessage({ path, ...problem }),
     );
-    const unlimited = unlimitedRiskWarnings(patchedPlan, path);
-    const sizes = checkSizes(this.scope);
+    const unlimitedRisks = unlimitedRiskWarnings(patchedPlan, path);
+    const sizes = validateObjectSizes(this.scope);
     // a patch may mount a volume
     const unpatchedPods = this.rendering.patches === 0 ? plan.components.flatMap(({ pod }) => pod ?? []) : [];
-    const unmounted = unmountedVolumes(path, unpatchedPods);
-    const warnings = [...unmounted, ...needless, ...unlimited, ...unproven, ...ofPlatform, ...sizes.warnings];
+    const unmounted = unmountedVolumeWarnings(path, unpatchedPods);
+    const warnings = [
+      ...unmounted,
+      ...ruleWarnings,
+      ...unlimitedRisks,
+      ...unproven,
+      ...platformWarnings,
+      ...sizes.warnings,
+    ];
     for (const warning of warnings) this.warnOnce(warning);
-    const patched = this.rendering.patchedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
-    const broken = rendered.errors
-      .filter((error) => !planned.errors.includes(error))
-      .map((error) => `${error} (after the patch of ${patched})`);
+    const patchedNames = this.rendering.patchedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ');
+    const patchErrors = patchedVerdict.errors
+      .filter((error) => !planVerdict.errors.includes(error))
+      .map((error) => `${error} (after the patch of ${patchedNames})`);
     // cdk8s adds the path
-    return [...planned.errors, ...broken, ...sizes.errors].map((error) => error.replace(`${path}: `, ''));
+    return [...planVerdict.errors, ...patchErrors, ...sizes.errors].map((error) => error.replace(`${path}: `, ''));
   }
 }

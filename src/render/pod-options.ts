@@ -1,8 +1,8 @@
-import { message, refuse, warningOnce } from '../core/guarantees/message';
+import { formatMessage, refuse, createWarnOnce } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { ComponentPlan, IdentityPlan, PodPlan, SitePlan, WorkloadPlan } from '../core/plan';
 import { AZURE_CLIENT_ID, AZURE_POD_LABELS } from '../core/platform/azure-identity';
-import { declareVersion } from '../core/platform/kubernetes-version';
+import { suggestDeclaringVersion } from '../core/platform/kubernetes-version';
 import { isNativeSidecar } from '../core/props/pod-spec';
 
 /* The options of `pods` that depend on the platform or on the rest of a component. They apply to built-in objects and to operators. */
@@ -14,7 +14,7 @@ type Warn = (warning: string) => void;
 
 /** Returns the plan with the user's cloud identity. @throws if the pods would be invalid */
 export function withPodOptions(path: string, plan: WorkloadPlan): WorkloadPlan {
-  const warn = warningOnce();
+  const warn = createWarnOnce();
   const components = plan.components.map((component) => {
     const { pod } = component;
     if (pod === undefined) return component;
@@ -23,13 +23,13 @@ export function withPodOptions(path: string, plan: WorkloadPlan): WorkloadPlan {
     warnOfStoreIdentity(path, component, warn);
     if (pod.cloudIdentity === undefined) return component;
     warnOfOtherCloud(path, plan.site, pod.cloudIdentity, warn);
-    return { ...component, identity: mergedIdentity(path, pod.cloudIdentity, component.identity) };
+    return { ...component, identity: mergeIdentities(path, pod.cloudIdentity, component.identity) };
   });
   return { ...plan, components };
 }
 
 /** Checks the additions to one kind of pods, after those of all sources were merged. @throws if the pods would be invalid */
-export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan, warn: Warn = warningOnce()): void {
+export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan, warn: Warn = createWarnOnce()): void {
   warnOfRegularSidecar(path, pod, warn);
   const native = pod.addedInitContainers?.find(isNativeSidecar);
   if (native && site.kubernetesMinor < MINOR_WITH_NATIVE_SIDECARS) {
@@ -38,7 +38,7 @@ export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan, warn:
       what: `native sidecar ${native.name}`,
       got: `Kubernetes 1.${site.kubernetesMinor}`,
       expected: `1.${MINOR_WITH_NATIVE_SIDECARS} or later`,
-      change: declareVersion(site.kubernetesMinor),
+      change: suggestDeclaringVersion(site.kubernetesMinor),
     });
   }
   const volumes = (pod.addedVolumes ?? []).map(({ name }) => name);
@@ -54,25 +54,25 @@ export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan, warn:
   }
 }
 
-/** Such a sidecar is not moved to the init containers, because it may have run, and the template of a Job can't change. */
+/** Warns of a native sidecar in `pods.sidecars`. It is not moved to the init containers, because the Job may have run already, and the template of a Job can't change. */
 function warnOfRegularSidecar(path: string, pod: PodPlan, warn: Warn): void {
   const sidecar = pod.sidecars?.find(isNativeSidecar);
   if (!sidecar) return;
   const problem = `${sidecar.name} has restartPolicy: 'Always', but here it is a regular container, which keeps a Job from ending`;
-  warn(message({ path, what: 'pods.sidecars', problem, change: 'move it to pods.addedInitContainers' }));
+  warn(formatMessage({ path, what: 'pods.sidecars', problem, change: 'move it to pods.addedInitContainers' }));
 }
 
 function warnOfHiddenData(path: string, { volumes = [], pod }: ComponentPlan, warn: Warn): void {
   const mounts: k8s.VolumeMount[] = pod?.addedVolumeMounts ?? [];
   for (const volume of volumes.filter(({ durable }) => durable)) {
-    const inside = mounts.find(({ mountPath }) => mountPath.startsWith(`${volume.path}/`));
-    if (!inside) continue;
+    const nestedMount = mounts.find(({ mountPath }) => mountPath.startsWith(`${volume.path}/`));
+    if (!nestedMount) continue;
     warn(
-      message({
+      formatMessage({
         path,
         what: 'pods.addedVolumeMounts',
-        problem: `${inside.mountPath} hides that folder of the persistent volume, so data in it may be lost`,
-        change: `mount ${inside.name} outside of ${volume.path}`,
+        problem: `${nestedMount.mountPath} hides that folder of the persistent volume, so data in it may be lost`,
+        change: `mount ${nestedMount.name} outside of ${volume.path}`,
       }),
     );
   }
@@ -82,7 +82,7 @@ function warnOfStoreIdentity(path: string, { identity, pod }: ComponentPlan, war
   if (pod?.existingServiceAccount === undefined || identity?.annotations === undefined) return;
   const annotations = Object.entries(identity.annotations).map((annotation) => annotation.join('='));
   warn(
-    message({
+    formatMessage({
       path,
       what: 'pods.existingServiceAccount',
       problem: `the library can't give the identity of the stores to the ServiceAccount ${pod.existingServiceAccount}`,
@@ -92,21 +92,21 @@ function warnOfStoreIdentity(path: string, { identity, pod }: ComponentPlan, war
 }
 
 function warnOfOtherCloud(path: string, site: SitePlan, { annotations = {} }: IdentityPlan, warn: Warn): void {
-  const known = site.identityAnnotations ?? [];
-  if (known.length === 0 || known.some((key) => key in annotations)) return;
+  const platformKeys = site.identityAnnotations ?? [];
+  if (platformKeys.length === 0 || platformKeys.some((key) => key in annotations)) return;
   warn(
-    message({
+    formatMessage({
       path,
       what: 'pods.cloudIdentity',
       problem: `${site.platform} gives no identity for ${Object.keys(annotations).join(', ')}`,
-      change: `write the annotation ${known.join(' or ')}`,
+      change: `write the annotation ${platformKeys.join(' or ')}`,
     }),
   );
 }
 
-function mergedIdentity(path: string, own: IdentityPlan, ofStores: IdentityPlan = {}): IdentityPlan {
-  const annotations = { ...ofStores.annotations, ...own.annotations };
-  for (const [key, value] of Object.entries(ofStores.annotations ?? {})) {
+function mergeIdentities(path: string, declared: IdentityPlan, storeIdentity: IdentityPlan = {}): IdentityPlan {
+  const annotations = { ...storeIdentity.annotations, ...declared.annotations };
+  for (const [key, value] of Object.entries(storeIdentity.annotations ?? {})) {
     if (annotations[key] === value) continue;
     refuse({
       path,
@@ -117,6 +117,10 @@ function mergedIdentity(path: string, own: IdentityPlan, ofStores: IdentityPlan 
   }
   return {
     annotations,
-    podLabels: { ...(AZURE_CLIENT_ID in annotations && AZURE_POD_LABELS), ...ofStores.podLabels, ...own.podLabels },
+    podLabels: {
+      ...(AZURE_CLIENT_ID in annotations && AZURE_POD_LABELS),
+      ...storeIdentity.podLabels,
+      ...declared.podLabels,
+    },
   };
 }

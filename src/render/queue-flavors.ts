@@ -14,17 +14,17 @@ type Placement = Pick<k8s.PodSpec, 'affinity' | 'nodeSelector' | 'tolerations'>;
 type Labels = Record<string, string>;
 
 /** A Job or a custom resource with pod templates. */
-interface Work {
+interface QueuedObject {
   readonly metadata?: Pick<k8s.ObjectMeta, 'annotations'>;
   readonly spec?: unknown;
 }
 
 /** Returns the work in a form that can be applied again after its admission. If the flavors are unknown, it is only annotated. */
-export function withFlavors<T extends Work>(path: string, plan: WorkloadPlan, work: T): T {
+export function withFlavors<T extends QueuedObject>(path: string, plan: WorkloadPlan, work: T): T {
   const { flavors, annotationsIfOverwritten } = plan.queue ?? {};
-  if (flavors) return { ...work, spec: mapPodSpecs(work.spec, (pod) => flavoredPlacement(path, plan, pod)) };
-  const isPlaced = ({ nodeSelector, tolerations }: Placement) => Boolean(nodeSelector ?? tolerations);
-  if (!annotationsIfOverwritten || !podSpecsIn(work.spec).some(isPlaced)) return work;
+  if (flavors) return { ...work, spec: mapPodSpecs(work.spec, (pod) => placementForFlavors(path, plan, pod)) };
+  const hasPlacement = ({ nodeSelector, tolerations }: Placement) => Boolean(nodeSelector ?? tolerations);
+  if (!annotationsIfOverwritten || !podSpecsIn(work.spec).some(hasPlacement)) return work;
   const annotations = { ...work.metadata?.annotations, ...annotationsIfOverwritten };
   return { ...work, metadata: { ...work.metadata, annotations } };
 }
@@ -33,10 +33,10 @@ export function withFlavors<T extends Work>(path: string, plan: WorkloadPlan, wo
  * Returns a placement that no declared flavor changes.
  * @throws if all flavors contradict the node selector
  */
-export function flavoredPlacement(path: string, { queue }: WorkloadPlan, placement: Placement): Placement {
+export function placementForFlavors(path: string, { queue }: WorkloadPlan, placement: Placement): Placement {
   if (!queue?.flavors?.length) return placement;
   const { nodeSelector, tolerations } = placement;
-  const flavors = queue.flavors.filter((flavor) => fits(flavor, nodeSelector));
+  const flavors = queue.flavors.filter((flavor) => flavorMatchesSelector(flavor, nodeSelector));
   if (flavors.length === 0) {
     refuse({
       path,
@@ -47,38 +47,42 @@ export function flavoredPlacement(path: string, { queue }: WorkloadPlan, placeme
   }
   return {
     ...placement,
-    ...(nodeSelector && selectedNodes(placement.affinity, nodeSelector, flavors)),
-    tolerations: tolerations && withTolerationsOf(flavors, tolerations),
+    ...(nodeSelector && nodeSelectionForFlavors(placement.affinity, nodeSelector, flavors)),
+    tolerations: tolerations && withFlavorTolerations(flavors, tolerations),
   };
 }
 
 /** Returns the keys of the work's tolerations that are lost if those of a declared flavor replace them. */
-export function replacedTolerations(flavors: QueueFlavor[], work: Work): string[] {
+export function lostTolerationKeys(flavors: QueueFlavor[], work: QueuedObject): string[] {
   const lost = podSpecsIn(work.spec).flatMap(({ nodeSelector, tolerations = [] }) =>
     flavors
-      .filter((flavor) => fits(flavor, nodeSelector) && flavor.tolerations?.length)
-      .flatMap((flavor) => tolerations.filter((one) => !includes(flavor.tolerations!.map(toleration), one))),
+      .filter((flavor) => flavorMatchesSelector(flavor, nodeSelector) && flavor.tolerations?.length)
+      .flatMap((flavor) => tolerations.filter((one) => !hasToleration(flavor.tolerations!.map(toleration), one))),
   );
   return [...new Set(lost.map(({ key }) => key ?? 'all taints'))];
 }
 
-function includes(tolerations: k8s.Toleration[], wanted: k8s.Toleration): boolean {
+function hasToleration(tolerations: k8s.Toleration[], wanted: k8s.Toleration): boolean {
   return tolerations.some((one) => sortedJson(one) === sortedJson(wanted));
 }
 
-function fits({ nodeLabels = {} }: QueueFlavor, selector: Labels = {}): boolean {
+function flavorMatchesSelector({ nodeLabels = {} }: QueueFlavor, selector: Labels = {}): boolean {
   return Object.entries(selector).every(([key, value]) => (nodeLabels[key] ?? value) === value);
 }
 
-/** If the merged selector depends on the flavor, the field is left to the queue, and a node affinity selects the same nodes. */
-function selectedNodes(affinity: k8s.Affinity | undefined, selector: Labels, flavors: QueueFlavor[]): Placement {
+/** Returns the node selector merged with the flavors' labels. If the result depends on the flavor, the field is left to the queue, and a node affinity selects the same nodes. */
+function nodeSelectionForFlavors(
+  affinity: k8s.Affinity | undefined,
+  selector: Labels,
+  flavors: QueueFlavor[],
+): Placement {
   const merged = flavors.map(({ nodeLabels }) => ({ ...selector, ...nodeLabels }));
   if (merged.every((one) => sortedJson(one) === sortedJson(merged[0]))) return { nodeSelector: merged[0] };
-  return { nodeSelector: undefined, affinity: requiringLabels(affinity, selector) };
+  return { nodeSelector: undefined, affinity: withRequiredNodeLabels(affinity, selector) };
 }
 
 /** A node must match one of the terms, so each term gets the labels. */
-function requiringLabels(affinity: k8s.Affinity | undefined, labels: Labels): k8s.Affinity {
+function withRequiredNodeLabels(affinity: k8s.Affinity | undefined, labels: Labels): k8s.Affinity {
   const required = Object.keys(labels)
     .sort()
     .map((key): k8s.NodeSelectorRequirement => ({ key, operator: 'In', values: [labels[key]] }));
@@ -94,10 +98,10 @@ function requiringLabels(affinity: k8s.Affinity | undefined, labels: Labels): k8
 }
 
 /** Appends the missing tolerations, as the queue would. */
-function withTolerationsOf(flavors: QueueFlavor[], declared: k8s.Toleration[]): k8s.Toleration[] {
-  const all = [...declared];
+function withFlavorTolerations(flavors: QueueFlavor[], declared: k8s.Toleration[]): k8s.Toleration[] {
+  const merged = [...declared];
   for (const added of flavors.flatMap(({ tolerations = [] }) => tolerations.map(toleration))) {
-    if (!includes(all, added)) all.push(added);
+    if (!hasToleration(merged, added)) merged.push(added);
   }
-  return all;
+  return merged;
 }

@@ -5,16 +5,16 @@ import { WorkloadPlan } from '../core/plan';
 export function queueLabels(path: string, { queue }: WorkloadPlan, kind: string): Record<string, string> {
   if (queue === undefined) return {};
   if (!queue.kinds.includes(kind)) {
-    const told = queue.addedBy?.[kind];
+    const enablingProp = queue.addedBy?.[kind];
     refuse({
       path,
       what: 'queue',
       got: `${kind} in ${queue.name}, a queue of ${queue.keptBy}`,
       expected: `a kind that ${queue.keptBy} can suspend: ${queue.kinds.join(', ') || 'none'}`,
       change:
-        told === undefined
+        enablingProp === undefined
           ? 'remove the queue, or use another controller'
-          : `write ${told} where ${queue.keptBy} is declared, or remove the queue`,
+          : `write ${enablingProp} where ${queue.keptBy} is declared, or remove the queue`,
     });
   }
   return queue.labels ?? {};

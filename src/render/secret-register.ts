@@ -1,8 +1,8 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { message, Problem, warningOnce } from '../core/guarantees/message';
-import { indexed, once } from '../core/manifests/once';
-import { at, keysOf, mapOf } from '../core/manifests/value';
+import { formatMessage, Problem, createWarnOnce } from '../core/guarantees/message';
+import { groupByKeys, memoize } from '../core/manifests/once';
+import { at, unionOfKeys, asMap } from '../core/manifests/value';
 
 /** A Secret, or one of its keys, with the source of its content. */
 export interface SecretEntry {
@@ -33,10 +33,10 @@ type SecretName = Pick<SecretEntry, 'namespaceName' | 'name'>;
 class SecretRegister {
   private readonly entries = new Map<string, SecretEntry[]>();
   private readonly lateEntries: (() => SecretEntry[])[] = [];
-  private readonly warnOnce = warningOnce();
+  private readonly warnOnce = createWarnOnce();
 
   public add(entry: SecretEntry): void {
-    this.entries.set(idOf(entry), [...(this.entries.get(idOf(entry)) ?? []), entry]);
+    this.entries.set(secretId(entry), [...(this.entries.get(secretId(entry)) ?? []), entry]);
   }
 
   /** Adds entries that are only complete at synthesis. */
@@ -46,17 +46,17 @@ class SecretRegister {
 
   /** Returns the first cluster with a grant that writes to a Secret. */
   public firstGrantor(secret: SecretName): IConstruct | undefined {
-    return this.entries.get(idOf(secret))?.find(({ origin }) => origin === 'granted')?.owner;
+    return this.entries.get(secretId(secret))?.find(({ origin }) => origin === 'granted')?.owner;
   }
 
   /** Warns once of each pair of sources that collide. `objects`: all objects of the app. */
   public warnOfCollisions(objects: ApiObject[]): void {
-    const all = [
+    const allEntries = [
       ...this.lateEntries.flatMap((produce) => produce()),
-      ...objects.flatMap(declaredBy),
+      ...objects.flatMap(readSecretEntries),
       ...[...this.entries.values()].flat(),
     ];
-    for (const entries of indexed(all, (entry) => [idOf(entry)]).values()) {
+    for (const entries of groupByKeys(allEntries, (entry) => [secretId(entry)]).values()) {
       entries.forEach((entry, position) => {
         for (const earlier of entries.slice(0, position)) this.report(findCollision(earlier, entry));
       });
@@ -64,23 +64,23 @@ class SecretRegister {
   }
 
   private report(collision?: Problem): void {
-    if (collision) this.warnOnce(message(collision));
+    if (collision) this.warnOnce(formatMessage(collision));
   }
 }
 
-const registers = once<SecretRegister, IConstruct>(() => new SecretRegister());
+const registers = memoize<SecretRegister, IConstruct>(() => new SecretRegister());
 
 /** Returns the register of a construct's app. */
 export function secretRegister(scope: IConstruct): SecretRegister {
   return registers(scope.node.root);
 }
 
-function idOf({ namespaceName, name }: SecretName): string {
+function secretId({ namespaceName, name }: SecretName): string {
   return `${namespaceName}/${name}`;
 }
 
-/** Returns the Secret that an object is, or that a controller creates for it. */
-function declaredBy(object: ApiObject): SecretEntry[] {
+/** Returns the entries for an object that is a Secret, or for which a controller creates one. */
+function readSecretEntries(object: ApiObject): SecretEntry[] {
   const entry = (origin: SecretEntry['origin'], name: string, key?: string): SecretEntry => {
     const source = `the ${object.kind} ${object.node.path}`;
     return { origin, owner: object, source, namespaceName: object.metadata.namespace ?? '', name, key };
@@ -90,14 +90,14 @@ function declaredBy(object: ApiObject): SecretEntry[] {
       return [entry('generated', at(object.toJson(), 'spec', 'secretName'))];
     case 'core/Secret': {
       const { data, stringData } = object.toJson();
-      return keysOf(mapOf(data), mapOf(stringData)).map((key) => entry('supplied', object.name, key));
+      return unionOfKeys(asMap(data), asMap(stringData)).map((key) => entry('supplied', object.name, key));
     }
     case 'bitnami.com/SealedSecret': {
-      const keys = Object.keys(mapOf(at(object.toJson(), 'spec', 'encryptedData')));
+      const keys = Object.keys(asMap(at(object.toJson(), 'spec', 'encryptedData')));
       return keys.map((key) => entry('supplied', object.name, key));
     }
     case 'external-secrets.io/ExternalSecret': {
-      const { name = object.name, creationPolicy } = mapOf(at(object.toJson(), 'spec', 'target'));
+      const { name = object.name, creationPolicy } = asMap(at(object.toJson(), 'spec', 'target'));
       const isOurs = object.metadata.getLabel('app.kubernetes.io/managed-by') === 'cdk8s-data';
       // the grant has registered the keys of such a copy
       const copiesGrantedKeys = isOurs && name !== object.name;
@@ -115,7 +115,7 @@ function findCollision(first: SecretEntry, second: SecretEntry): Problem | undef
   if (first.origin === 'supplied' || second.origin === 'supplied') return undefined;
   return {
     path: second.owner.node.path,
-    what: `Secret ${idOf(second)}`,
+    what: `Secret ${secretId(second)}`,
     problem: `${first.source} and ${second.source} both create it, so the clients of one get the other's credentials`,
     change:
       'rename the user with addUser(), or rename a construct that is not installed yet. ' +
@@ -124,12 +124,12 @@ function findCollision(first: SecretEntry, second: SecretEntry): Problem | undef
 }
 
 function findGrantCollision(grant: SecretEntry, other: SecretEntry): Problem | undefined {
-  const place = { path: grant.owner.node.path, what: `Secret ${idOf(grant)}` };
+  const location = { path: grant.owner.node.path, what: `Secret ${secretId(grant)}` };
   const sameCluster = grant.owner === other.owner;
   if (other.key === undefined) {
     if (sameCluster && grant.besideOwnPassword) return undefined;
     return {
-      ...place,
+      ...location,
       problem: `${grant.source} writes to it, but it belongs to ${other.source}, so keys can be overwritten or exposed`,
       change: 'use another secret.name in the grant',
     };
@@ -137,7 +137,7 @@ function findGrantCollision(grant: SecretEntry, other: SecretEntry): Problem | u
   // a cluster itself refuses two grants with different values
   if (other.key !== grant.key || (sameCluster && other.origin === 'granted')) return undefined;
   return {
-    ...place,
+    ...location,
     problem: `${grant.source} overwrites the key ${grant.key}, which ${other.source} also provides`,
     change: 'use another key, secret.name or user in the grant',
   };

@@ -1,20 +1,20 @@
 import { Lazy } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { fromLiteral } from './builtin/command';
-import { message } from '../core/guarantees/message';
+import { unescapeDollars } from './builtin/command';
+import { formatMessage } from '../core/guarantees/message';
 import { Verdict } from '../core/guarantees/verify';
 import { annotationOf, KubeObject } from '../core/manifests/kube-object';
 import {
   annotationBytes,
-  asksForServerSideApply,
+  hasServerSideApplyOption,
   dataBytes,
   fitsClientSideApply,
-  MOST_ANNOTATIONS,
-  MOST_DATA,
+  MAX_ANNOTATION_BYTES,
+  MAX_DATA_BYTES,
   objectBytes,
   SYNC_OPTIONS,
 } from '../core/manifests/size';
-import { Fields, isMap, mapsOf } from '../core/manifests/value';
+import { Fields, isMap, asMaps } from '../core/manifests/value';
 import { PlannedObject } from '../core/manifests/write/planned-object';
 import { MIB } from '../core/props/bytes';
 
@@ -27,20 +27,24 @@ interface Limit {
 }
 
 /** MAX_ARG_STRLEN with pages of 4 KiB, without the closing null byte: execve(2). */
-const ONE_STRING: Limit = { bytes: 128 * 1024 - 1, effect: "Linux can't start the container" };
+const EXEC_STRING_LIMIT: Limit = { bytes: 128 * 1024 - 1, effect: "Linux can't start the container" };
 /** A quarter of the default stack limit: execve(2). */
-const ALL_STRINGS: Limit = { bytes: 2 * MIB, effect: "by default Linux can't start the container", configurable: true };
-const DATA: Limit = { bytes: MOST_DATA, effect: 'the API server refuses it' };
-const ANNOTATIONS: Limit = { bytes: MOST_ANNOTATIONS, effect: 'the API server refuses it' };
+const EXEC_TOTAL_LIMIT: Limit = {
+  bytes: 2 * MIB,
+  effect: "by default Linux can't start the container",
+  configurable: true,
+};
+const DATA_LIMIT: Limit = { bytes: MAX_DATA_BYTES, effect: 'the API server refuses it' };
+const ANNOTATIONS_LIMIT: Limit = { bytes: MAX_ANNOTATION_BYTES, effect: 'the API server refuses it' };
 /** The default of etcd's --max-request-bytes. */
-const STORED: Limit = { bytes: 1.5 * MIB, effect: 'etcd may refuse it', configurable: true };
+const ETCD_LIMIT: Limit = { bytes: 1.5 * MIB, effect: 'etcd may refuse it', configurable: true };
 /** MaxRequestBodyBytes in pkg/server/config.go of k8s.io/apiserver. */
-const REQUEST: Limit = { bytes: 3 * MIB, effect: 'the API server refuses it' };
+const API_REQUEST_LIMIT: Limit = { bytes: 3 * MIB, effect: 'the API server refuses it' };
 
 /** Shorter objects are within all limits, because a character has at most 3 bytes in UTF-8, and 6 in JSON. */
-const SAFE_LENGTH = MOST_ANNOTATIONS / 6 - 1000;
+const SAFE_LENGTH = MAX_ANNOTATION_BYTES / 6 - 1000;
 
-const SHRINK =
+const SHRINK_REMEDY =
   'move large values of your own into an image or into a ConfigMap of pods.mounts. ' +
   'If it lists topics, databases, users or connectors, declare the newest in a second cluster';
 
@@ -52,29 +56,31 @@ interface Measurement {
 }
 
 /** Compares the objects of a workload with the limits of Linux and Kubernetes. */
-export function checkSizes(workload: IConstruct): Verdict {
+export function validateObjectSizes(workload: IConstruct): Verdict {
   const verdict: Verdict = { errors: [], warnings: [] };
   for (const object of workload.node.findAll()) {
-    if (!isPlanned(object) || textLength(object.content()) < SAFE_LENGTH) continue;
+    if (!isPlannedObject(object) || textLength(object.content()) < SAFE_LENGTH) continue;
     const manifest: KubeObject = object.toJson();
-    const place = { path: workload.node.path, what: `${object.kind} ${object.plainName}` };
-    const exceeded = measure(manifest).filter(({ bytes, limit }) => bytes > limit.bytes);
+    const location = { path: workload.node.path, what: `${object.kind} ${object.plainName}` };
+    const exceeded = measureManifest(manifest).filter(({ bytes, limit }) => bytes > limit.bytes);
     for (const { part, bytes, limit } of exceeded) {
-      const problem = `the size of ${part} is ${inBytes(bytes)}, and ${limit.effect} above ${inBytes(limit.bytes)}`;
-      (limit.configurable ? verdict.warnings : verdict.errors).push(message({ ...place, problem, change: SHRINK }));
+      const problem = `the size of ${part} is ${formatByteCount(bytes)}, and ${limit.effect} above ${formatByteCount(limit.bytes)}`;
+      (limit.configurable ? verdict.warnings : verdict.errors).push(
+        formatMessage({ ...location, problem, change: SHRINK_REMEDY }),
+      );
     }
     // the library's own annotation does not show that the user applies on the server
-    const confirmed = asksForServerSideApply(manifest) && !(SYNC_OPTIONS in object.renderedAnnotations);
-    if (exceeded.every(({ limit }) => limit.configurable) && !confirmed && !fitsClientSideApply(manifest)) {
-      const problem = `with ${inBytes(objectBytes(manifest))} it does not fit into the annotation of client-side apply`;
-      verdict.warnings.push(message({ ...place, problem, change: serverSideFix(object, manifest) }));
+    const userAppliesServerSide = hasServerSideApplyOption(manifest) && !(SYNC_OPTIONS in object.renderedAnnotations);
+    if (exceeded.every(({ limit }) => limit.configurable) && !userAppliesServerSide && !fitsClientSideApply(manifest)) {
+      const problem = `with ${formatByteCount(objectBytes(manifest))} it does not fit into the annotation of client-side apply`;
+      verdict.warnings.push(formatMessage({ ...location, problem, change: serverSideApplyRemedy(object, manifest) }));
     }
   }
   return verdict;
 }
 
 /** cdk8s makes instanceof true for every ApiObject. */
-function isPlanned(construct: IConstruct): construct is PlannedObject {
+function isPlannedObject(construct: IConstruct): construct is PlannedObject {
   return PlannedObject.prototype.isPrototypeOf(construct);
 }
 
@@ -89,17 +95,23 @@ function textLength(value: unknown): number {
   return length;
 }
 
-function measure(manifest: KubeObject): Measurement[] {
-  if (['ConfigMap', 'Secret'].includes(manifest.kind) && dataBytes(manifest) > DATA.bytes) {
-    return [{ part: 'its data', bytes: dataBytes(manifest), limit: DATA }];
+function measureManifest(manifest: KubeObject): Measurement[] {
+  if (['ConfigMap', 'Secret'].includes(manifest.kind) && dataBytes(manifest) > DATA_LIMIT.bytes) {
+    return [{ part: 'its data', bytes: dataBytes(manifest), limit: DATA_LIMIT }];
   }
   const bytes = objectBytes(manifest);
-  const measurements: Measurement[] = [{ part: 'the object', bytes, limit: bytes > REQUEST.bytes ? REQUEST : STORED }];
+  const measurements: Measurement[] = [
+    { part: 'the object', bytes, limit: bytes > API_REQUEST_LIMIT.bytes ? API_REQUEST_LIMIT : ETCD_LIMIT },
+  ];
   // custom resources have their containers and templates in many places
   for (const fields of nestedMaps(manifest)) {
-    measurements.push(...measureProcess(fields));
+    measurements.push(...measureEnvAndArgs(fields));
     if (isMap(fields.annotations)) {
-      measurements.push({ part: 'its annotations', bytes: annotationBytes(fields.annotations), limit: ANNOTATIONS });
+      measurements.push({
+        part: 'its annotations',
+        bytes: annotationBytes(fields.annotations),
+        limit: ANNOTATIONS_LIMIT,
+      });
     }
   }
   return measurements;
@@ -111,11 +123,11 @@ function nestedMaps(value: unknown): Fields[] {
 }
 
 /** Measures the variables and arguments in a map, if it describes a container. */
-function measureProcess({ name, env, envVars, command = [], args = [] }: Fields): Measurement[] {
+function measureEnvAndArgs({ name, env, envVars, command = [], args = [] }: Fields): Measurement[] {
   const strings: Measurement[] = [];
   const add = (part: string, text: string) =>
-    strings.push({ part, bytes: Buffer.byteLength(fromLiteral(text)), limit: ONE_STRING });
-  for (const variable of mapsOf(env ?? envVars)) {
+    strings.push({ part, bytes: Buffer.byteLength(unescapeDollars(text)), limit: EXEC_STRING_LIMIT });
+  for (const variable of asMaps(env ?? envVars)) {
     add(`the variable ${variable.name}`, `${variable.name}=${variable.value ?? ''}`);
   }
   // an operator may pass other `args` than those of a named container in a file
@@ -125,11 +137,11 @@ function measureProcess({ name, env, envVars, command = [], args = [] }: Fields)
   if (strings.length === 0) return [];
   // each string also needs a null byte and a pointer
   const bytes = strings.reduce((sum, string) => sum + string.bytes + 1 + 8, 0);
-  return [...strings, { part: "a container's variables and arguments", bytes, limit: ALL_STRINGS }];
+  return [...strings, { part: "a container's variables and arguments", bytes, limit: EXEC_TOTAL_LIMIT }];
 }
 
-function serverSideFix({ kind, plainName }: PlannedObject, manifest: KubeObject): string {
-  if (asksForServerSideApply(manifest)) return 'use kubectl apply --server-side, as Argo CD and Flux do for it';
+function serverSideApplyRemedy({ kind, plainName }: PlannedObject, manifest: KubeObject): string {
+  if (hasServerSideApplyOption(manifest)) return 'use kubectl apply --server-side, as Argo CD and Flux do for it';
   const options = [annotationOf(manifest, SYNC_OPTIONS), 'ServerSideApply=true'].filter(Boolean).join(',');
   return (
     'use kubectl apply --server-side. For Argo CD, and to end this warning, write ' +
@@ -137,6 +149,6 @@ function serverSideFix({ kind, plainName }: PlannedObject, manifest: KubeObject)
   );
 }
 
-function inBytes(bytes: number): string {
+function formatByteCount(bytes: number): string {
   return `${bytes.toLocaleString('en')} bytes`;
 }

@@ -1,6 +1,6 @@
 import { refuse } from '../core/guarantees/message';
 import { ComponentPlan, Failure, WorkloadPlan } from '../core/plan';
-import { selectsSpotNodes, staying } from '../core/props/nodes';
+import { selectsSpotNodes, withDoNotDisrupt } from '../core/props/nodes';
 
 /*
  * The option `steadyNodes` of a platform. A cloud reclaims several spot nodes at once and ignores disruption budgets, while the guarantees count on one
@@ -8,26 +8,26 @@ import { selectsSpotNodes, staying } from '../core/props/nodes';
  * https://karpenter.sh/docs/concepts/disruption/
  */
 
-/** Returns the plan in which pods with data avoid spot nodes, and those without a standby also Karpenter's consolidation. */
-export function onSteadyNodes(path: string, plan: WorkloadPlan): WorkloadPlan {
+/** Returns the plan in which pods with data avoid spot nodes. Those without a standby are also exempt from Karpenter's consolidation. */
+export function withSteadyNodes(path: string, plan: WorkloadPlan): WorkloadPlan {
   if (!plan.site.steadyNodes) return plan;
   return {
     ...plan,
     components: plan.components.map((component) =>
-      needsSteadyNodes(plan, component) ? steady(path, plan, component) : component,
+      needsSteadyNodes(plan, component) ? steadyComponent(path, plan, component) : component,
     ),
   };
 }
 
 /** A cache without a volume and without guarantees may be lost at any time. Workers of streams and jobs have their state elsewhere. */
 function needsSteadyNodes({ groups, promise }: WorkloadPlan, { name, volumes = [] }: ComponentPlan): boolean {
-  const promises =
+  const hasGuarantees =
     promise.survives !== Failure.NONE || promise.keepsAcknowledgedWrites || promise.servesDuringMaintenance;
   const holdsData = groups.some(({ holdsState, components }) => holdsState && components.includes(name));
-  return holdsData && (promises || volumes.some(({ durable }) => durable));
+  return holdsData && (hasGuarantees || volumes.some(({ durable }) => durable));
 }
 
-function steady(path: string, { site, budgets }: WorkloadPlan, component: ComponentPlan): ComponentPlan {
+function steadyComponent(path: string, { site, budgets }: WorkloadPlan, component: ComponentPlan): ComponentPlan {
   const { name, replicas, pod } = component;
   if (selectsSpotNodes(site, pod)) {
     refuse({
@@ -38,5 +38,5 @@ function steady(path: string, { site, budgets }: WorkloadPlan, component: Compon
     });
   }
   const evictedInTurns = replicas > 1 && budgets.some(({ components }) => components.includes(name));
-  return { ...component, steady: true, ...(!evictedInTurns && { pod: staying(pod) }) };
+  return { ...component, steady: true, ...(!evictedInTurns && { pod: withDoNotDisrupt(pod) }) };
 }

@@ -1,12 +1,12 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { sharedFiles } from './file-names';
+import { findFileCollisions } from './file-names';
 import { secretRegister } from './secret-register';
-import { Complaint, message, warn } from '../core/guarantees/message';
+import { InvalidValue, formatMessage, warn } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { PlainObject } from '../core/manifests/write/plain-object';
 import type { PlannedObject } from '../core/manifests/write/planned-object';
-import { keepTexts } from '../core/manifests/write/yaml-texts';
+import { enableSafeYamlQuoting } from '../core/manifests/write/yaml-texts';
 import { Platform } from '../core/platform/platform';
 
 /** The declaration from which the names of a workload's objects follow, for messages. */
@@ -33,59 +33,66 @@ interface SharedNaming {
 }
 
 /** Two objects with the same name. */
-interface Twice {
+interface NameCollision {
   readonly first: ApiObject;
   readonly second: ApiObject;
   readonly name: string;
 }
 
 /** The errors, by the construct that reports them. */
-type Found = Map<IConstruct, string[]>;
+type ErrorsByConstruct = Map<IConstruct, string[]>;
 
-const watched = new WeakSet<IConstruct>();
+const validatedApps = new WeakSet<IConstruct>();
 const namings = new WeakMap<IConstruct, Naming>();
 /** The errors of an app, and its number of objects when they were found. */
-const known = new WeakMap<IConstruct, { readonly objects: number; readonly found: Found }>();
+const errorCache = new WeakMap<IConstruct, { readonly objects: number; readonly found: ErrorsByConstruct }>();
 
 /**
  * Finds objects with the same kind, namespace and name. They would overwrite each other when they are applied, and cdk8s does not notice.
  * The check runs once for the whole app, because a check per workload would make synthesis quadratic.
  * `naming`: the declaration that must change if all objects of a workload have conflicting names.
  */
-export function watchNames(scope: IConstruct, naming?: Naming): void {
+export function addUniqueNameValidation(scope: IConstruct, naming?: Naming): void {
   const root = scope.node.root;
-  keepTexts(scope);
+  enableSafeYamlQuoting(scope);
   if (naming) {
     namings.set(scope, naming);
-    known.delete(root);
+    errorCache.delete(root);
     // cdk8s validates the app before its workloads, so they need not count its objects again
-    scope.node.addValidation({ validate: () => (known.get(root)?.found ?? foundBefore(root)).get(scope) ?? [] });
+    scope.node.addValidation({
+      validate: () => (errorCache.get(root)?.found ?? cachedCollisionErrors(root)).get(scope) ?? [],
+    });
   }
-  if (watched.has(root)) return;
-  watched.add(root);
-  root.node.addValidation({ validate: () => foundBefore(root).get(root) ?? [] });
+  if (validatedApps.has(root)) return;
+  validatedApps.add(root);
+  root.node.addValidation({ validate: () => cachedCollisionErrors(root).get(root) ?? [] });
 }
 
 /** cdk8s validates the app several times. The result is reused until constructs are added to a chart. */
-function foundBefore(root: IConstruct): Found {
-  const objects = count(root);
-  let last = known.get(root);
-  if (last?.objects !== objects) {
-    last = { objects, found: duplicates(root) };
-    known.set(root, last);
+function cachedCollisionErrors(root: IConstruct): ErrorsByConstruct {
+  const objects = countTopLevelConstructs(root);
+  let cached = errorCache.get(root);
+  if (cached?.objects !== objects) {
+    cached = { objects, found: findCollisionErrors(root) };
+    errorCache.set(root, cached);
   }
-  return last!.found;
+  return cached!.found;
 }
 
-/** Returns the constructs directly below the charts. Each declaration adds some. */
-function count(scope: IConstruct): number {
-  return scope.node.children.reduce((sum, child) => sum + 1 + (Chart.isChart(child) ? count(child) : 0), 0);
+/** Counts the charts and the constructs directly below them. Each declaration adds some. */
+function countTopLevelConstructs(scope: IConstruct): number {
+  return scope.node.children.reduce(
+    (sum, child) => sum + 1 + (Chart.isChart(child) ? countTopLevelConstructs(child) : 0),
+    0,
+  );
 }
 
-function duplicates(root: IConstruct): Found {
+/** Returns the errors for objects with the same name, output file or node port, and warns of Secrets that collide. */
+function findCollisionErrors(root: IConstruct): ErrorsByConstruct {
   const seen = new Map<string, ApiObject>();
-  const found: Found = new Map();
-  const say = (scope: IConstruct, text: string) => found.set(scope, [...new Set([...(found.get(scope) ?? []), text])]);
+  const errors: ErrorsByConstruct = new Map();
+  const addError = (scope: IConstruct, text: string) =>
+    errors.set(scope, [...new Set([...(errors.get(scope) ?? []), text])]);
   const ports = new NodePorts();
   for (const node of root.node.findAll()) {
     if (!ApiObject.isApiObject(node)) continue;
@@ -95,32 +102,33 @@ function duplicates(root: IConstruct): Found {
     const key = `${node.apiGroup}/${node.kind} ${node.metadata.namespace ?? ''}/${name}`;
     const first = seen.get(key);
     if (first) {
-      const twice = { first, second: node, name };
-      const owner = workloadOf(node);
+      const collision = { first, second: node, name };
+      const owner = findOwningWorkload(node);
       // cdk8s adds the path, except for the app, which has none
-      if (owner) say(owner, ofWorkload(owner, twice));
-      else say(root, message({ path: node.node.path, ...plain(twice) }));
+      if (owner) addError(owner, describeWorkloadCollision(owner, collision));
+      else addError(root, formatMessage({ path: node.node.path, ...duplicateNameComplaint(collision) }));
     } else {
       seen.set(key, node);
     }
   }
   // workloads with the same name also share all their Secrets
-  if (found.size === 0) secretRegister(root).warnOfCollisions([...seen.values()]);
+  if (errors.size === 0) secretRegister(root).warnOfCollisions([...seen.values()]);
   const reported = new Set<IConstruct>();
-  for (const { first, second, complaint } of sharedFiles(root, [...seen.values()])) {
-    const owner = workloadOf(second) ?? second;
+  for (const { first, second, complaint } of findFileCollisions(root, [...seen.values()])) {
+    const owner = findOwningWorkload(second) ?? second;
     if (reported.has(owner)) continue;
     reported.add(owner);
     const problem = { path: owner.node.path, ...complaint };
-    // A program may have run for long without one of its other objects. cdk8s makes instanceof true for every ApiObject.
-    if ([first, second].some((object) => PlainObject.prototype.isPrototypeOf(object))) say(root, message(problem));
+    // If neither object is the library's, this is only a warning, because the program may have run for a long time without the overwritten one. cdk8s makes instanceof true for every ApiObject.
+    if ([first, second].some((object) => PlainObject.prototype.isPrototypeOf(object)))
+      addError(root, formatMessage(problem));
     else warn(problem);
   }
   for (const { owner, complaint } of ports.complaints()) {
-    if (namings.has(owner)) say(owner, line(complaint));
-    else say(root, message({ path: owner.node.path, ...complaint }));
+    if (namings.has(owner)) addError(owner, messageWithoutPath(complaint));
+    else addError(root, formatMessage({ path: owner.node.path, ...complaint }));
   }
-  return found;
+  return errors;
 }
 
 interface ServiceWithPorts {
@@ -131,7 +139,7 @@ interface ServiceWithPorts {
 
 interface OwnedComplaint {
   readonly owner: IConstruct;
-  readonly complaint: Omit<Complaint, 'path'>;
+  readonly complaint: Omit<InvalidValue, 'path'>;
 }
 
 /**
@@ -150,23 +158,23 @@ class NodePorts {
     if (ports.length === 0) return;
     const platform = Platform._appliedTo(service);
     // a Service may use the same port for several protocols
-    const one = { service, owner: workloadOf(service) ?? service, ports: [...new Set(ports)] };
-    this.services.set(platform, [...(this.services.get(platform) ?? []), one]);
+    const entry = { service, owner: findOwningWorkload(service) ?? service, ports: [...new Set(ports)] };
+    this.services.set(platform, [...(this.services.get(platform) ?? []), entry]);
   }
 
   /** Reports one error for each workload, because overlapping port ranges are a single mistake. */
   public complaints(): OwnedComplaint[] {
     return [...this.services.values()].flatMap((services) => {
       const highest = Math.max(...services.flatMap(({ ports }) => ports));
-      const first = new Map<number, IConstruct>();
+      const ownerByPort = new Map<number, IConstruct>();
       const complaints = new Map<IConstruct, OwnedComplaint>();
       for (const { service, owner, ports } of services) {
         for (const port of ports) {
-          const other = first.get(port);
+          const other = ownerByPort.get(port);
           if (!other) {
-            first.set(port, owner);
+            ownerByPort.set(port, owner);
           } else if (!complaints.has(owner)) {
-            complaints.set(owner, { owner, complaint: samePort(port, other, highest, owner !== service) });
+            complaints.set(owner, { owner, complaint: nodePortComplaint(port, other, highest, owner !== service) });
           }
         }
       }
@@ -175,16 +183,21 @@ class NodePorts {
   }
 }
 
-function samePort(port: number, other: IConstruct, highest: number, declared: boolean): Omit<Complaint, 'path'> {
+function nodePortComplaint(
+  port: number,
+  other: IConstruct,
+  highest: number,
+  belongsToWorkload: boolean,
+): Omit<InvalidValue, 'path'> {
   return {
     what: `node port ${port}`,
     got: `a port that ${other.node.path} already uses`,
     expected: 'a port that no other Service of the Kubernetes cluster uses',
-    change: `use ports from ${highest + 1} on${declared ? ' (firstNodePort)' : ''}, or apply a Platform to each if they are in different Kubernetes clusters`,
+    change: `use ports from ${highest + 1} on${belongsToWorkload ? ' (firstNodePort)' : ''}, or apply a Platform to each if they are in different Kubernetes clusters`,
   };
 }
 
-function plain({ first, second: { kind, metadata }, name }: Twice) {
+function duplicateNameComplaint({ first, second: { kind, metadata }, name }: NameCollision) {
   return {
     what: 'name',
     got: `${kind} ${metadata.namespace ?? '(no namespace)'}/${name}, which already exists as ${first.node.path}`,
@@ -194,24 +207,24 @@ function plain({ first, second: { kind, metadata }, name }: Twice) {
 }
 
 /** Returns the workload that declared an object. */
-function workloadOf({ node }: IConstruct): IConstruct | undefined {
+function findOwningWorkload({ node }: IConstruct): IConstruct | undefined {
   return [...node.scopes].reverse().find((scope) => namings.has(scope));
 }
 
-/** If two workloads have the same name, all their objects conflict. This is reported once. */
-function ofWorkload(owner: IConstruct, twice: Twice): string {
+/** Returns the error for an object of a workload. If two workloads have the same name, all their objects conflict and get the same text, so it is reported once. */
+function describeWorkloadCollision(owner: IConstruct, collision: NameCollision): string {
   const {
     first,
     second: { kind, metadata },
     name,
-  } = twice;
+  } = collision;
   const { prop, change, shared } = namings.get(owner)!;
-  const other = workloadOf(first);
-  if (!other || other === owner) return line(plain(twice));
-  const { prop: others, shared: sharedThere } = namings.get(other)!;
-  if (others === prop) {
+  const other = findOwningWorkload(first);
+  if (!other || other === owner) return messageWithoutPath(duplicateNameComplaint(collision));
+  const { prop: otherProp, shared: otherShared } = namings.get(other)!;
+  if (otherProp === prop) {
     const got = `${prop} in ${metadata.namespace ?? '(no namespace)'}, which ${other.node.path} already has`;
-    return line({
+    return messageWithoutPath({
       what: 'name',
       got,
       expected: 'a unique name, because the names of all objects begin with it',
@@ -219,16 +232,17 @@ function ofWorkload(owner: IConstruct, twice: Twice): string {
     });
   }
   // names that consist of several parts can be equal by coincidence
-  if (shared === undefined || shared.work !== sharedThere?.work) return line({ ...plain(twice), change });
+  if (shared === undefined || shared.work !== otherShared?.work)
+    return messageWithoutPath({ ...duplicateNameComplaint(collision), change });
   if (kind === 'PersistentVolumeClaim') {
-    return line({
+    return messageWithoutPath({
       what: `PVC ${name}`,
       got: `different properties than in ${other.node.path}`,
       expected: 'the same size and class, or a PVC that is created only once',
       change: `use the same values here, or ${shared.claim(name)}`,
     });
   }
-  return line({
+  return messageWithoutPath({
     what: `${kind} ${name}`,
     got: `a different cloud identity than in ${other.node.path}`,
     expected: 'the same identity, because the pods of both use the same ServiceAccount',
@@ -236,6 +250,6 @@ function ofWorkload(owner: IConstruct, twice: Twice): string {
   });
 }
 
-function line(complaint: Omit<Complaint, 'path'>): string {
-  return message({ path: '', ...complaint }).slice(': '.length);
+function messageWithoutPath(complaint: Omit<InvalidValue, 'path'>): string {
+  return formatMessage({ path: '', ...complaint }).slice(': '.length);
 }

@@ -1,14 +1,14 @@
 import { IConstruct } from 'constructs';
-import { message, sentences, warn, warningOnce } from '../core/guarantees/message';
+import { formatMessage, formatProblemAndFix, warn, createWarnOnce } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
-import { itemsOf } from '../core/manifests/value';
+import { asItems } from '../core/manifests/value';
 import { PodPlan } from '../core/plan';
 
 /* Compares the mounts of pods with their volumes. This happens at synthesis, because grants and patches add both. */
 
 /** The pods of one template. */
-export interface MountingPods {
-  /** What creates them, for messages: `Job report-r1-driver`. */
+export interface PodVolumeUsage {
+  /** The object that creates the pods, for messages: `Job report-r1-driver`. */
   readonly owner: string;
   readonly containers: k8s.Container[];
   /** The names of their volumes. */
@@ -18,28 +18,30 @@ export interface MountingPods {
 }
 
 /** Returns the containers and the volumes of a pod spec. */
-export function mountsOf(spec: Partial<k8s.PodSpec> = {}): Pick<MountingPods, 'containers' | 'volumes'> {
+export function readContainersAndVolumes(
+  spec: Partial<k8s.PodSpec> = {},
+): Pick<PodVolumeUsage, 'containers' | 'volumes'> {
   return {
-    containers: [...itemsOf(spec.initContainers), ...itemsOf(spec.containers)],
-    volumes: itemsOf(spec.volumes).map(({ name }) => name),
+    containers: [...asItems(spec.initContainers), ...asItems(spec.containers)],
+    volumes: asItems(spec.volumes).map(({ name }) => name),
   };
 }
 
 /** Returns the containers that the user adds. */
 export function addedContainers(pod: PodPlan | undefined): k8s.Container[] {
-  return [...itemsOf(pod?.addedInitContainers), ...itemsOf(pod?.sidecars)];
+  return [...asItems(pod?.addedInitContainers), ...asItems(pod?.sidecars)];
 }
 
 /** Reports mounts without a volume when the scope is validated. */
-export function checkVolumeReferences(scope: IConstruct, produce: () => MountingPods[]): void {
-  const warnOnce = warningOnce();
+export function addVolumeMountValidation(scope: IConstruct, produce: () => PodVolumeUsage[]): void {
+  const warnOnce = createWarnOnce();
   const validate = () => {
     const errors: string[] = [];
     for (const pods of produce()) {
-      for (const { what, ...complaint } of missingVolumes(pods)) {
+      for (const { what, ...complaint } of missingVolumeProblems(pods)) {
         // cdk8s adds the path to errors
-        if (pods.isComplete) errors.push(`${what}: ${sentences(complaint)}`);
-        else warnOnce(message({ path: scope.node.path, what, ...complaint }));
+        if (pods.isComplete) errors.push(`${what}: ${formatProblemAndFix(complaint)}`);
+        else warnOnce(formatMessage({ path: scope.node.path, what, ...complaint }));
       }
     }
     return errors;
@@ -48,14 +50,14 @@ export function checkVolumeReferences(scope: IConstruct, produce: () => Mounting
 }
 
 /** Warns of mounts without a volume in an object that patches may still complete. */
-export function warnOfMissingVolumes(path: string, pods: Omit<MountingPods, 'isComplete'>): void {
-  for (const complaint of missingVolumes({ ...pods, isComplete: false })) warn({ path, ...complaint });
+export function warnOfMissingVolumes(path: string, pods: Omit<PodVolumeUsage, 'isComplete'>): void {
+  for (const complaint of missingVolumeProblems({ ...pods, isComplete: false })) warn({ path, ...complaint });
 }
 
-function missingVolumes({ owner, containers, volumes, isComplete }: MountingPods) {
+function missingVolumeProblems({ owner, containers, volumes, isComplete }: PodVolumeUsage) {
   const effect = isComplete ? '' : ", so they can't be created unless something else adds it";
   return containers.flatMap((container) =>
-    itemsOf(container.volumeMounts)
+    asItems(container.volumeMounts)
       .filter(({ name }) => !volumes.includes(name))
       .map(({ name }) => ({
         what: `container ${container.name} of ${owner}`,
@@ -65,20 +67,20 @@ function missingVolumes({ owner, containers, volumes, isComplete }: MountingPods
   );
 }
 
-/** Warns of added volumes that no container mounts. */
-export function unmountedVolumes(path: string, pods: PodPlan[]): string[] {
+/** Returns a warning for each added volume that no container mounts. */
+export function unmountedVolumeWarnings(path: string, pods: PodPlan[]): string[] {
   const mounts = pods.flatMap((pod) => [
-    ...itemsOf<k8s.VolumeMount>(pod.addedVolumeMounts),
+    ...asItems<k8s.VolumeMount>(pod.addedVolumeMounts),
     ...addedContainers(pod).flatMap(({ volumeMounts, volumeDevices }) => [
-      ...itemsOf(volumeMounts),
-      ...itemsOf(volumeDevices),
+      ...asItems(volumeMounts),
+      ...asItems(volumeDevices),
     ]),
   ]);
   return pods
-    .flatMap(({ addedVolumes }) => itemsOf<k8s.Volume>(addedVolumes))
+    .flatMap(({ addedVolumes }) => asItems<k8s.Volume>(addedVolumes))
     .filter((volume) => !mounts.some(({ name }) => name === volume.name))
     .map(({ name }) =>
-      message({
+      formatMessage({
         path,
         what: 'pods.addedVolumes',
         problem: `no container mounts the volume ${name}`,

@@ -5,7 +5,7 @@ interface DatabaseImage {
 }
 
 /** Names of images without their registry and folder, as the projects, Bitnami, Percona and operators publish them. */
-const NAMES: Record<string, string> = {
+const SYSTEM_BY_IMAGE_NAME: Record<string, string> = {
   'elasticsearch': 'elasticsearch',
   'etcd': 'etcd',
   'mariadb': 'mariadb',
@@ -31,11 +31,11 @@ const NAMES: Record<string, string> = {
 };
 
 /** Reads system and version from an image such as `docker.io/bitnami/postgresql:17.4.0-debian-12-r0`; undefined without a version in the tag. */
-export function databaseOf(image: unknown): DatabaseImage | undefined {
+export function parseDatabaseImage(image: unknown): DatabaseImage | undefined {
   const parts = typeof image === 'string' ? /^(?:.*\/)?([^/:@]+):([^/:@]+)(?:@.*)?$/.exec(image) : undefined;
-  if (!parts || !Object.hasOwn(NAMES, parts[1])) return undefined;
+  if (!parts || !Object.hasOwn(SYSTEM_BY_IMAGE_NAME, parts[1])) return undefined;
   const [, name, tag] = parts;
-  const system = NAMES[name];
+  const system = SYSTEM_BY_IMAGE_NAME[name];
   // extensions write their own version first, and that of PostgreSQL behind pg: 2.17.2-pg17
   const version =
     system === 'postgresql'

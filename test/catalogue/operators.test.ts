@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { App, Chart } from 'cdk8s';
 import { operatorsMarkdown } from '../../build/operators-md';
-import { CATALOGUE } from '../../src/catalogue/operators';
+import { OPERATOR_CATALOGUE } from '../../src/catalogue/operators';
 import { compareVersions } from '../../src/core/props/version';
-import { argoApplication, fluxRelease } from '../../src/operators/install/helm';
+import { argoHelmApplication, fluxRelease } from '../../src/operators/install/helm';
 import { Installation } from '../../src/operators/install/installation';
-import { isVersion, sourceOf } from '../../src/operators/vendor/entry';
+import { isVersion, findReleaseSource } from '../../src/operators/vendor/entry';
 import { BROOM } from '../operators/vendor/stand-ins';
 
 const ROOT = join(__dirname, '../..');
@@ -22,7 +22,7 @@ test('the code for vendored releases contains no names of operators', () => {
   }
 });
 
-describe.each(CATALOGUE.map((entry) => [entry.name, entry] as const))('%s', (name, entry) => {
+describe.each(OPERATOR_CATALOGUE.map((entry) => [entry.name, entry] as const))('%s', (name, entry) => {
   test('has a valid catalogue entry', () => {
     expect(name).toMatch(/^[a-z0-9-]+$/);
     expect([...entry.sources].sort((a, b) => compareVersions(b.since, a.since))).toEqual(entry.sources);
@@ -32,7 +32,11 @@ describe.each(CATALOGUE.map((entry) => [entry.name, entry] as const))('%s', (nam
     expect([...entry.definitions].sort()).toEqual(entry.definitions);
     expect(entry.proven.length).toBeGreaterThan(0);
     for (const version of entry.proven) {
-      expect([version, isVersion(version), sourceOf(entry, version)]).toEqual([version, true, expect.anything()]);
+      expect([version, isVersion(version), findReleaseSource(entry, version)]).toEqual([
+        version,
+        true,
+        expect.anything(),
+      ]);
     }
   });
 });
@@ -58,7 +62,7 @@ test('several pods of an operator without leader election are refused', () => {
     () =>
       new Installation(
         chart,
-        { ...BROOM, sources: [{ ...BROOM.sources[0], leastKubernetesMinor: 27 }] },
+        { ...BROOM, sources: [{ ...BROOM.sources[0], minKubernetesMinor: 27 }] },
         { version: '2.0.0', replicas: 2 },
         () => {
           throw new Error('too late');
@@ -73,7 +77,7 @@ describe('a chart from an https repository is installed', () => {
   const helm = { chart: BROOM.chart!, version: '2.0.0', name: 'broom', namespaceName: 'cleaning', values: { a: 1 } };
 
   test('by Argo CD', () => {
-    expect(argoApplication(helm, { namespaceName: 'argocd', project: 'default' }).spec.source).toEqual({
+    expect(argoHelmApplication(helm, { namespaceName: 'argocd', project: 'default' }).spec.source).toEqual({
       repoURL: 'https://charts.example.com',
       chart: 'broom',
       targetRevision: 'v2.0.0',

@@ -4,7 +4,7 @@ import { ApiObject, JsonPatch } from 'cdk8s';
 import { appsOf, NAMES, podTemplates } from './programs';
 import { EXAMPLES } from './snapshot';
 import { Platform } from '../../src';
-import { foundImages } from '../../src/cli/images/found';
+import { listImages } from '../../src/cli/images/found';
 import { PlannedObject } from '../../src/core/manifests/write/planned-object';
 
 const MIRROR = 'mirror.example.com/all';
@@ -54,7 +54,7 @@ describe.each(NAMES)('example %s on a platform with a registry and additions to 
   });
 
   test('pulls only the images that it names from elsewhere', () => {
-    const others = foundImages(manifests)
+    const others = listImages(manifests)
       .map(({ image }) => image)
       .filter((image) => !image.startsWith(`${MIRROR}/`));
     const sources = readdirSync(join(EXAMPLES, name))

@@ -11,14 +11,14 @@ import { App } from 'cdk8s';
 import * as ts from 'typescript';
 import { NAMES } from './programs';
 import { EXAMPLES } from './snapshot';
-import { stops } from '../../src/cli/check/change-class';
-import { compare } from '../../src/cli/check/compare';
-import { Answer } from '../../src/cli/command/answer';
+import { isFailingClass } from '../../src/cli/check/change-class';
+import { compareManifests } from '../../src/cli/check/compare';
+import { CommandResult } from '../../src/cli/command/answer';
 import { ACCEPTED_FILE } from '../../src/cli/survives/accepted';
 import * as survives from '../../src/cli/survives/cli';
 import { NotJudged } from '../../src/cli/survives/report';
-import { keyOf, KubeObject, nameText } from '../../src/core/manifests/kube-object';
-import { same } from '../../src/core/manifests/value';
+import { objectKeyOf, KubeObject, formatObjectName } from '../../src/core/manifests/kube-object';
+import { isDeepEqual } from '../../src/core/manifests/value';
 import { warningsOf } from '../warnings';
 
 const double = (_: string, before: string, number: string) => `${before}${2 * Number(number)}`;
@@ -65,7 +65,7 @@ function synthesize(example: string, source: string): KubeObject[][] {
     const objects: KubeObject[] = this.charts.flatMap((chart) => chart.toJson());
     // only a repository has the folders that an Application deploys
     const deployed = objects.filter(({ kind }) => kind !== 'Application');
-    apps.push([...new Map(deployed.map((object) => [keyOf(object), object])).values()]);
+    apps.push([...new Map(deployed.map((object) => [objectKeyOf(object), object])).values()]);
   });
   try {
     runProgram(example, source);
@@ -76,7 +76,7 @@ function synthesize(example: string, source: string): KubeObject[][] {
 }
 
 /** Runs the command in a repository with the example's `dist`. */
-function survivesStrictly(example: string): Answer {
+function survivesStrictly(example: string): CommandResult {
   const root = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
   const accepted = join(EXAMPLES, example, ACCEPTED_FILE);
   process.env.CDK8S_OUTDIR = join(root, 'dist');
@@ -92,9 +92,9 @@ function survivesStrictly(example: string): Answer {
 
 /** The kind `Cache` belongs to the examples that write an operator. */
 function notJudged(before: KubeObject[], after: KubeObject[]): string[] {
-  return compare(before, after)
+  return compareManifests(before, after)
     .filter(({ judged, object }) => !judged && object.kind !== 'Cache')
-    .map(({ object, path }) => `${nameText(object)} ${path}`);
+    .map(({ object, path }) => `${formatObjectName(object)} ${path}`);
 }
 
 test.each(CHANGES)('the change "%s" applies to an example', (_, pattern) => {
@@ -115,8 +115,8 @@ describe.each(NAMES)('example %s', (example) => {
   });
 
   test('passes check --strict when it is installed', () => {
-    const findings = apps.flatMap((objects) => compare([], objects));
-    expect(findings.filter((finding) => !finding.judged || stops(finding.class))).toEqual([]);
+    const findings = apps.flatMap((objects) => compareManifests([], objects));
+    expect(findings.filter((finding) => !finding.judged || isFailingClass(finding.class))).toEqual([]);
   });
 
   test('is judged when it is removed', () => {
@@ -132,7 +132,7 @@ describe.each(NAMES)('example %s', (example) => {
         expect((error as Error).message).toMatch(REFUSED);
         return;
       }
-      expect(same(changed, apps)).toBe(false);
+      expect(isDeepEqual(changed, apps)).toBe(false);
       expect(changed.flatMap((objects, i) => notJudged(apps[i], objects))).toEqual([]);
     });
   }

@@ -9,7 +9,7 @@ import {
   TrainingOperator,
 } from '../../src';
 import { INTEGRATIONS } from '../../src/operators/kueue/frameworks';
-import { flavoredPlacement } from '../../src/render/queue-flavors';
+import { placementForFlavors } from '../../src/render/queue-flavors';
 import { rendered } from '../systems/training/controllers/declare';
 import { warningsOf } from '../warnings';
 
@@ -114,7 +114,7 @@ test('the labels of a node selector are added to each term of an existing node a
   const plan: any = { queue: { flavors: [RESERVED, SPOT] } };
   const placement = { nodeSelector: { model: 'a100' }, affinity: required([inZone('a')], [inZone('b')]) };
   const model = { key: 'model', operator: 'In', values: ['a100'] };
-  expect(flavoredPlacement('job', plan, placement).affinity).toEqual(
+  expect(placementForFlavors('job', plan, placement).affinity).toEqual(
     required([inZone('a'), model], [inZone('b'), model]),
   );
 });

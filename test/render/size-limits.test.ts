@@ -1,6 +1,6 @@
 import { JsonPatch } from 'cdk8s';
 import { PostgresCluster, StrimziOperator } from '../../src';
-import { compare } from '../../src/cli/check/compare';
+import { compareManifests } from '../../src/cli/check/compare';
 import { Shop, validated } from '../fixtures/shop';
 
 const KIB = 1024;
@@ -98,6 +98,6 @@ test.each([
   const files = (bytes: number) => [
     withSql(new Shop().postgres('db'), text(bytes)).object('ConfigMap', 'db-setup').toJson(),
   ];
-  const found = compare(files(1), files(size * KIB)).map(({ rule }) => rule);
+  const found = compareManifests(files(1), files(size * KIB)).map(({ rule }) => rule);
   expect([...new Set(found)]).toEqual([...rules, 'change/task']);
 });

@@ -1,6 +1,6 @@
 // A GitOps tool applies the same manifests again and again. That must change nothing, also after operators and their webhooks have acted on the objects.
 import { expected } from './broken';
-import { isMap, keysOf, same } from '../../../src/core/manifests/value';
+import { isMap, unionOfKeys, isDeepEqual } from '../../../src/core/manifests/value';
 import { Api, KubeObject } from '../kubernetes/api';
 
 /** A controller may update an object between the read and the dry run. Both are then repeated. */
@@ -43,7 +43,9 @@ function withoutManagers(object: KubeObject): KubeObject {
 
 function listChanges(path: string, before: unknown, after: unknown): string[] {
   if (isMap(before) && isMap(after)) {
-    return keysOf(before, after).flatMap((key) => listChanges(`${path}.${key}`, before[key], after[key]));
+    return unionOfKeys(before, after).flatMap((key) => listChanges(`${path}.${key}`, before[key], after[key]));
   }
-  return same(before, after) ? [] : [`${path} changes from ${JSON.stringify(before)} to ${JSON.stringify(after)}`];
+  return isDeepEqual(before, after)
+    ? []
+    : [`${path} changes from ${JSON.stringify(before)} to ${JSON.stringify(after)}`];
 }

@@ -3,7 +3,7 @@ import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';
 import { isDeepStrictEqual } from 'util';
-import { jsonText } from '../../../src/core/manifests/json-text';
+import { stringifyJson } from '../../../src/core/manifests/json-text';
 import { readFolder } from '../../../src/core/manifests/read/folder';
 import { readManifests } from '../../../src/core/manifests/read/manifests';
 import { UsageError } from '../../../src/core/manifests/read/usage-error';
@@ -22,7 +22,7 @@ afterAll(() => fs.rmSync(scratch, { recursive: true, force: true }));
 function read(file: string): { objects?: Read[]; noted?: boolean; refusal?: string } {
   try {
     const { objects, notes } = readManifests(readFolder(file, 'manifests'));
-    return { objects: objects.map((object) => exact(jsonText(object, 2))), noted: notes.length > 0 };
+    return { objects: objects.map((object) => exact(stringifyJson(object, 2))), noted: notes.length > 0 };
   } catch (error) {
     if (error instanceof UsageError) {
       return { refusal: error.message };

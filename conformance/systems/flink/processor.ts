@@ -1,5 +1,5 @@
 // A stream processor in a cluster. Its state is read from its pods and from Flink's REST API.
-import { jobIdOf } from '../../../src/systems/flink/identity';
+import { deriveJobId } from '../../../src/systems/flink/identity';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { isReady } from '../../harness/kubernetes/status';
@@ -74,7 +74,7 @@ export abstract class Processor {
   public async job(): Promise<JobSeen | undefined> {
     const overview = await this.rest('GET', '/jobs/overview');
     const [job] = overview?.jobs ?? [];
-    if (this.run && job?.jid !== jobIdOf(`/${this.namespace}/${this.name}.${this.run}`)) {
+    if (this.run && job?.jid !== deriveJobId(`/${this.namespace}/${this.name}.${this.run}`)) {
       return undefined;
     }
     return (

@@ -1,6 +1,6 @@
 // Checks the precaution of src/systems/flink/rpc-connections.ts. The race that it prevents is too rare to provoke with a few restarts.
 import { Processor } from './processor';
-import { WORKER_RPC } from '../../../src/systems/flink/ports';
+import { WORKER_RPC_PORT } from '../../../src/systems/flink/ports';
 import { expected } from '../../harness/promises/broken';
 
 /** The state of a socket in /proc/net/tcp. */
@@ -19,6 +19,6 @@ export async function leaderOpensConnections(world: Processor): Promise<void> {
 /** Returns the remote address of a socket if it is connected to a TaskManager's RPC port. */
 function connectedWorker(line: string): string[] {
   const [, , remoteAddress, state] = line.trim().split(/\s+/);
-  const toWorker = state === ESTABLISHED && parseInt(remoteAddress.split(':')[1], 16) === WORKER_RPC;
+  const toWorker = state === ESTABLISHED && parseInt(remoteAddress.split(':')[1], 16) === WORKER_RPC_PORT;
   return toWorker ? [remoteAddress] : [];
 }

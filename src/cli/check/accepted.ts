@@ -2,11 +2,11 @@ import { existsSync } from 'fs';
 import { dirname, relative, resolve, sep } from 'path';
 import { Finding } from './compare';
 import { RULES } from './rules';
-import { jsonText } from '../../core/manifests/json-text';
-import { nameText } from '../../core/manifests/kube-object';
-import { wrong } from '../../core/manifests/read/usage-error';
-import { isMap, same } from '../../core/manifests/value';
-import { readAccepted } from '../command/accepted-file';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { formatObjectName } from '../../core/manifests/kube-object';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
+import { isMap, isDeepEqual } from '../../core/manifests/value';
+import { readAcceptedFile } from '../command/accepted-file';
 
 /** The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps tools don't treat it as a manifest. */
 export const ACCEPTED_FILE = 'cdk8s-data.accepted';
@@ -25,51 +25,51 @@ export interface Acceptance {
   readonly folder?: string;
 }
 
-const NEEDED = ['object', 'rule', 'reason'];
-const KEYS = [...NEEDED, 'field', 'value', 'folder'];
+const REQUIRED_KEYS = ['object', 'rule', 'reason'];
+const ALLOWED_KEYS = [...REQUIRED_KEYS, 'field', 'value', 'folder'];
 
 /** Returns the accepted findings for a folder with manifests, with their folders relative to it. Only a file that is named explicitly must exist. */
-export function acceptedFor(folder: string, named?: string): Acceptance[] {
-  const file = named ?? ACCEPTED_FILE;
-  if (named === undefined && !existsSync(file)) return [];
-  return readAccepted(file, NEEDED, checked).flatMap((entry) => {
-    const below = entry.folder === undefined ? '' : relative(folder, resolve(dirname(file), entry.folder));
-    return below.startsWith('..') ? [] : [{ ...entry, folder: below || undefined }];
+export function readAcceptedFindings(folder: string, explicitFile?: string): Acceptance[] {
+  const file = explicitFile ?? ACCEPTED_FILE;
+  if (explicitFile === undefined && !existsSync(file)) return [];
+  return readAcceptedFile(file, REQUIRED_KEYS, checkAcceptance).flatMap((entry) => {
+    const relativeFolder = entry.folder === undefined ? '' : relative(folder, resolve(dirname(file), entry.folder));
+    return relativeFolder.startsWith('..') ? [] : [{ ...entry, folder: relativeFolder || undefined }];
   });
 }
 
-function checked(entry: unknown, place: string): Acceptance {
+function checkAcceptance(entry: unknown, place: string): Acceptance {
   if (!isMap(entry)) {
-    return wrong(
+    return throwUsageError(
       place,
       'accepted finding',
-      jsonText(entry),
-      `a map with ${NEEDED.join(', ')}`,
+      stringifyJson(entry),
+      `a map with ${REQUIRED_KEYS.join(', ')}`,
       'write "object: " before the object',
     );
   }
-  const unknown = Object.keys(entry).find((key) => !KEYS.includes(key));
+  const unknown = Object.keys(entry).find((key) => !ALLOWED_KEYS.includes(key));
   if (unknown !== undefined) {
-    wrong(place, 'accepted finding', `the key ${unknown}`, KEYS.join(', '), 'correct or remove it');
+    throwUsageError(place, 'accepted finding', `the key ${unknown}`, ALLOWED_KEYS.join(', '), 'correct or remove it');
   }
-  for (const key of [...NEEDED, ...['field', 'folder'].filter((optional) => Object.hasOwn(entry, optional))]) {
+  for (const key of [...REQUIRED_KEYS, ...['field', 'folder'].filter((optional) => Object.hasOwn(entry, optional))]) {
     if (typeof entry[key] !== 'string' || entry[key].trim() === '') {
-      wrong(
+      throwUsageError(
         place,
         key,
-        entry[key] === undefined ? 'nothing' : jsonText(entry[key]),
+        entry[key] === undefined ? 'nothing' : stringifyJson(entry[key]),
         'a text',
-        `write ${key}: ${EXAMPLES[key]}`,
+        `write ${key}: ${EXAMPLE_VALUES[key]}`,
       );
     }
   }
   if (!RULES.some(({ id }) => id === entry.rule)) {
-    wrong(place, 'rule', `'${entry.rule}'`, 'the id of a rule', 'copy the id from the finding');
+    throwUsageError(place, 'rule', `'${entry.rule}'`, 'the id of a rule', 'copy the id from the finding');
   }
   return entry as unknown as Acceptance;
 }
 
-const EXAMPLES: Record<string, string> = {
+const EXAMPLE_VALUES: Record<string, string> = {
   object: 'StatefulSet shop/store',
   rule: 'change/claim-templates',
   reason: 'the PVCs were enlarged by hand',
@@ -77,12 +77,12 @@ const EXAMPLES: Record<string, string> = {
   folder: 'dist/prod',
 };
 
-export function accepts(entry: Acceptance, { object, rule, path, is, environments = [] }: Finding): boolean {
+export function acceptsFinding(entry: Acceptance, { object, rule, path, is, environments = [] }: Finding): boolean {
   return (
-    entry.object === nameText(object) &&
+    entry.object === formatObjectName(object) &&
     (entry.folder === undefined || environments.some((name) => `${name}${sep}`.startsWith(`${entry.folder}${sep}`))) &&
     entry.rule === rule &&
     (entry.field === undefined || entry.field === path) &&
-    (!Object.hasOwn(entry, 'value') || same(entry.value, is))
+    (!Object.hasOwn(entry, 'value') || isDeepEqual(entry.value, is))
   );
 }

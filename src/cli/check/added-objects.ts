@@ -1,11 +1,11 @@
-import { once } from './once';
+import { memoize } from './once';
 
 /** The objects that only the new manifests have. */
-export const addedObjects = once(({ changes }) =>
+export const addedObjects = memoize(({ changes }) =>
   changes.flatMap(({ before, after }) => (after && !before ? [after] : [])),
 );
 
 /** The objects that only the old manifests have. */
-export const removedObjects = once(({ changes }) =>
+export const removedObjects = memoize(({ changes }) =>
   changes.flatMap(({ before, after }) => (before && !after ? [before] : [])),
 );

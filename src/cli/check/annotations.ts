@@ -1,9 +1,9 @@
 import { annotationOf, KubeObject, labelOf } from '../../core/manifests/kube-object';
 
-export const ARGO_CD = 'argocd.argoproj.io/';
-const FLUX = 'kustomize.toolkit.fluxcd.io/';
+export const ARGO_CD_PREFIX = 'argocd.argoproj.io/';
+const FLUX_PREFIX = 'kustomize.toolkit.fluxcd.io/';
 
-export function listOf(object: KubeObject | undefined, annotation: string): string[] {
+export function readAnnotationList(object: KubeObject | undefined, annotation: string): string[] {
   return (annotationOf(object, annotation) ?? '')
     .split(',')
     .map((word) => word.trim())
@@ -11,12 +11,14 @@ export function listOf(object: KubeObject | undefined, annotation: string): stri
 }
 
 export function hasSyncOption(object: KubeObject | undefined, option: string): boolean {
-  return listOf(object, `${ARGO_CD}sync-options`).includes(option);
+  return readAnnotationList(object, `${ARGO_CD_PREFIX}sync-options`).includes(option);
 }
 
 /** Flux reads labels as well as annotations, and their values in any case. */
-export function isMarked(object: KubeObject | undefined, mark: string, value: string): boolean {
-  return [annotationOf(object, FLUX + mark), labelOf(object, FLUX + mark)].some((one) => one?.toLowerCase() === value);
+export function hasFluxSetting(object: KubeObject | undefined, setting: string, value: string): boolean {
+  return [annotationOf(object, FLUX_PREFIX + setting), labelOf(object, FLUX_PREFIX + setting)].some(
+    (one) => one?.toLowerCase() === value,
+  );
 }
 
 export function isKeptByHelm(object: KubeObject | undefined): boolean {

@@ -1,6 +1,6 @@
-import { templateOf } from './workload';
+import { findPodTemplate } from './workload';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { at, Fields, mapOf } from '../../core/manifests/value';
+import { at, Fields, asMap } from '../../core/manifests/value';
 
 /*
  * The default values of the API server, for each kind and field. They are copied from the functions SetDefaults_... of Kubernetes in
@@ -10,35 +10,35 @@ import { at, Fields, mapOf } from '../../core/manifests/value';
  */
 
 /** Calculates the default of a field from the map that contains the field, the whole object and the field's name. */
-export type Derived = (beside: Fields, object: KubeObject, key: string) => unknown;
+export type DerivedDefault = (parent: Fields, object: KubeObject, key: string) => unknown;
 
 /** The cluster assigns the value, so it is only in objects that were read from a cluster. */
-export class Assigned {
-  constructor(readonly but?: string) {}
+export class AssignedByCluster {
+  constructor(readonly exceptValue?: string) {}
 }
 
 /** The value has no effect. */
 export class Ignored {}
 
-const ASSIGNED = new Assigned();
+const ASSIGNED = new AssignedByCluster();
 const IGNORED = new Ignored();
 
 /** Field paths. `*` matches any step, and names with dots are in brackets. If a default is `{}`, the defaults of the fields below it apply as well. */
 type Defaults = Record<string, unknown>;
 
-function under(prefix: string, defaults: Defaults): Defaults {
+function withPathPrefix(prefix: string, defaults: Defaults): Defaults {
   return Object.fromEntries(Object.entries(defaults).map(([path, value]) => [`${prefix}.${path}`, value]));
 }
 
 /** An image without tag and digest has the tag `latest`. */
-const byTag: Derived = ({ image, reference }) => {
+const pullPolicyForTag: DerivedDefault = ({ image, reference }) => {
   const [name, digest] = String(image ?? reference).split('@');
   const tag = /:([^/:]+)$/.exec(name)?.[1] ?? (digest === undefined ? 'latest' : '');
   return tag === 'latest' ? 'Always' : 'IfNotPresent';
 };
 
-const onHostNetwork: Derived = ({ containerPort }, object) =>
-  at(templateOf(object), 'spec', 'hostNetwork') === true ? containerPort : 0;
+const defaultHostPort: DerivedDefault = ({ containerPort }, object) =>
+  at(findPodTemplate(object), 'spec', 'hostNetwork') === true ? containerPort : 0;
 
 const HTTP_GET: Defaults = { path: '/', scheme: 'HTTP' };
 const FIELD_REF: Defaults = { 'fieldRef.apiVersion': 'v1', 'resourceFieldRef.divisor': '0' };
@@ -48,11 +48,11 @@ const PROBE: Defaults = {
   periodSeconds: 10,
   successThreshold: 1,
   timeoutSeconds: 1,
-  ...under('httpGet', HTTP_GET),
+  ...withPathPrefix('httpGet', HTTP_GET),
 };
 
 const CONTAINER: Defaults = {
-  'imagePullPolicy': byTag,
+  'imagePullPolicy': pullPolicyForTag,
   'resources': {},
   'stdin': false,
   'stdinOnce': false,
@@ -60,16 +60,16 @@ const CONTAINER: Defaults = {
   'terminationMessagePolicy': 'File',
   'tty': false,
   'env.*.value': '',
-  'ports.*.hostPort': onHostNetwork,
+  'ports.*.hostPort': defaultHostPort,
   'ports.*.protocol': 'TCP',
   'volumeMounts.*.readOnly': false,
   'volumeMounts.*.subPath': '',
-  ...under('env.*.valueFrom', FIELD_REF),
-  ...under('lifecycle.postStart.httpGet', HTTP_GET),
-  ...under('lifecycle.preStop.httpGet', HTTP_GET),
-  ...under('livenessProbe', PROBE),
-  ...under('readinessProbe', PROBE),
-  ...under('startupProbe', PROBE),
+  ...withPathPrefix('env.*.valueFrom', FIELD_REF),
+  ...withPathPrefix('lifecycle.postStart.httpGet', HTTP_GET),
+  ...withPathPrefix('lifecycle.preStop.httpGet', HTTP_GET),
+  ...withPathPrefix('livenessProbe', PROBE),
+  ...withPathPrefix('readinessProbe', PROBE),
+  ...withPathPrefix('startupProbe', PROBE),
 };
 
 const CLAIM_SPEC: Defaults = { volumeMode: 'Filesystem' };
@@ -83,34 +83,34 @@ const POD_SPEC: Defaults = {
   'schedulerName': 'default-scheduler',
   'securityContext': {},
   // two names of one field
-  'serviceAccount': (({ serviceAccountName }) => serviceAccountName) as Derived,
-  'serviceAccountName': (({ serviceAccount }) => serviceAccount) as Derived,
+  'serviceAccount': (({ serviceAccountName }) => serviceAccountName) as DerivedDefault,
+  'serviceAccountName': (({ serviceAccount }) => serviceAccount) as DerivedDefault,
   'terminationGracePeriodSeconds': 30,
   'volumes.*.configMap.defaultMode': 0o644,
   'volumes.*.downwardAPI.defaultMode': 0o644,
   'volumes.*.hostPath.type': '',
-  'volumes.*.image.pullPolicy': byTag,
+  'volumes.*.image.pullPolicy': pullPolicyForTag,
   'volumes.*.projected.defaultMode': 0o644,
   'volumes.*.projected.sources.*.serviceAccountToken.expirationSeconds': 3600,
   'volumes.*.secret.defaultMode': 0o644,
-  ...under('volumes.*.downwardAPI.items.*', FIELD_REF),
-  ...under('volumes.*.ephemeral.volumeClaimTemplate.spec', CLAIM_SPEC),
-  ...under('volumes.*.projected.sources.*.downwardAPI.items.*', FIELD_REF),
-  ...under('containers.*', CONTAINER),
-  ...under('initContainers.*', CONTAINER),
+  ...withPathPrefix('volumes.*.downwardAPI.items.*', FIELD_REF),
+  ...withPathPrefix('volumes.*.ephemeral.volumeClaimTemplate.spec', CLAIM_SPEC),
+  ...withPathPrefix('volumes.*.projected.sources.*.downwardAPI.items.*', FIELD_REF),
+  ...withPathPrefix('containers.*', CONTAINER),
+  ...withPathPrefix('initContainers.*', CONTAINER),
 };
 
 const POD_TEMPLATE: Defaults = {
   'metadata': {},
   // written by `kubectl rollout restart`; an apply keeps it
   'metadata.annotations[kubectl.kubernetes.io/restartedAt]': ASSIGNED,
-  ...under('spec', POD_SPEC),
+  ...withPathPrefix('spec', POD_SPEC),
 };
 
-const RBAC = 'rbac.authorization.k8s.io';
+const RBAC_GROUP = 'rbac.authorization.k8s.io';
 const BINDING: Defaults = {
-  'roleRef.apiGroup': RBAC,
-  'subjects.*.apiGroup': (({ kind }) => (kind === 'ServiceAccount' ? '' : RBAC)) as Derived,
+  'roleRef.apiGroup': RBAC_GROUP,
+  'subjects.*.apiGroup': (({ kind }) => (kind === 'ServiceAccount' ? '' : RBAC_GROUP)) as DerivedDefault,
 };
 
 const WEBHOOK: Defaults = {
@@ -132,19 +132,19 @@ const MATCH_RESOURCES: Defaults = {
   'resourceRules.*.scope': '*',
 };
 
-const isOutside = ({ type, externalIPs = [] }: Fields) =>
+const isExposedExternally = ({ type, externalIPs = [] }: Fields) =>
   type === 'NodePort' || type === 'LoadBalancer' || externalIPs.length > 0;
 
 /** An object without labels gets the labels of its pods. */
-const ofTemplate: Derived = (_, object, key) => {
-  const hasNone = Object.keys(mapOf(at(object, 'metadata', 'labels'))).length === 0;
-  return hasNone ? at(object, 'spec', 'template', 'metadata', 'labels', key) : undefined;
+const labelFromPodTemplate: DerivedDefault = (_, object, key) => {
+  const hasNoLabels = Object.keys(asMap(at(object, 'metadata', 'labels'))).length === 0;
+  return hasNoLabels ? at(object, 'spec', 'template', 'metadata', 'labels', key) : undefined;
 };
 
 const base64 = (text: unknown) => (typeof text === 'string' ? Buffer.from(text).toString('base64') : undefined);
 
 /** Fields of every kind. Tools that apply manifests write the fields in the last rows. */
-export const EVERYWHERE: Defaults = {
+export const COMMON_DEFAULTS: Defaults = {
   'metadata.finalizers': ASSIGNED,
   'metadata.ownerReferences': ASSIGNED,
   'metadata.annotations[argocd.argoproj.io/tracking-id]': ASSIGNED,
@@ -157,11 +157,11 @@ export const EVERYWHERE: Defaults = {
   'metadata.labels[kustomize.toolkit.fluxcd.io/namespace]': ASSIGNED,
 };
 
-export const DEFAULTS: Record<string, Defaults> = {
+export const DEFAULTS_BY_KIND: Record<string, Defaults> = {
   'ConfigMap': { data: {} },
   'Endpoints': { 'subsets.*.ports.*.protocol': 'TCP' },
   'Namespace': {
-    'metadata.labels[kubernetes.io/metadata.name]': ((_, { metadata }) => metadata.name) as Derived,
+    'metadata.labels[kubernetes.io/metadata.name]': ((_, { metadata }) => metadata.name) as DerivedDefault,
     'spec': ASSIGNED,
   },
   'PersistentVolume': {
@@ -181,7 +181,7 @@ export const DEFAULTS: Record<string, Defaults> = {
         'volume.kubernetes.io/storage-resizer',
       ].map((name) => [`metadata.annotations[${name}]`, ASSIGNED]),
     ),
-    ...under('spec', CLAIM_SPEC),
+    ...withPathPrefix('spec', CLAIM_SPEC),
     'spec.storageClassName': ASSIGNED,
     'spec.volumeName': ASSIGNED,
   },
@@ -191,56 +191,62 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.preemptionPolicy': ASSIGNED,
     'spec.priority': ASSIGNED,
     'spec.tolerations': ASSIGNED,
-    ...under('spec', POD_SPEC),
+    ...withPathPrefix('spec', POD_SPEC),
   },
   'ReplicationController': {
-    'metadata.labels.*': ofTemplate,
+    'metadata.labels.*': labelFromPodTemplate,
     'spec.replicas': 1,
-    'spec.selector': ((_, object) => at(object, 'spec', 'template', 'metadata', 'labels')) as Derived,
-    ...under('spec.template', POD_TEMPLATE),
+    'spec.selector': ((_, object) => at(object, 'spec', 'template', 'metadata', 'labels')) as DerivedDefault,
+    ...withPathPrefix('spec.template', POD_TEMPLATE),
   },
   'Secret': {
     // the API server stores stringData as data
     'data': {},
-    'data.*': ((_, { stringData }, key) => base64(at(stringData, key))) as Derived,
+    'data.*': ((_, { stringData }, key) => base64(at(stringData, key))) as DerivedDefault,
     'stringData': {},
     'stringData.*': ((_, { data }, key) =>
-      at(data, key) === undefined ? undefined : Buffer.from(String(at(data, key)), 'base64').toString()) as Derived,
+      at(data, key) === undefined
+        ? undefined
+        : Buffer.from(String(at(data, key)), 'base64').toString()) as DerivedDefault,
     'type': 'Opaque',
   },
   'Service': {
-    'spec.allocateLoadBalancerNodePorts': (({ type }) => (type === 'LoadBalancer' ? true : undefined)) as Derived,
+    'spec.allocateLoadBalancerNodePorts': (({ type }) =>
+      type === 'LoadBalancer' ? true : undefined) as DerivedDefault,
     // a Service never becomes headless by default
-    'spec.clusterIP': new Assigned('None'),
+    'spec.clusterIP': new AssignedByCluster('None'),
     'spec.clusterIPs': ASSIGNED,
-    'spec.externalTrafficPolicy': ((spec) => (isOutside(spec) ? 'Cluster' : undefined)) as Derived,
+    'spec.externalTrafficPolicy': ((spec) => (isExposedExternally(spec) ? 'Cluster' : undefined)) as DerivedDefault,
     'spec.healthCheckNodePort': ASSIGNED,
-    'spec.internalTrafficPolicy': (({ type }) => (type === 'ExternalName' ? undefined : 'Cluster')) as Derived,
+    'spec.internalTrafficPolicy': (({ type }) => (type === 'ExternalName' ? undefined : 'Cluster')) as DerivedDefault,
     'spec.ipFamilies': ASSIGNED,
     'spec.ipFamilyPolicy': ASSIGNED,
     'spec.ports.*.nodePort': ASSIGNED,
     'spec.ports.*.protocol': 'TCP',
-    'spec.ports.*.targetPort': (({ port }) => port) as Derived,
+    'spec.ports.*.targetPort': (({ port }) => port) as DerivedDefault,
     'spec.publishNotReadyAddresses': false,
     'spec.sessionAffinity': 'None',
     'spec.sessionAffinityConfig': (({ sessionAffinity }) =>
-      sessionAffinity === 'ClientIP' ? { clientIP: { timeoutSeconds: 10_800 } } : undefined) as Derived,
+      sessionAffinity === 'ClientIP' ? { clientIP: { timeoutSeconds: 10_800 } } : undefined) as DerivedDefault,
     'spec.type': 'ClusterIP',
   },
   'ServiceAccount': { secrets: ASSIGNED },
-  'admissionregistration.k8s.io/MutatingWebhookConfiguration': under('webhooks.*', WEBHOOK),
+  'admissionregistration.k8s.io/MutatingWebhookConfiguration': withPathPrefix('webhooks.*', WEBHOOK),
   'admissionregistration.k8s.io/ValidatingAdmissionPolicy': {
     'spec.failurePolicy': 'Fail',
-    ...under('spec.matchConstraints', MATCH_RESOURCES),
+    ...withPathPrefix('spec.matchConstraints', MATCH_RESOURCES),
   },
-  'admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding': under('spec.matchResources', MATCH_RESOURCES),
-  'admissionregistration.k8s.io/ValidatingWebhookConfiguration': under('webhooks.*', WEBHOOK),
+  'admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding': withPathPrefix(
+    'spec.matchResources',
+    MATCH_RESOURCES,
+  ),
+  'admissionregistration.k8s.io/ValidatingWebhookConfiguration': withPathPrefix('webhooks.*', WEBHOOK),
   'apiextensions.k8s.io/CustomResourceDefinition': {
     'spec.conversion': {},
     'spec.conversion.strategy': 'None',
     'spec.conversion.webhook.clientConfig.service.port': 443,
-    'spec.names.listKind': (({ kind }) => `${kind}List`) as Derived,
-    'spec.names.singular': (({ kind }) => String(kind).toLowerCase()) as Derived,
+    'spec.names.listKind': (({ kind }) => `${kind}List`) as DerivedDefault,
+    'spec.names.singular': (({ kind }) => String(kind).toLowerCase()) as DerivedDefault,
     'spec.preserveUnknownFields': false, // the only value that apiextensions.k8s.io/v1 accepts
   },
   'apps/DaemonSet': {
@@ -252,7 +258,7 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.updateStrategy.rollingUpdate.maxSurge': 0,
     'spec.updateStrategy.rollingUpdate.maxUnavailable': 1,
     'spec.updateStrategy.type': 'RollingUpdate',
-    ...under('spec.template', POD_TEMPLATE),
+    ...withPathPrefix('spec.template', POD_TEMPLATE),
   },
   'apps/Deployment': {
     'spec.minReadySeconds': 0,
@@ -261,13 +267,17 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.replicas': 1,
     'spec.revisionHistoryLimit': 10,
     'spec.strategy': {},
-    'spec.strategy.rollingUpdate': (({ type }) => (type === 'Recreate' ? undefined : {})) as Derived,
+    'spec.strategy.rollingUpdate': (({ type }) => (type === 'Recreate' ? undefined : {})) as DerivedDefault,
     'spec.strategy.rollingUpdate.maxSurge': '25%',
     'spec.strategy.rollingUpdate.maxUnavailable': '25%',
     'spec.strategy.type': 'RollingUpdate',
-    ...under('spec.template', POD_TEMPLATE),
+    ...withPathPrefix('spec.template', POD_TEMPLATE),
   },
-  'apps/ReplicaSet': { 'spec.minReadySeconds': 0, 'spec.replicas': 1, ...under('spec.template', POD_TEMPLATE) },
+  'apps/ReplicaSet': {
+    'spec.minReadySeconds': 0,
+    'spec.replicas': 1,
+    ...withPathPrefix('spec.template', POD_TEMPLATE),
+  },
   'apps/StatefulSet': {
     'spec.minReadySeconds': 0,
     'spec.persistentVolumeClaimRetentionPolicy': {},
@@ -284,8 +294,8 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.volumeClaimTemplates.*.apiVersion': IGNORED,
     'spec.volumeClaimTemplates.*.kind': IGNORED,
     'spec.volumeClaimTemplates.*.status': IGNORED,
-    ...under('spec.volumeClaimTemplates.*.spec', CLAIM_SPEC),
-    ...under('spec.template', POD_TEMPLATE),
+    ...withPathPrefix('spec.volumeClaimTemplates.*.spec', CLAIM_SPEC),
+    ...withPathPrefix('spec.template', POD_TEMPLATE),
   },
   'autoscaling/HorizontalPodAutoscaler': {
     'spec.behavior.scaleDown': {},
@@ -306,7 +316,7 @@ export const DEFAULTS: Record<string, Defaults> = {
   // added by Volcano's webhook: mutateSpec in pkg/webhooks/admission/jobs/mutate/mutate_job.go of https://github.com/volcano-sh/volcano
   'batch.volcano.sh/Job': {
     'spec.tasks.*.maxRetry': 3,
-    'spec.tasks.*.minAvailable': (({ replicas }) => replicas) as Derived,
+    'spec.tasks.*.minAvailable': (({ replicas }) => replicas) as DerivedDefault,
   },
   'batch/CronJob': {
     'spec.concurrencyPolicy': 'Allow',
@@ -314,19 +324,19 @@ export const DEFAULTS: Record<string, Defaults> = {
     'spec.successfulJobsHistoryLimit': 3,
     'spec.suspend': false,
     'spec.jobTemplate.metadata': {},
-    ...under('spec.jobTemplate.spec.template', POD_TEMPLATE),
+    ...withPathPrefix('spec.jobTemplate.spec.template', POD_TEMPLATE),
   },
   'batch/Job': {
     'spec.backoffLimit': (({ backoffLimitPerIndex }) =>
-      backoffLimitPerIndex === undefined ? 6 : 2 ** 31 - 1) as Derived,
+      backoffLimitPerIndex === undefined ? 6 : 2 ** 31 - 1) as DerivedDefault,
     'spec.completionMode': 'NonIndexed',
-    'spec.completions': (({ parallelism }) => (parallelism === undefined ? 1 : undefined)) as Derived,
+    'spec.completions': (({ parallelism }) => (parallelism === undefined ? 1 : undefined)) as DerivedDefault,
     'spec.manualSelector': false,
     'spec.parallelism': 1,
     'spec.podFailurePolicy.rules.*.name': ASSIGNED,
     'spec.podFailurePolicy.rules.*.onPodConditions.*.status': 'True',
     'spec.podReplacementPolicy': (({ podFailurePolicy }) =>
-      podFailurePolicy === undefined ? 'TerminatingOrFailed' : 'Failed') as Derived,
+      podFailurePolicy === undefined ? 'TerminatingOrFailed' : 'Failed') as DerivedDefault,
     'spec.selector': ASSIGNED,
     'spec.suspend': false,
     ...Object.fromEntries(
@@ -336,14 +346,15 @@ export const DEFAULTS: Record<string, Defaults> = {
         ),
       ),
     ),
-    'metadata.labels.*': ofTemplate,
-    ...under('spec.template', POD_TEMPLATE),
+    'metadata.labels.*': labelFromPodTemplate,
+    ...withPathPrefix('spec.template', POD_TEMPLATE),
   },
   'networking.k8s.io/IngressClass': { 'spec.parameters.scope': 'Cluster' },
   'networking.k8s.io/NetworkPolicy': {
     'spec.egress.*.ports.*.protocol': 'TCP',
     'spec.ingress.*.ports.*.protocol': 'TCP',
-    'spec.policyTypes': (({ egress = [] }) => (egress.length > 0 ? ['Ingress', 'Egress'] : ['Ingress'])) as Derived,
+    'spec.policyTypes': (({ egress = [] }) =>
+      egress.length > 0 ? ['Ingress', 'Egress'] : ['Ingress']) as DerivedDefault,
   },
   'rbac.authorization.k8s.io/ClusterRoleBinding': BINDING,
   'rbac.authorization.k8s.io/RoleBinding': BINDING,

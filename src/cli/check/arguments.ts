@@ -1,10 +1,10 @@
 import { existsSync } from 'fs';
 import { ACCEPTED_FILE } from './accepted';
-import { Format, formatOf, parseCommandLine, refuse } from '../command/arguments';
+import { OutputFormat, resolveOutputFormat, parseCommandLine, refuse } from '../command/arguments';
 
 /** The parsed command line. */
 export interface Arguments {
-  readonly format: Format;
+  readonly format: OutputFormat;
   /** Whether changes that were not judged make the command fail. */
   readonly strict: boolean;
   /** Whether to name all changes, also those without a sign of data. */
@@ -21,7 +21,7 @@ export interface Arguments {
 }
 
 /** The folder that `cdk8s synth` writes to. */
-const SYNTHESIZED = 'dist';
+const DEFAULT_FOLDER = 'dist';
 
 export const USAGE = `cdk8s-data check --previous <folder> [<folder>]
 cdk8s-data check --base <commit> [<folder>]
@@ -29,8 +29,8 @@ cdk8s-data check --base <commit> [<folder>]
 Compares new manifests with the previous ones and reports the effect of applying each change.
 
   --previous <folder>  the previous manifests, such as those that were applied last
-  <folder>             the new manifests (default: ${SYNTHESIZED}). Both can be a folder, a file, or - for standard input
-  --base <commit>      take the previous manifests from git, such as origin/main; without ${SYNTHESIZED}, the default folder is .
+  <folder>             the new manifests (default: ${DEFAULT_FOLDER}). Both can be a folder, a file, or - for standard input
+  --base <commit>      take the previous manifests from git, such as origin/main; without ${DEFAULT_FOLDER}, the default folder is .
   --charts <folder>    remote charts from helm pull, with which releases are rendered
   --allow <rule-id>    accept all findings of a rule; can be repeated
   --accepted <file>    reviewed findings, each with object, rule and reason (default: ${ACCEPTED_FILE})
@@ -59,8 +59,8 @@ const OPTIONS = {
   github: {},
 };
 
-export function parseArguments(words: string[]): Arguments {
-  const { options, positionals: folders } = parseCommandLine('check', OPTIONS, words);
+export function parseArguments(args: string[]): Arguments {
+  const { options, positionals: folders } = parseCommandLine('check', OPTIONS, args);
   const [previous, isCommit] = [(options.previous ?? options.base)?.[0], options.base !== undefined];
   if (previous === undefined) {
     return refuse(
@@ -73,10 +73,10 @@ export function parseArguments(words: string[]): Arguments {
   if (folders.length > 1) {
     refuse(`${folders.length} folders with new manifests: ${folders.join(', ')}`, 'one', 'remove the others');
   }
-  const next = folders[0] ?? (isCommit && !existsSync(SYNTHESIZED) ? '.' : SYNTHESIZED);
+  const next = folders[0] ?? (isCommit && !existsSync(DEFAULT_FOLDER) ? '.' : DEFAULT_FOLDER);
   const [strict, allowed, accepted] = [options.strict !== undefined, options.allow ?? [], options.accepted?.[0]];
   return {
-    format: formatOf(options),
+    format: resolveOutputFormat(options),
     strict,
     all: options.all !== undefined,
     previous,

@@ -16,8 +16,8 @@ export enum ChangeClass {
   DESTROYS_DATA = 'destroys data',
 }
 
-/** From the mildest to the worst. */
-export const CLASSES: ChangeClass[] = [
+/** All classes, from the mildest to the worst. */
+export const CLASSES_BY_SEVERITY: ChangeClass[] = [
   ChangeClass.IN_PLACE,
   ChangeClass.ROLLING_RESTART,
   ChangeClass.DATA_MOVEMENT,
@@ -27,14 +27,14 @@ export const CLASSES: ChangeClass[] = [
 ];
 
 /** The worst class with which the command still succeeds. */
-const WORST_ALLOWED = ChangeClass.DATA_MOVEMENT;
+const WORST_PASSING_CLASS = ChangeClass.DATA_MOVEMENT;
 
-/** 0 for the mildest. */
-export function badness(of: ChangeClass): number {
-  return CLASSES.indexOf(of);
+/** Returns the rank of a class, beginning with 0 for the mildest. */
+export function classSeverity(changeClass: ChangeClass): number {
+  return CLASSES_BY_SEVERITY.indexOf(changeClass);
 }
 
 /** Whether a change of the class makes the command fail. */
-export function stops(of: ChangeClass): boolean {
-  return badness(of) > badness(WORST_ALLOWED);
+export function isFailingClass(changeClass: ChangeClass): boolean {
+  return classSeverity(changeClass) > classSeverity(WORST_PASSING_CLASS);
 }

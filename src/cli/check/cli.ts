@@ -1,85 +1,90 @@
-import { acceptedFor } from './accepted';
+import { readAcceptedFindings } from './accepted';
 import { Arguments, parseArguments, USAGE } from './arguments';
 import { compareSides } from './environments';
-import { github } from './github';
-import { json } from './json';
-import { isOnlyCounted, isQuiet } from './listed';
-import { markdown } from './markdown';
+import { formatGithubReport } from './github';
+import { formatJsonReport } from './json';
+import { isUnlisted, needsNoComment } from './listed';
+import { formatMarkdownReport } from './markdown';
 import { readSides, Side } from './sides';
-import { text } from './text';
-import { verdictOf } from './verdict';
-import { jsonText } from '../../core/manifests/json-text';
+import { formatTextReport } from './text';
+import { decideVerdict } from './verdict';
+import { stringifyJson } from '../../core/manifests/json-text';
 import { Note } from '../../core/manifests/read/manifests';
-import { wrong } from '../../core/manifests/read/usage-error';
-import { Answer } from '../command/answer';
-import { Format } from '../command/arguments';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
+import { CommandResult } from '../command/answer';
+import { OutputFormat } from '../command/arguments';
 import { isHelp } from '../command/help';
-import { remarksOf } from '../repository/repository';
+import { notesOfReadFiles } from '../repository/repository';
 
 /** The text of `--help`. */
 export const usage = USAGE;
 
 /** Runs the command `check` with its arguments. */
-export function run(words: string[]): Answer {
-  if (words.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
-  const asked = parseArguments(words);
-  const { exitCode, output } = check(asked);
-  return { exitCode, out: output(asked.format), err: '' };
+export function run(args: string[]): CommandResult {
+  if (args.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
+  const options = parseArguments(args);
+  const { exitCode, output } = check(options);
+  return { exitCode, out: output(options.format), err: '' };
 }
 
 /** Compares the manifests, and returns the result in any format. */
-export function check(asked: Arguments): { exitCode: number; output(format: Format): string } {
-  const { previous, next, allowed, accepted, strict, all } = asked;
-  const { was, is } = readSides(asked);
-  refuseEmpty(is, next);
-  const verdict = verdictOf(compareSides({ was, is }), allowed, { strict, accepted: acceptedFor(next, accepted) });
-  const notesOf = (select: (side: Side) => Note[]) => {
-    const notes = [was, is].flatMap((side) => select(side).map((note) => ({ ...note, file: side.shown(note.file) })));
-    return [...new Map(notes.map((note) => [jsonText(note), note])).values()];
+export function check(options: Arguments): { exitCode: number; output(format: OutputFormat): string } {
+  const { previous, next, allowed, accepted, strict, all } = options;
+  const { before, after } = readSides(options);
+  checkHasManifests(after, next);
+  const verdict = decideVerdict(compareSides({ before, after }), allowed, {
+    strict,
+    accepted: readAcceptedFindings(next, accepted),
+  });
+  const collectNotes = (select: (side: Side) => Note[]) => {
+    const notes = [before, after].flatMap((side) =>
+      select(side).map((note) => ({ ...note, file: side.displayPath(note.file) })),
+    );
+    return [...new Map(notes.map((note) => [stringifyJson(note), note])).values()];
   };
-  const counted = new Set(all || strict ? [] : verdict.findings.filter(isOnlyCounted));
+  const unlisted = new Set(all || strict ? [] : verdict.findings.filter(isUnlisted));
   const formats = {
     text: () =>
-      text(
+      formatTextReport(
         verdict,
-        notesOf(remarksOf),
-        is.skipped.map(({ file }) => file),
-        counted,
+        collectNotes(notesOfReadFiles),
+        after.skipped.map(({ file }) => file),
+        unlisted,
       ),
     json: () =>
-      json(
+      formatJsonReport(
         verdict,
         previous,
         next,
-        notesOf(({ notes }) => notes),
+        collectNotes(({ notes }) => notes),
       ),
     markdown: () =>
-      isQuiet(verdict) && !all
+      needsNoComment(verdict) && !all
         ? ''
-        : markdown(
+        : formatMarkdownReport(
             verdict,
             next,
-            notesOf(({ notes }) => notes),
-            counted,
+            collectNotes(({ notes }) => notes),
+            unlisted,
           ),
-    github: () => github(verdict, strict, counted),
+    github: () => formatGithubReport(verdict, strict, unlisted),
   };
   return { exitCode: verdict.exitCode, output: (format) => formats[format]() };
 }
 
-/** A repository may have only charts or kustomizations that are not rendered. */
-export function refuseEmpty({ environments, skipped, notes, isRepository }: Side, folder: string): void {
+/** Throws if the input has no objects, unless it is a repository with charts or kustomizations that could not be rendered. */
+export function checkHasManifests({ environments, skipped, notes, isRepository }: Side, folder: string): void {
   if (
     environments.some(({ objects }) => objects.length > 0) ||
     (isRepository && skipped.some(({ next }) => next !== undefined))
   ) {
     return;
   }
-  const [passed] = notes.map((note) => `, but ${note.file}: ${note.text}`);
-  wrong(
+  const [firstNote] = notes.map((note) => `, but ${note.file}: ${note.text}`);
+  throwUsageError(
     folder,
     'new manifests',
-    `no Kubernetes object${passed ?? ''}`,
+    `no Kubernetes object${firstNote ?? ''}`,
     'the synthesized manifests',
     'run cdk8s synth first, or name the folder that it writes to',
   );

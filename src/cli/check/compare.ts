@@ -1,18 +1,18 @@
-import { worldOf } from './change';
-import { badness, ChangeClass, stops } from './change-class';
+import { diffManifests } from './change';
+import { classSeverity, ChangeClass, isFailingClass } from './change-class';
 import { Difference } from './difference';
-import { indexed } from './once';
-import { keysAbove, Path, pathKey, pathText } from './path';
+import { groupByKeys } from './once';
+import { pathPrefixKeys, Path, pathKey, formatFieldPath } from './path';
 import { RULES, TASK_RULES } from './rules';
 import { ADDED } from './rules/added';
 import { Judgement, RuleDefinition } from './rules/rule-definition';
 import { isReplacedTask } from './tasks';
-import { signOfChange } from './touched-data';
-import { Change, World } from './world';
-import { KubeObject, nameText, ObjectName } from '../../core/manifests/kube-object';
-import { progress } from '../command/progress';
-import { Place } from '../repository/places';
-import { compareSigns, DataSign, strongest } from '../survives/signs/sign';
+import { dataSignOfChange } from './touched-data';
+import { Change, ManifestDiff } from './world';
+import { KubeObject, formatObjectName, ObjectName } from '../../core/manifests/kube-object';
+import { reportProgress } from '../command/progress';
+import { SourceLocation } from '../repository/places';
+import { compareSigns, DataSign, strongestSign } from '../survives/signs/sign';
 
 /** A change and its effect. */
 export interface Finding {
@@ -26,50 +26,50 @@ export interface Finding {
   /** Undefined if the field is absent. */
   readonly is?: unknown;
   /** The reason, and what to do. */
-  readonly todo?: string;
+  readonly remedy?: string;
   /** False if the effect of the change is not known. */
   readonly judged: boolean;
   /** Whether the change touches data. */
   readonly data: DataSign;
-  readonly place?: Place;
+  readonly place?: SourceLocation;
   /** The environments with this finding, if the manifests have several. */
   readonly environments?: readonly string[];
 }
 
-/** Compares two sets of manifests. Objects that fail come first, then those with data, each with the worst first and stream processors before their objects; and within each object the worst finding. */
-export function compare(previous: KubeObject[], next: KubeObject[]): Finding[] {
-  const world = worldOf(previous, next);
-  return sorted(
-    world.changes.flatMap((change, i) => {
-      progress('judging change', i, world.changes.length);
-      return judge(change, world);
+/** Compares two sets of manifests. Objects that fail come first, then those with data. In both groups the worst object is first, and stream processors precede their objects. Within an object, the worst finding is first. */
+export function compareManifests(previous: KubeObject[], next: KubeObject[]): Finding[] {
+  const diff = diffManifests(previous, next);
+  return sortFindings(
+    diff.changes.flatMap((change, i) => {
+      reportProgress('judging change', i, diff.changes.length);
+      return judgeChange(change, diff);
     }),
   );
 }
 
 /** Judges the differences of an object. The first rule that recognizes a difference judges it. */
-export function judge(change: Change, world: World, rules = rulesFor(change)): Finding[] {
-  let open = change.differences;
+export function judgeChange(change: Change, diff: ManifestDiff, rules = rulesFor(change)): Finding[] {
+  let remaining = change.differences;
   return rules.flatMap((rule) => {
-    const { used, left } = assign(rule.judge(change, open, world), open);
-    open = left;
-    return used.map(({ path, was, is, todo, judged = true }): Finding => ({
+    const { used, unmatched } = matchJudgements(rule.judge(change, remaining, diff), remaining);
+    remaining = unmatched;
+    return used.map(({ path, was, is, remedy, judged = true }): Finding => ({
       object: change.name,
-      path: pathText(path),
+      path: formatFieldPath(path),
       class: rule.class,
       rule: rule.id,
-      ...shown(change, path, { was, is }),
-      todo,
+      ...withoutSecretValues(change, path, { was, is }),
+      remedy,
       judged,
-      data: signOfFinding(rule, judged, change, world),
+      data: dataSignOfFinding(rule, judged, change, diff),
     }));
   });
 }
 
-/** A rule that finds a loss or doubts a change knows more than the signs do. An added object of a known kind affects no other. */
-function signOfFinding(rule: RuleDefinition, judged: boolean, change: Change, world: World): DataSign {
+/** Returns whether a finding touches data. A rule that reports lost or moved data, or that leaves the change not judged, overrides the heuristic for the object. An added object of a known kind affects no other object. */
+function dataSignOfFinding(rule: RuleDefinition, judged: boolean, change: Change, diff: ManifestDiff): DataSign {
   if ([ChangeClass.DESTROYS_DATA, ChangeClass.DATA_MOVEMENT].includes(rule.class)) return 'likely';
-  const sign = signOfChange(change, world);
+  const sign = dataSignOfChange(change, diff);
   if (sign === 'none' && !judged) return 'unknown';
   return sign === 'unknown' && rule === ADDED ? 'none' : sign;
 }
@@ -81,7 +81,7 @@ function rulesFor({ before, after }: Change): RuleDefinition[] {
 const HIDDEN = '(hidden)';
 
 /** Hides the values of Secrets. */
-function shown(
+function withoutSecretValues(
   { kind }: Change,
   path: Path,
   { was, is }: { was?: unknown; is?: unknown },
@@ -91,24 +91,27 @@ function shown(
   return { was: hide(was), is: hide(is) };
 }
 
-export function sorted(findings: Finding[]): Finding[] {
+export function sortFindings(findings: Finding[]): Finding[] {
   const ranks = new Map(
-    [...indexed(findings, ({ object }) => [id(object)])].map(([key, ofObject]) => [key, rankOf(ofObject)]),
+    [...groupByKeys(findings, ({ object }) => [objectSortKey(object)])].map(([key, objectFindings]) => [
+      key,
+      objectRank(objectFindings),
+    ]),
   );
-  const order = RULES.map(({ id: rule }) => rule);
+  const ruleOrder = RULES.map(({ id: rule }) => rule);
   return findings.sort(
     (a, b) =>
-      compareRanks(ranks.get(id(a.object))!, ranks.get(id(b.object))!) ||
-      compareText(id(a.object), id(b.object)) ||
-      badness(b.class) - badness(a.class) ||
-      order.indexOf(a.rule) - order.indexOf(b.rule) ||
+      compareRanks(ranks.get(objectSortKey(a.object))!, ranks.get(objectSortKey(b.object))!) ||
+      compareText(objectSortKey(a.object), objectSortKey(b.object)) ||
+      classSeverity(b.class) - classSeverity(a.class) ||
+      ruleOrder.indexOf(a.rule) - ruleOrder.indexOf(b.rule) ||
       compareText(a.path, b.path),
   );
 }
 
 /** The facts about an object that decide its place in the output. */
-interface Rank {
-  /** The badness of its worst class that makes the command fail, or 0. */
+interface ObjectRank {
+  /** The severity of the object's worst class if that makes the command fail, otherwise 0. */
   readonly failing: number;
   readonly data: DataSign;
   readonly worst: number;
@@ -116,18 +119,18 @@ interface Rank {
   readonly isProcessor: boolean;
 }
 
-function rankOf(findings: Finding[]): Rank {
-  const worst = findings.reduce((most, { class: of }) => Math.max(most, badness(of)), 0);
-  const fails = findings.some(({ class: of }) => stops(of));
+function objectRank(findings: Finding[]): ObjectRank {
+  const worst = findings.reduce((most, { class: changeClass }) => Math.max(most, classSeverity(changeClass)), 0);
+  const fails = findings.some(({ class: changeClass }) => isFailingClass(changeClass));
   return {
     failing: fails ? worst : 0,
-    data: strongest(findings.map(({ data }) => data)),
+    data: strongestSign(findings.map(({ data }) => data)),
     worst,
     isProcessor: findings[0].object.kind === 'StreamProcessor',
   };
 }
 
-function compareRanks(a: Rank, b: Rank): number {
+function compareRanks(a: ObjectRank, b: ObjectRank): number {
   return (
     b.failing - a.failing ||
     compareSigns(a.data, b.data) ||
@@ -136,8 +139,8 @@ function compareRanks(a: Rank, b: Rank): number {
   );
 }
 
-function id(name: ObjectName): string {
-  return `${nameText(name)} ${name.apiVersion}`;
+function objectSortKey(name: ObjectName): string {
+  return `${formatObjectName(name)} ${name.apiVersion}`;
 }
 
 function compareText(a: string, b: string): number {
@@ -146,23 +149,23 @@ function compareText(a: string, b: string): number {
 }
 
 /** The judgements of one rule that match a difference, and the remaining differences for other rules. */
-interface Assigned {
+interface MatchedJudgements {
   readonly used: Judgement[];
-  readonly left: Difference[];
+  readonly unmatched: Difference[];
 }
 
-/** Assigns each difference to the first judgement at its path or above. The definition of a custom resource may have thousands of both. */
-function assign(judgements: Judgement[], open: Difference[]): Assigned {
-  if (judgements.length === 0) return { used: [], left: open };
-  const places = new Map<string, number>();
+/** Assigns each difference to the first judgement at its path or above. It uses an index, because a CRD may have thousands of both. */
+function matchJudgements(judgements: Judgement[], remaining: Difference[]): MatchedJudgements {
+  if (judgements.length === 0) return { used: [], unmatched: remaining };
+  const indexByPath = new Map<string, number>();
   judgements.forEach(({ path }, i) => {
-    if (!places.has(pathKey(path))) places.set(pathKey(path), i);
+    if (!indexByPath.has(pathKey(path))) indexByPath.set(pathKey(path), i);
   });
   const used = new Set<number>();
-  const left = open.filter(({ path }) => {
-    const first = Math.min(...keysAbove(path).map((key) => places.get(key) ?? Infinity));
+  const unmatched = remaining.filter(({ path }) => {
+    const first = Math.min(...pathPrefixKeys(path).map((key) => indexByPath.get(key) ?? Infinity));
     if (first < Infinity) used.add(first);
     return first === Infinity;
   });
-  return { used: judgements.filter((_, i) => used.has(i)), left };
+  return { used: judgements.filter((_, i) => used.has(i)), unmatched };
 }

@@ -1,27 +1,27 @@
-import { under } from './change';
+import { differencesUnder } from './change';
 import { Difference } from './difference';
-import { indexed, once } from './once';
-import { rollsByItself } from './rolling';
-import { changesTemplate, usersOf } from './workload';
-import { Change, World } from './world';
-import { keyOf, kindOf, KubeObject, nameOf, nameText } from '../../core/manifests/kube-object';
+import { groupByKeys, memoize } from './once';
+import { rollsOutAutomatically } from './rolling';
+import { changesTemplate, workloadsReading } from './workload';
+import { Change, ManifestDiff } from './world';
+import { objectKeyOf, groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../core/manifests/kube-object';
 
 /** The fields of a ConfigMap or a Secret that pods read. */
-const CONTENT = ['data', 'binaryData', 'stringData'];
+const DATA_FIELDS = ['data', 'binaryData', 'stringData'];
 
-const RUNS = ['batch/CronJob', 'batch/Job'];
+const JOB_KINDS = ['batch/CronJob', 'batch/Job'];
 
 /** Returns the changed data of a ConfigMap or a Secret. */
-export function contentFields({ kind, before, after }: Change, open: Difference[]): Difference[] {
+export function configDataDifferences({ kind, before, after }: Change, remaining: Difference[]): Difference[] {
   return ['ConfigMap', 'Secret'].includes(kind) && before && after
-    ? CONTENT.flatMap((field) => under(open, [field]))
+    ? DATA_FIELDS.flatMap((field) => differencesUnder(remaining, [field]))
     : [];
 }
 
-const changesByName = once((world) =>
-  indexed(
-    world.changes.filter(({ after }) => after),
-    ({ after }) => [keyOf(after!)],
+const changesByKey = memoize((diff) =>
+  groupByKeys(
+    diff.changes.filter(({ after }) => after),
+    ({ after }) => [objectKeyOf(after!)],
   ),
 );
 
@@ -29,13 +29,15 @@ const changesByName = once((world) =>
  * Returns the existing workloads that read the object, separated by whether the same change restarts their pods. Jobs are omitted, because
  * each run reads the object again.
  */
-export function readersOf(read: KubeObject, world: World): { restarted: string[]; others: string[] } {
+export function readersByRestart(config: KubeObject, diff: ManifestDiff): { restarted: string[]; others: string[] } {
   const restarted: string[] = [];
   const others: string[] = [];
-  for (const user of usersOf(world, read).filter((object) => !RUNS.includes(kindOf(object)))) {
-    const [change] = changesByName(world).get(keyOf(user)) ?? [];
+  for (const reader of workloadsReading(diff, config).filter((object) => !JOB_KINDS.includes(groupKindOf(object)))) {
+    const [change] = changesByKey(diff).get(objectKeyOf(reader)) ?? [];
     if (change && !change.before) continue;
-    (change && changesTemplate(change) && rollsByItself(user) ? restarted : others).push(nameText(nameOf(user)));
+    (change && changesTemplate(change) && rollsOutAutomatically(reader) ? restarted : others).push(
+      formatObjectName(objectNameOf(reader)),
+    );
   }
   return { restarted: restarted.sort(), others: others.sort() };
 }

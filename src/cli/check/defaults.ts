@@ -1,80 +1,94 @@
-import { Assigned, DEFAULTS, Derived, EVERYWHERE, Ignored } from './api-defaults';
+import { AssignedByCluster, DEFAULTS_BY_KIND, DerivedDefault, COMMON_DEFAULTS, Ignored } from './api-defaults';
 import { Difference } from './difference';
-import { isExported } from './exported';
+import { isFromCluster } from './exported';
 import { isUnder, Path } from './path';
-import { isKnown } from '../../core/manifests/kinds';
-import { kindOf, KubeObject } from '../../core/manifests/kube-object';
-import { at, Fields, isMap, keysOf, mapOf, same } from '../../core/manifests/value';
+import { isStandardKind } from '../../core/manifests/kinds';
+import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
+import { at, Fields, isMap, unionOfKeys, asMap, isDeepEqual } from '../../core/manifests/value';
 import { parseQuantity } from '../../render/builtin/quantity';
 
-interface Row {
+interface FieldDefault {
   readonly path: Path;
   readonly value: unknown;
 }
 
-const rows = new Map<string, Row[]>();
+const defaultsCache = new Map<string, FieldDefault[]>();
 
-function rowsOf(kind: string): Row[] {
+function defaultsForKind(kind: string): FieldDefault[] {
   const found =
-    rows.get(kind) ??
-    [...Object.entries(Object.hasOwn(DEFAULTS, kind) ? DEFAULTS[kind] : {}), ...Object.entries(EVERYWHERE)].map(
-      ([text, value]) => ({
-        path: [...text.matchAll(/\[([^\]]+)\]|([^.[\]]+)/g)].map(([, name, key]) => name ?? key),
-        value,
-      }),
-    );
-  rows.set(kind, found);
+    defaultsCache.get(kind) ??
+    [
+      ...Object.entries(Object.hasOwn(DEFAULTS_BY_KIND, kind) ? DEFAULTS_BY_KIND[kind] : {}),
+      ...Object.entries(COMMON_DEFAULTS),
+    ].map(([text, value]) => ({
+      path: [...text.matchAll(/\[([^\]]+)\]|([^.[\]]+)/g)].map(([, name, key]) => name ?? key),
+      value,
+    }));
+  defaultsCache.set(kind, found);
   return found;
 }
 
 /** A field before or after the change. */
-interface Side {
+interface FieldState {
   readonly value: unknown;
-  readonly beside: Fields;
+  readonly parent: Fields;
   readonly object: KubeObject;
 }
 
 /** Whether the API server stores the same value: a field was omitted and has its default, or a quantity is written differently. */
 export function isStoredAlike(before: KubeObject, after: KubeObject, { path, was, is }: Difference): boolean {
-  const side = (object: KubeObject, value: unknown): Side => ({ value, beside: besideOf(object, path), object });
-  return areAlike(path, side(before, was), side(after, is));
+  const fieldState = (object: KubeObject, value: unknown): FieldState => ({
+    value,
+    parent: parentMap(object, path),
+    object,
+  });
+  return areEquivalent(path, fieldState(before, was), fieldState(after, is));
 }
 
-function areAlike(path: Path, was: Side, is: Side): boolean {
-  if (same(was.value, is.value)) return true;
-  const kind = kindOf(is.object);
-  const matching = rowsOf(kind)
+function areEquivalent(path: Path, before: FieldState, after: FieldState): boolean {
+  if (isDeepEqual(before.value, after.value)) return true;
+  const kind = groupKindOf(after.object);
+  const defaults = defaultsForKind(kind)
     .filter((row) => row.path.length === path.length && isUnder(path, row.path))
     .map(({ value }) => value);
-  if (matching.some((value) => value instanceof Ignored)) return true;
-  const [present, absent] = was.value === undefined ? [is, was] : [was, is];
-  if (absent.value !== undefined) return areBothAlike(path, was, is);
-  const isAssigned = matching.some(
-    (value) => value instanceof Assigned && isExported(present.object) && value.but !== present.value,
+  if (defaults.some((value) => value instanceof Ignored)) return true;
+  const [present, absent] = before.value === undefined ? [after, before] : [before, after];
+  if (absent.value !== undefined) return areSetValuesEquivalent(path, before, after);
+  const isAssigned = defaults.some(
+    (value) =>
+      value instanceof AssignedByCluster && isFromCluster(present.object) && value.exceptValue !== present.value,
   );
-  if (isAssigned || (isKnown(kind) && isEmpty(present.value, path))) return true;
-  return matching.some((value) => {
-    const filled =
-      typeof value === 'function' ? (value as Derived)(absent.beside, absent.object, path[path.length - 1]) : value;
-    if (filled === undefined || filled instanceof Assigned) return false;
-    return same(filled, present.value) || areBothAlike(path, { ...absent, value: filled }, present);
+  if (isAssigned || (isStandardKind(kind) && isOmittedAsEmpty(present.value, path))) return true;
+  return defaults.some((value) => {
+    const defaultValue =
+      typeof value === 'function'
+        ? (value as DerivedDefault)(absent.parent, absent.object, path[path.length - 1])
+        : value;
+    if (defaultValue === undefined || defaultValue instanceof AssignedByCluster) return false;
+    return (
+      isDeepEqual(defaultValue, present.value) ||
+      areSetValuesEquivalent(path, { ...absent, value: defaultValue }, present)
+    );
   });
 }
 
-function areBothAlike(path: Path, one: Side, other: Side): boolean {
-  if (!isMap(one.value) || !isMap(other.value)) return isQuantity(path) && areEqualQuantities(one.value, other.value);
+function areSetValuesEquivalent(path: Path, one: FieldState, other: FieldState): boolean {
+  if (!isMap(one.value) || !isMap(other.value))
+    return isQuantityPath(path) && areEqualQuantities(one.value, other.value);
   const [a, b] = [one.value, other.value];
-  const inside = (side: Side, map: Fields, key: string): Side => ({
+  const childField = (field: FieldState, map: Fields, key: string): FieldState => ({
     value: at(map, key),
-    beside: map,
-    object: side.object,
+    parent: map,
+    object: field.object,
   });
-  return keysOf(a, b).every((key) => areAlike([...path, key], inside(one, a, key), inside(other, b, key)));
+  return unionOfKeys(a, b).every((key) =>
+    areEquivalent([...path, key], childField(one, a, key), childField(other, b, key)),
+  );
 }
 
 /** Returns the map that contains the field. */
-function besideOf(object: KubeObject, path: Path): Fields {
-  return mapOf(
+function parentMap(object: KubeObject, path: Path): Fields {
+  return asMap(
     path.slice(0, -1).reduce<unknown>((found, step) => {
       if (!Array.isArray(found)) return at(found, step);
       const name = step.slice(1, -1);
@@ -83,16 +97,16 @@ function besideOf(object: KubeObject, path: Path): Fields {
   );
 }
 
-const MAPS_OF_TEXTS = ['annotations', 'labels', 'limits', 'matchLabels', 'nodeSelector', 'requests'];
+const STRING_MAP_KEYS = ['annotations', 'labels', 'limits', 'matchLabels', 'nodeSelector', 'requests'];
 
 /** The API server omits empty lists, and empty maps of texts. Other empty objects, such as `emptyDir: {}`, have a meaning. */
-function isEmpty(value: unknown, path: Path): boolean {
+function isOmittedAsEmpty(value: unknown, path: Path): boolean {
   return Array.isArray(value)
     ? value.length === 0
-    : isMap(value) && Object.keys(value).length === 0 && MAPS_OF_TEXTS.includes(path[path.length - 1]);
+    : isMap(value) && Object.keys(value).length === 0 && STRING_MAP_KEYS.includes(path[path.length - 1]);
 }
 
-const QUANTITIES = [
+const QUANTITY_KEYS = [
   'capacity',
   'default',
   'defaultRequest',
@@ -106,8 +120,8 @@ const QUANTITIES = [
   'sizeLimit',
 ];
 
-function isQuantity(path: Path): boolean {
-  return path.slice(-2).some((step) => QUANTITIES.includes(step));
+function isQuantityPath(path: Path): boolean {
+  return path.slice(-2).some((step) => QUANTITY_KEYS.includes(step));
 }
 
 /** Compares quantities by value: `0.5` equals `500m`, and `1Gi` equals `1024Mi`. */

@@ -1,34 +1,36 @@
-import { Path, pathOf } from './path';
-import { NarrowerSchema, narrower } from './schema/narrower';
+import { Path, parseFieldPath } from './path';
+import { SchemaRestriction, schemaRestrictions } from './schema/narrower';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { at, Fields, mapsOf } from '../../core/manifests/value';
+import { at, Fields, asMaps } from '../../core/manifests/value';
 
-export const DEFINITION_KIND = 'apiextensions.k8s.io/CustomResourceDefinition';
+export const CRD_KIND = 'apiextensions.k8s.io/CustomResourceDefinition';
 
-const VERSIONS = pathOf('spec.versions');
-const SCHEMA = pathOf('schema.openAPIV3Schema');
+const VERSIONS_PATH = parseFieldPath('spec.versions');
+const SCHEMA_PATH = parseFieldPath('schema.openAPIV3Schema');
 
-export function versionsOf(definition: KubeObject): Fields[] {
-  return mapsOf(at(definition, ...VERSIONS));
+export function crdVersions(crd: KubeObject): Fields[] {
+  return asMaps(at(crd, ...VERSIONS_PATH));
 }
 
 export function versionPath({ name }: Fields): Path {
-  return [...VERSIONS, `[${name}]`];
+  return [...VERSIONS_PATH, `[${name}]`];
 }
 
 /** Returns the places where a version that is in use before and after the change has a narrower schema than before. */
-export function narrowerIn(before: KubeObject, after: KubeObject): NarrowerSchema[] {
+export function crdRestrictions(before: KubeObject, after: KubeObject): SchemaRestriction[] {
   const isUsed = (version: Fields) => version.served !== false || version.storage === true;
-  return versionsOf(after)
+  return crdVersions(after)
     .filter(isUsed)
     .flatMap((version) => {
-      const former = versionsOf(before).find((other) => other.name === version.name && isUsed(other));
-      const path = [...versionPath(version), ...SCHEMA];
-      return former ? narrowerThan(former, version).map((one) => ({ ...one, path: [...path, ...one.path] })) : [];
+      const former = crdVersions(before).find((other) => other.name === version.name && isUsed(other));
+      const path = [...versionPath(version), ...SCHEMA_PATH];
+      return former
+        ? versionRestrictions(former, version).map((one) => ({ ...one, path: [...path, ...one.path] }))
+        : [];
     });
 }
 
 /** Returns the places where the schema of one version is narrower than that of the other. */
-export function narrowerThan(from: Fields, to: Fields): NarrowerSchema[] {
-  return narrower(at(from, ...SCHEMA), at(to, ...SCHEMA));
+export function versionRestrictions(from: Fields, to: Fields): SchemaRestriction[] {
+  return schemaRestrictions(at(from, ...SCHEMA_PATH), at(to, ...SCHEMA_PATH));
 }

@@ -1,7 +1,7 @@
-import { once } from './once';
+import { memoize } from './once';
 import { claimTemplatesOf } from './workload';
-import { annotationOf, kindOf, KubeObject, nameOf } from '../../core/manifests/kube-object';
-import { at, mapsOf } from '../../core/manifests/value';
+import { annotationOf, groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { at, asMaps } from '../../core/manifests/value';
 
 /*
  * Objects that were read from a cluster, with `kubectl get --output yaml`. They include objects that controllers created. Manifests never
@@ -9,11 +9,11 @@ import { at, mapsOf } from '../../core/manifests/value';
  */
 
 /** Whether the object was read from a cluster. */
-export function isExported(object: KubeObject): boolean {
+export function isFromCluster(object: KubeObject): boolean {
   return at(object, 'metadata', 'uid') !== undefined || Boolean(at(object, 'metadata', 'resourceVersion'));
 }
 
-const MADE_KINDS = [
+const GENERATED_KINDS = [
   'Endpoints',
   'Event',
   'apps/ControllerRevision',
@@ -22,50 +22,57 @@ const MADE_KINDS = [
   'events.k8s.io/Event',
 ];
 /** Objects that exist in every namespace or cluster. */
-const MADE = ['ConfigMap kube-root-ca.crt', 'Namespace default', 'Service kubernetes', 'ServiceAccount default'];
-const MADE_SECRETS = ['helm.sh/release.v1', 'kubernetes.io/service-account-token'];
+const DEFAULT_OBJECTS = [
+  'ConfigMap kube-root-ca.crt',
+  'Namespace default',
+  'Service kubernetes',
+  'ServiceAccount default',
+];
+const GENERATED_SECRET_TYPES = ['helm.sh/release.v1', 'kubernetes.io/service-account-token'];
 
 /** Whether a controller created the object, so that no manifest contains it. */
-export function isMadeByController(object: KubeObject, beside: readonly KubeObject[]): boolean {
-  if (!isExported(object)) return false;
-  const kind = kindOf(object);
+export function isMadeByController(object: KubeObject, objects: readonly KubeObject[]): boolean {
+  if (!isFromCluster(object)) return false;
+  const kind = groupKindOf(object);
   return (
-    mapsOf(at(object, 'metadata', 'ownerReferences')).some(({ controller }) => controller === true) ||
-    MADE_KINDS.includes(kind) ||
-    MADE.includes(`${kind} ${nameOf(object).name}`) ||
-    (kind === 'Secret' && MADE_SECRETS.includes(at(object, 'type'))) ||
+    asMaps(at(object, 'metadata', 'ownerReferences')).some(({ controller }) => controller === true) ||
+    GENERATED_KINDS.includes(kind) ||
+    DEFAULT_OBJECTS.includes(`${kind} ${objectNameOf(object).name}`) ||
+    (kind === 'Secret' && GENERATED_SECRET_TYPES.includes(at(object, 'type'))) ||
     (kind === 'PersistentVolume' && annotationOf(object, 'pv.kubernetes.io/provisioned-by') !== undefined) ||
-    (kind === 'PersistentVolumeClaim' && isClaimOfSet(object, beside))
+    (kind === 'PersistentVolumeClaim' && isStatefulSetClaim(object, objects))
   );
 }
 
-const claimPrefixes = once(
+const claimPrefixes = memoize(
   (objects: readonly KubeObject[]) =>
     new Set(
       objects.flatMap((set) => {
-        const { name, namespace } = nameOf(set);
+        const { name, namespace } = objectNameOf(set);
         return claimTemplatesOf(set).map((template) => `${namespace}/${at(template, 'metadata', 'name')}-${name}`);
       }),
     ),
 );
 
 /** The claims of a StatefulSet are named `<template>-<set>-<ordinal>`. */
-function isClaimOfSet(claim: KubeObject, beside: readonly KubeObject[]): boolean {
-  const { name, namespace } = nameOf(claim);
+function isStatefulSetClaim(claim: KubeObject, objects: readonly KubeObject[]): boolean {
+  const { name, namespace } = objectNameOf(claim);
   const prefix = /^(.*)-\d+$/.exec(name)?.[1];
-  return prefix !== undefined && claimPrefixes(beside).has(`${namespace}/${prefix}`);
+  return prefix !== undefined && claimPrefixes(objects).has(`${namespace}/${prefix}`);
 }
 
 /**
  * Adds the namespace to manifests without one, as Helm renders them, if the other objects were read from a single namespace.
  */
-export function namespaceAdded(objects: KubeObject[], others: KubeObject[]): KubeObject[] {
-  const namespaces = new Set(others.map((object) => nameOf(object).namespace).filter((name) => name !== undefined));
+export function withInferredNamespace(objects: KubeObject[], others: KubeObject[]): KubeObject[] {
+  const namespaces = new Set(
+    others.map((object) => objectNameOf(object).namespace).filter((name) => name !== undefined),
+  );
   const [namespace] = namespaces;
   if (
     namespaces.size !== 1 ||
-    !others.every(isExported) ||
-    objects.some((object) => nameOf(object).namespace !== undefined)
+    !others.every(isFromCluster) ||
+    objects.some((object) => objectNameOf(object).namespace !== undefined)
   ) {
     return objects;
   }

@@ -1,41 +1,48 @@
-import { ChangeClass, stops } from './change-class';
-import { Part, partsOf } from './parts';
+import { ChangeClass, isFailingClass } from './change-class';
+import { FindingGroup, groupFindings } from './parts';
 import { isSkippedFile } from './skipped-files';
-import { classText, conclusionText, countsText, differenceText, howLetThrough } from './summary';
-import { Judged, Verdict } from './verdict';
-import { nameText } from '../../core/manifests/kube-object';
-import { Annotation, annotationsText } from '../command/annotations';
-import { someOf } from '../command/lines';
+import { formatClass, describeConclusion, formatClassCounts, formatDifference, acceptanceSuffix } from './summary';
+import { ReportedFinding, Verdict } from './verdict';
+import { formatObjectName } from '../../core/manifests/kube-object';
+import { GithubAnnotation, formatGithubAnnotations } from '../command/annotations';
+import { formatShortList } from '../command/lines';
 
 /** Formats the verdict as annotations of GitHub Actions. Changes in place have none, nor do harmless changes without data. */
-export function github(verdict: Verdict, strict: boolean, counted: ReadonlySet<Judged>): string {
-  const parts = partsOf(verdict.findings.filter((finding) => !counted.has(finding) && isAboutData(finding)))
+export function formatGithubReport(verdict: Verdict, strict: boolean, unlisted: ReadonlySet<ReportedFinding>): string {
+  const groups = groupFindings(
+    verdict.findings.filter((finding) => !unlisted.has(finding) && touchesDataOrFails(finding)),
+  )
     .flat()
-    .filter(([{ class: of, judged }]) => of !== ChangeClass.IN_PLACE || !judged);
+    .filter(([{ class: changeClass, judged }]) => changeClass !== ChangeClass.IN_PLACE || !judged);
   const result =
-    verdict.findings.length === 0 ? 'nothing changes' : `${countsText(verdict.findings)}\n${conclusionText(verdict)}`;
-  return `${annotationsText(parts.map((part) => annotationOf(part, strict)))}${result}\n`;
+    verdict.findings.length === 0
+      ? 'nothing changes'
+      : `${formatClassCounts(verdict.findings)}\n${describeConclusion(verdict)}`;
+  return `${formatGithubAnnotations(groups.map((group) => githubAnnotation(group, strict)))}${result}\n`;
 }
 
-function isAboutData({ class: of, data }: Judged): boolean {
-  return data !== 'none' || stops(of);
+function touchesDataOrFails({ class: changeClass, data }: ReportedFinding): boolean {
+  return data !== 'none' || isFailingClass(changeClass);
 }
 
-function annotationOf(part: Part, strict: boolean): Annotation {
-  const [finding] = part;
-  const { object, environments, place, rule, todo } = finding;
-  const fields = isSkippedFile(object) ? ['a skipped file changed'] : part.map(differenceText);
-  const name = `${nameText(object)}${environments ? ` in ${someOf(environments)}` : ''}`;
+function githubAnnotation(group: FindingGroup, strict: boolean): GithubAnnotation {
+  const [finding] = group;
+  const { object, environments, place, rule, remedy } = finding;
+  const fields = isSkippedFile(object) ? ['a skipped file changed'] : group.map(formatDifference);
+  const name = `${formatObjectName(object)}${environments ? ` in ${formatShortList(environments)}` : ''}`;
   return {
-    level: levelOf(finding, strict),
+    level: annotationLevel(finding, strict),
     place,
-    title: `${classText(finding)}${howLetThrough(finding)} (${rule})`,
-    text: [`${name}: ${someOf(fields)}`, ...(todo === undefined ? [] : [todo])].join('\n'),
+    title: `${formatClass(finding)}${acceptanceSuffix(finding)} (${rule})`,
+    text: [`${name}: ${formatShortList(fields)}`, ...(remedy === undefined ? [] : [remedy])].join('\n'),
   };
 }
 
-function levelOf({ class: of, judged, allowed }: Judged, strict: boolean): Annotation['level'] {
+function annotationLevel(
+  { class: changeClass, judged, allowed }: ReportedFinding,
+  strict: boolean,
+): GithubAnnotation['level'] {
   if (allowed) return 'notice';
-  if (stops(of) || (strict && !judged)) return 'error';
+  if (isFailingClass(changeClass) || (strict && !judged)) return 'error';
   return judged ? 'notice' : 'warning';
 }

@@ -1,6 +1,6 @@
 import { Difference } from './difference';
-import { isOurs } from './ours';
-import { isUnder, Path, pathOf } from './path';
+import { isLibraryObject } from './ours';
+import { isUnder, Path, parseFieldPath } from './path';
 import { Change } from './world';
 import { at } from '../../core/manifests/value';
 
@@ -10,7 +10,7 @@ import { at } from '../../core/manifests/value';
  */
 
 /** The fields of each kind that can be changed, with the source. */
-const FIELDS: Record<string, readonly string[]> = {
+const HARMLESS_FIELDS: Record<string, readonly string[]> = {
   // "A Deployment's rollout is triggered if and only if the Deployment's Pod template is changed":
   // https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#updating-a-deployment
   'apps/Deployment': [
@@ -53,7 +53,7 @@ const FIELDS: Record<string, readonly string[]> = {
 };
 
 /** The fields that this library derives from the members and clients of a workload. They change together with those. */
-const DERIVED: Record<string, readonly string[]> = {
+const DERIVED_FIELDS: Record<string, readonly string[]> = {
   // a rule refuses the template that changes with them
   'batch/Job': ['spec.backoffLimit', 'spec.completions', 'spec.parallelism'],
   // cert-manager issues the certificate again, with the same issuer: https://cert-manager.io/docs/usage/certificate/#issuance-triggers
@@ -66,7 +66,7 @@ const DERIVED: Record<string, readonly string[]> = {
 };
 
 /** Elements that may be added to a list, although changing or removing one is not harmless. */
-const ADDED: Record<string, readonly string[]> = {
+const HARMLESS_ADDITIONS: Record<string, readonly string[]> = {
   // https://kubernetes.io/docs/concepts/services-networking/service/#multi-port-services
   'Service': ['spec.ports.*'],
   // "permissions are purely additive": https://kubernetes.io/docs/reference/access-authn-authz/rbac/#api-overview
@@ -78,10 +78,10 @@ const ADDED: Record<string, readonly string[]> = {
  * Kinds whose labels and annotations no controller of Kubernetes acts on: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/.
  * Annotations of Services and Ingresses configure load balancers, those of ServiceAccounts cloud identities; labels of namespaces set pod security.
  */
-const LABELLED = ['Ingress', 'NetworkPolicy']
+const HARMLESS_LABEL_KINDS = ['Ingress', 'NetworkPolicy']
   .map((kind) => `networking.k8s.io/${kind}`)
   .concat('PersistentVolumeClaim', 'Service', 'ServiceAccount');
-const ANNOTATED = [
+const HARMLESS_METADATA_KINDS = [
   'ConfigMap',
   'Secret',
   'apps/DaemonSet',
@@ -99,7 +99,7 @@ const ANNOTATED = [
 ];
 
 /** Labels and annotations that are only informative, in all kinds. */
-const INFORMING = [
+const INFORMATIONAL_KEYS = [
   /^app\.kubernetes\.io\//, // https://kubernetes.io/docs/concepts/overview/working-with-objects/common-labels/
   /^helm\.sh\/chart$/, // https://helm.sh/docs/chart_best_practices/labels/
   /^(chart|heritage)$/, // former names: https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/templates/_helpers.tpl
@@ -110,7 +110,7 @@ const INFORMING = [
 ];
 
 /** An annotation that lets a tool delete the object and create it again. */
-const REPLACES = /Force=true|Replace=true/;
+const REPLACE_OPTION = /Force=true|Replace=true/;
 
 /** Whether a changed field is known to lose no data and to restart no pod. */
 export function isHarmless({ kind, after }: Pick<Change, 'after' | 'kind'>, { path, was, is }: Difference): boolean {
@@ -118,19 +118,28 @@ export function isHarmless({ kind, after }: Pick<Change, 'after' | 'kind'>, { pa
   // all versions of an API represent the same stored object: https://kubernetes.io/docs/concepts/overview/kubernetes-api/#api-groups-and-versioning
   if (top === 'apiVersion') return true;
   if (top === 'metadata' && key !== undefined && kind !== 'Pod') {
-    if (map === 'labels') return [...LABELLED, ...ANNOTATED].includes(kind) || INFORMING.some((name) => name.test(key));
+    if (map === 'labels')
+      return (
+        [...HARMLESS_LABEL_KINDS, ...HARMLESS_METADATA_KINDS].includes(kind) ||
+        INFORMATIONAL_KEYS.some((name) => name.test(key))
+      );
     if (map === 'annotations') {
-      return (ANNOTATED.includes(kind) && !isReplacing(key, is)) || INFORMING.some((name) => name.test(key));
+      return (
+        (HARMLESS_METADATA_KINDS.includes(kind) && !isReplaceAnnotation(key, is)) ||
+        INFORMATIONAL_KEYS.some((name) => name.test(key))
+      );
     }
   }
-  const listed = (table: Record<string, readonly string[]>) =>
-    (Object.hasOwn(table, kind) ? table[kind] : []).some((field) => isUnder(path, field === '' ? [] : pathOf(field)));
+  const isListedIn = (table: Record<string, readonly string[]>) =>
+    (Object.hasOwn(table, kind) ? table[kind] : []).some((field) =>
+      isUnder(path, field === '' ? [] : parseFieldPath(field)),
+    );
   return (
-    listed(FIELDS) ||
-    (was === undefined && listed(ADDED)) ||
-    (isOurs(after) && listed(DERIVED)) ||
+    isListedIn(HARMLESS_FIELDS) ||
+    (was === undefined && isListedIn(HARMLESS_ADDITIONS)) ||
+    (isLibraryObject(after) && isListedIn(DERIVED_FIELDS)) ||
     (kind === 'apiextensions.k8s.io/CustomResourceDefinition' &&
-      (isDescription(path) || (was === undefined && isProperty(path)))) ||
+      (isSchemaDescription(path) || (was === undefined && isSchemaProperty(path)))) ||
     // https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/: it changes the number of pods, and those of a Deployment hold no data
     (kind === 'autoscaling/HorizontalPodAutoscaler' &&
       top === 'spec' &&
@@ -138,19 +147,19 @@ export function isHarmless({ kind, after }: Pick<Change, 'after' | 'kind'>, { pa
   );
 }
 
-function isReplacing(key: string, value: unknown): boolean {
-  return value !== undefined && (REPLACES.test(String(value)) || /\/(hook|force)$/.test(key));
+function isReplaceAnnotation(key: string, value: unknown): boolean {
+  return value !== undefined && (REPLACE_OPTION.test(String(value)) || /\/(hook|force)$/.test(key));
 }
 
 /**
  * A property of a schema. A new property that is not required leaves stored objects valid:
  * https://github.com/kubernetes/community/blob/master/contributors/devel/sig-architecture/api_changes.md
  */
-function isProperty(path: Path): boolean {
+function isSchemaProperty(path: Path): boolean {
   return path[path.length - 2] === 'properties' && path[path.length - 3] !== 'properties';
 }
 
 /** Whether the path is the description of a schema, and not a property with the name `description`. */
-function isDescription(path: Path): boolean {
+function isSchemaDescription(path: Path): boolean {
   return path[path.length - 1] === 'description' && path[path.length - 2] !== 'properties';
 }

@@ -1,15 +1,15 @@
 import { Verdict } from './verdict';
-import { jsonText } from '../../core/manifests/json-text';
+import { stringifyJson } from '../../core/manifests/json-text';
 import { Note } from '../../core/manifests/read/manifests';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
-const FORMAT = 1;
+const FORMAT_VERSION = 1;
 
 /** Formats the verdict as JSON for programs. docs/commands/check.md describes the format. */
-export function json(verdict: Verdict, previous: string, next: string, notes: Note[]): string {
-  return `${jsonText(
+export function formatJsonReport(verdict: Verdict, previous: string, next: string, notes: Note[]): string {
+  return `${stringifyJson(
     {
-      format: FORMAT,
+      format: FORMAT_VERSION,
       previous,
       next,
       exitCode: verdict.exitCode,
@@ -21,7 +21,7 @@ export function json(verdict: Verdict, previous: string, next: string, notes: No
         rule: finding.rule,
         was: finding.was,
         is: finding.is,
-        todo: finding.todo,
+        todo: finding.remedy,
         allowed: finding.allowed,
         reason: finding.reason,
         judged: finding.judged,
@@ -30,7 +30,7 @@ export function json(verdict: Verdict, previous: string, next: string, notes: No
         environments: finding.environments,
       })),
       notes,
-      warnings: verdict.needless,
+      warnings: verdict.warnings,
     },
     2,
   )}\n`;

@@ -1,31 +1,36 @@
-import { once } from './once';
+import { memoize } from './once';
 import { isUnder } from './path';
 import { Judgement } from './rules/rule-definition';
-import { Change, World } from './world';
+import { Change, ManifestDiff } from './world';
 import { KNOWN_KINDS } from '../../catalogue/known-kinds';
 import { Effect, KnownKind } from '../../core/changes/known-kind';
-import { kindOf, KubeObject } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
 
 /** Returns the known effects of changes to the custom resource of an operator. */
-export function knownKind(object: KubeObject): KnownKind | undefined {
-  const kind = kindOf(object);
+export function findKnownKind(object: KubeObject): KnownKind | undefined {
+  const kind = groupKindOf(object);
   return Object.hasOwn(KNOWN_KINDS, kind) ? KNOWN_KINDS[kind] : undefined;
 }
 
-const consequencesIn = once(({ previous, next }) =>
-  once(
+const consequencesIn = memoize(({ previous, next }) =>
+  memoize(
     ({ before, after, consequences }: Change) =>
-      after && (consequences ?? knownKind(after)?.consequences?.(before, after, { previous, next })),
+      after && (consequences ?? findKnownKind(after)?.consequences?.(before, after, { previous, next })),
   ),
 );
 
 /** Returns the differences with the given effect, according to the operator of the object or to the system. */
-export function having(effect: Effect, change: Change, open: Change['differences'], world: World): Judgement[] {
-  const told = (consequencesIn(world)(change) ?? []).filter((one) => one.effect === effect);
-  return open.flatMap((field) => {
-    const todos = told
+export function judgementsWithEffect(
+  effect: Effect,
+  change: Change,
+  remaining: Change['differences'],
+  diff: ManifestDiff,
+): Judgement[] {
+  const consequences = (consequencesIn(diff)(change) ?? []).filter((one) => one.effect === effect);
+  return remaining.flatMap((field) => {
+    const remedies = consequences
       .filter(({ path }) => isUnder(path, field.path) || isUnder(field.path, path))
-      .map(({ todo }) => todo);
-    return todos.length > 0 ? [{ ...field, todo: [...new Set(todos)].join('. ') }] : [];
+      .map(({ remedy }) => remedy);
+    return remedies.length > 0 ? [{ ...field, remedy: [...new Set(remedies)].join('. ') }] : [];
   });
 }

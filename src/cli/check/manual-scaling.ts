@@ -1,10 +1,10 @@
-import { isOurs } from './ours';
+import { isLibraryObject } from './ours';
 import { MANUAL_SCALING } from '../../catalogue/manual-scaling';
 import { ManualScaling } from '../../core/changes/manual-scaling';
 import { KubeObject, labelOf } from '../../core/manifests/kube-object';
 import { NAME_LABEL } from '../../render/builtin/names';
 
-/** Returns the texts of the object's system, if a person must empty its members. */
-export function manualScalingOf(object: KubeObject | undefined): ManualScaling | undefined {
-  return isOurs(object) ? MANUAL_SCALING.get(labelOf(object, NAME_LABEL)) : undefined;
+/** Returns the scaling instructions of the object's system, if its members must be drained by hand. */
+export function findManualScaling(object: KubeObject | undefined): ManualScaling | undefined {
+  return isLibraryObject(object) ? MANUAL_SCALING.get(labelOf(object, NAME_LABEL)) : undefined;
 }

@@ -1,84 +1,85 @@
-import { stops } from './change-class';
-import { countedText } from './listed';
-import { Part, partsOf, whereText } from './parts';
+import { isFailingClass } from './change-class';
+import { describeUnlisted } from './listed';
+import { FindingGroup, groupFindings, formatFindingLocation } from './parts';
 import { isSkippedFile } from './skipped-files';
-import { classText, conclusionText, countsText, differenceText, howLetThrough } from './summary';
-import { Judged, Verdict } from './verdict';
-import { count } from '../../core/guarantees/words';
-import { nameText } from '../../core/manifests/kube-object';
+import { formatClass, describeConclusion, formatClassCounts, formatDifference, acceptanceSuffix } from './summary';
+import { ReportedFinding, Verdict } from './verdict';
+import { formatCount } from '../../core/guarantees/words';
+import { formatObjectName } from '../../core/manifests/kube-object';
 import { Note } from '../../core/manifests/read/manifests';
-import { code, prose } from '../command/markdown';
+import { markdownCode, escapeMarkdown } from '../command/markdown';
 import { Cell, markdownTable } from '../command/table';
 
 /** GitHub accepts at most 65,536 characters in a comment. */
-const MOST_ROWS = 30;
-const MOST_FIELDS = 3;
+const MAX_ROWS = 30;
+const MAX_FIELDS = 3;
 
-/**
- * Formats the verdict as a comment on a pull request. Changes that must not be applied are shown, as are those of data that were not
- * judged. The others are folded, or only `counted`. The text is empty if nothing changes.
- */
-export function markdown(
+/** Formats the verdict as a comment on a pull request. It shows the changes that must not be applied, and those that touch data and were not judged. The others are folded, and `unlisted` findings are only counted. The text is empty if nothing changes. */
+export function formatMarkdownReport(
   verdict: Verdict,
   folder: string,
   notes: Note[],
-  counted: ReadonlySet<Judged> = new Set(),
+  unlisted: ReadonlySet<ReportedFinding> = new Set(),
 ): string {
-  const { findings, needless } = verdict;
+  const { findings, warnings } = verdict;
   if (findings.length === 0) return '';
-  const parts = partsOf(findings.filter((finding) => !counted.has(finding))).flat();
-  const unfolded = parts.filter(needsReview);
-  const others = parts.filter((part) => !needsReview(part));
+  const groups = groupFindings(findings.filter((finding) => !unlisted.has(finding))).flat();
+  const unfolded = groups.filter(needsReview);
+  const others = groups.filter((group) => !needsReview(group));
   return (
     [
-      `### ${code(folder)}: ${conclusionText(verdict)}`,
-      ...(unfolded.length > 0 ? [table(unfolded)] : []),
+      `### ${markdownCode(folder)}: ${describeConclusion(verdict)}`,
+      ...(unfolded.length > 0 ? [findingsTable(unfolded)] : []),
       ...(others.length > 0
-        ? [`<details><summary>${countsText(others.flat())}</summary>`, table(others), '</details>']
+        ? [`<details><summary>${formatClassCounts(others.flat())}</summary>`, findingsTable(others), '</details>']
         : []),
-      ...(counted.size > 0 ? [`${countedText([...counted])}; ${code('--all')} lists them.`] : []),
-      ...needless.map(prose),
+      ...(unlisted.size > 0 ? [`${describeUnlisted([...unlisted])}; ${markdownCode('--all')} lists them.`] : []),
+      ...warnings.map(escapeMarkdown),
       ...(notes.length > 0
         ? [
-            `${count(notes.length, 'document')} not compared, or not as written: run the command without \`--markdown\` for the list.`,
+            `${formatCount(notes.length, 'document')} not compared, or not as written: run the command without \`--markdown\` for the list.`,
           ]
         : []),
     ].join('\n\n') + '\n'
   );
 }
 
-function needsReview([{ class: of, judged, data, allowed }]: Part): boolean {
-  return !allowed && (stops(of) || (!judged && data === 'likely'));
+function needsReview([{ class: changeClass, judged, data, allowed }]: FindingGroup): boolean {
+  return !allowed && (isFailingClass(changeClass) || (!judged && data === 'likely'));
 }
 
-function table(parts: Part[]): string {
-  const more = parts.length - MOST_ROWS;
-  const rows = parts
-    .slice(0, MOST_ROWS)
-    .map((part): Cell[] => [`${classText(part[0])}${howLetThrough(part[0])}`, objectText(part[0]), changeText(part)]);
-  if (more > 0) rows.push([undefined, undefined, `and ${more} more`]);
+function findingsTable(groups: FindingGroup[]): string {
+  const omittedCount = groups.length - MAX_ROWS;
+  const rows = groups
+    .slice(0, MAX_ROWS)
+    .map((group): Cell[] => [
+      `${formatClass(group[0])}${acceptanceSuffix(group[0])}`,
+      objectCell(group[0]),
+      changeCell(group),
+    ]);
+  if (omittedCount > 0) rows.push([undefined, undefined, `and ${omittedCount} more`]);
   return markdownTable(['class', 'object', 'change'], rows).join('\n');
 }
 
-function objectText(finding: Judged): string {
-  const where = isSkippedFile(finding.object) ? '' : whereText(finding);
-  return [nameText(finding.object), where].filter(Boolean).map(code).join('<br>');
+function objectCell(finding: ReportedFinding): string {
+  const location = isSkippedFile(finding.object) ? '' : formatFindingLocation(finding);
+  return [formatObjectName(finding.object), location].filter(Boolean).map(markdownCode).join('<br>');
 }
 
-function changeText(part: Part): string {
-  const [{ todo, reason, rule }] = part;
-  const more = part.length - MOST_FIELDS;
+function changeCell(group: FindingGroup): string {
+  const [{ remedy, reason, rule }] = group;
+  const omittedCount = group.length - MAX_FIELDS;
   return [
-    ...part.slice(0, MOST_FIELDS).map(fieldText),
-    ...(more > 0 ? [`and ${count(more, 'more field')}`] : []),
-    ...(todo === undefined ? [] : [prose(todo)]),
-    ...(reason === undefined ? [] : [`accepted: ${prose(reason.trim())}`]),
-    code(rule),
+    ...group.slice(0, MAX_FIELDS).map(formatField),
+    ...(omittedCount > 0 ? [`and ${formatCount(omittedCount, 'more field')}`] : []),
+    ...(remedy === undefined ? [] : [escapeMarkdown(remedy)]),
+    ...(reason === undefined ? [] : [`accepted: ${escapeMarkdown(reason.trim())}`]),
+    markdownCode(rule),
   ].join('<br>');
 }
 
-function fieldText(finding: Judged): string {
+function formatField(finding: ReportedFinding): string {
   const { object, path } = finding;
   if (path !== '' && isSkippedFile(object)) return 'changed';
-  return path === '' ? differenceText(finding) : code(differenceText(finding));
+  return path === '' ? formatDifference(finding) : markdownCode(formatDifference(finding));
 }

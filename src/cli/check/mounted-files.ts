@@ -1,14 +1,14 @@
-import { indexed } from './once';
-import { templateOf } from './workload';
-import { kindOf, KubeObject, nameOf } from '../../core/manifests/kube-object';
-import { at, mapOf, mapsOf } from '../../core/manifests/value';
+import { groupByKeys } from './once';
+import { findPodTemplate } from './workload';
+import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { at, asMap, asMaps } from '../../core/manifests/value';
 
 /** Returns a function that finds the files of the ConfigMaps that the pods of some objects mount. */
-export function mountedFiles(all: KubeObject[]): (owners: KubeObject[]) => Record<string, string>[] {
-  const keyOf = (object: KubeObject, name: unknown) => `${nameOf(object).namespace}/${name}`;
-  const configMaps = indexed(
-    all.filter((object) => kindOf(object) === 'ConfigMap'),
-    (object) => [keyOf(object, nameOf(object).name)],
+export function mountedFilesReader(objects: KubeObject[]): (owners: KubeObject[]) => Record<string, string>[] {
+  const keyOf = (object: KubeObject, name: unknown) => `${objectNameOf(object).namespace}/${name}`;
+  const configMaps = groupByKeys(
+    objects.filter((object) => groupKindOf(object) === 'ConfigMap'),
+    (object) => [keyOf(object, objectNameOf(object).name)],
   );
   return (owners) => {
     const keys = owners.flatMap((owner) =>
@@ -16,12 +16,12 @@ export function mountedFiles(all: KubeObject[]): (owners: KubeObject[]) => Recor
     );
     return [...new Set(keys)]
       .flatMap((key) => configMaps.get(key) ?? [])
-      .map(({ data }) => Object.fromEntries(Object.entries(mapOf(data)).map(([file, text]) => [file, String(text)])));
+      .map(({ data }) => Object.fromEntries(Object.entries(asMap(data)).map(([file, text]) => [file, String(text)])));
   };
 }
 
 /** A custom resource has a pod template for each role, such as `spec.driver.template`. */
 function volumesOf(owner: KubeObject): unknown[] {
-  const templates = [templateOf(owner), ...Object.values(mapOf(owner.spec)).map((role) => at(role, 'template'))];
-  return templates.flatMap((template) => mapsOf(at(template, 'spec', 'volumes')));
+  const templates = [findPodTemplate(owner), ...Object.values(asMap(owner.spec)).map((role) => at(role, 'template'))];
+  return templates.flatMap((template) => asMaps(at(template, 'spec', 'volumes')));
 }

@@ -1,8 +1,8 @@
-import { claimTemplatesOf, templateOf } from './workload';
+import { claimTemplatesOf, findPodTemplate } from './workload';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { at, mapsOf } from '../../core/manifests/value';
+import { at, asMaps } from '../../core/manifests/value';
 
-/** A claim, or a folder of it, in a container. */
+/** A container's mount of a PVC, or of a folder in it. */
 interface ClaimMount {
   readonly container: string;
   readonly volume: string;
@@ -16,25 +16,25 @@ interface ClaimMount {
 
 /** Returns the mounts of claims in the containers of a workload. */
 export function claimMountsOf(workload: KubeObject): ClaimMount[] {
-  const pod = at(templateOf(workload), 'spec');
+  const pod = at(findPodTemplate(workload), 'spec');
   const claims = new Map(
-    mapsOf(at(pod, 'volumes')).map((volume) => [volume.name, at(volume, 'persistentVolumeClaim', 'claimName')]),
+    asMaps(at(pod, 'volumes')).map((volume) => [volume.name, at(volume, 'persistentVolumeClaim', 'claimName')]),
   );
   for (const name of claimTemplatesOf(workload).map((claim) => at(claim, 'metadata', 'name'))) claims.set(name, name);
-  return mapsOf(at(pod, 'containers')).flatMap((container) =>
-    mapsOf(container.volumeMounts)
+  return asMaps(at(pod, 'containers')).flatMap((container) =>
+    asMaps(container.volumeMounts)
       .filter(({ name }) => typeof claims.get(name) === 'string')
       .map(({ name, mountPath, subPath, subPathExpr, readOnly }) => ({
         container: String(container.name),
         volume: String(name),
         claim: claims.get(name),
-        mountPath: folderOf(mountPath),
-        subPath: folderOf(subPath || subPathExpr),
+        mountPath: normalizeFolder(mountPath),
+        subPath: normalizeFolder(subPath || subPathExpr),
         readOnly: readOnly === true,
       })),
   );
 }
 
-function folderOf(path: unknown): string {
+function normalizeFolder(path: unknown): string {
   return typeof path === 'string' ? path.replace(/^\.(\/|$)|\/$/g, '') : '';
 }

@@ -1,7 +1,7 @@
-import type { World } from './world';
-import { once as onceFor } from '../../core/manifests/once';
+import type { ManifestDiff } from './world';
+import { memoize as onceFor } from '../../core/manifests/once';
 
-export { indexed } from '../../core/manifests/once';
+export { groupByKeys } from '../../core/manifests/once';
 
-/** Calculates a value once for each argument, by default a World. */
-export const once: <T, Of extends object = World>(compute: (of: Of) => T) => (of: Of) => T = onceFor;
+/** Calculates a value once for each argument, by default a `ManifestDiff`. */
+export const memoize: <T, Of extends object = ManifestDiff>(compute: (key: Of) => T) => (key: Of) => T = onceFor;

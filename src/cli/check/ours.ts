@@ -1,10 +1,10 @@
 import { annotationOf, KubeObject } from '../../core/manifests/kube-object';
-import { ASKS_ANNOTATION } from '../../render/builtin/change-marks';
-import { isOurs } from '../command/ours';
+import { CHANGE_HINT_ANNOTATION } from '../../render/builtin/change-marks';
+import { isLibraryObject } from '../command/ours';
 
-export { isOurs };
+export { isLibraryObject };
 
 /** Returns the hint how to change the object in the program, if the object has one. */
-export function asksOf(object: KubeObject | undefined): string | undefined {
-  return isOurs(object) ? annotationOf(object, ASKS_ANNOTATION) : undefined;
+export function readChangeHint(object: KubeObject | undefined): string | undefined {
+  return isLibraryObject(object) ? annotationOf(object, CHANGE_HINT_ANNOTATION) : undefined;
 }

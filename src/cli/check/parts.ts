@@ -1,32 +1,35 @@
-import { indexed } from './once';
-import { Judged } from './verdict';
-import { jsonText } from '../../core/manifests/json-text';
-import { nameText } from '../../core/manifests/kube-object';
-import { someOf } from '../command/lines';
+import { groupByKeys } from './once';
+import { ReportedFinding } from './verdict';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { formatObjectName } from '../../core/manifests/kube-object';
+import { formatShortList } from '../command/lines';
 
 /** Findings of one object that share a rule and an instruction. */
-export type Part = readonly [Judged, ...Judged[]];
+export type FindingGroup = readonly [ReportedFinding, ...ReportedFinding[]];
 
 /** Groups the findings by object, and within an object by rule and instruction. The order is kept. */
-export function partsOf(findings: Judged[]): Part[][] {
-  return together(
+export function groupFindings(findings: ReportedFinding[]): FindingGroup[][] {
+  return groupBy(
     findings,
-    ({ object, environments }) => `${object.apiVersion} ${nameText(object)} ${environments}`,
-  ).map((ofObject) =>
-    together(ofObject, ({ rule, todo, path, judged, allowed, reason }) =>
-      jsonText([rule, todo, path === '', judged, allowed, reason]),
+    ({ object, environments }) => `${object.apiVersion} ${formatObjectName(object)} ${environments}`,
+  ).map((objectFindings) =>
+    groupBy(objectFindings, ({ rule, remedy, path, judged, allowed, reason }) =>
+      stringifyJson([rule, remedy, path === '', judged, allowed, reason]),
     ),
   );
 }
 
-function together(findings: readonly Judged[], kind: (finding: Judged) => string): Part[] {
-  return [...indexed(findings, (finding) => [kind(finding)]).values()] as [Judged, ...Judged[]][];
+function groupBy(findings: readonly ReportedFinding[], groupKey: (finding: ReportedFinding) => string): FindingGroup[] {
+  return [...groupByKeys(findings, (finding) => [groupKey(finding)]).values()] as [
+    ReportedFinding,
+    ...ReportedFinding[],
+  ][];
 }
 
-/** `dist/db.yaml:12, in dev, prod`. Empty if neither is known. */
-export function whereText({ place, environments }: Judged): string {
+/** Formats the file, line and environments of a finding: `dist/db.yaml:12, in dev, prod`. Empty if none is known. */
+export function formatFindingLocation({ place, environments }: ReportedFinding): string {
   return [
     ...(place ? [`${place.file}:${place.line}`] : []),
-    ...(environments ? [`in ${someOf(environments)}`] : []),
+    ...(environments ? [`in ${formatShortList(environments)}`] : []),
   ].join(', ');
 }

@@ -3,8 +3,8 @@
  */
 export type Path = readonly string[];
 
-/** `spec.template.spec.containers[broker].image`, `metadata.annotations[cdk8s-data/files]`. */
-export function pathText(path: Path): string {
+/** Formats a path as `spec.template.spec.containers[broker].image` or `metadata.annotations[cdk8s-data/files]`. */
+export function formatFieldPath(path: Path): string {
   return path
     .map((step, i) => {
       if (step.startsWith('[')) return step;
@@ -15,7 +15,7 @@ export function pathText(path: Path): string {
 }
 
 /** Parses a path in the form of the rules' tables: `spec.template`. */
-export function pathOf(text: string): Path {
+export function parseFieldPath(text: string): Path {
   return text.split('.');
 }
 
@@ -30,6 +30,6 @@ export function pathKey(path: Path): string {
 }
 
 /** Returns the keys of the path and of all paths above it, beginning with the whole object. */
-export function keysAbove(path: Path): string[] {
+export function pathPrefixKeys(path: Path): string[] {
   return [[], ...path].map((_, i) => pathKey(path.slice(0, i)));
 }

@@ -1,22 +1,21 @@
-/*
- * The data of charts that are not rendered, as far as their names and values show.
- */
+/* Infers from names and values whether charts that are not rendered hold data. */
 
 import { Difference } from './difference';
 import { Path } from './path';
 import { Change } from './world';
 import { suggestsData } from '../../catalogue/data-names';
-import { at, isMap, keysOf, mapOf, same } from '../../core/manifests/value';
+import { at, isMap, unionOfKeys, asMap, isDeepEqual } from '../../core/manifests/value';
 import { asOwner, Release } from '../repository/delivery/owner';
 import { declaresData } from '../survives/signs/values';
 
-/** Charts that have the name of a system or of storage, and only work on the data of others. */
-const TOOLS = /operator|controller|driver|csi|provisioner|plugin|backup|restore|snapshot|velero|volsync|k8up|-crds?$/;
+/** Matches charts that are named after a data system or storage, but only operate on the data of other releases. */
+const TOOL_CHART_NAME =
+  /operator|controller|driver|csi|provisioner|plugin|backup|restore|snapshot|velero|volsync|k8up|-crds?$/;
 
 export function isReleaseWithData({ chart, dependencies = [], values }: Release): boolean {
   const enabled = dependencies.filter((name) => at(values, name, 'enabled') !== false);
-  const isNamed = [chart, ...enabled].some((name) => suggestsData(name) && !TOOLS.test(name));
-  return declaresData(values) || (isNamed && at(values, 'persistence', 'enabled') !== false);
+  const nameSuggestsData = [chart, ...enabled].some((name) => suggestsData(name) && !TOOL_CHART_NAME.test(name));
+  return declaresData(values) || (nameSuggestsData && at(values, 'persistence', 'enabled') !== false);
 }
 
 /** A changed field of an owner, and one changed value in it. */
@@ -25,19 +24,23 @@ export interface ChangedValue extends Difference {
 }
 
 /** Returns the changed values of the charts that an owner deploys without being rendered. Their paths begin below the values. */
-export function changedValues({ before, after }: Change, open: readonly Difference[]): ChangedValue[] {
+export function changedChartValues({ before, after }: Change, remaining: readonly Difference[]): ChangedValue[] {
   if (!asOwner(before)?.charts.length || !asOwner(after)?.charts.length) return [];
-  return open.flatMap((field) =>
-    leavesOf(field.was, field.is, field.path).flatMap((leaf) => {
+  return remaining.flatMap((field) =>
+    leafDifferences(field.was, field.is, field.path).flatMap((leaf) => {
       const start = leaf.path.findIndex((step) => ['values', 'valuesObject'].includes(step));
       return start < 0 ? [] : [{ ...leaf, path: leaf.path.slice(start + 1), field }];
     }),
   );
 }
 
-function leavesOf(was: unknown, is: unknown, path: Path): Difference[] {
-  if (same(was, is)) return [];
-  const [old, now] = [was, is].map((value) => (Array.isArray(value) && value.some(isMap) ? { ...value } : value));
-  if (!isMap(old) && !isMap(now)) return [{ path, was, is }];
-  return keysOf(mapOf(old), mapOf(now)).flatMap((key) => leavesOf(at(old, key), at(now, key), [...path, key]));
+function leafDifferences(before: unknown, after: unknown, path: Path): Difference[] {
+  if (isDeepEqual(before, after)) return [];
+  const [previous, next] = [before, after].map((value) =>
+    Array.isArray(value) && value.some(isMap) ? { ...value } : value,
+  );
+  if (!isMap(previous) && !isMap(next)) return [{ path, was: before, is: after }];
+  return unionOfKeys(asMap(previous), asMap(next)).flatMap((key) =>
+    leafDifferences(at(previous, key), at(next, key), [...path, key]),
+  );
 }

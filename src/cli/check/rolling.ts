@@ -1,15 +1,15 @@
 import { Difference } from './difference';
-import { isUnder, pathOf } from './path';
+import { isUnder, parseFieldPath } from './path';
 import { ordinalsOf } from './workload';
-import { kindOf, KubeObject } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
 import { at } from '../../core/manifests/value';
 
 /** Whether the pods of an object are replaced automatically when its template changes. */
-export function rollsByItself(object: KubeObject): boolean {
+export function rollsOutAutomatically(object: KubeObject): boolean {
   const spec = object.spec;
-  switch (kindOf(object)) {
+  switch (groupKindOf(object)) {
     case 'apps/StatefulSet':
-      return at(spec, 'updateStrategy', 'type') !== 'OnDelete' && partitionOf(object) < end(object);
+      return at(spec, 'updateStrategy', 'type') !== 'OnDelete' && partitionOf(object) < endOrdinal(object);
     case 'apps/DaemonSet':
       return at(spec, 'updateStrategy', 'type') !== 'OnDelete';
     case 'apps/Deployment':
@@ -24,19 +24,19 @@ function partitionOf(object: KubeObject): number {
   return Number(at(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0);
 }
 
-function end(object: KubeObject): number {
+function endOrdinal(object: KubeObject): number {
   const { first, count } = ordinalsOf(object);
   return first + count;
 }
 
 /** Whether pods that kept an older template are replaced after this change. */
-export function startsToRoll(before: KubeObject, after: KubeObject): boolean {
-  return rollsByItself(after) && (!rollsByItself(before) || partitionOf(after) < partitionOf(before));
+export function resumesRollout(before: KubeObject, after: KubeObject): boolean {
+  return rollsOutAutomatically(after) && (!rollsOutAutomatically(before) || partitionOf(after) < partitionOf(before));
 }
 
-const OF_A_POD = ['spec.containers.*.image', 'spec.initContainers.*.image'].map(pathOf);
+const POD_IMAGE_PATHS = ['spec.containers.*.image', 'spec.initContainers.*.image'].map(parseFieldPath);
 
 /** Whether the change restarts a container of a Pod that has no controller. */
-export function isOfPod({ path }: Difference): boolean {
-  return OF_A_POD.some((field) => isUnder(path, field));
+export function isPodImageChange({ path }: Difference): boolean {
+  return POD_IMAGE_PATHS.some((field) => isUnder(path, field));
 }

@@ -1,7 +1,7 @@
-import { under } from './change';
+import { differencesUnder } from './change';
 import { Difference } from './difference';
-import { pathOf } from './path';
-import { membersOf } from './suspension';
+import { parseFieldPath } from './path';
+import { memberOrdinals } from './suspension';
 import { Ordinals } from './workload';
 import { Change } from './world';
 import { annotationOf, KubeObject } from '../../core/manifests/kube-object';
@@ -22,29 +22,31 @@ export interface Scaling {
 }
 
 /** The fields with the number of pods and with the first ordinal. */
-const FIELDS = ['spec.replicas', 'spec.ordinals'].map(pathOf);
+const SCALING_PATHS = ['spec.replicas', 'spec.ordinals'].map(parseFieldPath);
 
 /** Limits the calculation. No StatefulSet has more pods, but a manifest can contain any number. */
-const MOST_MEMBERS = 10_000;
+const MAX_MEMBERS = 10_000;
 
-export function scalingOf({ kind, before, after }: Change, open: Difference[]): Scaling | undefined {
-  const fields = FIELDS.flatMap((path) => under(open, path));
+export function findScaling({ kind, before, after }: Change, remaining: Difference[]): Scaling | undefined {
+  const fields = SCALING_PATHS.flatMap((path) => differencesUnder(remaining, path));
   if (kind !== 'apps/StatefulSet' || !before || !after || fields.length === 0) return undefined;
-  const [was, is] = [membersOf(before), membersOf(after)];
-  const removed = without(was, is);
+  const [previous, next] = [memberOrdinals(before), memberOrdinals(after)];
+  const removed = subtractOrdinals(previous, next);
   const draining =
-    restoresState(before) || (hasFullCopies(before) && removed.length < was.count) ? removed : drainingOf(before);
+    restoresState(before) || (hasFullCopies(before) && removed.length < previous.count)
+      ? removed
+      : readDrainingOrdinals(before);
   return {
     fields,
-    added: without(is, was),
+    added: subtractOrdinals(next, previous),
     removed,
     undrained: removed.filter((ordinal) => !draining.includes(ordinal)),
   };
 }
 
-function without(these: Ordinals, those: Ordinals): number[] {
-  return Array.from({ length: Math.min(these.count, MOST_MEMBERS) }, (_, i) => these.first + i).filter(
-    (ordinal) => ordinal < those.first || ordinal >= those.first + those.count,
+function subtractOrdinals(ordinals: Ordinals, excluded: Ordinals): number[] {
+  return Array.from({ length: Math.min(ordinals.count, MAX_MEMBERS) }, (_, i) => ordinals.first + i).filter(
+    (ordinal) => ordinal < excluded.first || ordinal >= excluded.first + excluded.count,
   );
 }
 
@@ -59,7 +61,7 @@ export function restoresState(object: KubeObject | undefined): boolean {
 }
 
 /** Returns the members that a manifest declares as draining. */
-export function drainingOf(object: KubeObject | undefined): number[] {
+export function readDrainingOrdinals(object: KubeObject | undefined): number[] {
   const text = annotationOf(object, DRAINING_ANNOTATION) ?? '';
   return text
     .split(',')
@@ -68,8 +70,8 @@ export function drainingOf(object: KubeObject | undefined): number[] {
     .map(Number);
 }
 
-/** `member 3`, `members 3, 4`, `members 3, 4, ... 9`. */
-export function membersText(ordinals: number[]): string {
-  const shown = ordinals.length > 4 ? [...ordinals.slice(0, 2), `... ${ordinals[ordinals.length - 1]}`] : ordinals;
-  return `member${ordinals.length === 1 ? '' : 's'} ${shown.join(', ')}`;
+/** Formats ordinals as `member 3`, `members 3, 4` or `members 3, 4, ... 9`. */
+export function formatMemberOrdinals(ordinals: number[]): string {
+  const listed = ordinals.length > 4 ? [...ordinals.slice(0, 2), `... ${ordinals[ordinals.length - 1]}`] : ordinals;
+  return `member${ordinals.length === 1 ? '' : 's'} ${listed.join(', ')}`;
 }

@@ -3,105 +3,110 @@
  */
 
 import { posix } from 'path';
-import { under } from './change';
-import { contentFields } from './configuration';
+import { differencesUnder } from './change';
+import { configDataDifferences } from './configuration';
 import { Difference } from './difference';
-import { containerFields, podPathOf, Server, ServerChange, workloadText } from './servers';
+import { containerDifferences, podSpecPath, Server, ServerChange, formatServerWorkload } from './servers';
 import { Change } from './world';
-import { DataFolder, isKept } from '../survives/read/data';
-import { referenceTo } from '../survives/words';
+import { DataFolder, isFolderDurable } from '../survives/read/data';
+import { kindAndName } from '../survives/words';
 
-/** `/pgdata of claim orders`. */
-function placeText({ path, mount }: DataFolder): string {
+/** Formats a folder with its volume: `/pgdata of claim orders`. */
+function formatDataLocation({ path, mount }: DataFolder): string {
   return mount
     ? `${posix.join('/', mount.subPath, path.slice(mount.path.length)).replace(/(?<=.)\/$/, '')} of ${mount.identity}`
     : path;
 }
 
 /** Returns why the server starts without its data, and what to do. */
-export function lostFolder({ was, is }: ServerChange): string | undefined {
-  const empty = `so the server of ${workloadText(is)} starts empty`;
-  if (is.inMemory) return undefined;
-  if (is.pool.storage.value === 'pod') {
-    return `${is.pool.misplaced?.reason ?? 'no persistent volume holds the data'}, ${empty}: keep the folder and its mount`;
+export function describeLostFolder({ previous, next }: ServerChange): string | undefined {
+  const startsEmpty = `so the server of ${formatServerWorkload(next)} starts empty`;
+  if (next.inMemory) return undefined;
+  if (next.pool.storage.value === 'pod') {
+    return `${next.pool.misplaced?.reason ?? 'no persistent volume holds the data'}, ${startsEmpty}: keep the folder and its mount`;
   }
-  const renamed = otherIdentity({ was, is });
-  if (renamed) return renamed;
-  const [first] = was.data.folders;
-  if (first && is.data.folders.length === 0) {
-    const isLeft =
-      is.data.presumed === first.path &&
-      is.data.mount !== undefined &&
-      !`${is.data.mount.path}/`.startsWith(`${first.path}/`);
-    return isLeft ? `no volume is mounted at ${first.path} any more, ${empty}: keep the mount` : undefined;
+  const identityProblem = describeIdentityChange({ previous, next });
+  if (identityProblem) return identityProblem;
+  const [first] = previous.data.folders;
+  if (first && next.data.folders.length === 0) {
+    const isUnmounted =
+      next.data.presumed === first.path &&
+      next.data.mount !== undefined &&
+      !`${next.data.mount.path}/`.startsWith(`${first.path}/`);
+    return isUnmounted ? `no volume is mounted at ${first.path} any more, ${startsEmpty}: keep the mount` : undefined;
   }
-  const places = is.data.folders.filter(isKept).map(placeText);
-  const left = was.data.folders.map(placeText).find((place) => !places.includes(place));
+  const locations = next.data.folders.filter(isFolderDurable).map(formatDataLocation);
+  const abandoned = previous.data.folders.map(formatDataLocation).find((place) => !locations.includes(place));
   return (
-    left &&
-    `the data is in ${left}, but the server looks in ${places.join(' and ')}, ${empty}: keep the folder and its mount, or stop the server and move the data first`
+    abandoned &&
+    `the data is in ${abandoned}, but the server looks in ${locations.join(' and ')}, ${startsEmpty}: keep the folder and its mount, or stop the server and move the data first`
   );
 }
 
-/** A name with an unresolved variable is not known. */
-function otherIdentity({ was, is }: ServerChange): string | undefined {
-  const [before, after] = [was.data.identity, is.data.identity];
+/** Returns the problem if the name to which the data belongs changes. Names with an unresolved variable are not compared. */
+function describeIdentityChange({ previous, next }: ServerChange): string | undefined {
+  const [before, after] = [previous.data.identity, next.data.identity];
   if (!before || !after || before.value === after.value || `${before.value}${after.value}`.includes('$')) {
     return undefined;
   }
   return (
-    `the data belongs to the ${before.title} ${before.value}, so as ${after.value} the server of ${workloadText(is)} ` +
-    `${after.otherwise}: keep the ${before.title}, or move the data to a new server`
+    `the data belongs to the ${before.title} ${before.value}, so as ${after.value} the server of ${formatServerWorkload(next)} ` +
+    `${after.effectOfRename}: keep the ${before.title}, or move the data to a new server`
   );
 }
 
 /** Returns why it is not known whether the server finds its data. */
-export function folderDoubt({ was, is }: ServerChange): string | undefined {
-  const [before, after] = [was.data.identity, is.data.identity];
-  if (before?.value !== after?.value && was.data.family?.family === is.data.family?.family) {
-    return `the manifests don't show whether the server of ${workloadText(is)} keeps its ${(before ?? after)?.title}, to which its data belongs: check that`;
+export function describeUnknownFolder({ previous, next }: ServerChange): string | undefined {
+  const [before, after] = [previous.data.identity, next.data.identity];
+  if (before?.value !== after?.value && previous.data.family?.family === next.data.family?.family) {
+    return `the manifests don't show whether the server of ${formatServerWorkload(next)} keeps its ${(before ?? after)?.title}, to which its data belongs: check that`;
   }
-  const placeOf = ({ data: { presumed, mount } }: Server) => [presumed, mount?.path, mount?.identity].join('\n');
-  if (is.inMemory || (was.data.folders.length > 0 && is.data.folders.length > 0) || placeOf(was) === placeOf(is)) {
+  const locationKey = ({ data: { presumed, mount } }: Server) => [presumed, mount?.path, mount?.identity].join('\n');
+  if (
+    next.inMemory ||
+    (previous.data.folders.length > 0 && next.data.folders.length > 0) ||
+    locationKey(previous) === locationKey(next)
+  ) {
     return undefined;
   }
-  return `the manifests don't show in which folder the server of ${workloadText(is)} keeps its data: check that it still finds the data on ${was.data.mount?.identity}`;
+  return `the manifests don't show in which folder the server of ${formatServerWorkload(next)} keeps its data: check that it still finds the data on ${previous.data.mount?.identity}`;
 }
 
 /** Returns the differences of an object that can have moved the folder of a server. */
-export function folderFields(servers: ServerChange, change: Change, open: Difference[]): Difference[] {
-  const { was, is } = servers;
-  if (change.after !== is.pool.source) {
-    const settings = [was, is]
+export function folderDifferences(servers: ServerChange, change: Change, remaining: Difference[]): Difference[] {
+  const { previous, next } = servers;
+  if (change.after !== next.pool.source) {
+    const settings = [previous, next]
       .flatMap(({ data }) => [...data.folders, ...(data.identity ? [data.identity] : [])])
       .map(({ field }) => field)
-      .filter(({ object }) => object === referenceTo(change.after!));
-    return contentFields(change, open).filter(
+      .filter(({ object }) => object === kindAndName(change.after!));
+    return configDataDifferences(change, remaining).filter(
       ({ path }) => path.length === 1 || settings.some((field) => field.path === path[1]),
     );
   }
-  const naming = was.data.identity?.value === is.data.identity?.value ? [] : identityFields(servers, open);
-  if (naming.length > 0) return naming;
-  const variables = is.system.data.folders
+  const identityChanges =
+    previous.data.identity?.value === next.data.identity?.value ? [] : identityDifferences(servers, remaining);
+  if (identityChanges.length > 0) return identityChanges;
+  const variables = next.system.data.folders
     .flatMap((folder) => folder.variables ?? [])
     .map((name) => ['env', `[${name}]`]);
-  const isWhole = ({ path }: Difference) => path[path.length - 1] === 'env';
-  const direct = containerFields(servers, open, ...variables, ['volumeMounts'], ['command'], ['args']);
+  const isWholeEnvList = ({ path }: Difference) => path[path.length - 1] === 'env';
+  const direct = containerDifferences(servers, remaining, ...variables, ['volumeMounts'], ['command'], ['args']);
   const indirect = [
-    ...containerFields(servers, open, ['env']).filter(isWhole),
-    ...containerFields(servers, open, ['envFrom'], ['image']),
-    ...under(open, [...podPathOf(is.pool.source), 'volumes']),
+    ...containerDifferences(servers, remaining, ['env']).filter(isWholeEnvList),
+    ...containerDifferences(servers, remaining, ['envFrom'], ['image']),
+    ...differencesUnder(remaining, [...podSpecPath(next.pool.source), 'volumes']),
   ];
   return direct.length > 0 ? direct : indirect;
 }
 
-/** The variables of the name may refer to any other variable. */
-function identityFields(servers: ServerChange, open: Difference[]): Difference[] {
-  const { pool, system } = servers.is;
+/** Returns the differences that can have changed the name to which the data belongs. Its variables may refer to any other variable. */
+function identityDifferences(servers: ServerChange, remaining: Difference[]): Difference[] {
+  const { pool, system } = servers.next;
   const variables = (system.data.identity?.variables ?? []).map((name) => ['env', `[${name}]`]);
   const direct = [
-    ...containerFields(servers, open, ...variables),
-    ...['hostname', 'hostNetwork'].flatMap((key) => under(open, [...podPathOf(pool.source), key])),
+    ...containerDifferences(servers, remaining, ...variables),
+    ...['hostname', 'hostNetwork'].flatMap((key) => differencesUnder(remaining, [...podSpecPath(pool.source), key])),
   ];
-  return direct.length > 0 ? direct : containerFields(servers, open, ['env']);
+  return direct.length > 0 ? direct : containerDifferences(servers, remaining, ['env']);
 }

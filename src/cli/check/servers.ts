@@ -2,41 +2,41 @@
  * The servers in the previous and the new manifests, as `survives` models them: system, image, version, folders and volumes.
  */
 
-import { under } from './change';
+import { differencesUnder } from './change';
 import { Difference } from './difference';
-import { counterpartOf } from './lookup';
-import { indexed, once } from './once';
-import { isOurs } from './ours';
+import { findCounterpart } from './lookup';
+import { groupByKeys, memoize } from './once';
+import { isLibraryObject } from './ours';
 import { Path } from './path';
 import { Judgement } from './rules/rule-definition';
-import { templatePath, usersOf } from './workload';
-import { Change, World } from './world';
-import { kindOf, KubeObject, nameOf } from '../../core/manifests/kube-object';
+import { templatePath, workloadsReading } from './workload';
+import { Change, ManifestDiff } from './world';
+import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { ServerData } from '../survives/read/data';
 import { Inventory } from '../survives/read/inventory';
-import { Recognized, serversIn } from '../survives/read/recognize';
-import { textOf } from '../survives/read/selectors';
-import { templateOf } from '../survives/read/workload';
+import { RecognizedServer, recognizeServers } from '../survives/read/recognize';
+import { scalarText } from '../survives/read/selectors';
+import { readPodSet } from '../survives/read/workload';
 
 /** A container that runs a server with data. */
-export interface Server extends Recognized {
+export interface Server extends RecognizedServer {
   readonly data: ServerData;
 }
 
 /** One server before and after the change. */
 export interface ServerChange {
-  readonly was: Server;
-  readonly is: Server;
+  readonly previous: Server;
+  readonly next: Server;
 }
 
-export const inventoryOf = once((objects: readonly KubeObject[]) => new Inventory(objects));
+export const inventoryOf = memoize((objects: readonly KubeObject[]) => new Inventory(objects));
 
-const serversByWorkload = once((objects: readonly KubeObject[]) =>
-  once((workload: KubeObject): Server[] => {
-    const kind = kindOf(workload);
+const serversByWorkload = memoize((objects: readonly KubeObject[]) =>
+  memoize((workload: KubeObject): Server[] => {
+    const kind = groupKindOf(workload);
     if (kind.startsWith('batch/') || (kind !== 'Pod' && !templatePath(kind))) return [];
     const inventory = inventoryOf(objects);
-    return serversIn(templateOf(workload, inventory), inventory).filter(
+    return recognizeServers(readPodSet(workload, inventory), inventory).filter(
       (server): server is Server => server.data !== undefined,
     );
   }),
@@ -51,14 +51,14 @@ export function serversOf(workload: KubeObject, objects: readonly KubeObject[]):
 export function serverChanges(
   before: KubeObject | undefined,
   after: KubeObject | undefined,
-  world: World,
+  diff: ManifestDiff,
 ): ServerChange[] {
   if (!before || !after) return [];
-  const next = indexed(serversOf(after, world.next), ({ system }) => [system.engine]);
-  return serversOf(before, world.previous).flatMap((was) => {
-    const alike = next.get(was.system.engine) ?? [];
-    const is = alike.find(({ container }) => container.name === was.container.name) ?? alike[0];
-    return is ? [{ was, is }] : [];
+  const nextByEngine = groupByKeys(serversOf(after, diff.next), ({ system }) => [system.engine]);
+  return serversOf(before, diff.previous).flatMap((previous) => {
+    const candidates = nextByEngine.get(previous.system.engine) ?? [];
+    const next = candidates.find(({ container }) => container.name === previous.container.name) ?? candidates[0];
+    return next ? [{ previous, next }] : [];
   });
 }
 
@@ -66,36 +66,48 @@ export function serverChanges(
  * Returns the servers with data on a durable volume that a change affects: those of a workload, or those that read a ConfigMap or a Secret.
  * The systems of this library are omitted, because their constructs decide where the data is.
  */
-export function storingServers({ kind, before, after }: Change, world: World): ServerChange[] {
+export function affectedDurableServers({ kind, before, after }: Change, diff: ManifestDiff): ServerChange[] {
   if (!before || !after) return [];
-  const workloads = ['ConfigMap', 'Secret'].includes(kind) ? usersOf(world, after) : [after];
+  const workloads = ['ConfigMap', 'Secret'].includes(kind) ? workloadsReading(diff, after) : [after];
   return workloads
-    .filter((workload) => !isOurs(workload))
+    .filter((workload) => !isLibraryObject(workload))
     .flatMap((workload) =>
-      serverChanges(workload === after ? before : counterpartOf(workload, world.previous), workload, world),
+      serverChanges(workload === after ? before : findCounterpart(workload, diff.previous), workload, diff),
     )
-    .filter(({ was }) => was.pool.storage.value !== 'pod');
+    .filter(({ previous }) => previous.pool.storage.value !== 'pod');
 }
 
 /** Returns the path of the pod's spec in a workload. */
-export function podPathOf(workload: KubeObject): Path {
-  return [...(templatePath(kindOf(workload)) ?? []), 'spec'];
+export function podSpecPath(workload: KubeObject): Path {
+  return [...(templatePath(groupKindOf(workload)) ?? []), 'spec'];
 }
 
 /** Returns the differences of some fields of a server's container, or of the whole container if it has another name. */
-export function containerFields({ was, is }: ServerChange, open: Difference[], ...fields: Path[]): Difference[] {
-  const pathOf = ({ container }: Server) => [...podPathOf(is.pool.source), 'containers', `[${textOf(container.name)}]`];
-  return was.container.name === is.container.name
-    ? fields.flatMap((field) => under(open, [...pathOf(is), ...field]))
-    : under(open, pathOf(is));
+export function containerDifferences(
+  { previous, next }: ServerChange,
+  remaining: Difference[],
+  ...fields: Path[]
+): Difference[] {
+  const containerPath = ({ container }: Server) => [
+    ...podSpecPath(next.pool.source),
+    'containers',
+    `[${scalarText(container.name)}]`,
+  ];
+  return previous.container.name === next.container.name
+    ? fields.flatMap((field) => differencesUnder(remaining, [...containerPath(next), ...field]))
+    : differencesUnder(remaining, containerPath(next));
 }
 
-/** `StatefulSet db`. */
-export function workloadText({ pool: { source } }: Server): string {
-  return `${source.kind} ${nameOf(source).name}`;
+/** Formats the kind and name of a server's workload: `StatefulSet db`. */
+export function formatServerWorkload({ pool: { source } }: Server): string {
+  return `${source.kind} ${objectNameOf(source).name}`;
 }
 
-/** Returns a judgement with the same instruction for each field. */
-export function withTodo(fields: readonly Difference[], todo: string | undefined, judged: boolean = true): Judgement[] {
-  return todo === undefined ? [] : fields.map((field) => ({ ...field, todo, judged }));
+/** Returns a judgement with the same remedy for each field, or none if there is no remedy. */
+export function withRemedy(
+  fields: readonly Difference[],
+  remedy: string | undefined,
+  judged: boolean = true,
+): Judgement[] {
+  return remedy === undefined ? [] : fields.map((field) => ({ ...field, remedy, judged }));
 }

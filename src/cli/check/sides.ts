@@ -4,12 +4,12 @@
 
 import { dirname, join, relative } from 'path';
 import { Arguments } from './arguments';
-import { isSameInput, statusOf } from '../../core/manifests/read/folder';
-import { UsageError, wrong } from '../../core/manifests/read/usage-error';
-import { copyBase } from '../repository/git';
+import { isSameInput, tryStat } from '../../core/manifests/read/folder';
+import { UsageError, throwUsageError } from '../../core/manifests/read/usage-error';
+import { copyFromCommit } from '../repository/git';
 import { Repository } from '../repository/model';
 import { ReadOptions, readRepository } from '../repository/repository';
-import { inTemporaryFolder, Outputs } from '../repository/tools';
+import { inTemporaryFolder, ToolOutputCache } from '../repository/tools';
 
 /** The manifests before or after the change. */
 export interface Side extends Repository {
@@ -17,12 +17,12 @@ export interface Side extends Repository {
   /** Returns the path of a file or an environment below the input, which is the same on both sides. */
   relative(path: string): string;
   /** Returns the path of a file for the output. Files of a commit have their path in the working tree. */
-  shown(file: string): string;
+  displayPath(file: string): string;
 }
 
 export interface Sides {
-  readonly was: Side;
-  readonly is: Side;
+  readonly before: Side;
+  readonly after: Side;
 }
 
 export function readSides({
@@ -33,7 +33,7 @@ export function readSides({
 }: Pick<Arguments, 'previous' | 'next' | 'isCommit' | 'charts'>): Sides {
   if (!isCommit) {
     if (isSameInput(previous, next)) {
-      wrong(
+      throwUsageError(
         next,
         'new manifests',
         'the previous manifests',
@@ -41,12 +41,12 @@ export function readSides({
         'use a copy of the previous manifests for --previous, such as a git worktree of the deployed commit',
       );
     }
-    return readBoth(previous, next, { charts }, (file) => file);
+    return readBothSides(previous, next, { charts }, (file) => file);
   }
   return inTemporaryFolder((folder) => {
-    const { path, untracked } = copyBase(previous, next, folder);
+    const { path, untracked } = copyFromCommit(previous, next, folder);
     try {
-      return readBoth(path, next, { isRepository: true, excluded: untracked, charts }, (file) =>
+      return readBothSides(path, next, { isRepository: true, excluded: untracked, charts }, (file) =>
         join(next, relative(path, file)),
       );
     } catch (error) {
@@ -57,49 +57,49 @@ export function readSides({
   });
 }
 
-function readBoth(
+function readBothSides(
   previous: string,
   next: string,
-  ofNext: Pick<ReadOptions, 'isRepository' | 'excluded' | 'charts'>,
-  shown: (file: string) => string,
+  nextOptions: Pick<ReadOptions, 'isRepository' | 'excluded' | 'charts'>,
+  previousDisplayPath: (file: string) => string,
 ): Sides {
-  const { isRepository, charts } = ofNext;
+  const { isRepository, charts } = nextOptions;
   const unfollowed = new Set<string>();
   const aliases = [next, previous];
-  const shared = { outputs: new Outputs(), withoutRandom: true, isRepository, charts, unfollowed, aliases };
-  const read = (input: string, options: ReadOptions, wanted: string[] = [], unwanted: string[] = []): Side => {
+  const shared = { outputs: new ToolOutputCache(), withoutRandom: true, isRepository, charts, unfollowed, aliases };
+  const readSide = (input: string, options: ReadOptions, wanted: string[] = [], unwanted: string[] = []): Side => {
     const [included, omitted] = [wanted, unwanted].map(
       (names) => new Set(names.map((name) => dirname(join(input, name, '*')))),
     );
     const repository = readRepository([input], { ...shared, ...options, wanted: included, unwanted: omitted });
-    const isFolder = input !== '-' && statusOf(input)?.isDirectory();
+    const isFolder = input !== '-' && tryStat(input)?.isDirectory();
     return {
       ...repository,
       input,
       relative: (path) => (isFolder ? relative(input, path) : '*'),
-      shown: input === previous ? shown : (file) => file,
+      displayPath: input === previous ? previousDisplayPath : (file) => file,
     };
   };
-  const options = [{ use: '--previous' }, { use: 'new manifests', ...ofNext }];
-  let sides = [previous, next].map((input, i) => read(input, options[i]));
-  // a kustomization may have become a base of another one, and one that is not rendered gives way to its bases
+  const options = [{ use: '--previous' }, { use: 'new manifests', ...nextOptions }];
+  let sides = [previous, next].map((input, i) => readSide(input, options[i]));
+  // a kustomization may have become a base of another one, and one that is not rendered is replaced by its bases
   const [wanted, unwanted] = [new Set<string>(), new Set<string>()];
   for (;;) {
-    const [was, is] = sides.map(
+    const [before, after] = sides.map(
       (side) => new Map([...side.rendered].map(([name, isRendered]) => [side.relative(name), isRendered])),
     );
-    const known = wanted.size + unwanted.size + unfollowed.size;
+    const sizeBefore = wanted.size + unwanted.size + unfollowed.size;
     for (const [key, gaps] of sides[0].gaps) {
       if ((sides[1].gaps.get(key) ?? gaps) !== gaps) unfollowed.add(key);
     }
-    for (const name of new Set([...was.keys(), ...is.keys()])) {
-      if (was.get(name) !== is.get(name)) (was.has(name) && is.has(name) ? unwanted : wanted).add(name);
+    for (const name of new Set([...before.keys(), ...after.keys()])) {
+      if (before.get(name) !== after.get(name)) (before.has(name) && after.has(name) ? unwanted : wanted).add(name);
     }
-    if (wanted.size + unwanted.size + unfollowed.size === known) return { was: sides[0], is: sides[1] };
+    if (wanted.size + unwanted.size + unfollowed.size === sizeBefore) return { before: sides[0], after: sides[1] };
     sides = [previous, next].map((input, i) =>
       sides[i].rendered.size + sides[i].gaps.size === 0
         ? sides[i]
-        : read(input, options[i], [...wanted], [...unwanted]),
+        : readSide(input, options[i], [...wanted], [...unwanted]),
     );
   }
 }

@@ -1,6 +1,6 @@
-import { under } from './change';
+import { differencesUnder } from './change';
 import { Difference } from './difference';
-import { knownKind } from './known-kinds';
+import { findKnownKind } from './known-kinds';
 import { Path } from './path';
 import { Software } from '../../core/changes/transition';
 import { annotationOf, KubeObject, labelOf } from '../../core/manifests/kube-object';
@@ -16,33 +16,33 @@ interface SystemSoftware extends Software {
  * Returns the versions that the members of a workload run, if the manifest contains them. An operator's custom resource has fields for them,
  * other objects have annotations.
  */
-export function softwareOf(object: KubeObject | undefined): SystemSoftware | undefined {
+export function readSoftwareVersions(object: KubeObject | undefined): SystemSoftware | undefined {
   if (!object) return undefined;
-  const said = knownKind(object)?.software?.(object) ?? {
+  const declared = findKnownKind(object)?.software?.(object) ?? {
     system: labelOf(object, NAME_LABEL) ?? '',
     version: annotationOf(object, VERSION_ANNOTATION),
     stateVersion: annotationOf(object, STATE_VERSION_ANNOTATION),
   };
-  const { system, version, stateVersion } = said;
+  const { system, version, stateVersion } = declared;
   return version === undefined ? undefined : { system, version, stateVersion };
 }
 
 /** Returns the differences of the version of the binaries. */
-export function versionFields(object: KubeObject, open: Difference[]): Difference[] {
-  return under(open, pathsOf(object).version);
+export function versionDifferences(object: KubeObject, remaining: Difference[]): Difference[] {
+  return differencesUnder(remaining, versionPaths(object).version);
 }
 
 /** Returns the differences of the version of the stored data. */
-export function stateVersionFields(object: KubeObject, open: Difference[]): Difference[] {
-  return under(open, pathsOf(object).stateVersion);
+export function stateVersionDifferences(object: KubeObject, remaining: Difference[]): Difference[] {
+  return differencesUnder(remaining, versionPaths(object).stateVersion);
 }
 
-function pathsOf(object: KubeObject): { version: Path; stateVersion: Path } {
-  const annotation = (name: string) => ['metadata', 'annotations', name];
+function versionPaths(object: KubeObject): { version: Path; stateVersion: Path } {
+  const annotationPath = (name: string) => ['metadata', 'annotations', name];
   return (
-    knownKind(object)?.versionPaths ?? {
-      version: annotation(VERSION_ANNOTATION),
-      stateVersion: annotation(STATE_VERSION_ANNOTATION),
+    findKnownKind(object)?.versionPaths ?? {
+      version: annotationPath(VERSION_ANNOTATION),
+      stateVersion: annotationPath(STATE_VERSION_ANNOTATION),
     }
   );
 }

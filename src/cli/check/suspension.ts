@@ -8,7 +8,7 @@ export function isSuspended(object: KubeObject | undefined): boolean {
 }
 
 /** Returns the ordinals of a StatefulSet's members. Those of a suspended one have no pods. */
-export function membersOf(object: KubeObject | undefined): Ordinals {
+export function memberOrdinals(object: KubeObject | undefined): Ordinals {
   const ordinals = ordinalsOf(object);
   return isSuspended(object) ? { ...ordinals, count: Number(annotationOf(object, SUSPENDED_ANNOTATION)) } : ordinals;
 }

@@ -1,41 +1,41 @@
-import { mountedFiles } from './mounted-files';
-import { indexed } from './once';
-import { isOurs } from './ours';
-import { isSuspended, membersOf } from './suspension';
-import { templateOf } from './workload';
+import { mountedFilesReader } from './mounted-files';
+import { groupByKeys } from './once';
+import { isLibraryObject } from './ours';
+import { isSuspended, memberOrdinals } from './suspension';
+import { findPodTemplate } from './workload';
 import type { Change } from './world';
 import { SYSTEM_CHANGES } from '../../catalogue/system-changes';
 import { DeclaredSystem, SystemChange, SystemWorkload } from '../../core/changes/system-change';
-import { jsonText } from '../../core/manifests/json-text';
-import { isKnown } from '../../core/manifests/kinds';
-import { annotationOf, kindOf, KubeObject, labelOf, nameOf } from '../../core/manifests/kube-object';
-import { at, Fields, isMap, mapOf, mapsOf } from '../../core/manifests/value';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { isStandardKind } from '../../core/manifests/kinds';
+import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { at, Fields, isMap, asMap, asMaps } from '../../core/manifests/value';
 import { sortedJson } from '../../render/builtin/content-hash';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { VERSION_ANNOTATION } from '../../render/builtin/remembered';
 import { trainingChanges } from '../../systems/training/changes';
 
 /** The `apiVersion` of resources that are not Kubernetes objects. */
-const DECLARED = 'cdk8s-data';
+const DECLARED_API_VERSION = 'cdk8s-data';
 
 /** Returns the changes inside of systems, such as those of topics and users. Each changed resource has one entry. */
 export function systemChanges(previous: KubeObject[], next: KubeObject[]): Change[] {
-  const [was, is] = [systemsOf(previous), systemsOf(next)];
+  const [before, after] = [readDeclaredSystems(previous), readDeclaredSystems(next)];
   const changes = Object.keys(SYSTEM_CHANGES).flatMap((system) =>
-    SYSTEM_CHANGES[system](was.get(system) ?? [], is.get(system) ?? []),
+    SYSTEM_CHANGES[system](before.get(system) ?? [], after.get(system) ?? []),
   );
   changes.push(...trainingChanges(previous, next));
-  return [...indexed(changes, ({ kind, namespace, name }) => [jsonText([kind, namespace, name])]).values()].map(
-    changeOf,
-  );
+  return [
+    ...groupByKeys(changes, ({ kind, namespace, name }) => [stringifyJson([kind, namespace, name])]).values(),
+  ].map(mergeSystemChanges);
 }
 
-function changeOf(changes: SystemChange[]): Change {
+function mergeSystemChanges(changes: SystemChange[]): Change {
   const [{ kind, namespace, name }] = changes;
-  const object = { apiVersion: DECLARED, kind, metadata: { name, namespace } };
+  const object = { apiVersion: DECLARED_API_VERSION, kind, metadata: { name, namespace } };
   return {
-    name: nameOf(object),
-    kind: kindOf(object),
+    name: objectNameOf(object),
+    kind: groupKindOf(object),
     before: object,
     after: object,
     differences: changes.map(({ path, was, is }) => ({ path, was: path.length === 0 ? 'present' : was, is })),
@@ -44,41 +44,48 @@ function changeOf(changes: SystemChange[]): Change {
 }
 
 /** Whether this library rendered the object for one of the systems that `check` compares. */
-export function isOfSystem(object: KubeObject | undefined): boolean {
-  return isOurs(object) && Object.hasOwn(SYSTEM_CHANGES, labelOf(object, NAME_LABEL) ?? '');
+export function belongsToComparedSystem(object: KubeObject | undefined): boolean {
+  return isLibraryObject(object) && Object.hasOwn(SYSTEM_CHANGES, labelOf(object, NAME_LABEL) ?? '');
 }
 
 /** Returns the systems that this library rendered, by the name of the software, ordered by object name. */
-function systemsOf(objects: KubeObject[]): Map<string, DeclaredSystem[]> {
-  const members = indexed(objects.filter(isOfSystem), (object) => [
-    jsonText([labelOf(object, NAME_LABEL), labelOf(object, INSTANCE_LABEL) ?? '', nameOf(object).namespace]),
+function readDeclaredSystems(objects: KubeObject[]): Map<string, DeclaredSystem[]> {
+  const objectsBySystem = groupByKeys(objects.filter(belongsToComparedSystem), (object) => [
+    stringifyJson([labelOf(object, NAME_LABEL), labelOf(object, INSTANCE_LABEL) ?? '', objectNameOf(object).namespace]),
   ]);
   const systems = new Map<string, DeclaredSystem[]>();
-  const mounted = mountedFiles(objects);
-  for (const key of [...members.keys()].sort()) {
-    const group = members.get(key)!.sort((a, b) => (nameOf(a).name < nameOf(b).name ? -1 : 1));
+  const readMountedFiles = mountedFilesReader(objects);
+  for (const key of [...objectsBySystem.keys()].sort()) {
+    const group = objectsBySystem.get(key)!.sort((a, b) => (objectNameOf(a).name < objectNameOf(b).name ? -1 : 1));
     const system = labelOf(group[0], NAME_LABEL)!;
-    systems.set(system, [...(systems.get(system) ?? []), { ...systemOf(group), mounted: mounted(group) }]);
+    systems.set(system, [
+      ...(systems.get(system) ?? []),
+      { ...readDeclaredSystem(group), mounted: readMountedFiles(group) },
+    ]);
   }
   return systems;
 }
 
-function systemOf(objects: KubeObject[]): DeclaredSystem {
-  const { namespace } = nameOf(objects[0]);
-  const configMaps = objects.filter((object) => kindOf(object) === 'ConfigMap');
+function readDeclaredSystem(objects: KubeObject[]): DeclaredSystem {
+  const { namespace } = objectNameOf(objects[0]);
+  const configMaps = objects.filter((object) => groupKindOf(object) === 'ConfigMap');
   return {
     namespace,
     name: labelOf(objects[0], INSTANCE_LABEL) ?? '',
-    workloads: objects.filter((object) => templateOf(object) !== undefined).map(workloadOf),
-    files: Object.fromEntries(configMaps.map((object) => [nameOf(object).name, textsOf(mapOf(object.data))])),
-    resources: Object.fromEntries(
-      objects.filter((object) => !isKnown(kindOf(object)) && isMap(object.spec)).map(({ kind, spec }) => [kind, spec]),
+    workloads: objects.filter((object) => findPodTemplate(object) !== undefined).map(readSystemWorkload),
+    files: Object.fromEntries(
+      configMaps.map((object) => [objectNameOf(object).name, onlyStringValues(asMap(object.data))]),
     ),
-    issuer: issuerOf(objects),
+    resources: Object.fromEntries(
+      objects
+        .filter((object) => !isStandardKind(groupKindOf(object)) && isMap(object.spec))
+        .map(({ kind, spec }) => [kind, spec]),
+    ),
+    issuer: findIssuer(objects),
   };
 }
 
-function issuerOf(objects: KubeObject[]): string | undefined {
+function findIssuer(objects: KubeObject[]): string | undefined {
   const certificate = objects.find((object) => object.kind === 'Certificate' && at(object, 'spec', 'isCA') !== true);
   return (
     certificate &&
@@ -86,32 +93,32 @@ function issuerOf(objects: KubeObject[]): string | undefined {
   );
 }
 
-function workloadOf(object: KubeObject): SystemWorkload {
+function readSystemWorkload(object: KubeObject): SystemWorkload {
   const component = labelOf(object, COMPONENT_LABEL) ?? '';
-  const containers = mapsOf(at(templateOf(object), 'spec', 'containers'));
+  const containers = asMaps(at(findPodTemplate(object), 'spec', 'containers'));
   const container = containers.find(({ name }) => name === component) ?? containers[0]; // others are sidecars
   const command: unknown = at(container, 'command');
   return {
     component,
-    name: nameOf(object).name,
+    name: objectNameOf(object).name,
     command: Array.isArray(command) ? command.map(String) : [],
-    configMaps: mapsOf(at(templateOf(object), 'spec', 'volumes'))
+    configMaps: asMaps(at(findPodTemplate(object), 'spec', 'volumes'))
       .map((volume) => at(volume, 'configMap', 'name'))
       .filter((name) => typeof name === 'string'),
     ...(object.kind === 'CronJob' && {
       schedule: `${at(object, 'spec', 'schedule')} in ${at(object, 'spec', 'timeZone')}`,
     }),
-    ...(object.kind === 'StatefulSet' && { members: membersOf(object).count }),
+    ...(object.kind === 'StatefulSet' && { members: memberOrdinals(object).count }),
     ...((isSuspended(object) || at(object, 'spec', 'suspend') === true) && { suspended: true }),
     version: annotationOf(object, VERSION_ANNOTATION),
-    template: sortedJson(templateOf(object)),
-    environment: textsOf(
-      Object.fromEntries(mapsOf(at(container, 'env')).map(({ name, value }) => [String(name), value])),
+    template: sortedJson(findPodTemplate(object)),
+    environment: onlyStringValues(
+      Object.fromEntries(asMaps(at(container, 'env')).map(({ name, value }) => [String(name), value])),
     ),
   };
 }
 
-function textsOf(values: Fields): Record<string, string> {
+function onlyStringValues(values: Fields): Record<string, string> {
   return Object.fromEntries(
     Object.entries(values).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),
   );

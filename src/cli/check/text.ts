@@ -1,77 +1,81 @@
 import { PRESENT } from './change';
-import { countedText } from './listed';
-import { indexed } from './once';
-import { Part, partsOf, whereText } from './parts';
+import { describeUnlisted } from './listed';
+import { groupByKeys } from './once';
+import { FindingGroup, groupFindings, formatFindingLocation } from './parts';
 import { isSkippedFile } from './skipped-files';
-import { classText, conclusionText, countsText, howLetThrough } from './summary';
-import { step } from './value-text';
-import { Judged, Verdict } from './verdict';
-import { count } from '../../core/guarantees/words';
-import { nameText } from '../../core/manifests/kube-object';
+import { formatClass, describeConclusion, formatClassCounts, acceptanceSuffix } from './summary';
+import { describeValueChange } from './value-text';
+import { ReportedFinding, Verdict } from './verdict';
+import { formatCount } from '../../core/guarantees/words';
+import { formatObjectName } from '../../core/manifests/kube-object';
 import { Note } from '../../core/manifests/read/manifests';
-import { someOf } from '../command/lines';
+import { formatShortList } from '../command/lines';
 
 /** Further fields and notes are counted but not listed. */
-const MOST_FIELDS = 5;
-const MOST_NOTES = 10;
+const MAX_FIELDS = 5;
+const MAX_NOTES = 10;
 
-/** Formats the verdict as text, grouped by object. The worst object comes first, and objects with equal findings share them. `counted`: the findings that are not listed. */
-export function text(
+/** Formats the verdict as text, grouped by object. The worst object comes first, and objects with equal findings share them. `unlisted` findings are only counted. */
+export function formatTextReport(
   verdict: Verdict,
   notes: Note[],
   skipped: readonly string[] = [],
-  counted: ReadonlySet<Judged> = new Set(),
+  unlisted: ReadonlySet<ReportedFinding> = new Set(),
 ): string {
-  const listed = verdict.findings.filter((finding) => !counted.has(finding));
+  const listed = verdict.findings.filter((finding) => !unlisted.has(finding));
   const [files, others] = [true, false].map((wanted) =>
-    listed.filter(({ object, todo, judged }) => (isSkippedFile(object) && todo === undefined && !judged) === wanted),
+    listed.filter(
+      ({ object, remedy, judged }) => (isSkippedFile(object) && remedy === undefined && !judged) === wanted,
+    ),
   );
-  const blocks = [...indexed(partsOf(others), (parts) => [parts.map(partText).join('')])].map(
-    ([body, objects]) => objects.map(heading).join('') + body,
+  const blocks = [...groupByKeys(groupFindings(others), (groups) => [groups.map(formatGroup).join('')])].map(
+    ([body, objects]) => objects.map(objectHeading).join('') + body,
   );
   return [
     ...blocks,
-    ...(files.length > 0 ? [filesText(files)] : []),
-    ...(counted.size > 0 ? [`${countedText([...counted])}; --all lists them\n`] : []),
+    ...(files.length > 0 ? [formatSkippedFiles(files)] : []),
+    ...(unlisted.size > 0 ? [`${describeUnlisted([...unlisted])}; --all lists them\n`] : []),
     ...(skipped.length > 0
-      ? [`skipped ${count(skipped.length, 'file')} without rendered manifests: ${someOf(skipped)}\n`]
+      ? [`skipped ${formatCount(skipped.length, 'file')} without rendered manifests: ${formatShortList(skipped)}\n`]
       : []),
-    ...(notes.length > 0 ? [noteText(notes)] : []),
-    ...verdict.needless.map((line) => `${line}\n`),
+    ...(notes.length > 0 ? [formatNotes(notes)] : []),
+    ...verdict.warnings.map((line) => `${line}\n`),
     verdict.findings.length === 0
       ? 'nothing changes\n'
-      : `${countsText(verdict.findings)}\n${conclusionText(verdict)}\n`,
+      : `${formatClassCounts(verdict.findings)}\n${describeConclusion(verdict)}\n`,
   ].join(verdict.findings.length > 0 ? '\n' : '');
 }
 
-function heading([[finding]]: Part[]): string {
-  const where = isSkippedFile(finding.object) ? '' : whereText(finding);
-  return `${nameText(finding.object)}${where && ` (${where})`}\n`;
+function objectHeading([[finding]]: FindingGroup[]): string {
+  const location = isSkippedFile(finding.object) ? '' : formatFindingLocation(finding);
+  return `${formatObjectName(finding.object)}${location && ` (${location})`}\n`;
 }
 
-function filesText(files: Judged[]): string {
-  const names = files.map((finding) => `${finding.object.name}${howLetThrough(finding)}`);
-  return `not judged: ${count(files.length, 'skipped file')} changed (${files[0].rule}): ${someOf(names, MOST_NOTES)}\n`;
+function formatSkippedFiles(files: ReportedFinding[]): string {
+  const names = files.map((finding) => `${finding.object.name}${acceptanceSuffix(finding)}`);
+  return `not judged: ${formatCount(files.length, 'skipped file')} changed (${files[0].rule}): ${formatShortList(names, MAX_NOTES)}\n`;
 }
 
-function partText(findings: Part): string {
-  const [{ rule, reason, todo, path }] = findings;
-  const whole = path === '' ? `: ${findings[0].is === PRESENT ? 'added' : 'removed'}` : '';
+function formatGroup(findings: FindingGroup): string {
+  const [{ rule, reason, remedy, path }] = findings;
+  const addedOrRemoved = path === '' ? `: ${findings[0].is === PRESENT ? 'added' : 'removed'}` : '';
   const fields =
     path === '' || isSkippedFile(findings[0].object)
       ? []
-      : findings.slice(0, MOST_FIELDS).map((finding) => `    ${finding.path}: ${step(finding.was, finding.is)}\n`);
+      : findings
+          .slice(0, MAX_FIELDS)
+          .map((finding) => `    ${finding.path}: ${describeValueChange(finding.was, finding.is)}\n`);
   return [
-    `  ${classText(findings[0])}${howLetThrough(findings[0])}${whole} (${rule})\n`,
+    `  ${formatClass(findings[0])}${acceptanceSuffix(findings[0])}${addedOrRemoved} (${rule})\n`,
     ...fields,
-    ...(findings.length > MOST_FIELDS ? [`    and ${count(findings.length - MOST_FIELDS, 'more field')}\n`] : []),
-    ...(todo === undefined ? [] : [`    -> ${todo}\n`]),
+    ...(findings.length > MAX_FIELDS ? [`    and ${formatCount(findings.length - MAX_FIELDS, 'more field')}\n`] : []),
+    ...(remedy === undefined ? [] : [`    -> ${remedy}\n`]),
     ...(reason === undefined ? [] : [`    accepted: ${reason.trim()}\n`]),
   ].join('');
 }
 
-function noteText(notes: Note[]): string {
-  const shown = notes.slice(0, MOST_NOTES).map(({ file, line, text: words }) => `  ${file}:${line}: ${words}\n`);
-  const more = notes.length > MOST_NOTES ? [`  and ${notes.length - MOST_NOTES} more\n`] : [];
-  return `not compared, or not as written\n${[...shown, ...more].join('')}`;
+function formatNotes(notes: Note[]): string {
+  const lines = notes.slice(0, MAX_NOTES).map(({ file, line, text: message }) => `  ${file}:${line}: ${message}\n`);
+  const more = notes.length > MAX_NOTES ? [`  and ${notes.length - MAX_NOTES} more\n`] : [];
+  return `not compared, or not as written\n${[...lines, ...more].join('')}`;
 }

@@ -1,13 +1,13 @@
-import { Acceptance, accepts } from './accepted';
-import { badness, ChangeClass, stops } from './change-class';
+import { Acceptance, acceptsFinding } from './accepted';
+import { classSeverity, ChangeClass, isFailingClass } from './change-class';
 import { Finding } from './compare';
-import { indexed } from './once';
+import { groupByKeys } from './once';
 import { RULES } from './rules';
-import { jsonText } from '../../core/manifests/json-text';
-import { wrong } from '../../core/manifests/read/usage-error';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
 
 /** A finding, and whether it was let through. */
-export interface Judged extends Finding {
+export interface ReportedFinding extends Finding {
   /** Whether it was let through by `--allow` or by an accepted finding. */
   readonly allowed: boolean;
   /** The reason of the accepted finding. */
@@ -16,7 +16,7 @@ export interface Judged extends Finding {
 
 /** The result of the command. */
 export interface Verdict {
-  readonly findings: Judged[];
+  readonly findings: ReportedFinding[];
   /** The worst class among the findings that were not let through. Undefined if there are none. */
   readonly worst?: ChangeClass;
   /** Number of findings that were neither judged nor let through. */
@@ -24,7 +24,7 @@ export interface Verdict {
   /** 0 or 1. */
   readonly exitCode: number;
   /** A warning for each allowed rule and each accepted finding that matches no change. */
-  readonly needless: string[];
+  readonly warnings: string[];
 }
 
 interface Policy {
@@ -34,14 +34,14 @@ interface Policy {
 }
 
 /** `allowed`: ids of rules that are let through. */
-export function verdictOf(
-  found: Finding[],
+export function decideVerdict(
+  rawFindings: Finding[],
   allowed: string[],
   { strict = false, accepted = [] }: Policy = {},
 ): Verdict {
   const unknown = allowed.find((id) => !RULES.some((rule) => rule.id === id));
   if (unknown !== undefined) {
-    wrong(
+    throwUsageError(
       '--allow',
       'rule',
       `'${unknown}'`,
@@ -51,42 +51,44 @@ export function verdictOf(
       'copy the id from the finding',
     );
   }
-  const findings = merged(
-    found.map((finding): Judged => {
-      const reason = accepted.find((entry) => accepts(entry, finding))?.reason;
+  const findings = mergeAcrossEnvironments(
+    rawFindings.map((finding): ReportedFinding => {
+      const reason = accepted.find((entry) => acceptsFinding(entry, finding))?.reason;
       return reason === undefined
         ? { ...finding, allowed: allowed.includes(finding.rule) }
         : { ...finding, allowed: true, reason };
     }),
   );
-  const counting = findings.filter((finding) => !finding.allowed);
-  const classes = counting.map((finding) => finding.class);
+  const unaccepted = findings.filter((finding) => !finding.allowed);
+  const classes = unaccepted.map((finding) => finding.class);
   const worst = classes.reduce<ChangeClass | undefined>(
-    (most, one) => (most === undefined || badness(one) > badness(most) ? one : most),
+    (most, one) => (most === undefined || classSeverity(one) > classSeverity(most) ? one : most),
     undefined,
   );
-  const notJudged = counting.filter((finding) => !finding.judged).length;
+  const notJudged = unaccepted.filter((finding) => !finding.judged).length;
   return {
     findings,
     worst,
     notJudged,
-    exitCode: (worst !== undefined && stops(worst)) || (strict && notJudged > 0) ? 1 : 0,
-    needless: [
+    exitCode: (worst !== undefined && isFailingClass(worst)) || (strict && notJudged > 0) ? 1 : 0,
+    warnings: [
       ...[...new Set(allowed)]
-        .filter((id) => !found.some((finding) => finding.rule === id))
+        .filter((id) => !rawFindings.some((finding) => finding.rule === id))
         .map((id) => `--allow ${id}: nothing to let through`),
       ...accepted
-        .filter((entry) => !found.some((finding) => accepts(entry, finding)))
+        .filter((entry) => !rawFindings.some((finding) => acceptsFinding(entry, finding)))
         .map(({ object, rule }) => `accepted finding ${rule} of ${object}: no such change; remove the entry`),
     ],
   };
 }
 
 /** Joins the equal findings of several environments. */
-function merged(findings: Judged[]): Judged[] {
+function mergeAcrossEnvironments(findings: ReportedFinding[]): ReportedFinding[] {
   if (findings.every(({ environments }) => environments === undefined)) return findings;
   return [
-    ...indexed(findings, (finding) => [jsonText({ ...finding, environments: undefined, place: undefined })]).values(),
+    ...groupByKeys(findings, (finding) => [
+      stringifyJson({ ...finding, environments: undefined, place: undefined }),
+    ]).values(),
   ].map((equal) =>
     equal.length === 1
       ? equal[0]

@@ -1,11 +1,11 @@
-import { indexed, once } from './once';
-import { isUnder, Path, pathOf } from './path';
-import { Change, World } from './world';
-import { kindOf, KubeObject, nameOf } from '../../core/manifests/kube-object';
-import { at, Fields, mapOf, mapsOf } from '../../core/manifests/value';
+import { groupByKeys, memoize } from './once';
+import { isUnder, Path, parseFieldPath } from './path';
+import { Change, ManifestDiff } from './world';
+import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { at, Fields, asMap, asMaps } from '../../core/manifests/value';
 
 /** The path of the pod template, for each kind. */
-const TEMPLATES: Record<string, string> = {
+const TEMPLATE_PATHS: Record<string, string> = {
   'ReplicationController': 'spec.template',
   'apps/DaemonSet': 'spec.template',
   'apps/Deployment': 'spec.template',
@@ -17,13 +17,13 @@ const TEMPLATES: Record<string, string> = {
 
 /** Returns the path of the kind's pod template, if it has one. */
 export function templatePath(kind: string): Path | undefined {
-  return Object.hasOwn(TEMPLATES, kind) ? pathOf(TEMPLATES[kind]) : undefined;
+  return Object.hasOwn(TEMPLATE_PATHS, kind) ? parseFieldPath(TEMPLATE_PATHS[kind]) : undefined;
 }
 
 /** Returns the pod template of an object. A Pod is its own template. */
-export function templateOf(object: KubeObject | undefined): Fields | undefined {
+export function findPodTemplate(object: KubeObject | undefined): Fields | undefined {
   if (!object) return undefined;
-  const kind = kindOf(object);
+  const kind = groupKindOf(object);
   if (kind === 'Pod') return object;
   const path = templatePath(kind);
   return path && at(object, ...path);
@@ -44,56 +44,58 @@ export interface Ordinals {
 /** Returns the ordinals. The default is one pod with the ordinal 0. */
 export function ordinalsOf(object: KubeObject | undefined): Ordinals {
   return {
-    first: wholeNumber(at(object, 'spec', 'ordinals', 'start'), 0),
-    count: wholeNumber(at(object, 'spec', 'replicas'), 1),
+    first: wholeNumberOr(at(object, 'spec', 'ordinals', 'start'), 0),
+    count: wholeNumberOr(at(object, 'spec', 'replicas'), 1),
   };
 }
 
-function wholeNumber(value: unknown, otherwise: number): number {
-  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 ? value : otherwise;
+function wholeNumberOr(value: unknown, fallback: number): number {
+  return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0 ? value : fallback;
 }
 
 /** Returns the claim templates of a StatefulSet. Each pod gets a separate volume from each template. */
 export function claimTemplatesOf(object: KubeObject | undefined): Fields[] {
-  return mapsOf(at(object, 'spec', 'volumeClaimTemplates'));
+  return asMaps(at(object, 'spec', 'volumeClaimTemplates'));
 }
 
 /** Returns whether the claims of a StatefulSet are retained or deleted `whenScaled` or `whenDeleted`. */
-export function retentionOf(object: KubeObject | undefined, when: 'whenScaled' | 'whenDeleted'): string {
+export function claimRetentionPolicy(object: KubeObject | undefined, when: 'whenScaled' | 'whenDeleted'): string {
   return String(at(object, 'spec', 'persistentVolumeClaimRetentionPolicy', when) ?? 'Retain');
 }
 
-const readers = once(({ workloads }) =>
-  indexed(workloads, (object) => {
-    const { namespace } = nameOf(object);
-    const pod = mapOf(at(templateOf(object), 'spec'));
+const readersByConfig = memoize(({ workloads }) =>
+  groupByKeys(workloads, (object) => {
+    const { namespace } = objectNameOf(object);
+    const pod = asMap(at(findPodTemplate(object), 'spec'));
     return ['ConfigMap', 'Secret'].flatMap((kind) =>
-      namesRead(pod, kind).map((name) => readKey(kind, namespace, name)),
+      referencedConfigNames(pod, kind).map((name) => configKey(kind, namespace, name)),
     );
   }),
 );
 
-function readKey(kind: string, namespace: string | undefined, name: unknown): string {
+function configKey(kind: string, namespace: string | undefined, name: unknown): string {
   return `${kind} ${namespace ?? ''}/${name}`;
 }
 
 /** Returns the workloads with pods that read a ConfigMap or a Secret. */
-export function usersOf(world: World, read: KubeObject): KubeObject[] {
-  const { namespace, name } = nameOf(read);
-  return readers(world).get(readKey(read.kind, namespace, name)) ?? [];
+export function workloadsReading(diff: ManifestDiff, config: KubeObject): KubeObject[] {
+  const { namespace, name } = objectNameOf(config);
+  return readersByConfig(diff).get(configKey(config.kind, namespace, name)) ?? [];
 }
 
-function namesRead(pod: Fields, kind: string): unknown[] {
-  const [volume, nameField, env, from] =
+function referencedConfigNames(pod: Fields, kind: string): unknown[] {
+  const [volumeField, nameField, keyRefField, envFromField] =
     kind === 'Secret'
       ? ['secret', 'secretName', 'secretKeyRef', 'secretRef']
       : ['configMap', 'name', 'configMapKeyRef', 'configMapRef'];
-  const volumes = mapsOf(pod.volumes);
-  const containers = [...mapsOf(pod.containers), ...mapsOf(pod.initContainers)];
+  const volumes = asMaps(pod.volumes);
+  const containers = [...asMaps(pod.containers), ...asMaps(pod.initContainers)];
   return [
-    ...volumes.map((one) => at(one, volume, nameField)),
-    ...volumes.flatMap((one) => mapsOf(at(one, 'projected', 'sources'))).map((source) => at(source, volume, 'name')),
-    ...containers.flatMap((one) => mapsOf(one.env)).map((variable) => at(variable, 'valueFrom', env, 'name')),
-    ...containers.flatMap((one) => mapsOf(one.envFrom)).map((source) => at(source, from, 'name')),
+    ...volumes.map((one) => at(one, volumeField, nameField)),
+    ...volumes
+      .flatMap((one) => asMaps(at(one, 'projected', 'sources')))
+      .map((source) => at(source, volumeField, 'name')),
+    ...containers.flatMap((one) => asMaps(one.env)).map((variable) => at(variable, 'valueFrom', keyRefField, 'name')),
+    ...containers.flatMap((one) => asMaps(one.envFrom)).map((source) => at(source, envFromField, 'name')),
   ];
 }

@@ -17,8 +17,8 @@ export interface Change {
   readonly consequences?: Consequence[];
 }
 
-/** The data that a rule can use besides the changed object. */
-export interface World {
+/** All objects before and after the change, and their differences. A rule can use them besides the changed object. */
+export interface ManifestDiff {
   readonly previous: KubeObject[];
   readonly next: KubeObject[];
   readonly changes: Change[];

@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'timers/promises';
-import { installedKubectl, Runner, Target } from './kubectl';
+import { kubectlRunner, KubectlRunner, ClusterTarget } from './kubectl';
 import { Option, refuse } from '../command/arguments';
 
 /** Everything outside of the process that a command uses to read a cluster. */
 export interface Host {
-  readonly kubectl: Runner;
+  readonly kubectl: KubectlRunner;
   /** The time in milliseconds since 1970. */
   now(): number;
   sleep(milliseconds: number): Promise<unknown>;
@@ -12,8 +12,8 @@ export interface Host {
   report(text: string): void;
 }
 
-export function thisHost(env: NodeJS.ProcessEnv = process.env): Host {
-  return { kubectl: installedKubectl(env), now: Date.now, sleep, report: (text) => process.stderr.write(text) };
+export function processHost(env: NodeJS.ProcessEnv = process.env): Host {
+  return { kubectl: kubectlRunner(env), now: Date.now, sleep, report: (text) => process.stderr.write(text) };
 }
 
 /** The options of all commands that read a cluster. They have kubectl's names. */
@@ -23,9 +23,9 @@ export const CLUSTER_OPTIONS = {
   namespace: { value: 'name', short: 'n' },
 } satisfies Record<string, Option>;
 
-export function targetOf(
+export function resolveClusterTarget(
   options: Partial<Record<keyof typeof CLUSTER_OPTIONS, string[]>>,
-): Target & { readonly namespace?: string } {
+): ClusterTarget & { readonly namespace?: string } {
   const namespace = options.namespace?.[0];
   if (namespace !== undefined && !/^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/.test(namespace)) {
     refuse(`the namespace '${namespace}'`, 'lower case letters, digits and hyphens', 'name one namespace');

@@ -3,49 +3,51 @@
  */
 
 import { execFile } from 'child_process';
-import { message } from '../../core/guarantees/message';
-import { parsedJson } from '../../core/manifests/json-text';
+import { formatMessage } from '../../core/guarantees/message';
+import { tryParseJson } from '../../core/manifests/json-text';
 import { UsageError } from '../../core/manifests/read/usage-error';
 import { Fields, isMap } from '../../core/manifests/value';
-import { installed } from '../repository/tools';
+import { findExecutable } from '../repository/tools';
 
-const REQUEST_SECONDS = 30;
+const REQUEST_TIMEOUT_SECONDS = 30;
 /** The time that kubectl gets beyond that of its request, for its start and for a plugin that fetches credentials. */
-const START_SECONDS = 15;
-const MOST_AT_ONCE = 8;
+const STARTUP_SECONDS = 15;
+const MAX_CONCURRENT_CALLS = 8;
 /** Node's strings end at 512 MiB. */
-const MOST_MEGABYTES = 500;
+const MAX_OUTPUT_MEGABYTES = 500;
 
 /** The result of a call, or the reason why there is none. */
-export type Read<Value> = { readonly value: Value } | { readonly failure: string };
+export type KubectlResult<Value> = { readonly value: Value } | { readonly failure: string };
 
-export interface Call {
+export interface KubectlCall {
   readonly args: readonly string[];
   readonly seconds: number;
   readonly input?: string;
 }
 
 /** Runs kubectl, and returns its standard output. */
-export type Runner = (call: Call) => Promise<Read<string>>;
+export type KubectlRunner = (call: KubectlCall) => Promise<KubectlResult<string>>;
 
 /** The options that choose the cluster. kubectl's own defaults apply to those that are not set. */
-export interface Target {
+export interface ClusterTarget {
   readonly kubeconfig?: string;
   readonly context?: string;
 }
 
 /** Returns a runner for the kubectl on the PATH of an environment. */
-export function installedKubectl(env: NodeJS.ProcessEnv): Runner {
+export function kubectlRunner(env: NodeJS.ProcessEnv): KubectlRunner {
   return ({ args, seconds, input }) => {
     const program =
-      installed('kubectl', env) ??
-      stop('kubectl', 'it is not on the PATH', 'install it: https://kubernetes.io/docs/tasks/tools/');
-    const limits = { timeout: seconds * 1000, killSignal: 'SIGKILL', maxBuffer: MOST_MEGABYTES * 1e6 } as const;
+      findExecutable('kubectl', env) ??
+      throwUsageError('kubectl', 'it is not on the PATH', 'install it: https://kubernetes.io/docs/tasks/tools/');
+    const limits = { timeout: seconds * 1000, killSignal: 'SIGKILL', maxBuffer: MAX_OUTPUT_MEGABYTES * 1e6 } as const;
     return new Promise((resolve) => {
-      const child = execFile(program, args, { env, ...limits }, (error, value, errors) => {
+      const child = execFile(program, args, { env, ...limits }, (error, value, stderr) => {
         if (!error) return resolve({ value });
         if (error.code === 'ERR_CHILD_PROCESS_STDIO_MAXBUFFER') return resolve({ failure: TOO_LARGE });
-        return resolve({ failure: error.killed ? `no answer within ${seconds} s` : causeIn(errors || error.message) });
+        return resolve({
+          failure: error.killed ? `no answer within ${seconds} s` : extractCause(stderr || error.message),
+        });
       });
       // kubectl may end before it has read its input
       child.stdin?.on('error', () => {}).end(input);
@@ -53,40 +55,44 @@ export function installedKubectl(env: NodeJS.ProcessEnv): Runner {
   };
 }
 
-const TOO_LARGE = `the answer has more than ${MOST_MEGABYTES} MB`;
+const TOO_LARGE = `the answer has more than ${MAX_OUTPUT_MEGABYTES} MB`;
 export const FORBIDDEN = 'forbidden';
 
 /** kubectl logs its retries, and ends with the cause. */
-function causeIn(errors: string): string {
-  if (/^Error from server \(Forbidden\)|is forbidden: User /m.test(errors)) return FORBIDDEN;
-  const lines = errors.split('\n').filter((line) => !/^([EWI]\d{4} |command terminated|\s*$)/.test(line));
+function extractCause(stderr: string): string {
+  if (/^Error from server \(Forbidden\)|is forbidden: User /m.test(stderr)) return FORBIDDEN;
+  const lines = stderr.split('\n').filter((line) => !/^([EWI]\d{4} |command terminated|\s*$)/.test(line));
   return (lines.at(-1) ?? 'kubectl failed').replace(/^error: /i, '').slice(0, 300);
 }
 
-function stop(what: string, problem: string, change: string): never {
-  throw new UsageError(message({ path: 'cdk8s-data', what, problem, change }));
+function throwUsageError(what: string, problem: string, change: string): never {
+  throw new UsageError(formatMessage({ path: 'cdk8s-data', what, problem, change }));
 }
 
 const CONTEXT_FIELDS = ['.current-context', '.contexts[0].context.namespace', '.clusters[0].cluster.server'];
 
 /** A kubectl that is bound to one context, so that `kubectl config use-context` does not affect a running command. */
 export class Kubectl {
-  /** Contacts no server. Without a context, kubectl would try localhost:8080. */
-  public static async open(runner: Runner, { kubeconfig, context }: Target): Promise<Kubectl> {
-    const file = kubeconfig === undefined ? [] : [`--kubeconfig=${kubeconfig}`];
-    const chosen = context === undefined ? [] : [`--context=${context}`];
+  /** Resolves the context from the kubeconfig, without contacting a server. It throws if there is none, because kubectl would then try localhost:8080. */
+  public static async open(runner: KubectlRunner, { kubeconfig, context }: ClusterTarget): Promise<Kubectl> {
+    const kubeconfigArgs = kubeconfig === undefined ? [] : [`--kubeconfig=${kubeconfig}`];
+    const contextArgs = context === undefined ? [] : [`--context=${context}`];
     const output = `--output=jsonpath=${CONTEXT_FIELDS.map((field) => `{${field}}`).join('{"\\n"}')}`;
     const view = await runner({
-      args: [...file, ...chosen, 'config', 'view', '--minify', output],
-      seconds: START_SECONDS,
+      args: [...kubeconfigArgs, ...contextArgs, 'config', 'view', '--minify', output],
+      seconds: STARTUP_SECONDS,
     });
     const [name, namespace, server] = 'value' in view ? view.value.split('\n') : [];
     if (!name || !server) {
       const missing = context === undefined ? 'kubectl has no current context' : `kubectl has no context ${context}`;
       const detail = 'failure' in view ? ` (${view.failure})` : '';
-      stop('context', missing + detail, 'name one of kubectl config get-contexts with --context, or set KUBECONFIG');
+      throwUsageError(
+        'context',
+        missing + detail,
+        'name one of kubectl config get-contexts with --context, or set KUBECONFIG',
+      );
     }
-    return new Kubectl(runner, [...file, `--context=${name}`], name, namespace || 'default', server);
+    return new Kubectl(runner, [...kubeconfigArgs, `--context=${name}`], name, namespace || 'default', server);
   }
 
   private running = 0;
@@ -94,7 +100,7 @@ export class Kubectl {
   private pathPrefix = '';
 
   private constructor(
-    private readonly runner: Runner,
+    private readonly runner: KubectlRunner,
     /** The options of each call. */
     public readonly options: readonly string[],
     public readonly context: string,
@@ -104,37 +110,37 @@ export class Kubectl {
   ) {}
 
   /** Returns the API groups. It is the first request, so it throws if the cluster can't be reached. */
-  public async groups(): Promise<Fields> {
-    let answer = await this.get('/apis');
+  public async readApiGroups(): Promise<Fields> {
+    let response = await this.get('/apis');
     // Older versions of `get --raw` omit the path in a server's address, which proxies such as Rancher need.
     const serverPath = /^\w+:\/\/[^/]+(\/.*[^/])/.exec(this.server)?.[1];
-    if ('failure' in answer && serverPath !== undefined) {
+    if ('failure' in response && serverPath !== undefined) {
       this.pathPrefix = serverPath;
-      answer = await this.get('/apis');
+      response = await this.get('/apis');
     }
-    if ('value' in answer) return answer.value;
-    return stop(
+    if ('value' in response) return response.value;
+    return throwUsageError(
       `context ${this.context}`,
-      `its API server can't be read: ${answer.failure}`,
+      `its API server can't be read: ${response.failure}`,
       'check the connection and the login with kubectl version',
     );
   }
 
   /** Reads a path of the API with one request. `kubectl get` would decode and encode each object, which takes several times as long. */
-  public async get(path: string): Promise<Read<Fields>> {
-    const answer = await this.request(['get', '--raw', this.pathPrefix + path]);
-    if ('failure' in answer) return answer;
-    const value = parsedJson(answer.value);
+  public async get(path: string): Promise<KubectlResult<Fields>> {
+    const response = await this.request(['get', '--raw', this.pathPrefix + path]);
+    if ('failure' in response) return response;
+    const value = tryParseJson(response.value);
     return isMap(value) ? { value } : { failure: 'the answer is no JSON' };
   }
 
-  public request(args: readonly string[], input?: string): Promise<Read<string>> {
-    const seconds = REQUEST_SECONDS + START_SECONDS;
-    return this.run({ args: [`--request-timeout=${REQUEST_SECONDS}s`, ...args], seconds, input });
+  public request(args: readonly string[], input?: string): Promise<KubectlResult<string>> {
+    const seconds = REQUEST_TIMEOUT_SECONDS + STARTUP_SECONDS;
+    return this.run({ args: [`--request-timeout=${REQUEST_TIMEOUT_SECONDS}s`, ...args], seconds, input });
   }
 
-  public async run(call: Call): Promise<Read<string>> {
-    while (this.running >= MOST_AT_ONCE) await new Promise<void>((go) => this.waiting.push(go));
+  public async run(call: KubectlCall): Promise<KubectlResult<string>> {
+    while (this.running >= MAX_CONCURRENT_CALLS) await new Promise<void>((resume) => this.waiting.push(resume));
     this.running++;
     try {
       return await this.runner({ ...call, args: [...this.options, ...call.args] });
@@ -146,6 +152,6 @@ export class Kubectl {
 }
 
 /** Returns a command that a person can paste into a shell. */
-export function commandLine(words: readonly string[]): string {
+export function formatShellCommand(words: readonly string[]): string {
   return words.map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(' ');
 }

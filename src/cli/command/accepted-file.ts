@@ -1,40 +1,46 @@
 import { readFileSync } from 'fs';
-import { parsePasted } from './pasted';
-import { manifestFile } from '../../core/manifests/read/folder';
-import { wrong } from '../../core/manifests/read/usage-error';
+import { parseWithPasteHints } from './pasted';
+import { decodeManifestFile } from '../../core/manifests/read/folder';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { readYaml } from '../../core/manifests/read/yaml';
 
-/** Reads a file with a list of accepted findings. `check` validates an entry, which needs the keys `needed`. */
-export function readAccepted<Entry>(
+/** Reads a file with a list of accepted findings. `checkEntry` checks each entry; `requiredKeys` are named in the error for a file that is no list. */
+export function readAcceptedFile<Entry>(
   file: string,
-  needed: string[],
-  check: (entry: unknown, place: string) => Entry,
+  requiredKeys: string[],
+  checkEntry: (entry: unknown, place: string) => Entry,
 ): Entry[] {
-  return parsePasted(file, manifestFile(file, bytesOf(file)).text, (text) =>
-    listIn(file, text, needed).map((entry, i) => check(entry, `${file}: entry ${i + 1}`)),
+  return parseWithPasteHints(file, decodeManifestFile(file, readBytes(file)).text, (text) =>
+    parseEntryList(file, text, requiredKeys).map((entry, i) => checkEntry(entry, `${file}: entry ${i + 1}`)),
   );
 }
 
-function listIn(file: string, text: string, needed: string[]): unknown[] {
+function parseEntryList(file: string, text: string, requiredKeys: string[]): unknown[] {
   const [{ value = null, error, line = 1 } = {}, ...others] = readYaml(text);
-  if (error) wrong(`${file}:${error.line}`, 'accepted findings', error.text, 'YAML', 'correct it');
+  if (error) throwUsageError(`${file}:${error.line}`, 'accepted findings', error.text, 'YAML', 'correct it');
   if (value === null && others.length === 0) return [];
   if (!Array.isArray(value) || others.length > 0) {
-    wrong(
+    throwUsageError(
       `${file}:${line}`,
       'accepted findings',
       'something else',
       'one list',
-      `begin each entry with "- ${needed[0]}: ", then write ${needed.slice(1).join(' and ')}`,
+      `begin each entry with "- ${requiredKeys[0]}: ", then write ${requiredKeys.slice(1).join(' and ')}`,
     );
   }
   return value;
 }
 
-function bytesOf(file: string): Buffer {
+function readBytes(file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (error) {
-    return wrong(file, '--accepted', (error as Error).message, 'a file that can be read', 'name one that exists');
+    return throwUsageError(
+      file,
+      '--accepted',
+      (error as Error).message,
+      'a file that can be read',
+      'name one that exists',
+    );
   }
 }

@@ -1,5 +1,5 @@
 import { parseArgs } from 'util';
-import { wrong } from '../../core/manifests/read/usage-error';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
 
 /** An option of a command. */
 export interface Option {
@@ -21,10 +21,10 @@ interface CommandLine<Name extends string> {
 /** Parses the arguments of a command. The strict mode of `parseArgs` is off, because it accepts empty and repeated values, and its errors name no fix. */
 export function parseCommandLine<Name extends string>(
   command: string,
-  known: Record<Name, Option>,
+  definitions: Record<Name, Option>,
   args: string[],
 ): CommandLine<Name> {
-  const types = Object.entries<Option>(known).map(
+  const types = Object.entries<Option>(definitions).map(
     ([name, { value, short }]) =>
       [name, { type: value === undefined ? 'boolean' : 'string', ...(short && { short }) }] as const,
   );
@@ -34,21 +34,21 @@ export function parseCommandLine<Name extends string>(
     if (token.kind !== 'option') continue;
     const { rawName, value, index } = token;
     const name = token.name as Name;
-    if (!Object.hasOwn(known, name)) {
+    if (!Object.hasOwn(definitions, name)) {
       refuse(
         args[index],
         `${types.map(([one]) => `--${one}`).join(', ')} or --help`,
         `see cdk8s-data ${command} --help`,
       );
     }
-    if (known[name].value === undefined) {
+    if (definitions[name].value === undefined) {
       if (value !== undefined) refuse(args[index], `${rawName} without a value`, 'remove the value');
       options[name] = [];
     } else {
       if (!value || value.startsWith('--')) {
-        refuse(`${rawName} without a value`, 'one', `write ${rawName} <${known[name].value}>`);
+        refuse(`${rawName} without a value`, 'one', `write ${rawName} <${definitions[name].value}>`);
       }
-      if (options[name] && !known[name].multiple) refuse(`${rawName} twice`, 'one', 'remove one of them');
+      if (options[name] && !definitions[name].multiple) refuse(`${rawName} twice`, 'one', 'remove one of them');
       options[name] = [...(options[name] ?? []), value];
     }
   }
@@ -57,11 +57,11 @@ export function parseCommandLine<Name extends string>(
 
 /** Throws the error for a wrong command line. */
 export function refuse(got: string, expected: string, change: string): never {
-  wrong('cdk8s-data', 'command', got, expected, change);
+  throwUsageError('cdk8s-data', 'command', got, expected, change);
 }
 
 /** Returns the format of the output. The options that choose it exclude each other. */
-export function formatOf(options: Partial<Record<Exclude<Format, 'text'>, unknown>>): Format {
+export function resolveOutputFormat(options: Partial<Record<Exclude<OutputFormat, 'text'>, unknown>>): OutputFormat {
   const chosen = (['json', 'markdown', 'github'] as const).filter((format) => options[format] !== undefined);
   if (chosen.length > 1) {
     refuse(chosen.map((format) => `--${format}`).join(' and '), 'one of them', 'run the command once for each');
@@ -69,4 +69,4 @@ export function formatOf(options: Partial<Record<Exclude<Format, 'text'>, unknow
   return chosen[0] ?? 'text';
 }
 
-export type Format = 'text' | 'json' | 'markdown' | 'github';
+export type OutputFormat = 'text' | 'json' | 'markdown' | 'github';

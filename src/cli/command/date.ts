@@ -6,7 +6,7 @@ export function isDate(text: string): boolean {
 }
 
 /** Returns the value of `--today`, or the current day. */
-export function todayOf(given?: string): string {
+export function resolveToday(given?: string): string {
   if (given !== undefined && !isDate(given)) {
     refuse(`--today ${given}`, 'a date as year-month-day', 'write --today 2027-03-01');
   }

@@ -1,4 +1,4 @@
 /** Whether an argument asks for help. */
-export function isHelp(word: string | undefined): boolean {
-  return word === '--help' || word === '-h';
+export function isHelp(arg: string | undefined): boolean {
+  return arg === '--help' || arg === '-h';
 }

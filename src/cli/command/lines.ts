@@ -1,13 +1,13 @@
 /** Joins blocks of lines. Control characters from the manifests must not reach the terminal. */
-export function joined(blocks: readonly (readonly string[])[]): string {
+export function joinBlocks(blocks: readonly (readonly string[])[]): string {
   return blocks
     .map((lines) => lines.map((line) => `${line.replace(/\p{Cc}+/gu, ' ').trimEnd()}\n`).join(''))
     .join('\n');
 }
 
-/** `a, b, c and 2 more`. */
-export function someOf(names: readonly string[], most: number = 3): string {
-  return names.length > most + 1
-    ? `${names.slice(0, most).join(', ')} and ${names.length - most} more`
+/** Lists the first names and counts the others: `a, b, c and 2 more`. */
+export function formatShortList(names: readonly string[], limit: number = 3): string {
+  return names.length > limit + 1
+    ? `${names.slice(0, limit).join(', ')} and ${names.length - limit} more`
     : names.join(', ');
 }

@@ -1,10 +1,10 @@
 /** Formats a value as code, so that it can't mention a GitHub user or end the table cell. */
-export function code(value: string): string {
+export function markdownCode(value: string): string {
   return `\`${value.replace(/`/g, "'").replace(/\|/g, '\\|').replace(/\s+/g, ' ')}\``;
 }
 
 /** Escapes a text for an HTML element such as `<summary>`, in which Markdown has no effect. */
-export function htmlText(value: string): string {
+export function escapeHtmlText(value: string): string {
   return value.replace(/&/g, '&amp;').replace(/</g, '&lt;').replace(/\s+/g, ' ');
 }
 
@@ -15,6 +15,6 @@ const INLINE_MARKUP = /[\\|*`@~$]|\](?=[([:])|(?<![\p{L}\p{N}])_|_(?![\p{L}\p{N}
 const BLOCK_MARKUP = /^ ?(\d*)(>|#(?=#* )|[-+.)](?= ))/;
 
 /** Escapes a text, so that it can't mention a user, end the table cell, or add HTML, a link, emphasis or a heading. */
-export function prose(value: string): string {
-  return htmlText(value).replace(INLINE_MARKUP, '\\$&').replace(BLOCK_MARKUP, '$1\\$2');
+export function escapeMarkdown(value: string): string {
+  return escapeHtmlText(value).replace(INLINE_MARKUP, '\\$&').replace(BLOCK_MARKUP, '$1\\$2');
 }

@@ -1,7 +1,7 @@
 import { KubeObject, labelOf } from '../../core/manifests/kube-object';
-import { MANAGED_BY_LABEL, MANAGER } from '../../render/builtin/names';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
 
 /** Whether this library rendered the object, so that its labels and annotations have the library's meaning. */
-export function isOurs(object: KubeObject | undefined): boolean {
-  return labelOf(object, MANAGED_BY_LABEL) === MANAGER;
+export function isLibraryObject(object: KubeObject | undefined): boolean {
+  return labelOf(object, MANAGED_BY_LABEL) === MANAGED_BY_VALUE;
 }

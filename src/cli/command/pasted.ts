@@ -1,7 +1,7 @@
-import { UsageError, wrong } from '../../core/manifests/read/usage-error';
+import { UsageError, throwUsageError } from '../../core/manifests/read/usage-error';
 
 /** Characters that browsers, chats and word processors insert, each with its replacement. */
-const PASTED: readonly [pattern: RegExp, name: string, replacement: string][] = [
+const PASTED_CHARACTERS: readonly [pattern: RegExp, name: string, replacement: string][] = [
   [/[\u00a0\u2007\u202f]/g, 'a no-break space', ' '],
   [/[\u2000-\u2006\u2008-\u200a\u3000]/g, 'a typographic space', ' '],
   [/[\u200b-\u200f\u2060\u00ad]/g, 'an invisible character', ''],
@@ -11,23 +11,23 @@ const PASTED: readonly [pattern: RegExp, name: string, replacement: string][] = 
 ];
 
 /** Parses a file that a person wrote. If a pasted character causes its error, the error names that character and its line instead. */
-export function parsePasted<Content>(file: string, text: string, parse: (text: string) => Content): Content {
+export function parseWithPasteHints<Content>(file: string, text: string, parse: (text: string) => Content): Content {
   try {
     return parse(text);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     // such characters are harmless in comments and texts, so they are replaced one by one until the error changes
-    let mended = text;
-    for (const [pattern, name, replacement] of PASTED) {
+    let corrected = text;
+    for (const [pattern, name, replacement] of PASTED_CHARACTERS) {
       for (const [character] of text.matchAll(pattern)) {
-        const line = mended.slice(0, mended.indexOf(character)).split('\n').length;
-        mended = mended.replace(character, replacement);
-        if (errorOf(() => parse(mended)) === error.message) continue;
+        const line = corrected.slice(0, corrected.indexOf(character)).split('\n').length;
+        corrected = corrected.replace(character, replacement);
+        if (catchErrorMessage(() => parse(corrected)) === error.message) continue;
         const change = replacement === '' ? 'delete it' : `replace it with '${replacement}'`;
-        wrong(
+        throwUsageError(
           `${file}:${line}`,
           'text',
-          `${name} (${codePointOf(character)})`,
+          `${name} (${formatCodePoint(character)})`,
           'plain YAML',
           `${change}, also in other lines`,
         );
@@ -37,7 +37,7 @@ export function parsePasted<Content>(file: string, text: string, parse: (text: s
   }
 }
 
-function errorOf(parse: () => unknown): string | undefined {
+function catchErrorMessage(parse: () => unknown): string | undefined {
   try {
     parse();
     return undefined;
@@ -46,6 +46,6 @@ function errorOf(parse: () => unknown): string | undefined {
   }
 }
 
-function codePointOf(character: string): string {
+function formatCodePoint(character: string): string {
   return `U+${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
 }

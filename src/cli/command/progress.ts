@@ -1,6 +1,6 @@
 /** Short runs show nothing. */
-const FIRST_MILLISECONDS = 1000;
-const NEXT_MILLISECONDS = 200;
+const INITIAL_DELAY_MS = 1000;
+const REDRAW_INTERVAL_MS = 200;
 const CLEAR_LINE = '\r\x1b[K';
 
 /** A stream such as the standard error. */
@@ -10,24 +10,24 @@ interface Terminal {
   write(text: string): unknown;
 }
 
-let shown: { readonly terminal: Terminal; due: number; isDrawn: boolean } | undefined;
+let display: { readonly terminal: Terminal; due: number; isDrawn: boolean } | undefined;
 
 /** Runs a command. If the stream is a terminal, its last line shows the progress until the command ends. */
 export async function withProgress<Result>(terminal: Terminal, command: () => Promise<Result>): Promise<Result> {
-  shown = terminal.isTTY ? { terminal, due: Date.now() + FIRST_MILLISECONDS, isDrawn: false } : undefined;
+  display = terminal.isTTY ? { terminal, due: Date.now() + INITIAL_DELAY_MS, isDrawn: false } : undefined;
   try {
     return await command();
   } finally {
-    if (shown?.isDrawn) terminal.write(CLEAR_LINE);
-    shown = undefined;
+    if (display?.isDrawn) terminal.write(CLEAR_LINE);
+    display = undefined;
   }
 }
 
 /** Reports the current step: `rendering 3 of 20`. `index` begins at 0. */
-export function progress(step: string, index: number, total: number): void {
-  if (!shown || Date.now() < shown.due) return;
+export function reportProgress(step: string, index: number, total: number): void {
+  if (!display || Date.now() < display.due) return;
   const line = `${step} ${index + 1} of ${total}`;
-  shown.terminal.write(CLEAR_LINE + line.slice(0, (shown.terminal.columns || 80) - 1));
-  shown.due = Date.now() + NEXT_MILLISECONDS;
-  shown.isDrawn = true;
+  display.terminal.write(CLEAR_LINE + line.slice(0, (display.terminal.columns || 80) - 1));
+  display.due = Date.now() + REDRAW_INTERVAL_MS;
+  display.isDrawn = true;
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'fs';
-import { COST_OPTIONS, CostOptions, costOptionsOf } from './options';
-import { Format, formatOf, parseCommandLine, refuse } from '../command/arguments';
-import { todayOf } from '../command/date';
+import { COST_OPTIONS, CostOptions, resolveCostOptions } from './options';
+import { OutputFormat, resolveOutputFormat, parseCommandLine, refuse } from '../command/arguments';
+import { resolveToday } from '../command/date';
 
 export interface Arguments extends CostOptions {
   readonly inputs: readonly string[];
@@ -10,18 +10,18 @@ export interface Arguments extends CostOptions {
   readonly isCommit: boolean;
   /** The folder with pulled charts. */
   readonly charts?: string;
-  readonly format: Format;
+  readonly format: OutputFormat;
 }
 
 /** The folder that `cdk8s synth` writes to. */
-const SYNTHESIZED = 'dist';
+const DEFAULT_FOLDER = 'dist';
 
 export const USAGE = `cdk8s-data cost [<folder>...]
 
 Estimates what the systems in any manifests cost in a month, and their jobs in an hour, beside the nearest
 managed service. It uses dated list prices, and needs no network and no account.
 
-  <folder>                    a repository, a folder, a file, or - for standard input (default: ${SYNTHESIZED})
+  <folder>                    a repository, a folder, a file, or - for standard input (default: ${DEFAULT_FOLDER})
   --on <clouds>               aws, gcp or azure, separated by commas (default: all)
   --writes <name=rate>        the average writes to a data system, such as events=10MB/s; can be repeated
   --reads <name=rate>         the average reads of clients in any zone (default for Kafka: as the writes)
@@ -50,8 +50,8 @@ const OPTIONS = {
   markdown: {},
 };
 
-export function parseArguments(words: string[]): Arguments {
-  const { options, positionals } = parseCommandLine('cost', OPTIONS, words);
+export function parseArguments(args: string[]): Arguments {
+  const { options, positionals } = parseCommandLine('cost', OPTIONS, args);
   const stray = positionals.find((word) => word.includes('=') && !existsSync(word));
   if (stray !== undefined) {
     refuse(stray, 'an option before each fact', `write --writes ${stray}, or join the facts with commas`);
@@ -61,13 +61,14 @@ export function parseArguments(words: string[]): Arguments {
   if (previous !== undefined && positionals.length > 1) {
     refuse(`${positionals.length} folders with new manifests: ${positionals.join(', ')}`, 'one', 'remove the others');
   }
-  const inputs = positionals.length > 0 ? positionals : [isCommit && !existsSync(SYNTHESIZED) ? '.' : SYNTHESIZED];
+  const inputs =
+    positionals.length > 0 ? positionals : [isCommit && !existsSync(DEFAULT_FOLDER) ? '.' : DEFAULT_FOLDER];
   return {
-    ...costOptionsOf(options, todayOf(options.today?.[0])),
+    ...resolveCostOptions(options, resolveToday(options.today?.[0])),
     inputs,
     previous,
     isCommit,
     charts: options.charts?.[0],
-    format: formatOf(options),
+    format: resolveOutputFormat(options),
   };
 }

@@ -2,19 +2,19 @@
  * Quantities, and their multiplication with rates.
  */
 
-import { ByKind, HOURS_PER_MONTH, Kind, KINDS, Period, Pods, sumOfKnown } from './model';
+import { ByKind, HOURS_PER_MONTH, CostKind, COST_KINDS, Period, PodUsage, sumOfKnown } from './model';
 import { Rate, Rates } from './prices/prices';
 import { withoutUndefined } from '../../core/plan/absent';
 
 /** A quantity of one kind with one rate. */
 export interface Charge {
-  readonly kind: Kind;
+  readonly kind: CostKind;
   readonly quantity: number;
   /** The keys of the rates that fit, the best first. Empty if the rate can't be chosen. */
   readonly rates: readonly string[];
 }
 
-export interface Priced {
+export interface PricedCharges {
   readonly amounts: ByKind;
   /** Undefined if nothing is counted. */
   readonly total?: number;
@@ -23,22 +23,22 @@ export interface Priced {
   readonly unpriced: readonly Charge[];
 }
 
-const BY_THE_HOUR: readonly Kind[] = ['cores', 'memory', 'accelerators'];
+const HOURLY_KINDS: readonly CostKind[] = ['cores', 'memory', 'accelerators'];
 
 /** Returns a charge, or none if the quantity is not known. */
-export function charge(kind: Kind, quantity: number | undefined, ...rates: string[]): Charge[] {
+export function chargeIfKnown(kind: CostKind, quantity: number | undefined, ...rates: string[]): Charge[] {
   return quantity === undefined ? [] : [{ kind, quantity, rates }];
 }
 
-export function chargesOfPods({ replicas, cores, memory, accelerators, model, isArm, volumes }: Pods): Charge[] {
-  const ofMachine = (kind: Kind, each: number | undefined, rate: string) =>
-    charge(kind, each && each * replicas, ...(isArm ? [`${rate}/arm`] : []), rate);
+export function chargesOfPods({ replicas, cores, memory, accelerators, model, isArm, volumes }: PodUsage): Charge[] {
+  const machineCharge = (kind: CostKind, perPod: number | undefined, rate: string) =>
+    chargeIfKnown(kind, perPod && perPod * replicas, ...(isArm ? [`${rate}/arm`] : []), rate);
   return [
-    ...ofMachine('cores', cores, 'core'),
-    ...ofMachine('memory', memory, 'memory'),
-    ...charge('accelerators', accelerators * replicas || undefined, ...(model ? [`accelerator/${model}`] : [])),
+    ...machineCharge('cores', cores, 'core'),
+    ...machineCharge('memory', memory, 'memory'),
+    ...chargeIfKnown('accelerators', accelerators * replicas || undefined, ...(model ? [`accelerator/${model}`] : [])),
     ...volumes.flatMap(({ size, storageClass, isShared }) =>
-      charge(
+      chargeIfKnown(
         'volumes',
         size,
         ...(storageClass ? [`volume/${storageClass}`] : []),
@@ -48,23 +48,27 @@ export function chargesOfPods({ replicas, cores, memory, accelerators, model, is
   ];
 }
 
-/** Adds up a number of the charges for each kind that has one. */
-export function byKind(charges: readonly Charge[], numberOf: (one: Charge) => number | undefined): ByKind {
-  const sums = KINDS.map((kind) => [kind, sumOfKnown(charges.filter((one) => one.kind === kind).map(numberOf))]);
+/** Sums `numberOf` over the charges of each kind. Kinds without a known number are omitted. */
+export function sumByKind(charges: readonly Charge[], numberOf: (charge: Charge) => number | undefined): ByKind {
+  const sums = COST_KINDS.map((kind) => [
+    kind,
+    sumOfKnown(charges.filter((charge) => charge.kind === kind).map(numberOf)),
+  ]);
   return withoutUndefined(Object.fromEntries(sums));
 }
 
-export function priced(charges: readonly Charge[], rates: Rates, period: Period): Priced {
-  const rateOf = (one: Charge) => one.rates.flatMap((key) => rates.get(key) ?? [])[0] as Rate | undefined;
-  const amounts = byKind(charges, (one) => {
-    const rate = rateOf(one);
-    const units = (BY_THE_HOUR.includes(one.kind) ? HOURS_PER_MONTH : 1) / (period === 'month' ? 1 : HOURS_PER_MONTH);
-    return rate && one.quantity * rate.price * units;
+export function priceCharges(charges: readonly Charge[], rates: Rates, period: Period): PricedCharges {
+  const rateOf = (charge: Charge) => charge.rates.flatMap((key) => rates.get(key) ?? [])[0] as Rate | undefined;
+  const amounts = sumByKind(charges, (charge) => {
+    const rate = rateOf(charge);
+    const units =
+      (HOURLY_KINDS.includes(charge.kind) ? HOURS_PER_MONTH : 1) / (period === 'month' ? 1 : HOURS_PER_MONTH);
+    return rate && charge.quantity * rate.price * units;
   });
   return {
     amounts,
     total: sumOfKnown(Object.values(amounts)),
-    rates: charges.flatMap((one) => rateOf(one) ?? []),
-    unpriced: charges.filter((one) => one.quantity > 0 && !rateOf(one)),
+    rates: charges.flatMap((charge) => rateOf(charge) ?? []),
+    unpriced: charges.filter((charge) => charge.quantity > 0 && !rateOf(charge)),
   };
 }

@@ -1,79 +1,91 @@
 import { Arguments, parseArguments, USAGE } from './arguments';
-import { areComparable, Change, changesOf } from './changes';
-import { reportsOf, reportWith } from './estimate';
-import { json } from './output/json';
-import { assumptionsSection, gapsSection, pricesSection, remarksOf, Section, sectionsOf } from './output/remarks';
+import { areComparable, CostChange, costChanges } from './changes';
+import { costReports, reportFromEstimates } from './estimate';
+import { formatCostJson } from './output/json';
+import {
+  assumptionsSection,
+  gapsSection,
+  pricesSection,
+  remarkSections,
+  Section,
+  nonEmptySections,
+} from './output/remarks';
 import { changeTables, costTables } from './output/tables';
-import { markdown, text } from './output/text';
-import { below, usageOf } from './read/usage';
-import { wrong } from '../../core/manifests/read/usage-error';
-import { refuseEmpty } from '../check/cli';
+import { formatCostMarkdown, formatCostText } from './output/text';
+import { relativeToInput, readRepositoryUsage } from './read/usage';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
+import { checkHasManifests } from '../check/cli';
 import { readSides } from '../check/sides';
-import { Answer } from '../command/answer';
+import { CommandResult } from '../command/answer';
 import { isHelp } from '../command/help';
-import { nameOfInput, readInputs } from '../survives/input';
+import { formatInputNames, readInputs } from '../survives/input';
 
 /** The text of `--help`. */
 export const usage = USAGE;
 
 /** Runs the command `cost` with its arguments. */
-export function run(words: string[]): Answer {
-  if (words.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
-  const asked = parseArguments(words);
-  return { exitCode: 0, out: asked.previous === undefined ? estimate(asked) : compare(asked, asked.previous), err: '' };
+export function run(args: string[]): CommandResult {
+  if (args.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
+  const options = parseArguments(args);
+  return {
+    exitCode: 0,
+    out: options.previous === undefined ? runEstimate(options) : runComparison(options, options.previous),
+    err: '',
+  };
 }
 
-function estimate(asked: Arguments): string {
-  const used = usageOf(readInputs(asked.inputs, 'cost', asked.charts), below(asked.inputs));
+function runEstimate(options: Arguments): string {
+  const used = readRepositoryUsage(readInputs(options.inputs, 'cost', options.charts), relativeToInput(options.inputs));
   if (used.items.length + used.unknown.length === 0) {
-    wrong(
-      nameOfInput(asked.inputs),
+    throwUsageError(
+      formatInputNames(options.inputs),
       'manifests',
       'no object with pods or volumes',
       'workloads, PVCs or custom resources',
       'name the manifests that have them',
     );
   }
-  const [report] = reportsOf([used], asked);
-  return asked.format === 'json'
-    ? json(report)
-    : (asked.format === 'markdown' ? markdown : text)(costTables(report), remarksOf(report));
+  const [report] = costReports([used], options);
+  return options.format === 'json'
+    ? formatCostJson(report)
+    : (options.format === 'markdown' ? formatCostMarkdown : formatCostText)(costTables(report), remarkSections(report));
 }
 
-function compare(asked: Arguments, previous: string): string {
-  const [next] = asked.inputs;
-  const sides = readSides({ previous, next, isCommit: asked.isCommit, charts: asked.charts });
-  refuseEmpty(sides.is, next);
-  const [was, is] = reportsOf(
-    [sides.was, sides.is].map((side) => usageOf(side, side.relative)),
-    asked,
+function runComparison(options: Arguments, previous: string): string {
+  const [next] = options.inputs;
+  const sides = readSides({ previous, next, isCommit: options.isCommit, charts: options.charts });
+  checkHasManifests(sides.after, next);
+  const [before, after] = costReports(
+    [sides.before, sides.after].map((side) => readRepositoryUsage(side, side.relative)),
+    options,
   );
-  const changes = changesOf(was, is);
-  if (asked.format === 'json') return json(is, { previous: was, changes });
-  const format = asked.format === 'markdown' ? markdown : text;
+  const changes = costChanges(before, after);
+  if (options.format === 'json') return formatCostJson(after, { previous: before, changes });
+  const format = options.format === 'markdown' ? formatCostMarkdown : formatCostText;
   if (changes.length === 0) {
-    const isQuiet = asked.format === 'markdown' && is.unknown.length === was.unknown.length;
+    const isQuiet = options.format === 'markdown' && after.unknown.length === before.unknown.length;
     return isQuiet
       ? ''
-      : format([], [{ title: 'Nothing that is counted changes', lines: [] }, ...sectionsOf(is, gapsSection)]);
+      : format([], [{ title: 'Nothing that is counted changes', lines: [] }, ...nonEmptySections(after, gapsSection)]);
   }
-  const changed = reportWith(
+  const changed = reportFromEstimates(
     changes.map((change) => change.estimate),
-    is.unknown,
-    asked,
+    after.unknown,
+    options,
   );
   const sections = [
-    ...keptVolumes(changes),
-    ...missingRates(changes),
-    ...sectionsOf(changed, gapsSection, assumptionsSection, pricesSection),
+    ...keptVolumesSection(changes),
+    ...missingRatesSection(changes),
+    ...nonEmptySections(changed, gapsSection, assumptionsSection, pricesSection),
   ];
-  return format(changeTables(changes, was, is), sections);
+  return format(changeTables(changes, before, after), sections);
 }
 
-function keptVolumes(changes: readonly Change[]): Section[] {
+function keptVolumesSection(changes: readonly CostChange[]): Section[] {
   const names = changes
     .filter(
-      ({ was, is }) => was?.item.period === 'month' && (is?.quantities.volumes ?? 0) < (was.quantities.volumes ?? 0),
+      ({ previous, next }) =>
+        previous?.item.period === 'month' && (next?.quantities.volumes ?? 0) < (previous.quantities.volumes ?? 0),
     )
     .map((change) => change.estimate.name);
   return names.length > 0
@@ -86,10 +98,13 @@ function keptVolumes(changes: readonly Change[]): Section[] {
     : [];
 }
 
-/** The section of gaps has only the newer side. */
-function missingRates(changes: readonly Change[]): Section[] {
+/** Names the changes that can't be compared. `gapsSection` lists the missing rates only for the new manifests. */
+function missingRatesSection(changes: readonly CostChange[]): Section[] {
   const lines = changes
-    .filter(({ was, is }) => was && is && is.bills.some((_, cloud) => !areComparable([was], [is], cloud)))
+    .filter(
+      ({ previous, next }) =>
+        previous && next && next.bills.some((_, cloud) => !areComparable([previous], [next], cloud)),
+    )
     .map((change) => `${change.estimate.name}: a part without a rate changes, so the difference is not known`);
   return lines.length > 0 ? [{ title: 'Not compared', lines }] : [];
 }

@@ -8,15 +8,15 @@ export type Period = 'month' | 'hour';
 export const HOURS_PER_MONTH = 730;
 
 /** The kinds of cost, in the order of the output. */
-export const KINDS = ['cores', 'memory', 'accelerators', 'volumes', 'backups', 'traffic'] as const;
-export type Kind = (typeof KINDS)[number];
+export const COST_KINDS = ['cores', 'memory', 'accelerators', 'volumes', 'backups', 'traffic'] as const;
+export type CostKind = (typeof COST_KINDS)[number];
 
 /** A kind without a value is not used, or not counted. */
-export type ByKind = Partial<Record<Kind, number>>;
+export type ByKind = Partial<Record<CostKind, number>>;
 
 /** Something that costs money and is not counted. */
-export interface Gap {
-  readonly kind?: Kind;
+export interface CostGap {
+  readonly kind?: CostKind;
   /** A noun phrase: `traffic between zones`. */
   readonly what: string;
   /** The part of the item that it concerns, such as a container. */
@@ -33,7 +33,7 @@ export interface Volume {
 }
 
 /** The pods of one template. */
-export interface Pods {
+export interface PodUsage {
   readonly replicas: number;
   /** The role in a data system: `broker`. */
   readonly role?: string;
@@ -47,14 +47,14 @@ export interface Pods {
   readonly isSpot: boolean;
   /** The volumes of all these pods together. */
   readonly volumes: readonly Volume[];
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly CostGap[];
 }
 
 /** The facts of a data system that decide its traffic and its managed counterpart. */
 export interface DataFacts {
   readonly engine: string;
   /** The pods that store the data of clients. */
-  readonly members: readonly Pods[];
+  readonly members: readonly PodUsage[];
   /** The number of members that store each write. */
   readonly copies: number;
   /** The number of zones, if the manifests confine the members to some. */
@@ -63,26 +63,26 @@ export interface DataFacts {
 }
 
 /** A data system, an application or a job. */
-export interface Item {
+export interface CostItem {
   readonly name: string;
   readonly namespace?: string;
   readonly environment?: string;
   /** `Kafka 4.3, 3 brokers`, `2 Deployments`. */
   readonly summary: string;
   readonly period: Period;
-  readonly pods: readonly Pods[];
+  readonly pods: readonly PodUsage[];
   readonly data?: DataFacts;
 }
 
 /** An object or a file of which nothing is counted. */
-export interface Unknown {
+export interface UncountedObject {
   readonly name: string;
   readonly reason: string;
 }
 
 export interface Usage {
-  readonly items: readonly Item[];
-  readonly unknown: readonly Unknown[];
+  readonly items: readonly CostItem[];
+  readonly unknown: readonly UncountedObject[];
 }
 
 export function sum(numbers: readonly number[]): number {

@@ -2,14 +2,14 @@
  * The names of items in the output and on the command line.
  */
 
-import { Item } from './model';
-import { Facts, GivenFact } from './options';
-import { indexed } from '../../core/manifests/once';
+import { CostItem } from './model';
+import { UsageFacts, GivenFact } from './options';
+import { groupByKeys } from '../../core/manifests/once';
 import { refuse } from '../command/arguments';
-import { someOf } from '../command/lines';
+import { formatShortList } from '../command/lines';
 
-/** `db`, `shop/db`, `production:shop/db`. */
-function namesOf({ name, namespace, environment }: Item): string[] {
+/** Returns the names of an item, the shortest first: `db`, `shop/db`, `production:db`, `production:shop/db`. */
+function candidateNames({ name, namespace, environment }: CostItem): string[] {
   const qualified = namespace === undefined ? name : `${namespace}/${name}`;
   return [
     name,
@@ -18,24 +18,24 @@ function namesOf({ name, namespace, environment }: Item): string[] {
   ];
 }
 
-function fullNameOf(item: Item): string {
-  return namesOf(item).pop() as string;
+function fullNameOf(item: CostItem): string {
+  return candidateNames(item).pop() as string;
 }
 
 /** Returns the same key for an item before and after a change. */
-export function keyOf(item: Item): string {
+export function costItemKey(item: CostItem): string {
   return [fullNameOf(item), item.period, item.data?.engine].join(' ');
 }
 
 /** Returns a function with the shortest name of an item that no item in another place has. */
-export function shortNames(items: readonly Item[]): (item: Item) => string {
-  const named = indexed(items, namesOf);
+export function shortNameLookup(items: readonly CostItem[]): (item: CostItem) => string {
+  const named = groupByKeys(items, candidateNames);
   return (item) =>
-    namesOf(item).find((name) => named.get(name)?.every((other) => fullNameOf(other) === fullNameOf(item))) ??
+    candidateNames(item).find((name) => named.get(name)?.every((other) => fullNameOf(other) === fullNameOf(item))) ??
     fullNameOf(item);
 }
 
-const SUBJECTS: Record<keyof Facts, { readonly noun: string; applies(item: Item): boolean }> = {
+const FACT_TARGETS: Record<keyof UsageFacts, { readonly noun: string; applies(item: CostItem): boolean }> = {
   writes: { noun: 'data system', applies: ({ data }) => data !== undefined },
   reads: { noun: 'data system', applies: ({ data }) => data !== undefined },
   backups: { noun: 'system or application', applies: ({ period }) => period === 'month' },
@@ -46,10 +46,10 @@ const SUBJECTS: Record<keyof Facts, { readonly noun: string; applies(item: Item)
 };
 
 /** Returns the facts by the keys of their items. @throws if a name matches no item, or several */
-export function factsByKey(given: readonly GivenFact[], items: readonly Item[]): Map<string, Facts> {
-  const facts = new Map<string, Facts>();
+export function factsByKey(given: readonly GivenFact[], items: readonly CostItem[]): Map<string, UsageFacts> {
+  const facts = new Map<string, UsageFacts>();
   for (const fact of given) {
-    const key = keyOf(subjectOf(fact, items));
+    const key = costItemKey(resolveFactTarget(fact, items));
     if (facts.get(key)?.[fact.option] !== undefined) {
       refuse(`--${fact.option} twice for ${fact.name}`, 'one value', 'remove one of them');
     }
@@ -58,27 +58,27 @@ export function factsByKey(given: readonly GivenFact[], items: readonly Item[]):
   return facts;
 }
 
-function subjectOf({ option, name }: GivenFact, items: readonly Item[]): Item {
-  const { noun, applies } = SUBJECTS[option];
-  const shortName = shortNames(items);
-  const distinct = (some: readonly Item[]) => [...new Set(some.map(shortName))];
+function resolveFactTarget({ option, name }: GivenFact, items: readonly CostItem[]): CostItem {
+  const { noun, applies } = FACT_TARGETS[option];
+  const shortName = shortNameLookup(items);
+  const distinctNames = (some: readonly CostItem[]) => [...new Set(some.map(shortName))];
   const candidates = items.filter(applies);
-  const named = candidates.filter((item) => namesOf(item).includes(name));
+  const named = candidates.filter((item) => candidateNames(item).includes(name));
   const exact = named.filter((item) => shortName(item) === name);
   const found = exact.length > 0 ? exact : named;
   if (found.length === 0) {
-    const known = distinct(candidates);
+    const known = distinctNames(candidates);
     refuse(
       `--${option} for '${name}'`,
       `the name of a ${noun}`,
-      known.length > 0 ? `use one of ${someOf(known, 10)}` : 'remove the option, because there is none',
+      known.length > 0 ? `use one of ${formatShortList(known, 10)}` : 'remove the option, because there is none',
     );
   }
-  if (distinct(found).length > 1) {
+  if (distinctNames(found).length > 1) {
     refuse(
       `--${option} for '${name}', which several have as their name`,
       `one ${noun}`,
-      `use one of ${someOf(distinct(found), 10)}`,
+      `use one of ${formatShortList(distinctNames(found), 10)}`,
     );
   }
   return found[0];

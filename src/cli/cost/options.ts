@@ -5,7 +5,7 @@
 import { HOURS_PER_MONTH } from './model';
 import { readPrices } from './prices/price-file';
 import { Prices } from './prices/prices';
-import { GIB, modelOf } from './read/pods';
+import { GIB, normalizeAcceleratorModel } from './read/pods';
 import { refuse } from '../command/arguments';
 
 export const COST_OPTIONS = {
@@ -19,7 +19,7 @@ export const COST_OPTIONS = {
 };
 
 /** The facts about one item. Traffic is in GB a month, and backups are in GiB. */
-export interface Facts {
+export interface UsageFacts {
   readonly writes?: number;
   readonly reads?: number;
   readonly backups?: number;
@@ -28,7 +28,7 @@ export interface Facts {
 
 /** One argument such as `--writes events=10MB/s`. */
 export interface GivenFact {
-  readonly option: keyof Facts;
+  readonly option: keyof UsageFacts;
   readonly name: string;
   readonly value: number | string;
 }
@@ -41,56 +41,56 @@ export interface CostOptions {
   readonly today: string;
 }
 
-const USUAL_ZONES = 3;
+const DEFAULT_ZONES = 3;
 export const SECONDS_PER_MONTH = HOURS_PER_MONTH * 3600;
 
 /** The prefixes of units, each 1000 times the previous one, or 1024 times with an i. */
 const PREFIXES = ['', 'k', 'm', 'g', 't', 'p'];
-const SECONDS = new Map(
+const SECONDS_PER_UNIT = new Map(
   Object.entries({ s: 1, sec: 1, min: 60, h: 3600, hour: 3600, d: 86400, day: 86400, month: SECONDS_PER_MONTH }),
 );
 
-const RATE = {
+const RATE_FORMAT = {
   example: '10MB/s',
   expected: 'a rate in kB, MB, GB, TB, KiB, MiB, GiB or TiB for each s, h, day or month',
-  parse: gigabytesPerMonth,
+  parse: parseGigabytesPerMonth,
 };
 const FORMATS: Record<
-  keyof Facts,
+  keyof UsageFacts,
   { readonly example: string; readonly expected: string; parse(text: string): number | string | undefined }
 > = {
-  writes: RATE,
-  reads: RATE,
+  writes: RATE_FORMAT,
+  reads: RATE_FORMAT,
   backups: {
     example: '500GiB',
     expected: 'a size in MB, GB, TB, MiB, GiB or TiB',
-    parse: (text) => scaled(bytesIn(text), 1 / GIB),
+    parse: (text) => multiplyIfKnown(parseBytes(text), 1 / GIB),
   },
-  accelerator: { example: 'h100', expected: 'a model', parse: (text) => modelOf(text) || undefined },
+  accelerator: { example: 'h100', expected: 'a model', parse: (text) => normalizeAcceleratorModel(text) || undefined },
 };
 
-export function costOptionsOf(
+export function resolveCostOptions(
   options: Partial<Record<keyof typeof COST_OPTIONS, string[]>>,
   today: string,
 ): CostOptions {
-  const facts = (Object.keys(FORMATS) as (keyof Facts)[]).flatMap((option) =>
-    listed(options[option]).map((word) => factOf(option, word)),
+  const facts = (Object.keys(FORMATS) as (keyof UsageFacts)[]).flatMap((option) =>
+    splitAtCommas(options[option]).map((word) => parseFact(option, word)),
   );
-  const [zones = String(USUAL_ZONES)] = options.zones ?? [];
+  const [zones = String(DEFAULT_ZONES)] = options.zones ?? [];
   if (!/^[1-9]\d?$/.test(zones)) refuse(`--zones ${zones}`, 'a number from 1 to 99', 'write --zones 3');
   return {
-    prices: chosen(readPrices(options.prices?.[0]), options.on && listed(options.on)),
+    prices: selectClouds(readPrices(options.prices?.[0]), options.on && splitAtCommas(options.on)),
     facts,
     zones: Number(zones),
     today,
   };
 }
 
-function listed(values: readonly string[] = []): string[] {
+function splitAtCommas(values: readonly string[] = []): string[] {
   return [...new Set(values.flatMap((value) => value.split(',')).map((word) => word.trim()))];
 }
 
-function chosen(prices: Prices, names?: readonly string[]): Prices {
+function selectClouds(prices: Prices, names?: readonly string[]): Prices {
   const known = prices.clouds.map(({ name }) => name);
   const clouds = names?.map(
     (name) =>
@@ -105,22 +105,22 @@ function chosen(prices: Prices, names?: readonly string[]): Prices {
   return { ...prices, clouds: clouds ? [...new Set(clouds)] : prices.clouds };
 }
 
-function factOf(option: keyof Facts, word: string): GivenFact {
+function parseFact(option: keyof UsageFacts, word: string): GivenFact {
   const { example, expected, parse } = FORMATS[option];
   // the user's value, or the user's number with the example's unit
-  const meant = (typed: string) =>
+  const suggestValue = (typed: string) =>
     [typed, example.replace(/^\d+/, /^\d+(\.\d+)?/.exec(typed)?.[0] ?? '$&')].find((one) => parse(one) !== undefined);
   const [, name, text] =
     /^(.+)=(.*)$/s.exec(word) ??
-    refuse(`--${option} '${word}'`, 'a name and a value', `write --${option} events=${meant(word)}`);
+    refuse(`--${option} '${word}'`, 'a name and a value', `write --${option} events=${suggestValue(word)}`);
   return {
     option,
     name,
-    value: parse(text) ?? refuse(`--${option} ${word}`, expected, `write --${option} ${name}=${meant(text)}`),
+    value: parse(text) ?? refuse(`--${option} ${word}`, expected, `write --${option} ${name}=${suggestValue(text)}`),
   };
 }
 
-function bytesIn(text: string): number | undefined {
+function parseBytes(text: string): number | undefined {
   if (text === '0') return 0;
   // Mb would be megabits
   const [, digits, prefix = '', binary] = /^(\d{1,15}(?:\.\d+)?) ?(?:B|([kmgtp])(i)?B?)$/i.exec(text) ?? [];
@@ -128,12 +128,12 @@ function bytesIn(text: string): number | undefined {
   return Number(digits) * (binary ? 1024 : 1000) ** PREFIXES.indexOf(prefix.toLowerCase());
 }
 
-function gigabytesPerMonth(text: string): number | undefined {
+function parseGigabytesPerMonth(text: string): number | undefined {
   const [, size, period] = /^(.*)\/(\w+)$/.exec(text) ?? [];
-  const seconds = SECONDS.get(period?.toLowerCase());
-  return text === '0' ? 0 : seconds && scaled(bytesIn(size), SECONDS_PER_MONTH / seconds / 1e9);
+  const seconds = SECONDS_PER_UNIT.get(period?.toLowerCase());
+  return text === '0' ? 0 : seconds && multiplyIfKnown(parseBytes(size), SECONDS_PER_MONTH / seconds / 1e9);
 }
 
-function scaled(number: number | undefined, factor: number): number | undefined {
+function multiplyIfKnown(number: number | undefined, factor: number): number | undefined {
   return number === undefined ? undefined : number * factor;
 }

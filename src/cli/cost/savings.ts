@@ -2,10 +2,10 @@
  * Changes that lower the cost and leave copies, placement and backups as they are.
  */
 
-import { charge, chargesOfPods, priced } from './charges';
-import { Item, Pods } from './model';
+import { chargeIfKnown, chargesOfPods, priceCharges } from './charges';
+import { CostItem, PodUsage } from './model';
 import { Cloud } from './prices/prices';
-import { isLog, Traffic } from './traffic';
+import { isEventLog, Traffic } from './traffic';
 
 export interface Saving {
   /** A clause that begins with a verb. */
@@ -15,26 +15,26 @@ export interface Saving {
 }
 
 /** Returns the changes that help a data system. */
-export function savingsOf(
-  { data, pods }: Item,
+export function suggestSavings(
+  { data, pods }: CostItem,
   traffic: Traffic | undefined,
   zones: number,
   { rates }: Cloud,
 ): Saving[] {
   if (!data) return [];
-  const totalOf = (some: readonly Pods[]) => priced(some.flatMap(chargesOfPods), rates, 'month');
-  const savedWith = (changed: (one: Pods) => Pods) => {
-    const [before, after] = [totalOf(pods), totalOf(pods.map(changed))];
+  const pricePods = (some: readonly PodUsage[]) => priceCharges(some.flatMap(chargesOfPods), rates, 'month');
+  const savedWith = (modify: (one: PodUsage) => PodUsage) => {
+    const [before, after] = [pricePods(pods), pricePods(pods.map(modify))];
     return after.unpriced.length > before.unpriced.length ? 0 : (before.total ?? 0) - (after.total ?? 0);
   };
   // a reader can only stay in its zone if that zone has a copy
   const zonesWithCopy = Math.min(data.copies, data.zones ?? zones, zones);
-  const savedReads = isLog(data) && traffic?.readers ? (traffic.readers * (zonesWithCopy - 1)) / (zones - 1) : 0;
+  const savedReads = isEventLog(data) && traffic?.readers ? (traffic.readers * (zonesWithCopy - 1)) / (zones - 1) : 0;
   return [
     {
       change:
         'let consumers read from the nearest replica: set client.rack to their zone, with broker.rack and replica.selector.class on the brokers',
-      amount: priced(charge('traffic', savedReads, 'traffic'), rates, 'month').total ?? 0,
+      amount: priceCharges(chargeIfKnown('traffic', savedReads, 'traffic'), rates, 'month').total ?? 0,
     },
     {
       change: 'run the pods on Arm nodes (kubernetes.io/arch: arm64), if their images exist for Arm',

@@ -2,43 +2,44 @@
  * Traffic between zones, in GB a month. Clients and copies are assumed to be spread evenly over the zones that they may use.
  */
 
-import { DataFacts, Gap } from './model';
-import { Facts } from './options';
+import { DataFacts, CostGap } from './model';
+import { UsageFacts } from './options';
 
 export interface Traffic {
   readonly writers?: number;
   readonly copies?: number;
   readonly readers?: number;
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly CostGap[];
 }
 
 /** Logs are read once by each group of consumers, and have at least one. Nothing is known about the reads of a database. */
-export function isLog({ engine }: DataFacts): boolean {
+export function isEventLog({ engine }: DataFacts): boolean {
   return engine === 'kafka' || engine === 'redpanda';
 }
 
 /** Returns the number of copies that are in another zone than the first. */
-export function distantCopies({ copies, zones: pinned = Infinity }: DataFacts, zones: number): number {
+export function crossZoneCopies({ copies, zones: pinned = Infinity }: DataFacts, zones: number): number {
   return copies - Math.ceil(copies / Math.min(zones, pinned));
 }
 
-export function trafficOf(
+export function estimateTraffic(
   data: DataFacts,
-  { writes, reads = isLog(data) ? writes : undefined }: Facts,
+  { writes, reads = isEventLog(data) ? writes : undefined }: UsageFacts,
   zones: number,
 ): Traffic {
   if (zones === 1) return { writers: 0, copies: 0, readers: 0, gaps: [] };
-  const ofClients = (gigabytes?: number) => (gigabytes === undefined ? undefined : (gigabytes * (zones - 1)) / zones);
+  const crossZoneShare = (gigabytes?: number) =>
+    gigabytes === undefined ? undefined : (gigabytes * (zones - 1)) / zones;
   return {
-    writers: ofClients(writes),
-    copies: writes === undefined ? undefined : writes * distantCopies(data, zones),
-    readers: ofClients(reads),
+    writers: crossZoneShare(writes),
+    copies: writes === undefined ? undefined : writes * crossZoneCopies(data, zones),
+    readers: crossZoneShare(reads),
     gaps: trafficGaps(writes, reads),
   };
 }
 
-function trafficGaps(writes: number | undefined, reads: number | undefined): Gap[] {
-  const gap = (what: string, option: string): Gap[] => [
+function trafficGaps(writes: number | undefined, reads: number | undefined): CostGap[] {
+  const gap = (what: string, option: string): CostGap[] => [
     { kind: 'traffic', what, next: `add --${option} <name>=10MB/s, with your own figure` },
   ];
   if (writes === undefined) return gap('traffic between zones', 'writes');

@@ -1,20 +1,30 @@
-import { Answers, either, isList, ListName, QuestionName, QUESTIONS, questionsOf, RISK_IDS, SKILLS } from './questions';
+import {
+  Answers,
+  joinWithConjunction,
+  isListQuestion,
+  ListName,
+  QuestionName,
+  QUESTIONS,
+  questionsOf,
+  RISK_IDS,
+  SKILLS,
+} from './questions';
 import { isService, System } from './system';
-import { message } from '../../core/guarantees/message';
-import { nearest } from '../../core/guarantees/nearest';
-import { UsageError, wrong } from '../../core/manifests/read/usage-error';
+import { formatMessage } from '../../core/guarantees/message';
+import { nearestWord } from '../../core/guarantees/nearest';
+import { UsageError, throwUsageError } from '../../core/manifests/read/usage-error';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
 
 /** The answers that were given. The others have defaults. */
-export type Given = Partial<Answers>;
+export type GivenAnswers = Partial<Answers>;
 
-const USUAL_REPLICAS = 3;
-const USUAL_TRAINING_PODS = 4;
-const USUAL_ZONES = 3;
+const DEFAULT_REPLICAS = 3;
+const DEFAULT_TRAINING_PODS = 4;
+const DEFAULT_ZONES = 3;
 
 /** Fills in the defaults. A default never contradicts a given answer: one replica, for example, survives no failure. */
-export function withDefaults(system: System, given: Given): Answers {
+export function withDefaultAnswers(system: System, given: GivenAnswers): Answers {
   const { kind } = system;
   const data = given.data ?? system.data ?? DataRole.REBUILDABLE;
   const survives = given.survives ?? defaultSurvives(system, given);
@@ -36,22 +46,22 @@ export function withDefaults(system: System, given: Given): Answers {
     recoveryPoint: Infinity,
     recoveryTime: Infinity,
     replicas: defaultReplicas(system, replicated),
-    zones: USUAL_ZONES,
+    zones: DEFAULT_ZONES,
     needs: [],
     accept: [],
     ...given,
   };
 }
 
-function defaultSurvives(system: System, given: Given): Failure {
+function defaultSurvives(system: System, given: GivenAnswers): Failure {
   const single = given.replicas === 1 || !isService(system);
   if (single) return Failure.NONE;
   return given.zones === 1 ? Failure.NODE : Failure.ZONE;
 }
 
 function defaultReplicas({ kind }: System, replicated: boolean): number {
-  if (kind === 'training') return USUAL_TRAINING_PODS;
-  return replicated ? USUAL_REPLICAS : 1;
+  if (kind === 'training') return DEFAULT_TRAINING_PODS;
+  return replicated ? DEFAULT_REPLICAS : 1;
 }
 
 /** Parses one answer. `where`: its origin, for errors. */
@@ -64,34 +74,36 @@ export function parseAnswer<Name extends QuestionName>(
   const { parse, expected, print, nearestTo } = QUESTIONS[name];
   const value = parse(text.trim().toLowerCase());
   if (value === undefined) {
-    const meant = parse(nearestTo?.(text.trim().toLowerCase()) ?? '') ?? withDefaults(system, {})[name];
-    wrong(where, name, `'${text}'`, expected, `write ${name}=${print(meant)}`);
+    const suggestion = parse(nearestTo?.(text.trim().toLowerCase()) ?? '') ?? withDefaultAnswers(system, {})[name];
+    throwUsageError(where, name, `'${text}'`, expected, `write ${name}=${print(suggestion)}`);
   }
-  if (isList(name)) checkItems(where, system, name, value as readonly string[]);
+  if (isListQuestion(name)) checkItems(where, system, name, value as readonly string[]);
   return value;
 }
 
 /** Parses the answers of a program or a record. It ignores those that don't affect the system, because one object can describe a team for all workloads. */
-export function parseAnswers(where: string, system: System, texts: Readonly<Record<string, string>>): Given {
+export function parseAnswers(where: string, system: System, texts: Readonly<Record<string, string>>): GivenAnswers {
   const given = questionsOf(system).filter((name) => Object.hasOwn(texts, name));
   return Object.fromEntries(given.map((name) => [name, parseAnswer(where, system, name, texts[name])]));
 }
 
 /** The valid items of a list. */
-export function itemsOf(system: System, name: ListName): readonly string[] {
+export function validListItems(system: System, name: ListName): readonly string[] {
   return { knows: SKILLS, accept: RISK_IDS, needs: Object.keys(system.features ?? {}) }[name];
 }
 
 function checkItems(where: string, system: System, name: ListName, items: readonly string[]): void {
-  const known = itemsOf(system, name);
+  const known = validListItems(system, name);
   for (const item of items.filter((one) => !known.includes(one))) {
-    const expected = name === 'accept' ? 'the id of a risk' : either([...known, 'none']);
-    wrong(where, name, `'${item}'`, expected, `did you mean ${nearest(item, [...known, 'none']).word}?`);
+    const expected = name === 'accept' ? 'the id of a risk' : joinWithConjunction([...known, 'none']);
+    throwUsageError(where, name, `'${item}'`, expected, `did you mean ${nearestWord(item, [...known, 'none']).word}?`);
   }
 }
 
 /** Returns the given answers that can't both be true, with the reason. */
-export function contradiction(given: Given): { names: [QuestionName, QuestionName]; because: string } | undefined {
+export function findContradiction(
+  given: GivenAnswers,
+): { names: [QuestionName, QuestionName]; because: string } | undefined {
   const {
     data,
     survives = Failure.NONE,
@@ -125,14 +137,14 @@ function firstRecoveryObjective(recoveryPoint: number, recoveryTime: number): Qu
 }
 
 /** @throws if two answers contradict each other */
-export function checkConsistent(where: string, given: Given): void {
-  const found = contradiction(given);
+export function checkConsistent(where: string, given: GivenAnswers): void {
+  const found = findContradiction(given);
   if (found === undefined) return;
   const [one, other] = found.names.map(
     <Name extends QuestionName>(name: Name) => `${name}=${QUESTIONS[name].print(given[name]!)}`,
   );
   throw new UsageError(
-    message({
+    formatMessage({
       path: where,
       what: 'answers',
       problem: `${one} contradicts ${other}, because ${found.because}`,

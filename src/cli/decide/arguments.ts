@@ -1,10 +1,10 @@
 import { QUESTION_NAMES, QuestionName } from './questions';
 import { isService } from './system';
 import { SYSTEMS } from './systems';
-import { nearest } from '../../core/guarantees/nearest';
+import { nearestWord } from '../../core/guarantees/nearest';
 import { RECORD_NAME } from '../../core/props/decision-object';
 import { parseCommandLine, refuse } from '../command/arguments';
-import { todayOf } from '../command/date';
+import { resolveToday } from '../command/date';
 import { COST_OPTIONS } from '../cost/options';
 
 /** One argument of `--set`. Lists also take `+=` and `-=`. */
@@ -27,8 +27,8 @@ export interface Arguments {
 }
 
 /** The folder that `cdk8s synth` writes to. */
-export const SYNTHESIZED = 'dist';
-const RECORDS = 'decisions';
+export const DEFAULT_FOLDER = 'dist';
+const DEFAULT_RECORDS_FOLDER = 'decisions';
 
 export const USAGE = `cdk8s-data decide [<system> | <folder>]
 
@@ -42,7 +42,7 @@ that remain, and the changes that would lead to another answer.
                          .map(({ id }) => id)
                          .join(', ')}
   <folder>             the manifests of a program with the prop decision: a folder, a file, or - for standard input
-                       (default: ${SYNTHESIZED}, and all records that were written for a <system>)
+                       (default: ${DEFAULT_FOLDER}, and all records that were written for a <system>)
   --set <name=value>   change an answer; can be repeated. Lists also take += and -=; name=default resets it
                          data=cache|rebuildable|record   onCall=none|office|always   grows=yes|no
                          knows=kubernetes,operators,restores,<system>                zones=3   replicas=3
@@ -50,10 +50,10 @@ that remain, and the changes that would lead to another answer.
                          keepsAcknowledgedWrites=yes|no  servesDuringMaintenance=yes|no
                          recoveryPoint=5m|unlimited      recoveryTime=4h|unlimited
                          needs=<feature>,...             accept=<risk>,...
-  --write              write the record ${RECORDS}/<name>.md; your own text in it is kept
+  --write              write the record ${DEFAULT_RECORDS_FOLDER}/<name>.md; your own text in it is kept
   --check              fail if the answer, the operator or a remaining risk differs from the record
   --name <name>        the name of the record of a <system> (default: the system)
-  --records <folder>   the folder of the records (default: ${RECORDS})
+  --records <folder>   the folder of the records (default: ${DEFAULT_RECORDS_FOLDER})
   --on <clouds>        the clouds in the comparison of costs; also --writes and --prices, as for the command cost
   --today <date>       the day with which support dates are compared, such as 2027-03-01 (default: today)
   --json               print JSON
@@ -76,9 +76,9 @@ const OPTIONS = {
   json: {},
 };
 
-export function parseArguments(words: string[]): Arguments {
-  const { options, positionals } = parseCommandLine('decide', OPTIONS, words);
-  const stray = positionals.find((word) => /^\w+[-+]?=/.test(word));
+export function parseArguments(args: string[]): Arguments {
+  const { options, positionals } = parseCommandLine('decide', OPTIONS, args);
+  const stray = positionals.find((arg) => /^\w+[-+]?=/.test(arg));
   if (stray !== undefined) refuse(stray, '--set before each answer', `write --set ${stray}`);
   if (positionals.length > 1) {
     refuse(positionals.join(', '), 'one system or one folder', 'run the command once for each');
@@ -92,11 +92,11 @@ export function parseArguments(words: string[]): Arguments {
   }
   return {
     subject: positionals[0],
-    settings: settingsOf(options.set ?? []),
+    settings: parseSettings(options.set ?? []),
     mode: selectMode(options),
-    records: options.records?.[0] ?? RECORDS,
+    records: options.records?.[0] ?? DEFAULT_RECORDS_FOLDER,
     name: name?.replace(/\.md$/i, ''),
-    today: todayOf(options.today?.[0]),
+    today: resolveToday(options.today?.[0]),
     costOptions: { on: options.on, writes: options.writes, prices: options.prices },
     json: options.json !== undefined,
   };
@@ -107,9 +107,9 @@ function selectMode(options: { readonly write?: unknown; readonly check?: unknow
   return options.check ? 'check' : 'print';
 }
 
-/** One word may have several answers, as in the line `assumed` of the output. */
-function settingsOf(words: readonly string[]): Setting[] {
-  const settings = words.flatMap((word) => word.trim().split(/[\s,]+(?=[\w-]+\+?=)/)).map(settingOf);
+/** Parses the arguments of `--set`. One argument may have several answers, separated by spaces or commas. */
+function parseSettings(args: readonly string[]): Setting[] {
+  const settings = args.flatMap((arg) => arg.trim().split(/[\s,]+(?=[\w-]+\+?=)/)).map(parseSetting);
   const assigned = settings.filter(({ operator }) => operator === '=');
   for (const { name, text } of assigned) {
     const other = assigned.find((one) => one.name === name && one.text.toLowerCase() !== text.toLowerCase());
@@ -124,13 +124,13 @@ function settingsOf(words: readonly string[]): Setting[] {
   return settings;
 }
 
-function settingOf(word: string): Setting {
-  const [, written, operator, text] =
-    /^([\w-]*?)\s*([-+]?=)\s*(.+)$/s.exec(word) ??
-    refuse(`--set ${word}`, 'a name and a value', 'write --set onCall=always');
-  const key = written.replace(/[-_]/g, '').toLowerCase();
+function parseSetting(arg: string): Setting {
+  const [, typedName, operator, text] =
+    /^([\w-]*?)\s*([-+]?=)\s*(.+)$/s.exec(arg) ??
+    refuse(`--set ${arg}`, 'a name and a value', 'write --set onCall=always');
+  const key = typedName.replace(/[-_]/g, '').toLowerCase();
   const keys = QUESTION_NAMES.map((name) => name.toLowerCase());
-  const name = QUESTION_NAMES[keys.indexOf(nearest(key, keys).word)];
-  if (!keys.includes(key)) refuse(`--set ${written}`, `one of ${QUESTION_NAMES.join(', ')}`, `did you mean ${name}?`);
+  const name = QUESTION_NAMES[keys.indexOf(nearestWord(key, keys).word)];
+  if (!keys.includes(key)) refuse(`--set ${typedName}`, `one of ${QUESTION_NAMES.join(', ')}`, `did you mean ${name}?`);
   return { name, operator: operator as Setting['operator'], text };
 }

@@ -1,38 +1,38 @@
 import { Arguments, parseArguments, USAGE } from './arguments';
-import { costsOf } from './cost';
-import { json } from './json';
-import { checkRecords, editedWarnings, RecordState, stateText, writeRecords } from './record/states';
-import { Report, reportOf } from './report';
-import { subjectsOf } from './subjects';
-import { reportText, TERMS_TEXT } from './text';
-import { Answer } from '../command/answer';
+import { estimateCosts } from './cost';
+import { formatDecisionsJson } from './json';
+import { checkRecords, editedWarnings, RecordState, formatRecordState, writeRecords } from './record/states';
+import { DecisionReport, decisionReport } from './report';
+import { loadSubjects } from './subjects';
+import { formatDecisionText, TERMS_TEXT } from './text';
+import { CommandResult } from '../command/answer';
 import { isHelp } from '../command/help';
-import { joined } from '../command/lines';
+import { joinBlocks } from '../command/lines';
 
 /** The text of `--help`. */
 export const usage = USAGE;
 
 /** Runs the command `decide` with its arguments. */
-export function run(words: string[]): Answer {
-  if (words.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
-  const asked = parseArguments(words);
-  const { subjects, warnings: orphans } = subjectsOf(asked);
-  const costs = costsOf(subjects, asked);
-  const reports = subjects.map((subject, i) => ({ ...reportOf(subject, asked.today), cost: costs[i] }));
-  const states = writeOrCheckRecords(reports, asked);
-  const warnings = [...orphans, ...(asked.mode === 'check' ? editedWarnings(reports) : [])];
+export function run(args: string[]): CommandResult {
+  if (args.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
+  const options = parseArguments(args);
+  const { subjects, warnings: orphans } = loadSubjects(options);
+  const costs = estimateCosts(subjects, options);
+  const reports = subjects.map((subject, i) => ({ ...decisionReport(subject, options.today), cost: costs[i] }));
+  const states = writeOrCheckRecords(reports, options);
+  const warnings = [...orphans, ...(options.mode === 'check' ? editedWarnings(reports) : [])];
   const fails = states?.some(({ state }) => state === 'differs' || state === 'missing');
-  const out = asked.json
-    ? json(reports, states, warnings)
-    : joined([
-        ...(asked.mode === 'check' ? [] : [...reports.map(reportText), TERMS_TEXT]),
-        ...(states ? [states.flatMap(stateText)] : []),
+  const out = options.json
+    ? formatDecisionsJson(reports, states, warnings)
+    : joinBlocks([
+        ...(options.mode === 'check' ? [] : [...reports.map(formatDecisionText), TERMS_TEXT]),
+        ...(states ? [states.flatMap(formatRecordState)] : []),
         ...(warnings.length > 0 ? [warnings.map((warning) => `warning: ${warning}`)] : []),
       ]);
   return { exitCode: fails ? 1 : 0, out, err: '' };
 }
 
-function writeOrCheckRecords(reports: readonly Report[], asked: Arguments): RecordState[] | undefined {
-  if (asked.mode === 'write') return writeRecords(reports, asked.today);
-  return asked.mode === 'check' ? checkRecords(reports) : undefined;
+function writeOrCheckRecords(reports: readonly DecisionReport[], options: Arguments): RecordState[] | undefined {
+  if (options.mode === 'write') return writeRecords(reports, options.today);
+  return options.mode === 'check' ? checkRecords(reports) : undefined;
 }

@@ -2,63 +2,72 @@
  * The cost of a decision's system on Kubernetes and as a managed service. It is shown, and never changes the answer.
  */
 
-import { withDefaults } from './answers';
+import { withDefaultAnswers } from './answers';
 import { Arguments } from './arguments';
-import { either } from './questions';
-import { Subject } from './subjects';
-import { count } from '../../core/guarantees/words';
-import { Estimate, Report, reportsOf, reportWith } from '../cost/estimate';
-import { Item } from '../cost/model';
-import { costOptionsOf } from '../cost/options';
-import { turnOf, verdictOf } from '../cost/output/remarks';
-import { KIND_WORDS, money } from '../cost/output/words';
-import { uncounted } from '../cost/read/pods';
+import { joinWithConjunction } from './questions';
+import { DecisionSubject } from './subjects';
+import { formatCount } from '../../core/guarantees/words';
+import { Estimate, CostReport, costReports, reportFromEstimates } from '../cost/estimate';
+import { CostItem } from '../cost/model';
+import { resolveCostOptions } from '../cost/options';
+import { describeBreakEven, selfHostingVerdict } from '../cost/output/remarks';
+import { COST_KIND_LABELS, formatMoney } from '../cost/output/words';
+import { uncountedPods } from '../cost/read/pods';
 
 export interface Cost {
-  readonly report: Report;
+  readonly report: CostReport;
   /** Whether the sizes are an example, because the decision has no manifests. */
   readonly isExample: boolean;
   /** The options with which it was calculated, as they were written. */
   readonly options: string;
 }
 
-const EXAMPLE = { cores: 2, memory: 8, disk: 100 };
-const USUAL_COPIES = 3;
-const VERDICTS = { 'saves-nothing': 'saves nothing', 'saves-little': 'saves little', 'saves': 'is cheaper' };
+const EXAMPLE_SIZE = { cores: 2, memory: 8, disk: 100 };
+const DEFAULT_COPIES = 3;
+const VERDICT_PHRASES = { 'saves-nothing': 'saves nothing', 'saves-little': 'saves little', 'saves': 'is cheaper' };
 
 /** Returns the cost of each subject. A job without manifests has none. */
-export function costsOf(subjects: readonly Subject[], { costOptions, today }: Arguments): (Cost | undefined)[] {
-  const options = costOptionsOf(costOptions, today);
-  const written = Object.entries(costOptions)
+export function estimateCosts(
+  subjects: readonly DecisionSubject[],
+  { costOptions, today }: Arguments,
+): (Cost | undefined)[] {
+  const options = resolveCostOptions(costOptions, today);
+  const optionsText = Object.entries(costOptions)
     .flatMap(([name, values = []]) => values.map((value) => `--${name} ${value}`))
     .join(' ');
-  const items = subjects.map((subject) => subject.items ?? exampleOf(subject));
-  const zones = subjects.map(({ system, given }) => withDefaults(system, given).zones);
+  const items = subjects.map((subject) => subject.items ?? exampleItems(subject));
+  const zones = subjects.map(({ system, given }) => withDefaultAnswers(system, given).zones);
   const usage = { items: items.flat(), unknown: [] };
   const byZones = new Map(
-    [...new Set(zones)].map((number) => [number, reportsOf([usage], { ...options, zones: number })[0]]),
+    [...new Set(zones)].map((number) => [number, costReports([usage], { ...options, zones: number })[0]]),
   );
   return subjects.map((subject, i) => {
     const estimates = byZones.get(zones[i])?.estimates.filter(({ item }) => items[i].includes(item)) ?? [];
     if (estimates.length === 0) return undefined;
-    return { report: reportWith(estimates, [], options), isExample: subject.items === undefined, options: written };
+    return {
+      report: reportFromEstimates(estimates, [], options),
+      isExample: subject.items === undefined,
+      options: optionsText,
+    };
   });
 }
 
-function exampleOf({ name, system, given }: Subject): Item[] {
+function exampleItems({ name, system, given }: DecisionSubject): CostItem[] {
   if (system.kind !== 'cluster') return [];
-  const { replicas } = withDefaults(system, given);
-  const { cores, memory, disk } = EXAMPLE;
-  const members = [{ ...uncounted(), replicas, cores, memory, volumes: [{ size: replicas * disk, isShared: false }] }];
-  const copies = ['kafka', 'cassandra'].includes(system.id) ? Math.min(replicas, USUAL_COPIES) : replicas;
-  const summary = `${count(replicas, 'instance')} with ${cores} cores, ${memory} GiB of memory and a disk of ${disk} GiB${replicas > 1 ? ' each' : ''}`;
+  const { replicas } = withDefaultAnswers(system, given);
+  const { cores, memory, disk } = EXAMPLE_SIZE;
+  const members = [
+    { ...uncountedPods(), replicas, cores, memory, volumes: [{ size: replicas * disk, isShared: false }] },
+  ];
+  const copies = ['kafka', 'cassandra'].includes(system.id) ? Math.min(replicas, DEFAULT_COPIES) : replicas;
+  const summary = `${formatCount(replicas, 'instance')} with ${cores} cores, ${memory} GiB of memory and a disk of ${disk} GiB${replicas > 1 ? ' each' : ''}`;
   return [
     { name, summary, period: 'month', pods: members, data: { engine: system.id, members, copies, hasBackups: false } },
   ];
 }
 
 /** Returns a heading and sentences without terms of Kubernetes. They don't depend on the date, so that a record stays as it is. */
-export function costInWords(cost: Cost | undefined): { heading: string; lines: string[] } {
+export function describeCost(cost: Cost | undefined): { heading: string; lines: string[] } {
   if (!cost) {
     return {
       heading: 'Cost',
@@ -73,7 +82,7 @@ export function costInWords(cost: Cost | undefined): { heading: string; lines: s
   const dates = rates.map(({ date }) => date.slice(0, 7)).sort();
   const unpriced = estimates
     .flatMap(({ bills }) => bills)
-    .flatMap((bill) => bill.unpriced.map(({ kind }) => `${KIND_WORDS[kind]} without a price`));
+    .flatMap((bill) => bill.unpriced.map(({ kind }) => `${COST_KIND_LABELS[kind]} without a price`));
   const missing = new Set([...estimates.flatMap(({ gaps }) => gaps.map(({ what }) => what)), ...unpriced]);
   const period = estimates[0].item.period === 'month' ? 'a month' : 'an hour of running';
   return {
@@ -82,10 +91,10 @@ export function costInWords(cost: Cost | undefined): { heading: string; lines: s
       ...estimates.flatMap((estimate) =>
         prices.clouds.map(
           ({ name }, cloud) =>
-            `${estimates.length > 1 ? `${estimate.name} ` : ''}on ${name}: ${compared(estimate, cloud)}`,
+            `${estimates.length > 1 ? `${estimate.name} ` : ''}on ${name}: ${describeComparison(estimate, cloud)}`,
         ),
       ),
-      `not counted: ${either([...missing, 'the hours of people'], 'and')}`,
+      `not counted: ${joinWithConjunction([...missing, 'the hours of people'], 'and')}`,
       ...(dates.length > 0
         ? [
             `${prices.file ? 'your own prices' : 'list prices'} of ${[...new Set([dates[0], dates.at(-1)])].join(' to ')}${options && `, with ${options}`}`,
@@ -95,12 +104,12 @@ export function costInWords(cost: Cost | undefined): { heading: string; lines: s
   };
 }
 
-function compared({ item, bills }: Estimate, cloud: number): string {
+function describeComparison({ item, bills }: Estimate, cloud: number): string {
   const { total, managed } = bills[cloud];
-  const verdict = verdictOf(bills[cloud]);
+  const verdict = selfHostingVerdict(bills[cloud]);
   if (total === undefined) return 'not counted';
   if (!managed || !verdict) {
-    return `${money(total)} on Kubernetes${item.data ? '; no managed service is compared' : ''}`;
+    return `${formatMoney(total)} on Kubernetes${item.data ? '; no managed service is compared' : ''}`;
   }
-  return `${money(total)} on Kubernetes, ${money(managed.total)} with ${managed.service}. Running it yourself ${VERDICTS[verdict]}${turnOf(managed)}`;
+  return `${formatMoney(total)} on Kubernetes, ${formatMoney(managed.total)} with ${managed.service}. Running it yourself ${VERDICT_PHRASES[verdict]}${describeBreakEven(managed)}`;
 }

@@ -1,22 +1,22 @@
-import { Given, withDefaults } from './answers';
-import { judge, Judged } from './judge';
+import { GivenAnswers, withDefaultAnswers } from './answers';
+import { assessMechanism, MechanismAssessment } from './judge';
 import { Answers } from './questions';
 import { commonGaps, commonRisks } from './requirements';
-import { BUILT_IN, Finding, Gap, Mechanism, System, when } from './system';
+import { BUILT_IN_MECHANISM, Finding, Gap, Mechanism, System, itemsIf } from './system';
 import { DECISION_RISKS } from '../../core/guarantees/decision-risks';
-import { count } from '../../core/guarantees/words';
+import { formatCount } from '../../core/guarantees/words';
 import { Declaration } from '../../core/props/decision-object';
 
 /** A system and the facts about it. */
-export interface Case {
+export interface DecisionInput {
   readonly system: System;
-  readonly given: Given;
+  readonly given: GivenAnswers;
   /** The program's declaration, if there is one. */
   readonly declaration?: Declaration;
 }
 
 /** The place for a system that should not run on Kubernetes. */
-export type Instead = 'managed-service' | 'other-system' | 'virtual-machines' | 'elsewhere' | 'nowhere';
+export type Fallback = 'managed-service' | 'other-system' | 'virtual-machines' | 'elsewhere' | 'nowhere';
 
 export interface Decision {
   readonly system: System;
@@ -24,34 +24,37 @@ export interface Decision {
   /** The gaps that all mechanisms have. */
   readonly gaps: readonly Gap[];
   /** All mechanisms, each with its other gaps. */
-  readonly candidates: readonly Judged[];
+  readonly candidates: readonly MechanismAssessment[];
   /** With YES, the mechanism that runs the system. */
-  readonly chosen?: Judged;
+  readonly chosen?: MechanismAssessment;
   /** With NO, the place to use. */
-  readonly instead?: Instead;
+  readonly instead?: Fallback;
   /** The gaps of the chosen mechanism that accepted risks close. */
   readonly accepted: readonly Gap[];
   readonly risks: readonly Finding[];
 }
 
 /** Decides whether a system should run on Kubernetes, and with which mechanism. `today` is a date such as 2026-12-25; it only affects the risks. */
-export function decide({ system, given, declaration }: Case, today: string): Decision {
-  const answers = withDefaults(system, given);
+export function decide({ system, given, declaration }: DecisionInput, today: string): Decision {
+  const answers = withDefaultAnswers(system, given);
   const isAccepted = ({ acceptedBy = [] }: Gap) => acceptedBy.some((id) => answers.accept.includes(id));
   const common = commonGaps(system, answers, declaration);
-  const judged = system
+  const assessments = system
     .mechanisms(answers, declaration)
-    .map((mechanism) => judge(system, asDeclared(mechanism, declaration), answers, declaration));
+    .map((mechanism) => assessMechanism(system, withDeclaredVersion(mechanism, declaration), answers, declaration));
   const gaps = common.filter((gap) => !isAccepted(gap));
-  const candidates: Judged[] = judged.map((one) => ({ ...one, gaps: one.gaps.filter((gap) => !isAccepted(gap)) }));
+  const candidates: MechanismAssessment[] = assessments.map((one) => ({
+    ...one,
+    gaps: one.gaps.filter((gap) => !isAccepted(gap)),
+  }));
 
   // A change of the mechanism creates a new, empty workload, so the declared one wins unless another saves recurring work.
-  const declared = declaration && (declaration.operator?.name ?? declaration.queue ?? BUILT_IN.id);
-  const rank = ({ chores, mechanism }: Judged) => 2 * chores + (mechanism.id === declared ? 0 : 1);
-  const [chosen]: (Judged | undefined)[] = candidates
+  const declared = declaration && (declaration.operator?.name ?? declaration.queue ?? BUILT_IN_MECHANISM.id);
+  const rank = ({ chores, mechanism }: MechanismAssessment) => 2 * chores + (mechanism.id === declared ? 0 : 1);
+  const [chosen]: (MechanismAssessment | undefined)[] = candidates
     .filter((one) => gaps.length + one.gaps.length === 0)
     .sort((a, b) => rank(a) - rank(b));
-  const differs = when(declared !== undefined && declared !== chosen?.mechanism.id, {
+  const mismatchRisks = itemsIf(declared !== undefined && declared !== chosen?.mechanism.id, {
     id: 'program/differs',
     text: `the program declares ${candidates.find(({ mechanism }) => mechanism.id === declared)?.mechanism.title ?? declared}, against this decision`,
   });
@@ -61,28 +64,28 @@ export function decide({ system, given, declaration }: Case, today: string): Dec
       answers,
       gaps,
       candidates,
-      instead: insteadOf(system, answers, gaps, candidates),
+      instead: chooseFallback(system, answers, gaps, candidates),
       accepted: [],
-      risks: differs,
+      risks: mismatchRisks,
     };
   }
 
-  const closed = [...common, ...judged[candidates.indexOf(chosen)].gaps];
+  const acceptedGaps = [...common, ...assessments[candidates.indexOf(chosen)].gaps];
   return {
     system,
     answers,
     gaps,
     candidates,
     chosen,
-    accepted: closed,
-    risks: merged([
-      ...differs,
-      ...closed.map(({ id, text, source, acceptedBy }) => ({
+    accepted: acceptedGaps,
+    risks: mergeRisksById([
+      ...mismatchRisks,
+      ...acceptedGaps.map(({ id, text, source, acceptedBy }) => ({
         id,
         source,
-        text: `accepted risk: ${text}${reasonFor(acceptedBy, declaration)}`,
+        text: `accepted risk: ${text}${acceptanceReasonSuffix(acceptedBy, declaration)}`,
       })),
-      ...acceptedRules(closed, answers, declaration),
+      ...acceptedRuleRisks(acceptedGaps, answers, declaration),
       ...commonRisks(system, answers, declaration),
       ...chosen.risks,
       ...chosen.expiries.filter(({ from }) => from <= today).map(({ id, text, source }) => ({ id, text, source })),
@@ -90,8 +93,8 @@ export function decide({ system, given, declaration }: Case, today: string): Dec
   };
 }
 
-/** `YES, Strimzi 1.2`, `NO, use a managed service`. */
-export function verdict({ system, chosen, instead }: Decision): string {
+/** Returns the verdict in words: `YES, Strimzi 1.2` or `NO, use a managed service`. */
+export function describeDecision({ system, chosen, instead }: Decision): string {
   if (chosen) return `YES, ${chosen.mechanism.title}`;
   return `NO, ${
     {
@@ -105,13 +108,13 @@ export function verdict({ system, chosen, instead }: Decision): string {
 }
 
 /** The verdict for a heading, which must not hide that gaps were accepted. */
-export function headline(decision: Decision): string {
+export function decisionHeadline(decision: Decision): string {
   const { length } = decision.accepted;
-  return `${verdict(decision)}${length === 0 ? '' : `, with ${count(length, 'accepted gap')}`}`;
+  return `${describeDecision(decision)}${length === 0 ? '' : `, with ${formatCount(length, 'accepted gap')}`}`;
 }
 
 /** Names the version that the program declares. */
-function asDeclared(mechanism: Mechanism, declaration?: Declaration): Mechanism {
+function withDeclaredVersion(mechanism: Mechanism, declaration?: Declaration): Mechanism {
   const {
     id,
     title,
@@ -122,12 +125,12 @@ function asDeclared(mechanism: Mechanism, declaration?: Declaration): Mechanism 
     : mechanism;
 }
 
-function insteadOf(
+function chooseFallback(
   system: System,
   { mayBeManaged }: Answers,
   gaps: readonly Gap[],
-  candidates: readonly Judged[],
-): Instead {
+  candidates: readonly MechanismAssessment[],
+): Fallback {
   if (mayBeManaged && system.elsewhere === undefined) {
     return gaps.some(({ inherent }) => inherent) ? 'other-system' : 'managed-service';
   }
@@ -136,14 +139,14 @@ function insteadOf(
   return system.elsewhere === undefined ? 'virtual-machines' : 'elsewhere';
 }
 
-function reasonFor(ids: readonly string[] = [], declaration?: Declaration): string {
+function acceptanceReasonSuffix(ids: readonly string[] = [], declaration?: Declaration): string {
   const reason = declaration?.acceptedRisks.find(({ rule }) => ids.includes(rule))?.reason;
   return reason === undefined ? '' : ` (${reason})`;
 }
 
 /** The rules of synthesis that the program violates, unless a gap already names them. */
-function acceptedRules(closed: readonly Gap[], { accept }: Answers, declaration?: Declaration): Finding[] {
-  const others: readonly string[] = [...DECISION_RISKS, ...closed.map(({ id }) => id)];
+function acceptedRuleRisks(acceptedGaps: readonly Gap[], { accept }: Answers, declaration?: Declaration): Finding[] {
+  const others: readonly string[] = [...DECISION_RISKS, ...acceptedGaps.map(({ id }) => id)];
   return (declaration?.acceptedRisks ?? [])
     .filter(({ rule }) => accept.includes(rule) && !others.includes(rule))
     .map(({ rule, reason }) => ({
@@ -154,7 +157,7 @@ function acceptedRules(closed: readonly Gap[], { accept }: Answers, declaration?
 }
 
 /** Joins the risks with the same id, such as those of two operators. */
-function merged(risks: readonly Finding[]): Finding[] {
+function mergeRisksById(risks: readonly Finding[]): Finding[] {
   const byId = new Map<string, Finding>();
   for (const risk of risks) {
     const earlier = byId.get(risk.id);

@@ -1,13 +1,13 @@
-import { contradiction, Given, itemsOf } from './answers';
-import { Case, decide, Decision } from './decision';
-import { Answers, either, ListName, printed, QuestionName, questionsOf } from './questions';
-import { itemStatement, statement } from './words';
+import { findContradiction, GivenAnswers, validListItems } from './answers';
+import { DecisionInput, decide, Decision } from './decision';
+import { Answers, joinWithConjunction, ListName, formatAnswer, QuestionName, questionsOf } from './questions';
+import { describeListItem, describeAnswer } from './words';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
 
 /** One changed answer. */
-interface Change {
-  readonly given: Given;
+interface AnswerChange {
+  readonly given: GivenAnswers;
   /** The argument of `--set`. */
   readonly set: string;
   /** The change in words, to follow "if". */
@@ -15,17 +15,17 @@ interface Change {
 }
 
 /** A changed answer that changes YES to NO, NO to YES, or the mechanism. */
-export interface Flip extends Omit<Change, 'given'> {
+export interface Flip extends Omit<AnswerChange, 'given'> {
   readonly decision: Decision;
   /** The defaults that follow the changed answer, such as `replicas=1`. */
   readonly implies: readonly string[];
   readonly impliedWords: readonly string[];
 }
 
-const DURATIONS = [30, 60, 5 * 60, 15 * 60, 3600, 4 * 3600, 86400, 3 * 86400, Infinity];
+const CANDIDATE_SECONDS = [30, 60, 5 * 60, 15 * 60, 3600, 4 * 3600, 86400, 3 * 86400, Infinity];
 
 /** Changes of the team and the site come before changes that give up a guarantee. */
-const ORDER: readonly QuestionName[] = [
+const QUESTION_ORDER: readonly QuestionName[] = [
   'mayInstallOperators',
   'onCall',
   'knows',
@@ -43,15 +43,15 @@ const ORDER: readonly QuestionName[] = [
 ];
 
 /** Changes each answer alone, and decides again. Of the values of one answer with the same result, it returns the nearest. */
-export function flipsOf(subject: Case, current: Decision, today: string): Flip[] {
+export function findFlips(subject: DecisionInput, current: Decision, today: string): Flip[] {
   const outcome = ({ chosen }: Decision) => chosen?.mechanism.id;
-  const ladders = ORDER.filter((name) => questionsOf(subject.system).includes(name)).flatMap((name) =>
-    changesOf(name, current),
+  const sequences = QUESTION_ORDER.filter((name) => questionsOf(subject.system).includes(name)).flatMap((name) =>
+    candidateChanges(name, current),
   );
-  return ladders.flatMap((ladder) => {
-    const flips = ladder
+  return sequences.flatMap((sequence) => {
+    const flips = sequence
       .map(({ given, ...change }) => ({ ...change, given: { ...subject.given, ...given } }))
-      .filter(({ given }) => contradiction(given) === undefined)
+      .filter(({ given }) => findContradiction(given) === undefined)
       .map(({ given, ...change }) => ({ ...change, given, decision: decide({ ...subject, given }, today) }))
       .filter(({ decision }) => outcome(decision) !== outcome(current))
       .map(({ given, ...flip }) => ({ ...flip, ...changedDefaults(given, current, flip.decision) }));
@@ -62,42 +62,48 @@ export function flipsOf(subject: Case, current: Decision, today: string): Flip[]
 }
 
 /** Returns the condition with the defaults that follow it, without the "if". */
-export function flipCondition({ condition, impliedWords }: Flip): string {
-  return impliedWords.length === 0 ? condition : `${condition} (assuming then that ${either(impliedWords, 'and')})`;
+export function describeFlipCondition({ condition, impliedWords }: Flip): string {
+  return impliedWords.length === 0
+    ? condition
+    : `${condition} (assuming then that ${joinWithConjunction(impliedWords, 'and')})`;
 }
 
 function changedDefaults(
-  given: Given,
+  given: GivenAnswers,
   before: Decision,
   { system, answers }: Decision,
 ): Pick<Flip, 'implies' | 'impliedWords'> {
   const names = questionsOf(system).filter(
-    (name) => given[name] === undefined && printed(name, before.answers[name]) !== printed(name, answers[name]),
+    (name) =>
+      given[name] === undefined && formatAnswer(name, before.answers[name]) !== formatAnswer(name, answers[name]),
   );
   return {
-    implies: names.map((name) => `${name}=${printed(name, answers[name])}`),
-    impliedWords: names.map((name) => statement(system, name, answers[name])),
+    implies: names.map((name) => `${name}=${formatAnswer(name, answers[name])}`),
+    impliedWords: names.map((name) => describeAnswer(system, name, answers[name])),
   };
 }
 
-/** Returns ladders of changes. Each ladder leads away from the current answer. */
-function changesOf(name: QuestionName, { system, answers, gaps, candidates }: Decision): Change[][] {
-  const around = <Name extends QuestionName>(key: Name, values: readonly Answers[Name][]): Change[][] => {
-    const at = values.indexOf(answers[key]);
-    return [values.slice(at + 1), values.slice(0, at).reverse()].map((ladder) =>
-      ladder.map((value) => ({
+/** Returns the changes to try for one answer, as sequences that each begin with the value nearest to the current one. */
+function candidateChanges(name: QuestionName, { system, answers, gaps, candidates }: Decision): AnswerChange[][] {
+  const stepsFromCurrent = <Name extends QuestionName>(
+    key: Name,
+    values: readonly Answers[Name][],
+  ): AnswerChange[][] => {
+    const currentIndex = values.indexOf(answers[key]);
+    return [values.slice(currentIndex + 1), values.slice(0, currentIndex).reverse()].map((sequence) =>
+      sequence.map((value) => ({
         given: { [key]: value },
-        set: `${key}=${printed(key, value)}`,
-        condition: statement(system, key, value),
+        set: `${key}=${formatAnswer(key, value)}`,
+        condition: describeAnswer(system, key, value),
       })),
     );
   };
-  const numbers = (key: 'replicas' | 'zones' | 'recoveryPoint' | 'recoveryTime', values: number[]) =>
-    around(
+  const numericSteps = (key: 'replicas' | 'zones' | 'recoveryPoint' | 'recoveryTime', values: number[]) =>
+    stepsFromCurrent(
       key,
       [...new Set([...values, answers[key]])].sort((a, b) => (a < b ? -1 : 1)),
     );
-  const toggled = (key: ListName, items: readonly string[]): Change[][] =>
+  const toggleEach = (key: ListName, items: readonly string[]): AnswerChange[][] =>
     items.map((item) => {
       const added = !answers[key].includes(item);
       const list = added ? [...answers[key], item].sort() : answers[key].filter((other) => other !== item);
@@ -105,7 +111,7 @@ function changesOf(name: QuestionName, { system, answers, gaps, candidates }: De
         {
           given: { [key]: list },
           set: `${key}${added ? '+' : '-'}=${item}`,
-          condition: itemStatement(system, key, item, added),
+          condition: describeListItem(system, key, item, added),
         },
       ];
     });
@@ -115,33 +121,33 @@ function changesOf(name: QuestionName, { system, answers, gaps, candidates }: De
     case 'grows':
     case 'keepsAcknowledgedWrites':
     case 'servesDuringMaintenance':
-      return around(name, [false, true]);
+      return stepsFromCurrent(name, [false, true]);
     case 'onCall':
-      return around(name, Object.values(OnCall));
+      return stepsFromCurrent(name, Object.values(OnCall));
     case 'data':
-      return around(name, Object.values(DataRole));
+      return stepsFromCurrent(name, Object.values(DataRole));
     case 'survives':
-      return around(name, Object.values(Failure));
+      return stepsFromCurrent(name, Object.values(Failure));
     // One zone or one replica would also change the default of survives.
     case 'zones':
-      return numbers(name, answers.survives === Failure.ZONE ? [2, 3] : [1, 2, 3]);
+      return numericSteps(name, answers.survives === Failure.ZONE ? [2, 3] : [1, 2, 3]);
     case 'replicas':
-      return numbers(name, answers.survives === Failure.NONE ? [1, 2, 3] : [2, 3]);
+      return numericSteps(name, answers.survives === Failure.NONE ? [1, 2, 3] : [2, 3]);
     case 'recoveryPoint':
     case 'recoveryTime':
-      return numbers(name, DURATIONS);
+      return numericSteps(name, CANDIDATE_SECONDS);
     case 'needs':
-      return toggled(name, itemsOf(system, name));
+      return toggleEach(name, validListItems(system, name));
     case 'knows':
-      return toggled(
+      return toggleEach(
         name,
         [Skill.KUBERNETES, Skill.OPERATORS, Skill.RESTORES, system.skill].map(({ id }) => id),
       );
     case 'accept': {
-      const open = [...gaps, ...candidates.flatMap((one) => one.gaps)]
+      const acceptableIds = [...gaps, ...candidates.flatMap((one) => one.gaps)]
         .filter(({ id, acceptedBy }) => acceptedBy?.includes(id))
         .map(({ id }) => id);
-      return toggled(name, [...new Set([...open, ...answers.accept])]);
+      return toggleEach(name, [...new Set([...acceptableIds, ...answers.accept])]);
     }
     case 'mayBeManaged':
       return [];

@@ -1,39 +1,39 @@
-import { Decision, verdict } from './decision';
-import { lineToWrite } from './options';
+import { Decision, describeDecision } from './decision';
+import { existingSystemSnippet } from './options';
 import { RecordState } from './record/states';
-import { Report } from './report';
+import { DecisionReport } from './report';
 import { Finding, Gap } from './system';
 import { itemJson } from '../cost/output/json';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
-const FORMAT = 1;
+const FORMAT_VERSION = 1;
 
 /** Formats decisions as JSON for programs. docs/commands/decide-reference.md describes the format. */
-export function json(
-  reports: readonly Report[],
+export function formatDecisionsJson(
+  reports: readonly DecisionReport[],
   states: readonly RecordState[] | undefined,
   warnings: readonly string[],
 ): string {
   const decisions = reports.map(({ subject, decision, flips, answers, cost }, i) => ({
     name: subject.name,
     system: subject.system.id,
-    ...outcome(decision),
-    existing: lineToWrite(decision) ?? null,
+    ...outcomeJson(decision),
+    existing: existingSystemSnippet(decision) ?? null,
     answers: Object.fromEntries(answers.map(({ name, value, origin }) => [name, { value, origin }])),
-    gaps: decision.gaps.map(gap),
+    gaps: decision.gaps.map(gapJson),
     alternatives: decision.candidates.map(({ mechanism, gaps }) => ({
       operator: mechanism.id,
       title: mechanism.title,
-      gaps: gaps.map(gap),
+      gaps: gaps.map(gapJson),
     })),
-    risks: decision.risks.map(finding),
+    risks: decision.risks.map(findingJson),
     flips: flips.map(({ set, condition, implies, decision: other }) => ({
       set,
       condition,
       implies,
-      ...outcome(other),
+      ...outcomeJson(other),
     })),
-    reviews: (decision.chosen?.expiries ?? []).map(({ from, ...risk }) => ({ from, ...finding(risk) })),
+    reviews: (decision.chosen?.expiries ?? []).map(({ from, ...risk }) => ({ from, ...findingJson(risk) })),
     cost: !cost
       ? null
       : {
@@ -43,22 +43,22 @@ export function json(
         },
     record: states?.[i],
   }));
-  return `${JSON.stringify({ format: FORMAT, decisions, warnings }, undefined, 2)}\n`;
+  return `${JSON.stringify({ format: FORMAT_VERSION, decisions, warnings }, undefined, 2)}\n`;
 }
 
-function outcome(decision: Decision) {
+function outcomeJson(decision: Decision) {
   return {
     answer: decision.chosen ? 'yes' : 'no',
     operator: decision.chosen?.mechanism.id ?? null,
     instead: decision.instead ?? null,
-    verdict: verdict(decision),
+    verdict: describeDecision(decision),
   };
 }
 
-function finding({ id, text, source }: Finding) {
+function findingJson({ id, text, source }: Finding) {
   return { id, text, source: source ?? null };
 }
 
-function gap(one: Gap) {
-  return { ...finding(one), acceptable: one.acceptedBy?.includes(one.id) ?? false };
+function gapJson(gap: Gap) {
+  return { ...findingJson(gap), acceptable: gap.acceptedBy?.includes(gap.id) ?? false };
 }

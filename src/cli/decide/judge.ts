@@ -1,16 +1,16 @@
-import { belowFloor, DatedRisk, expiry, maturityRisks, unconfirmedLosses } from './maturity';
-import { Need, needsOf, Purpose } from './needs';
+import { maturityGaps, DatedRisk, expiryRisk, maturityRisks, unconfirmedLosses } from './maturity';
+import { Need, requiredOperations, Purpose } from './needs';
 import { Project } from './projects';
 import { Answers } from './questions';
-import { Finding, Gap, isService, Mechanism, System, when } from './system';
-import { operationInWords, statement, timeInWords } from './words';
+import { Finding, Gap, isService, Mechanism, System, itemsIf } from './system';
+import { describeOperation, describeAnswer, describeSeconds } from './words';
 import { Automation, OperationPlan } from '../../core/plan';
 import { Skill } from '../../core/props/decision';
 import { Declaration } from '../../core/props/decision-object';
 import { compareMinors } from '../../core/props/version';
 
 /** A mechanism, compared with the answers. Accepted risks are not applied yet. */
-export interface Judged {
+export interface MechanismAssessment {
   readonly mechanism: Mechanism;
   readonly gaps: readonly Gap[];
   /** Whether it supports all operations that are needed. Its gaps then come from its maturity, the team or the permissions. */
@@ -26,41 +26,49 @@ export interface Judged {
   readonly chores: number;
 }
 
-/** Compares one mechanism with the answers. The floor of maturity comes first. */
-export function judge(system: System, mechanism: Mechanism, answers: Answers, declaration?: Declaration): Judged {
+/** Compares one mechanism with the answers. Gaps in the maturity of its operators are listed first. */
+export function assessMechanism(
+  system: System,
+  mechanism: Mechanism,
+  answers: Answers,
+  declaration?: Declaration,
+): MechanismAssessment {
   const { projects, operations } = mechanism;
-  const needed = needsOf(system, answers).flatMap((need) =>
+  const needed = requiredOperations(system, answers).flatMap((need) =>
     operations.filter(({ name }) => need.operations.includes(name)).map((operation) => ({ need, operation })),
   );
-  const open = needed.filter(({ operation }) => !isAutomated(operation));
-  const unmet = open.filter(({ need, operation }) => !isTolerable(need, operation));
-  const technical = [
+  const notAutomated = needed.filter(({ operation }) => !isAutomated(operation));
+  const unmet = notAutomated.filter(({ need, operation }) => !isTolerable(need, operation));
+  const technicalGaps = [
     ...unmet
       .filter(({ need }) => !unmet.some((other) => other.need.id === need.follows))
       .map(({ need, operation }) => operationGap(need, operation)),
-    ...lossGaps(system, mechanism, answers),
+    ...recoveryPointGaps(system, mechanism, answers),
     ...(mechanism.gaps ?? []),
   ];
-  const tolerated = open.filter((one) => !unmet.includes(one));
+  const tolerated = notAutomated.filter((one) => !unmet.includes(one));
   const knowsSystem = answers.knows.includes(system.skill.id);
-  const unskilled = { id: 'skill/system', text: `the team does not know ${system.title}` };
+  const skillFinding = { id: 'skill/system', text: `the team does not know ${system.title}` };
   return {
     mechanism,
-    capable: technical.length === 0,
+    capable: technicalGaps.length === 0,
     gaps: [
-      ...projects.flatMap(belowFloor),
-      ...technical,
-      ...when(!knowsSystem && !operatesSystem(system, mechanism), { ...unskilled, anywhere: true }),
+      ...projects.flatMap(maturityGaps),
+      ...technicalGaps,
+      ...itemsIf(!knowsSystem && !operatesSystem(system, mechanism), { ...skillFinding, anywhere: true }),
       ...operatorGaps(projects, answers, declaration),
     ],
     risks: [
       ...(mechanism.risks ?? []),
       ...tolerated.map(({ need, operation }) => operationRisk(need, operation)),
       ...projects.flatMap(maturityRisks),
-      ...when(answers.keepsAcknowledgedWrites && answers.replicas > 1, ...projects.flatMap(unconfirmedLosses)),
-      ...when(!knowsSystem, { ...unskilled, text: `${unskilled.text}, and an operator does not repair everything` }),
+      ...itemsIf(answers.keepsAcknowledgedWrites && answers.replicas > 1, ...projects.flatMap(unconfirmedLosses)),
+      ...itemsIf(!knowsSystem, {
+        ...skillFinding,
+        text: `${skillFinding.text}, and an operator does not repair everything`,
+      }),
     ],
-    expiries: projects.filter((project) => !declaresNewer(project, declaration)).map(expiry),
+    expiries: projects.filter((project) => !declaresNewerVersion(project, declaration)).map(expiryRisk),
     automated: needed.map(({ operation }) => operation).filter(isAutomated),
     manual: tolerated.map(({ operation }) => operation).filter(({ automation }) => automation === Automation.MANUAL),
     handled: needed
@@ -74,7 +82,7 @@ function isAutomated({ automation }: OperationPlan): boolean {
   return automation === Automation.AUTOMATIC || automation === Automation.HELPER;
 }
 
-/** A person may bring redundancy or room back, but not the service. */
+/** Whether a needed operation may lack automation. Restoring redundancy and adding capacity may be manual, but keeping the service up may not. */
 function isTolerable({ purpose }: Need, { automation }: OperationPlan): boolean {
   return purpose === Purpose.COMFORT || (purpose !== Purpose.SERVICE && automation === Automation.MANUAL);
 }
@@ -96,18 +104,24 @@ function operationGap({ id, otherwise, acceptedBy }: Need, { automation, how, so
 function operationRisk({ id }: Need, { name, automation, how, source }: OperationPlan): Finding {
   return {
     id,
-    text: `${operationInWords(name)} ${automation === Automation.MANUAL ? 'takes a person' : 'is not supported'} (${how})`,
+    text: `${describeOperation(name)} ${automation === Automation.MANUAL ? 'takes a person' : 'is not supported'} (${how})`,
     source,
   };
 }
 
-function lossGaps(system: System, { leastLossSeconds = 0, operations }: Mechanism, { recoveryPoint }: Answers): Gap[] {
+function recoveryPointGaps(
+  system: System,
+  { minLossSeconds = 0, operations }: Mechanism,
+  { recoveryPoint }: Answers,
+): Gap[] {
   const source = operations.find(({ name }) => name === 'backup')?.source;
-  const odd = leastLossSeconds % 60;
+  const extraSeconds = minLossSeconds % 60;
   const loss =
-    odd === 0 ? `${timeInWords(leastLossSeconds)} or more` : `more than ${timeInWords(leastLossSeconds - odd)}`;
-  const text = `${statement(system, 'recoveryPoint', recoveryPoint)}, but its backups can lose ${loss}`;
-  return when(recoveryPoint < leastLossSeconds, {
+    extraSeconds === 0
+      ? `${describeSeconds(minLossSeconds)} or more`
+      : `more than ${describeSeconds(minLossSeconds - extraSeconds)}`;
+  const text = `${describeAnswer(system, 'recoveryPoint', recoveryPoint)}, but its backups can lose ${loss}`;
+  return itemsIf(recoveryPoint < minLossSeconds, {
     id: 'recovery/provided',
     text,
     source,
@@ -131,8 +145,8 @@ function operatorGaps(
         source,
         acceptedBy: ['operator/licence'],
       })),
-    ...when(!mayInstallOperators, { id: 'operator/not-allowed', text: 'operators may not be installed here' }),
-    ...when(!knows.includes(Skill.OPERATORS.id), {
+    ...itemsIf(!mayInstallOperators, { id: 'operator/not-allowed', text: 'operators may not be installed here' }),
+    ...itemsIf(!knows.includes(Skill.OPERATORS.id), {
       id: 'skill/operators',
       text: 'the team does not know how to install and upgrade operators',
     }),
@@ -140,6 +154,6 @@ function operatorGaps(
 }
 
 /** The dates of a version don't apply to a later one. */
-function declaresNewer({ id, version }: Project, declaration?: Declaration): boolean {
+function declaresNewerVersion({ id, version }: Project, declaration?: Declaration): boolean {
   return declaration?.operator?.name === id && compareMinors(declaration.operator.version, version) > 0;
 }

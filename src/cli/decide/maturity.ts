@@ -1,9 +1,9 @@
 import { CHECKED_ON, Project } from './projects';
-import { Finding, Gap, when } from './system';
+import { Finding, Gap, itemsIf } from './system';
 
-/** The limits of the floor. They are this library's judgement, not measurements. */
-const MOST_TOP_TWO_PERCENT = 80;
-const MOST_MONTHS_WITHOUT_RELEASE = 9;
+/** The minimum maturity (the floor) of an operator's project. These limits are this library's judgement, not measurements. */
+const TOP_TWO_LIMIT_PERCENT = 80;
+const MAX_MONTHS_WITHOUT_RELEASE = 9;
 
 /** A risk that begins on a known day. */
 export interface DatedRisk extends Finding {
@@ -11,23 +11,28 @@ export interface DatedRisk extends Finding {
 }
 
 /** Returns the ways in which a project is below the floor of maturity. Each is a risk that can be accepted. */
-export function belowFloor(project: Project): Gap[] {
+export function maturityGaps(project: Project): Gap[] {
   const { title, api, deprecationPolicy, topTwoPercent = 0, released, lossReports = [], source } = project;
-  const gap = (id: string, text: string, where = source): Gap => ({ id, text, source: where, acceptedBy: [id] });
+  const gap = (id: string, text: string, gapSource = source): Gap => ({
+    id,
+    text,
+    source: gapSource,
+    acceptedBy: [id],
+  });
   return [
-    ...when(
+    ...itemsIf(
       api.includes('alpha') && !deprecationPolicy,
       gap('operator/alpha-api', `${title} may change without notice (its API is ${api})`),
     ),
-    ...when(
-      topTwoPercent >= MOST_TOP_TWO_PERCENT,
+    ...itemsIf(
+      topTwoPercent >= TOP_TWO_LIMIT_PERCENT,
       gap(
         'operator/single-maintainer',
         `${title} depends on two people (they wrote ${topTwoPercent} % of its commits)`,
       ),
     ),
-    ...when(
-      overdueFrom(project) <= CHECKED_ON,
+    ...itemsIf(
+      releaseOverdueDate(project) <= CHECKED_ON,
       gap('operator/no-recent-release', `${title} has had no release since ${released}`),
     ),
     ...lossReports
@@ -41,12 +46,12 @@ export function belowFloor(project: Project): Gap[] {
 /** Returns the risks of a project that is above the floor. */
 export function maturityRisks({ title, api, deprecationPolicy, notRun = false, source }: Project): Finding[] {
   return [
-    ...when(api.includes('alpha') && deprecationPolicy === true, {
+    ...itemsIf(api.includes('alpha') && deprecationPolicy === true, {
       id: 'operator/alpha-api',
       text: `a later release of ${title} may require changes to the program (its API is ${api})`,
       source,
     }),
-    ...when(notRun, {
+    ...itemsIf(notRun, {
       id: 'operator/not-run',
       text: `no test of this library ran ${title}`,
       source: 'docs/reference/versions.md',
@@ -66,12 +71,12 @@ export function unconfirmedLosses({ title, lossReports = [] }: Project): Finding
 }
 
 /** Returns the day on which the facts about a project expire. They can't change the answer, because a newer release may exist. */
-export function expiry(project: Project): DatedRisk {
+export function expiryRisk(project: Project): DatedRisk {
   const { title, version, supportEnds, released, source } = project;
   return supportEnds === undefined
     ? {
         id: 'operator/old-facts',
-        from: overdueFrom(project),
+        from: releaseOverdueDate(project),
         text: `the latest known release of ${title} is from ${released}: check that it is still maintained`,
         source,
       }
@@ -83,8 +88,8 @@ export function expiry(project: Project): DatedRisk {
       };
 }
 
-function overdueFrom({ released }: Project): string {
+function releaseOverdueDate({ released }: Project): string {
   const day = new Date(released);
-  day.setUTCMonth(day.getUTCMonth() + MOST_MONTHS_WITHOUT_RELEASE);
+  day.setUTCMonth(day.getUTCMonth() + MAX_MONTHS_WITHOUT_RELEASE);
   return day.toISOString().slice(0, 10);
 }

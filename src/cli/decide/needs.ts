@@ -1,6 +1,6 @@
 import { Answers } from './questions';
-import { System, when } from './system';
-import { lossInWords, operationInWords } from './words';
+import { System, itemsIf } from './system';
+import { describeFailureDomain, describeOperation } from './words';
 import { Failure } from '../../core/plan';
 import { DataRole } from '../../core/props/decision';
 
@@ -10,8 +10,8 @@ export enum Purpose {
   SERVICE = 'service',
   /** It brings redundancy back, or is planned. It may wait for office hours. */
   UPKEEP = 'upkeep',
-  /** It adds room. It may wait too, but recurs in a system that grows. */
-  ROOM = 'room',
+  /** It adds capacity. It may wait too, but recurs in a system that grows. */
+  CAPACITY = 'room',
   /** It saves work in a system that grows, which also runs without it. */
   COMFORT = 'comfort',
 }
@@ -26,73 +26,84 @@ export interface Need {
   /** The effect of a missing operation. */
   readonly otherwise: string;
   readonly acceptedBy?: readonly string[];
-  /** The need that it adds nothing to if both are unmet. */
+  /** The id of another need. If both are unmet, only that one is reported. */
   readonly follows?: string;
 }
 
 const FAILOVER = 'operation/failover';
 
 /** Returns the operations that the answers require. */
-export function needsOf(system: System, answers: Answers): Need[] {
+export function requiredOperations(system: System, answers: Answers): Need[] {
   const { survives, servesDuringMaintenance, grows } = answers;
-  const service = (id: string, operation: string, otherwise: string): Need => ({
+  const serviceNeed = (id: string, operation: string, otherwise: string): Need => ({
     id,
     operations: [operation],
     purpose: Purpose.SERVICE,
     otherwise,
   });
-  const lacks = (operation: string) => `it does not offer ${operationInWords(operation)}`;
-  const other = (purpose: Purpose, id: string, ...operations: string[]): Need => ({
+  const describeMissing = (operation: string) => `it does not offer ${describeOperation(operation)}`;
+  const maintenanceNeed = (purpose: Purpose, id: string, ...operations: string[]): Need => ({
     id: `operation/${id}`,
     operations,
     purpose,
-    otherwise: lacks(operations[0]),
+    otherwise: describeMissing(operations[0]),
   });
-  const waits =
+  const effectWithoutFailover =
     survives === Failure.NONE
       ? 'it is unavailable during each restart'
-      : `after the loss of ${lossInWords(survives)} it stays down until a person acts`;
+      : `after the loss of ${describeFailureDomain(survives)} it stays down until a person acts`;
   return [
-    ...when(survives !== Failure.NONE || servesDuringMaintenance, service(FAILOVER, 'failover', waits)),
-    ...when(
-      survives !== Failure.NONE || system.kind === 'batch',
-      service('operation/lost-worker', 'lost worker', 'a failed worker waits for a person'),
-      service('operation/lost-leader', 'lost leader', 'a failed coordinator waits for a person'),
+    ...itemsIf(
+      survives !== Failure.NONE || servesDuringMaintenance,
+      serviceNeed(FAILOVER, 'failover', effectWithoutFailover),
     ),
-    ...when(survives === Failure.ZONE, {
-      ...service('operation/zone-awareness', 'zone awareness', 'a lost zone can take all copies'),
+    ...itemsIf(
+      survives !== Failure.NONE || system.kind === 'batch',
+      serviceNeed('operation/lost-worker', 'lost worker', 'a failed worker waits for a person'),
+      serviceNeed('operation/lost-leader', 'lost leader', 'a failed coordinator waits for a person'),
+    ),
+    ...itemsIf(survives === Failure.ZONE, {
+      ...serviceNeed('operation/zone-awareness', 'zone awareness', 'a lost zone can take all copies'),
       follows: FAILOVER,
     }),
-    ...when(
+    ...itemsIf(
       servesDuringMaintenance,
-      service('operation/safe-restart', 'safe restart', 'restarts interrupt its users'),
-      service('operation/safe-drain', 'safe drain', 'the maintenance of a machine interrupts its users'),
+      serviceNeed('operation/safe-restart', 'safe restart', 'restarts interrupt its users'),
+      serviceNeed('operation/safe-drain', 'safe drain', 'the maintenance of a machine interrupts its users'),
     ),
-    ...when(needsBackups(system, answers), backupNeed(answers)),
+    ...itemsIf(needsBackups(system, answers), backupNeed(answers)),
     ...answers.needs.map((feature) =>
-      service(`operation/${feature}`, system.features![feature], lacks(system.features![feature])),
+      serviceNeed(`operation/${feature}`, system.features![feature], describeMissing(system.features![feature])),
     ),
-    ...when(system.kind === 'training' && needsGang(answers), {
-      ...service('gang/all-or-nothing', 'gang scheduling', 'half-started jobs can block each other'),
+    ...itemsIf(system.kind === 'training' && needsGangScheduling(answers), {
+      ...serviceNeed('gang/all-or-nothing', 'gang scheduling', 'half-started jobs can block each other'),
       acceptedBy: ['gang/all-or-nothing'],
     }),
-    other(Purpose.UPKEEP, 'lost-disk', 'lost disk'),
-    other(Purpose.UPKEEP, 'lost-node', 'lost node'),
-    other(Purpose.UPKEEP, 'repair', 'repair'),
-    other(Purpose.UPKEEP, 'upgrade', 'upgrade', 'change of the program'),
-    other(Purpose.UPKEEP, 'certificates', 'certificates'),
-    ...when(
+    maintenanceNeed(Purpose.UPKEEP, 'lost-disk', 'lost disk'),
+    maintenanceNeed(Purpose.UPKEEP, 'lost-node', 'lost node'),
+    maintenanceNeed(Purpose.UPKEEP, 'repair', 'repair'),
+    maintenanceNeed(Purpose.UPKEEP, 'upgrade', 'upgrade', 'change of the program'),
+    maintenanceNeed(Purpose.UPKEEP, 'certificates', 'certificates'),
+    ...itemsIf(
       grows,
-      other(Purpose.ROOM, 'larger-volumes', 'larger volumes'),
-      other(Purpose.ROOM, 'more-members', 'data to new members', 'data to new brokers', 'rescale'),
-      other(Purpose.COMFORT, 'fewer-members', 'members emptied before they go', 'brokers emptied before they go'),
-      ...when(!answers.needs.includes('autoscaling'), other(Purpose.COMFORT, 'autoscaling', 'autoscaling')),
+      maintenanceNeed(Purpose.CAPACITY, 'larger-volumes', 'larger volumes'),
+      maintenanceNeed(Purpose.CAPACITY, 'more-members', 'data to new members', 'data to new brokers', 'rescale'),
+      maintenanceNeed(
+        Purpose.COMFORT,
+        'fewer-members',
+        'members emptied before they go',
+        'brokers emptied before they go',
+      ),
+      ...itemsIf(
+        !answers.needs.includes('autoscaling'),
+        maintenanceNeed(Purpose.COMFORT, 'autoscaling', 'autoscaling'),
+      ),
     ),
   ];
 }
 
 /** Whether the pods of a training job can only work together. The trials of a sweep are independent. */
-export function needsGang({ replicas, needs }: Answers): boolean {
+export function needsGangScheduling({ replicas, needs }: Answers): boolean {
   return replicas > 1 && !needs.includes('sweep');
 }
 

@@ -1,8 +1,8 @@
-import { Decision, Instead } from './decision';
-import { Judged } from './judge';
-import { either } from './questions';
-import { Finding, when } from './system';
-import { operationInWords } from './words';
+import { Decision, Fallback } from './decision';
+import { MechanismAssessment } from './judge';
+import { joinWithConjunction } from './questions';
+import { Finding, itemsIf } from './system';
+import { describeOperation } from './words';
 
 /** A way to run the system, with the reasons for or against it. */
 interface Option {
@@ -15,8 +15,8 @@ interface Option {
 
 const NOT_JUDGED = 'this library does not judge it';
 
-/** The choice of a NO. `nowhere` has none. */
-const OUTSIDE: Readonly<Record<Instead, { readonly title: string; readonly text: string } | undefined>> = {
+/** The chosen option if the answer is NO. `nowhere` has none. */
+const FALLBACK_OPTIONS: Readonly<Record<Fallback, { readonly title: string; readonly text: string } | undefined>> = {
   'managed-service': {
     title: 'a managed service',
     text: `${NOT_JUDGED}: ask the provider whether its service closes the gaps below`,
@@ -37,7 +37,7 @@ const OUTSIDE: Readonly<Record<Instead, { readonly title: string; readonly text:
 };
 
 /** Returns the decision as advice in one sentence. */
-export function adviceOf({ chosen, instead }: Decision): string {
+export function describeAdvice({ chosen, instead }: Decision): string {
   if (chosen === undefined) {
     return instead === 'nowhere'
       ? 'Close the gaps first: at least one comes from the team, the site or the system, and not from Kubernetes.'
@@ -45,30 +45,37 @@ export function adviceOf({ chosen, instead }: Decision): string {
   }
   const operators = chosen.mechanism.projects.map(({ title }) => title);
   if (operators.length === 0) return 'Run it on Kubernetes. It needs no operator.';
-  return `Run it on Kubernetes, with the ${operators.length === 1 ? 'operator' : 'operators'} ${either(operators, 'and')}.`;
+  return `Run it on Kubernetes, with the ${operators.length === 1 ? 'operator' : 'operators'} ${joinWithConjunction(operators, 'and')}.`;
 }
 
 /** Returns the line with which a program uses the system outside of Kubernetes, if that is the answer. */
-export function lineToWrite({ system, instead }: Decision): string | undefined {
+export function existingSystemSnippet({ system, instead }: Decision): string | undefined {
   return instead === undefined || instead === 'nowhere' ? undefined : system.existing;
 }
 
 /** Returns the chosen option, then the gaps that all ways on Kubernetes have, the other possible ways, and those that are ruled out. */
-export function optionsOf(decision: Decision): Option[] {
+export function rankedOptions(decision: Decision): Option[] {
   const { candidates, chosen, gaps, instead } = decision;
-  const outside = instead && OUTSIDE[instead];
-  const rank = (candidate: Judged) => {
+  const fallback = instead && FALLBACK_OPTIONS[instead];
+  const rank = (candidate: MechanismAssessment) => {
     if (candidate === chosen) return 0;
     return candidate.gaps.length === 0 ? 1 : 2;
   };
   return [
-    ...(outside ? [{ title: outside.title, chosen: true, standing: 'chosen', reasons: [{ text: outside.text }] }] : []),
-    ...when(gaps.length > 0, { title: 'every way on Kubernetes', chosen: false, standing: 'ruled out', reasons: gaps }),
-    ...[...candidates].sort((a, b) => rank(a) - rank(b)).map((candidate) => optionOf(candidate, chosen)),
+    ...(fallback
+      ? [{ title: fallback.title, chosen: true, standing: 'chosen', reasons: [{ text: fallback.text }] }]
+      : []),
+    ...itemsIf(gaps.length > 0, {
+      title: 'every way on Kubernetes',
+      chosen: false,
+      standing: 'ruled out',
+      reasons: gaps,
+    }),
+    ...[...candidates].sort((a, b) => rank(a) - rank(b)).map((candidate) => candidateOption(candidate, chosen)),
   ];
 }
 
-function optionOf(candidate: Judged, chosen?: Judged): Option {
+function candidateOption(candidate: MechanismAssessment, chosen?: MechanismAssessment): Option {
   const {
     mechanism: { title },
     capable,
@@ -83,16 +90,16 @@ function optionOf(candidate: Judged, chosen?: Judged): Option {
   });
   if (gaps.length > 0) return option(capable ? 'ruled out, although it has the needed features' : 'ruled out', gaps);
   if (chosen === undefined) return option('ruled out', [{ text: 'it has no gap apart from those above' }]);
-  if (candidate !== chosen) return option('possible', [{ text: drawback(candidate, chosen) }]);
+  if (candidate !== chosen) return option('possible', [{ text: describeDrawback(candidate, chosen) }]);
   const text =
     handled.length === 0
       ? 'it has no open gap'
-      : `no person is needed for ${either(handled.map(operationInWords), 'and')}`;
+      : `no person is needed for ${joinWithConjunction(handled.map(describeOperation), 'and')}`;
   return option('chosen', [{ text }]);
 }
 
 /** Returns why a way without gaps was not chosen. */
-function drawback(candidate: Judged, chosen: Judged): string {
+function describeDrawback(candidate: MechanismAssessment, chosen: MechanismAssessment): string {
   if (candidate.chores > chosen.chores) return 'growth takes more work by hand';
   const moreOperators = candidate.mechanism.projects.length - chosen.mechanism.projects.length;
   if (moreOperators > 0) return 'the team would have more operators to run';

@@ -1,10 +1,10 @@
 import { DECISION_RISKS } from '../../core/guarantees/decision-risks';
-import { nearest } from '../../core/guarantees/nearest';
+import { nearestWord } from '../../core/guarantees/nearest';
 import { Rule } from '../../core/guarantees/rule';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
 import { WorkloadKind } from '../../core/props/decision-object';
-import { millisIn } from '../../core/props/typed-values';
+import { parseDurationMillis } from '../../core/props/typed-values';
 
 /** The input of a decision. Durations are seconds, or Infinity without a guarantee. */
 export interface Answers {
@@ -29,7 +29,7 @@ export type QuestionName = keyof Answers;
 export type ListName = 'knows' | 'needs' | 'accept';
 
 /** How the answers to a question are written. */
-interface Format<T> {
+interface AnswerFormat<T> {
   readonly expected: string;
   /** Returns undefined for a text that is no answer. */
   parse(text: string): T | undefined;
@@ -38,12 +38,12 @@ interface Format<T> {
   nearestTo?(text: string): string;
 }
 
-interface Question<T> extends Format<T> {
+interface Question<T> extends AnswerFormat<T> {
   /** The workloads that it affects. */
   readonly kinds: readonly WorkloadKind[];
 }
 
-const UNITS: Readonly<Record<string, number>> = { d: 86400, h: 3600, m: 60, s: 1 };
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { d: 86400, h: 3600, m: 60, s: 1 };
 const BOOLEANS = new Map([
   ['yes', true],
   ['true', true],
@@ -51,37 +51,40 @@ const BOOLEANS = new Map([
   ['false', false],
 ]);
 
-const YES_OR_NO: Format<boolean> = {
+const YES_OR_NO: AnswerFormat<boolean> = {
   expected: 'yes or no',
-  nearestTo: (text) => nearest(text, [...BOOLEANS.keys()]).word,
+  nearestTo: (text) => nearestWord(text, [...BOOLEANS.keys()]).word,
   parse: (text) => BOOLEANS.get(text),
   print: (value) => (value ? 'yes' : 'no'),
 };
 
-const COUNT: Format<number> = {
+const COUNT: AnswerFormat<number> = {
   expected: 'a whole number of 1 or more',
   nearestTo: (text) => String(Math.ceil(parseFloat(text))),
   parse: (text) => (/^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined),
   print: String,
 };
 
-const DURATION: Format<number> = {
+const DURATION: AnswerFormat<number> = {
   expected: 'a duration such as 90s, 15m, 4h or 3d, or unlimited',
   nearestTo: (text) => `${parseFloat(text)}m`,
   parse: (text) => {
     if (text === 'unlimited') return Infinity;
-    const seconds = (millisIn(text) ?? NaN) / 1000;
+    const seconds = (parseDurationMillis(text) ?? NaN) / 1000;
     return Number.isSafeInteger(seconds) ? seconds : undefined;
   },
   print: (seconds) => {
     if (seconds === Infinity) return 'unlimited';
-    const [unit, size] = Object.entries(UNITS).find(([, one]) => seconds >= one && seconds % one === 0) ?? ['s', 1];
+    const [unit, size] = Object.entries(SECONDS_PER_UNIT).find(([, one]) => seconds >= one && seconds % one === 0) ?? [
+      's',
+      1,
+    ];
     return `${seconds / size}${unit}`;
   },
 };
 
 /** The items depend on the system, so `checkItems` checks them. */
-const LIST: Format<readonly string[]> = {
+const LIST: AnswerFormat<readonly string[]> = {
   expected: 'a list with commas, or none',
   parse: (text) =>
     text === 'none'
@@ -97,31 +100,31 @@ const LIST: Format<readonly string[]> = {
   print: (items) => items.join(',') || 'none',
 };
 
-function oneOf<T extends string>(values: T[]): Format<T> {
+function oneOf<T extends string>(values: T[]): AnswerFormat<T> {
   return {
-    expected: either(values),
-    nearestTo: (text) => nearest(text, values).word,
+    expected: joinWithConjunction(values),
+    nearestTo: (text) => nearestWord(text, values).word,
     parse: (text) => values.find((value) => value === text),
     print: String,
   };
 }
 
-/** `a, b or c`. */
-export function either(words: readonly string[], last = 'or'): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
+/** Joins words as `a, b or c`. */
+export function joinWithConjunction(words: readonly string[], conjunction = 'or'): string {
+  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${conjunction} ${words.at(-1)}`;
 }
 
 const CLUSTERS: WorkloadKind[] = ['cluster'];
 const SERVICES: WorkloadKind[] = ['cluster', 'stream'];
-const ALL: WorkloadKind[] = ['cluster', 'stream', 'training', 'batch'];
+const ALL_KINDS: WorkloadKind[] = ['cluster', 'stream', 'training', 'batch'];
 
 /** The questions, in the order in which they are printed. */
 export const QUESTIONS: { readonly [Name in QuestionName]: Question<Answers[Name]> } = {
   data: { kinds: CLUSTERS, ...oneOf(Object.values(DataRole)) },
-  onCall: { kinds: ALL, ...oneOf(Object.values(OnCall)) },
-  knows: { kinds: ALL, ...LIST },
-  mayInstallOperators: { kinds: ALL, ...YES_OR_NO },
-  mayBeManaged: { kinds: ALL, ...YES_OR_NO },
+  onCall: { kinds: ALL_KINDS, ...oneOf(Object.values(OnCall)) },
+  knows: { kinds: ALL_KINDS, ...LIST },
+  mayInstallOperators: { kinds: ALL_KINDS, ...YES_OR_NO },
+  mayBeManaged: { kinds: ALL_KINDS, ...YES_OR_NO },
   grows: { kinds: SERVICES, ...YES_OR_NO },
   survives: { kinds: SERVICES, ...oneOf(Object.values(Failure)) },
   keepsAcknowledgedWrites: { kinds: CLUSTERS, ...YES_OR_NO },
@@ -131,7 +134,7 @@ export const QUESTIONS: { readonly [Name in QuestionName]: Question<Answers[Name
   replicas: { kinds: ['cluster', 'training'], ...COUNT },
   zones: { kinds: SERVICES, ...COUNT },
   needs: { kinds: ['stream', 'training', 'batch'], ...LIST },
-  accept: { kinds: ALL, ...LIST },
+  accept: { kinds: ALL_KINDS, ...LIST },
 };
 
 export const QUESTION_NAMES = Object.keys(QUESTIONS) as QuestionName[];
@@ -161,11 +164,11 @@ export function questionsOf({
   );
 }
 
-export function isList(name: QuestionName): name is ListName {
+export function isListQuestion(name: QuestionName): name is ListName {
   return QUESTIONS[name].parse === LIST.parse;
 }
 
 /** Returns an answer as `--set` takes it. */
-export function printed<Name extends QuestionName>(name: Name, value: Answers[Name]): string {
+export function formatAnswer<Name extends QuestionName>(name: Name, value: Answers[Name]): string {
   return QUESTIONS[name].print(value);
 }

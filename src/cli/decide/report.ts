@@ -1,41 +1,46 @@
 import { Cost } from './cost';
 import { decide, Decision } from './decision';
-import { Flip, flipsOf } from './flips';
-import { printed, QuestionName, questionsOf } from './questions';
-import { Subject } from './subjects';
-import { statement } from './words';
+import { Flip, findFlips } from './flips';
+import { formatAnswer, QuestionName, questionsOf } from './questions';
+import { DecisionSubject } from './subjects';
+import { describeAnswer } from './words';
 
 /** Where an answer comes from. */
-export type Origin = 'assumed' | 'declared' | 'recorded' | 'set';
+export type AnswerOrigin = 'assumed' | 'declared' | 'recorded' | 'set';
 
 /** An answer as `--set` takes it, and as a sentence. */
-interface ShownAnswer {
+interface FormattedAnswer {
   readonly name: QuestionName;
   readonly value: string;
   readonly words: string;
-  readonly origin: Origin;
+  readonly origin: AnswerOrigin;
 }
 
 /** A decision with everything that the text, the JSON and the record show. */
-export interface Report {
-  readonly subject: Subject;
+export interface DecisionReport {
+  readonly subject: DecisionSubject;
   readonly decision: Decision;
   readonly flips: readonly Flip[];
-  readonly answers: readonly ShownAnswer[];
+  readonly answers: readonly FormattedAnswer[];
   readonly cost?: Cost;
 }
 
-export function reportOf(subject: Subject, today: string): Report {
+export function decisionReport(subject: DecisionSubject, today: string): DecisionReport {
   const { system, given, declaration, set } = subject;
   const decision = decide(subject, today);
-  const originOf = (name: QuestionName): Origin => {
+  const originOf = (name: QuestionName): AnswerOrigin => {
     if (given[name] === undefined) return 'assumed';
     if (set.includes(name)) return 'set';
     return declaration ? 'declared' : 'recorded';
   };
   const answers = questionsOf(system).map((name) => {
     const answer = decision.answers[name];
-    return { name, value: printed(name, answer), words: statement(system, name, answer), origin: originOf(name) };
+    return {
+      name,
+      value: formatAnswer(name, answer),
+      words: describeAnswer(system, name, answer),
+      origin: originOf(name),
+    };
   });
-  return { subject, decision, flips: flipsOf(subject, decision, today), answers };
+  return { subject, decision, flips: findFlips(subject, decision, today), answers };
 }

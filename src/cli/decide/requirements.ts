@@ -1,9 +1,9 @@
-import { Given, parseAnswers } from './answers';
+import { GivenAnswers, parseAnswers } from './answers';
 import { needsBackups } from './needs';
 import { Answers } from './questions';
-import { Finding, Gap, isService, System, when } from './system';
-import { statement, timeInWords } from './words';
-import { count } from '../../core/guarantees/words';
+import { Finding, Gap, isService, System, itemsIf } from './system';
+import { describeAnswer, describeSeconds } from './words';
+import { formatCount } from '../../core/guarantees/words';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
 import { Declaration } from '../../core/props/decision-object';
@@ -31,7 +31,7 @@ export function commonGaps(system: System, answers: Answers, declaration?: Decla
     ...(system.gaps?.(answers) ?? []),
     ...sizeGaps(system, answers, declaration),
     ...teamGaps(system, answers, declaration),
-    ...timeGaps(system, answers, declaration),
+    ...recoveryTimeGaps(system, answers, declaration),
   ];
 }
 
@@ -40,20 +40,20 @@ export function commonRisks(system: System, answers: Answers, declaration?: Decl
   const { data, onCall, survives, keepsAcknowledgedWrites, replicas } = answers;
   const isRecord = system.kind === 'cluster' && data === DataRole.RECORD;
   return [
-    ...when(onCall === OnCall.NONE, { id: 'people/no-owner', text: 'no team responds when it fails' }),
-    ...when(isService(system) && survives === Failure.NONE, {
+    ...itemsIf(onCall === OnCall.NONE, { id: 'people/no-owner', text: 'no team responds when it fails' }),
+    ...itemsIf(isService(system) && survives === Failure.NONE, {
       id: 'availability/single-point',
       text: 'a failed machine can stop it until a person acts',
     }),
-    ...when(system.kind === 'cluster' && data !== DataRole.CACHE && replicas === 1, {
+    ...itemsIf(system.kind === 'cluster' && data !== DataRole.CACHE && replicas === 1, {
       id: 'storage/single-copy',
       text: 'there is one copy: a lost disk loses all changes since the last backup, or all data without one',
     }),
-    ...when(isRecord && !keepsAcknowledgedWrites, {
+    ...itemsIf(isRecord && !keepsAcknowledgedWrites, {
       id: 'replication/acknowledged-copies',
       text: 'a failure can lose the latest changes, and they exist nowhere else',
     }),
-    ...when(
+    ...itemsIf(
       isRecord &&
         declaration !== undefined &&
         declaration.restoreSeconds === undefined &&
@@ -66,26 +66,26 @@ export function commonRisks(system: System, answers: Answers, declaration?: Decl
 /** Only synthesis knows which rules a size violates. So accepted risks close these gaps only for the size and the guarantees that it has checked. */
 function sizeGaps(system: System, answers: Answers, declaration?: Declaration): Gap[] {
   const { survives, servesDuringMaintenance, replicas, zones } = answers;
-  const { replicas: leastReplicas = 1, zones: leastZones = 1 } = system.least?.(answers) ?? {};
-  const declared: Given = declaration ? parseAnswers(declaration.name, system, declaration.answers) : {};
-  const checked =
+  const { replicas: minReplicas = 1, zones: minZones = 1 } = system.minimumSize?.(answers) ?? {};
+  const declared: GivenAnswers = declaration ? parseAnswers(declaration.name, system, declaration.answers) : {};
+  const isCheckedBySynthesis =
     declaration !== undefined &&
     SIZE_ANSWERS.every((name) => declared[name] === undefined || declared[name] === answers[name]);
   const gap = (id: string, text: string): Gap => ({
     id,
     text,
     source: 'docs/reference/rules.md#the-arithmetic',
-    acceptedBy: checked ? SIZE_RULES : [],
+    acceptedBy: isCheckedBySynthesis ? SIZE_RULES : [],
     anywhere: true,
   });
   return [
-    ...when(
-      (survives !== Failure.NONE || servesDuringMaintenance) && replicas < leastReplicas,
-      gap('size/replicas', `the required availability takes ${leastReplicas} servers, not ${replicas}`),
+    ...itemsIf(
+      (survives !== Failure.NONE || servesDuringMaintenance) && replicas < minReplicas,
+      gap('size/replicas', `the required availability takes ${minReplicas} servers, not ${replicas}`),
     ),
-    ...when(
-      survives === Failure.ZONE && zones < leastZones,
-      gap('size/zones', `surviving the loss of a zone needs ${count(leastZones, 'zone')}, not ${zones}`),
+    ...itemsIf(
+      survives === Failure.ZONE && zones < minZones,
+      gap('size/zones', `surviving the loss of a zone needs ${formatCount(minZones, 'zone')}, not ${zones}`),
     ),
   ];
 }
@@ -94,16 +94,16 @@ function teamGaps(system: System, answers: Answers, declaration?: Declaration): 
   const { data, onCall, knows } = answers;
   const needsOwner = system.kind === 'stream' || (system.kind === 'cluster' && data !== DataRole.CACHE);
   return [
-    ...when(needsOwner && onCall === OnCall.NONE, {
+    ...itemsIf(needsOwner && onCall === OnCall.NONE, {
       id: 'people/no-owner',
       text: 'no team responds when it fails',
       anywhere: true,
     }),
-    ...when(!knows.includes(Skill.KUBERNETES.id), {
+    ...itemsIf(!knows.includes(Skill.KUBERNETES.id), {
       id: 'skill/kubernetes',
       text: 'the team does not know Kubernetes',
     }),
-    ...when(needsBackups(system, answers) && !knows.includes(Skill.RESTORES.id) && !declaration?.drills, {
+    ...itemsIf(needsBackups(system, answers) && !knows.includes(Skill.RESTORES.id) && !declaration?.drills, {
       id: 'backup/untested',
       text: 'the team does not rehearse restores',
       acceptedBy: ['backup/untested'],
@@ -113,22 +113,21 @@ function teamGaps(system: System, answers: Answers, declaration?: Declaration): 
 }
 
 /** A person starts each restore, so the reaction counts towards `recoveryTime`. Synthesis only counts the restore itself. */
-function timeGaps(system: System, { onCall, recoveryTime }: Answers, declaration?: Declaration): Gap[] {
-  const [reaction, restore] = [
-    REACTION_SECONDS[onCall],
-    declaration?.restoreSeconds ?? system.leastRestoreSeconds ?? 0,
-  ];
+function recoveryTimeGaps(system: System, { onCall, recoveryTime }: Answers, declaration?: Declaration): Gap[] {
+  const [reaction, restore] = [REACTION_SECONDS[onCall], declaration?.restoreSeconds ?? system.minRestoreSeconds ?? 0];
   if (reaction + restore <= recoveryTime) return [];
-  const waits =
-    onCall === OnCall.NONE ? 'a restore needs a person' : `a restore waits up to ${timeInWords(reaction)} for a person`;
-  const takes =
+  const waitClause =
+    onCall === OnCall.NONE
+      ? 'a restore needs a person'
+      : `a restore waits up to ${describeSeconds(reaction)} for a person`;
+  const durationClause =
     restore === 0
       ? ''
-      : `, and takes ${declaration?.restoreSeconds === undefined ? 'at least ' : ''}${timeInWords(60 * Math.ceil(restore / 60))}`;
+      : `, and takes ${declaration?.restoreSeconds === undefined ? 'at least ' : ''}${describeSeconds(60 * Math.ceil(restore / 60))}`;
   return [
     {
       id: 'people/reaction',
-      text: `${statement(system, 'recoveryTime', recoveryTime)}, but ${waits}${takes}`,
+      text: `${describeAnswer(system, 'recoveryTime', recoveryTime)}, but ${waitClause}${durationClause}`,
       anywhere: true,
     },
   ];

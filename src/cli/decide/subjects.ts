@@ -1,18 +1,18 @@
 import { existsSync } from 'fs';
-import { checkConsistent, Given, parseAnswer, parseAnswers, withDefaults } from './answers';
-import { Arguments, Setting, SYNTHESIZED } from './arguments';
-import { Case } from './decision';
-import { Declared, readDeclarations } from './declarations';
-import { either, isList, QuestionName, questionsOf } from './questions';
-import { fileOf, readRecord, readRecords, StoredRecord } from './record/store';
+import { checkConsistent, GivenAnswers, parseAnswer, parseAnswers, withDefaultAnswers } from './answers';
+import { Arguments, Setting, DEFAULT_FOLDER } from './arguments';
+import { DecisionInput } from './decision';
+import { DeclaredInput, readDeclarations } from './declarations';
+import { joinWithConjunction, isListQuestion, QuestionName, questionsOf } from './questions';
+import { recordPath, readRecord, readRecords, StoredRecord } from './record/store';
 import { System } from './system';
-import { refuseSystem, systemNamed, SYSTEMS } from './systems';
-import { wrong } from '../../core/manifests/read/usage-error';
+import { refuseSystem, findSystemByName, SYSTEMS } from './systems';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { refuse } from '../command/arguments';
-import { Item } from '../cost/model';
+import { CostItem } from '../cost/model';
 
-/** A case with its record. */
-export interface Subject extends Case {
+/** The input of a decision, with its name and its record. */
+export interface DecisionSubject extends DecisionInput {
   readonly name: string;
   readonly file: string;
   /** The existing record. It is not read if a program's decision is only printed. */
@@ -20,35 +20,37 @@ export interface Subject extends Case {
   /** The answers that `--set` changed. */
   readonly set: readonly QuestionName[];
   /** The workloads in the manifests that have this decision. */
-  readonly items?: readonly Item[];
+  readonly items?: readonly CostItem[];
 }
 
 interface Subjects {
-  readonly subjects: readonly Subject[];
+  readonly subjects: readonly DecisionSubject[];
   readonly warnings: readonly string[];
 }
 
 /** Returns the decisions that a command line asks for, with its answers applied. */
-export function subjectsOf(asked: Arguments): Subjects {
-  const system = asked.subject === undefined ? undefined : systemNamed(asked.subject);
-  const { subjects, warnings } = system ? { subjects: [ofSystem(system, asked)], warnings: [] } : ofFolder(asked);
-  for (const { name } of asked.settings) {
+export function loadSubjects(options: Arguments): Subjects {
+  const system = options.subject === undefined ? undefined : findSystemByName(options.subject);
+  const { subjects, warnings } = system
+    ? { subjects: [subjectForSystem(system, options)], warnings: [] }
+    : subjectsFromFolder(options);
+  for (const { name } of options.settings) {
     if (subjects.some((subject) => questionsOf(subject.system).includes(name))) continue;
     const [{ system: first }] = subjects;
-    refuse(`--set ${name}, which does not affect ${first.title}`, either(questionsOf(first)), 'remove it');
+    refuse(`--set ${name}, which does not affect ${first.title}`, joinWithConjunction(questionsOf(first)), 'remove it');
   }
-  return { subjects: subjects.map((subject) => withSettings(subject, asked.settings)), warnings };
+  return { subjects: subjects.map((subject) => withSettings(subject, options.settings)), warnings };
 }
 
 /** The record keeps the answers of a system without a program. */
-function ofSystem(system: System, { name = system.id, records, mode }: Arguments): Subject {
-  const file = fileOf(records, name);
+function subjectForSystem(system: System, { name = system.id, records, mode }: Arguments): DecisionSubject {
+  const file = recordPath(records, name);
   const record = readRecord(file);
   if (record === undefined) return { system, given: {}, name, file, set: [] };
   const { result } = record;
-  if (result.system === system.id && result.from === 'answers') return ofRecord(record);
+  if (result.system === system.id && result.from === 'answers') return subjectFromRecord(record);
   if (mode === 'print') return { system, given: {}, name, file, set: [] };
-  return wrong(
+  return throwUsageError(
     file,
     'record',
     `the decision of ${result.from === 'program' ? 'a program' : 'a team'} about ${result.system}`,
@@ -57,21 +59,21 @@ function ofSystem(system: System, { name = system.id, records, mode }: Arguments
   );
 }
 
-function ofRecord(record: StoredRecord): Subject {
+function subjectFromRecord(record: StoredRecord): DecisionSubject {
   const { name, file, result } = record;
-  const system = systemNamed(result.system) ?? refuseSystem(file, result.system);
+  const system = findSystemByName(result.system) ?? refuseSystem(file, result.system);
   return { system, given: parseAnswers(file, system, result.answers), name, file, record, set: [] };
 }
 
-function ofProgram(declared: Declared, { records, mode }: Arguments): Subject {
+function subjectFromProgram(declared: DeclaredInput, { records, mode }: Arguments): DecisionSubject {
   const {
     system,
     declaration: { name },
   } = declared;
-  const file = fileOf(records, name);
+  const file = recordPath(records, name);
   const record = mode === 'print' ? undefined : readRecord(file);
   if (record && record.result.system !== system.id) {
-    wrong(
+    throwUsageError(
       file,
       'record',
       `a decision about ${record.result.system}`,
@@ -82,40 +84,40 @@ function ofProgram(declared: Declared, { records, mode }: Arguments): Subject {
   return { ...declared, name, file, record, set: [] };
 }
 
-function ofFolder(asked: Arguments): Subjects {
-  const { subject, mode, records: folder } = asked;
+function subjectsFromFolder(options: Arguments): Subjects {
+  const { subject, mode, records: folder } = options;
   if (
     subject !== undefined &&
     subject !== '-' &&
     !/[./\\]/.test(subject) &&
-    subject !== SYNTHESIZED &&
+    subject !== DEFAULT_FOLDER &&
     !existsSync(subject)
   ) {
     refuseSystem('cdk8s-data', subject);
   }
-  if (asked.name !== undefined) {
+  if (options.name !== undefined) {
     refuse(
       '--name without a system',
       'a system, because a program names its own records',
       "write decision: { name: '...' } in the program",
     );
   }
-  if (asked.settings.length > 0 && mode !== 'print') {
+  if (options.settings.length > 0 && mode !== 'print') {
     refuse(
       `--set with --${mode}, but without a system`,
       'a system, because the record of a program follows the program',
       'change decision in the program, or name a system',
     );
   }
-  const input = subject ?? SYNTHESIZED;
+  const input = subject ?? DEFAULT_FOLDER;
   const programs = (subject !== undefined || existsSync(input) ? readDeclarations(input) : []).map((declared) =>
-    ofProgram(declared, asked),
+    subjectFromProgram(declared, options),
   );
   const others =
     subject === undefined ? readRecords(folder).filter(({ name }) => !programs.some((one) => one.name === name)) : [];
   const orphans = others.filter(({ result }) => result.from === 'program');
   if (orphans.length > 0 && programs.length === 0 && mode === 'check') {
-    wrong(
+    throwUsageError(
       orphans[0].file,
       'record',
       `no declaration in ${input}`,
@@ -123,9 +125,9 @@ function ofFolder(asked: Arguments): Subjects {
       'run cdk8s synth first, or delete the record if the system is gone',
     );
   }
-  const subjects = [...programs, ...others.filter((record) => !orphans.includes(record)).map(ofRecord)];
+  const subjects = [...programs, ...others.filter((record) => !orphans.includes(record)).map(subjectFromRecord)];
   if (subjects.length === 0) {
-    wrong(
+    throwUsageError(
       input,
       'decisions',
       existsSync(input) || input === '-' ? 'no workload with the prop decision' : 'no such folder',
@@ -141,7 +143,7 @@ function ofFolder(asked: Arguments): Subjects {
   };
 }
 
-function withSettings(subject: Subject, settings: readonly Setting[]): Subject {
+function withSettings(subject: DecisionSubject, settings: readonly Setting[]): DecisionSubject {
   const { system } = subject;
   const relevant = settings.filter(({ name }) => questionsOf(system).includes(name));
   const given = relevant.reduce((before, setting) => withSetting(system, before, setting), subject.given);
@@ -149,12 +151,12 @@ function withSettings(subject: Subject, settings: readonly Setting[]): Subject {
   return { ...subject, given, set: relevant.map(({ name }) => name) };
 }
 
-function withSetting(system: System, given: Given, { name, operator, text }: Setting): Given {
+function withSetting(system: System, given: GivenAnswers, { name, operator, text }: Setting): GivenAnswers {
   if (operator === '=') {
     const { [name]: _, ...others } = given;
     return text.toLowerCase() === 'default' ? others : { ...others, [name]: parseAnswer('--set', system, name, text) };
   }
-  if (!isList(name)) {
+  if (!isListQuestion(name)) {
     return refuse(
       `--set ${name}${operator}${text}`,
       `${operator} only for knows, needs and accept`,
@@ -162,6 +164,6 @@ function withSetting(system: System, given: Given, { name, operator, text }: Set
     );
   }
   const items = parseAnswer('--set', system, name, text);
-  const kept = withDefaults(system, given)[name].filter((item) => !items.includes(item));
+  const kept = withDefaultAnswers(system, given)[name].filter((item) => !items.includes(item));
   return { ...given, [name]: [...kept, ...(operator === '+=' ? items : [])].sort() };
 }

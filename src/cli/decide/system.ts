@@ -32,7 +32,7 @@ export interface Mechanism {
   /** The table that `mechanism` of the construct returns. */
   readonly operations: readonly OperationPlan[];
   /** The smallest `recoveryPoint` that its backups provide. */
-  readonly leastLossSeconds?: number;
+  readonly minLossSeconds?: number;
   /** Gaps and risks that don't follow from the operations. */
   readonly gaps?: readonly Gap[];
   readonly risks?: readonly Finding[];
@@ -46,14 +46,14 @@ export interface System {
   readonly title: string;
   readonly kind: WorkloadKind;
   /** `system` in its plans, if that is not the id. */
-  readonly planned?: string;
+  readonly nameInPlans?: string;
   readonly skill: Skill;
   /** The usual role of its data. */
   readonly data?: DataRole;
   /** Whether it acknowledges writes before they are copied, whatever the settings are. */
   readonly asynchronous?: boolean;
   /** The shortest time that a restore takes. */
-  readonly leastRestoreSeconds?: number;
+  readonly minRestoreSeconds?: number;
   /** The answer in place of a managed service, if there is none for this system. */
   readonly elsewhere?: string;
   /** The line of a program that uses a server elsewhere, if the library has one. */
@@ -61,7 +61,7 @@ export interface System {
   /** The values of `needs`, each with the name of its operation. */
   readonly features?: Readonly<Record<string, string>>;
   /** The fewest members that survive a failure or a restart, and the fewest zones that survive the loss of one. */
-  least?(answers: Answers): { readonly replicas?: number; readonly zones: number };
+  minimumSize?(answers: Answers): { readonly replicas?: number; readonly zones: number };
   /** The gaps of the system itself, which all mechanisms have. */
   gaps?(answers: Answers): Gap[];
   /** The mechanisms, beginning with the one that has the fewest parts to run. */
@@ -73,14 +73,17 @@ export function isService({ kind }: System): boolean {
   return kind === 'cluster' || kind === 'stream';
 }
 
-export const BUILT_IN = { id: 'built-in', title: 'built-in objects', projects: [] };
+export const BUILT_IN_MECHANISM = { id: 'built-in', title: 'built-in objects', projects: [] };
 
-/** The identity of an operator's mechanism. `others`: the operators that it depends on. */
-export function operated(project: Project, ...others: Project[]): Pick<Mechanism, 'id' | 'title' | 'projects'> {
-  return { id: project.id, title: `${project.title} ${project.version}`, projects: [project, ...others] };
+/** Returns the id, title and projects of an operator's mechanism. `dependencies`: the other operators that it needs. */
+export function operatorMechanism(
+  project: Project,
+  ...dependencies: Project[]
+): Pick<Mechanism, 'id' | 'title' | 'projects'> {
+  return { id: project.id, title: `${project.title} ${project.version}`, projects: [project, ...dependencies] };
 }
 
 /** Returns the items if the condition holds. */
-export function when<T>(condition: boolean, ...items: T[]): T[] {
+export function itemsIf<T>(condition: boolean, ...items: T[]): T[] {
   return condition ? items : [];
 }

@@ -1,10 +1,10 @@
-import { costInWords } from './cost';
-import { Decision, headline, verdict } from './decision';
-import { flipCondition } from './flips';
-import { adviceOf, lineToWrite, optionsOf } from './options';
-import { Origin, Report } from './report';
+import { describeCost } from './cost';
+import { Decision, decisionHeadline, describeDecision } from './decision';
+import { describeFlipCondition } from './flips';
+import { describeAdvice, existingSystemSnippet, rankedOptions } from './options';
+import { AnswerOrigin, DecisionReport } from './report';
 import { TERMS } from './words';
-import { ageOf } from '../cost/output/remarks';
+import { describeOutdatedRates } from '../cost/output/remarks';
 
 /** A line of a list. `setting` is for `--set`, and has its own column so that the words can be read without it. */
 interface Item {
@@ -14,81 +14,86 @@ interface Item {
 
 const LINE_WIDTH = 120;
 const SETTING_COLUMN = 76;
-const ORIGINS: readonly Origin[] = ['declared', 'recorded', 'set', 'assumed'];
+const ORIGINS: readonly AnswerOrigin[] = ['declared', 'recorded', 'set', 'assumed'];
 
 /** The explanation that follows all decisions. */
 export const TERMS_TEXT: string[] = ['Terms', ...TERMS.map((term) => `  ${term}`)];
 
 /** Formats a decision for a terminal. */
-export function reportText(report: Report): string[] {
+export function formatDecisionText(report: DecisionReport): string[] {
   const { decision } = report;
-  const line = lineToWrite(decision);
+  const line = existingSystemSnippet(decision);
   return [
-    `${titleOf(report)}: ${headline(decision)}`,
-    adviceOf(decision),
+    `${decisionTitle(report)}: ${decisionHeadline(decision)}`,
+    describeAdvice(decision),
     ...section('To grant your applications access to it, write (see docs/existing.md)', line ? [`  ${line}`] : []),
     ...section(
       'Options',
-      optionsOf(decision).flatMap(({ title, standing, reasons }) => group(`${title}: ${standing}`, reasons)),
+      rankedOptions(decision).flatMap(({ title, standing, reasons }) => group(`${title}: ${standing}`, reasons)),
     ),
-    ...(decision.chosen ? [...risks(report), ...flips(report)] : [...flips(report), ...risks(report)]),
-    ...costs(report),
-    ...ORIGINS.flatMap((origin) => facts(report, origin)),
+    ...(decision.chosen
+      ? [...risksSection(report), ...flipsSection(report)]
+      : [...flipsSection(report), ...risksSection(report)]),
+    ...costSection(report),
+    ...ORIGINS.flatMap((origin) => factsSection(report, origin)),
   ];
 }
 
-/** `PostgreSQL`, `orders (PostgreSQL)`. */
-export function titleOf({ subject: { name, system } }: Report): string {
+/** Returns `PostgreSQL`, or `orders (PostgreSQL)` for a decision with its own name. */
+export function decisionTitle({ subject: { name, system } }: DecisionReport): string {
   return name === system.id ? system.title : `${name} (${system.title})`;
 }
 
-/** `YES, Strimzi 1.2` or `NO`: the place for a NO matters less in a list of flips. */
+/** Returns `YES, Strimzi 1.2` or `NO`. It omits the fallback of a NO, which matters less in a list of flips. */
 export function shortVerdict(decision: Decision): string {
-  return decision.chosen ? verdict(decision) : 'NO';
+  return decision.chosen ? describeDecision(decision) : 'NO';
 }
 
-function flips({ flips: all }: Report): string[] {
-  if (all.length === 0) return ['', 'No single change of a fact changes the answer.'];
-  const verdicts = [...new Set(all.map(({ decision }) => shortVerdict(decision)))];
+function flipsSection({ flips }: DecisionReport): string[] {
+  if (flips.length === 0) return ['', 'No single change of a fact changes the answer.'];
+  const verdicts = [...new Set(flips.map(({ decision }) => shortVerdict(decision)))];
   return section(
-    beside('The answer would change', 'try it with --set'),
-    verdicts.flatMap((one) => {
-      const leading = all.filter(({ decision }) => shortVerdict(decision) === one);
+    twoColumns('The answer would change', 'try it with --set'),
+    verdicts.flatMap((verdictText) => {
+      const matchingFlips = flips.filter(({ decision }) => shortVerdict(decision) === verdictText);
       return group(
-        `to ${one}`,
-        leading.map((flip) => ({ text: `if ${flipCondition(flip)}`, setting: flip.set })),
+        `to ${verdictText}`,
+        matchingFlips.map((flip) => ({ text: `if ${describeFlipCondition(flip)}`, setting: flip.set })),
       );
     }),
   );
 }
 
 /** A NO leaves no risks on Kubernetes, so those of the first flip are shown. */
-function risks({ decision, flips: [first] }: Report): string[] {
-  const listed = ({ risks: found }: Decision) =>
-    list(found.length > 0 ? found : [{ text: 'none that this library knows' }]);
-  if (decision.chosen) return section('Risks that the team still carries', listed(decision));
+function risksSection({ decision, flips: [first] }: DecisionReport): string[] {
+  const riskList = ({ risks: found }: Decision) =>
+    bulletList(found.length > 0 ? found : [{ text: 'none that this library knows' }]);
+  if (decision.chosen) return section('Risks that the team still carries', riskList(decision));
   return [
-    ...section('Risks today', list(decision.risks)),
-    ...(first ? section(`Risks that the team would carry if ${first.condition}`, listed(first.decision)) : []),
+    ...section('Risks today', bulletList(decision.risks)),
+    ...(first ? section(`Risks that the team would carry if ${first.condition}`, riskList(first.decision)) : []),
   ];
 }
 
-function costs({ cost }: Report): string[] {
-  const { heading, lines } = costInWords(cost);
-  return section(heading, list([...lines, ...(cost ? ageOf(cost.report) : [])].map((text) => ({ text }))));
+function costSection({ cost }: DecisionReport): string[] {
+  const { heading, lines } = describeCost(cost);
+  return section(
+    heading,
+    bulletList([...lines, ...(cost ? describeOutdatedRates(cost.report) : [])].map((text) => ({ text }))),
+  );
 }
 
-function facts({ subject, answers }: Report, origin: Origin): string[] {
+function factsSection({ subject, answers }: DecisionReport, origin: AnswerOrigin): string[] {
   const heading = {
     declared: 'Facts from the program',
     recorded: `Facts from ${subject.file}`,
     set: 'Facts from the command line',
-    assumed: beside('Assumed facts: check them before you rely on the answer', 'correct them with --set'),
+    assumed: twoColumns('Assumed facts: check them before you rely on the answer', 'correct them with --set'),
   }[origin];
   const items = answers
     .filter((answer) => answer.origin === origin)
     .map(({ name, value, words }) => ({ text: words, setting: `${name}=${value}` }));
-  return section(heading, list(items));
+  return section(heading, bulletList(items));
 }
 
 function section(heading: string, lines: readonly string[]): string[] {
@@ -96,22 +101,22 @@ function section(heading: string, lines: readonly string[]): string[] {
 }
 
 function group(heading: string, items: readonly Item[]): string[] {
-  return [`  ${heading}`, ...list(items, '    ')];
+  return [`  ${heading}`, ...bulletList(items, '    ')];
 }
 
-function list(items: readonly Item[], indent = '  '): string[] {
+function bulletList(items: readonly Item[], indent = '  '): string[] {
   return items.flatMap(({ text, setting }) => {
     const width = (setting === undefined ? LINE_WIDTH : SETTING_COLUMN - 2) - indent.length - 2;
-    const [first, ...others] = wrapped(text, width);
-    return [beside(`${indent}- ${first}`, setting), ...others.map((line) => `${indent}  ${line}`)];
+    const [first, ...others] = wrapText(text, width);
+    return [twoColumns(`${indent}- ${first}`, setting), ...others.map((line) => `${indent}  ${line}`)];
   });
 }
 
-function beside(left: string, right?: string): string {
+function twoColumns(left: string, right?: string): string {
   return right === undefined ? left : `${left.padEnd(SETTING_COLUMN - 2)}  ${right}`;
 }
 
-function wrapped(text: string, width: number): string[] {
+function wrapText(text: string, width: number): string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const longer = `${lines.at(-1)} ${word}`;

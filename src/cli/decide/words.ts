@@ -2,9 +2,9 @@
  * Plain words for the answers, operations and risks. People who don't run Kubernetes read the decisions too, so a text names the effect first,
  * and has the details for engineers in parentheses.
  */
-import { Answers, either, ListName, QuestionName } from './questions';
+import { Answers, joinWithConjunction, ListName, QuestionName } from './questions';
 import { System } from './system';
-import { count } from '../../core/guarantees/words';
+import { formatCount } from '../../core/guarantees/words';
 import { Failure } from '../../core/plan';
 import { Skill } from '../../core/props/decision';
 import { Ability } from '../../workloads/training/needs';
@@ -25,7 +25,7 @@ const UNITS = [
 ] as const;
 
 /** The operations that a decision can need, by their names in the tables. */
-const OPERATIONS: Readonly<Record<string, string>> = {
+const OPERATION_PHRASES: Readonly<Record<string, string>> = {
   'failover': 'taking over from a failed server',
   'zone awareness': 'spreading it over the zones',
   'safe restart': 'orderly restarts',
@@ -66,7 +66,7 @@ const OPERATIONS: Readonly<Record<string, string>> = {
 };
 
 /** The risks that close a gap when they are accepted. */
-const RISKS: Readonly<Record<string, string>> = {
+const RISK_PHRASES: Readonly<Record<string, string>> = {
   'operator/alpha-api': 'an operator that may change without notice',
   'operator/single-maintainer': 'an operator that depends on one or two people',
   'operator/no-recent-release': 'an operator without a recent release',
@@ -80,7 +80,7 @@ const RISKS: Readonly<Record<string, string>> = {
   'availability/pause': 'a pause at each restart',
 };
 
-const SKILLS: Readonly<Record<string, readonly [has: string, lacks: string]>> = {
+const SKILL_PHRASES: Readonly<Record<string, readonly [has: string, lacks: string]>> = {
   [Skill.KUBERNETES.id]: ['knows Kubernetes', 'does not know Kubernetes'],
   [Skill.OPERATORS.id]: ['can install and upgrade operators', 'cannot install and upgrade operators'],
   [Skill.RESTORES.id]: ['rehearses restores', 'does not rehearse restores'],
@@ -99,14 +99,14 @@ const STATEMENTS: { readonly [Name in QuestionName]: (value: Answers[Name], syst
       office: 'a team responds in office hours',
       always: 'a team is on call at all times',
     })[hours],
-  knows: skillsInWords,
+  knows: describeSkills,
   mayInstallOperators: (may) => (may ? 'operators may be installed' : 'operators may not be installed'),
   mayBeManaged: (may) => (may ? 'a managed service is permitted' : 'a managed service is not permitted'),
   grows: (grows) => (grows ? 'its size changes about monthly' : 'its size rarely changes'),
   survives: (failure) =>
     failure === Failure.NONE
       ? 'it may stop when a machine fails'
-      : `it must survive the loss of ${lossInWords(failure)}`,
+      : `it must survive the loss of ${describeFailureDomain(failure)}`,
   keepsAcknowledgedWrites: (keeps) =>
     keeps ? 'a failure must not lose confirmed changes' : 'a failure may lose the latest changes',
   servesDuringMaintenance: (serves) =>
@@ -114,74 +114,74 @@ const STATEMENTS: { readonly [Name in QuestionName]: (value: Answers[Name], syst
   recoveryPoint: (seconds) =>
     seconds === Infinity
       ? 'data loss in a disaster has no agreed limit'
-      : `a disaster may lose at most ${timeInWords(seconds)} of changes`,
+      : `a disaster may lose at most ${describeSeconds(seconds)} of changes`,
   recoveryTime: (seconds) =>
     seconds === Infinity
       ? 'downtime after a disaster has no agreed limit'
-      : `it must be back within ${timeInWords(seconds)} of a disaster`,
-  replicas: (replicas, { kind }) => `it has ${count(replicas, kind === 'training' ? 'worker' : 'server')}`,
-  zones: (zones) => `Kubernetes runs in ${count(zones, 'zone')}`,
+      : `it must be back within ${describeSeconds(seconds)} of a disaster`,
+  replicas: (replicas, { kind }) => `it has ${formatCount(replicas, kind === 'training' ? 'worker' : 'server')}`,
+  zones: (zones) => `Kubernetes runs in ${formatCount(zones, 'zone')}`,
   needs: (features, system) =>
     `it needs ${
-      either(
-        features.map((feature) => featureInWords(system, feature)),
+      joinWithConjunction(
+        features.map((feature) => describeFeature(system, feature)),
         'and',
       ) || 'no optional feature'
     }`,
   accept: (ids) =>
-    ids.length === 0 ? 'no risk is accepted' : `the team accepts ${either(ids.map(riskInWords), 'and')}`,
+    ids.length === 0 ? 'no risk is accepted' : `the team accepts ${joinWithConjunction(ids.map(describeRisk), 'and')}`,
 };
 
 /** Returns an answer as a sentence, such as `the data exists nowhere else`. */
-export function statement<Name extends QuestionName>(system: System, name: Name, value: Answers[Name]): string {
+export function describeAnswer<Name extends QuestionName>(system: System, name: Name, value: Answers[Name]): string {
   return STATEMENTS[name](value, system);
 }
 
 /** Returns the sentence that says whether a list has an item. */
-export function itemStatement(system: System, name: ListName, item: string, has: boolean): string {
+export function describeListItem(system: System, name: ListName, item: string, has: boolean): string {
   switch (name) {
     case 'knows':
-      return `the team ${(SKILLS[item] ?? [`knows ${system.title}`, `does not know ${system.title}`])[has ? 0 : 1]}`;
+      return `the team ${(SKILL_PHRASES[item] ?? [`knows ${system.title}`, `does not know ${system.title}`])[has ? 0 : 1]}`;
     case 'needs':
-      return `it ${has ? 'needs' : 'does not need'} ${featureInWords(system, item)}`;
+      return `it ${has ? 'needs' : 'does not need'} ${describeFeature(system, item)}`;
     case 'accept':
-      return `the team ${has ? 'accepts' : 'does not accept'} ${riskInWords(item)}`;
+      return `the team ${has ? 'accepts' : 'does not accept'} ${describeRisk(item)}`;
   }
 }
 
-export function operationInWords(name: string): string {
-  return OPERATIONS[name] ?? name;
+export function describeOperation(name: string): string {
+  return OPERATION_PHRASES[name] ?? name;
 }
 
 /** `a machine`, `a zone`. */
-export function lossInWords(failure: Failure): string {
+export function describeFailureDomain(failure: Failure): string {
   return failure === Failure.ZONE ? 'a zone' : 'a machine';
 }
 
 /** `64 hours`, `5 minutes and 1 second`. */
-export function timeInWords(seconds: number): string {
+export function describeSeconds(seconds: number): string {
   const [unit, size] = UNITS.find(([, one]) => seconds >= one) ?? ['second', 1];
   const [whole, rest] = [Math.floor(seconds / size), seconds % size];
-  if (rest === 0) return count(whole, unit);
-  if (unit === 'day' && rest % 3600 === 0) return count(seconds / 3600, 'hour');
-  return `${count(whole, unit)} and ${timeInWords(rest)}`;
+  if (rest === 0) return formatCount(whole, unit);
+  if (unit === 'day' && rest % 3600 === 0) return formatCount(seconds / 3600, 'hour');
+  return `${formatCount(whole, unit)} and ${describeSeconds(rest)}`;
 }
 
-export function capitalized(text: string): string {
+export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-function featureInWords({ features = {} }: System, feature: string): string {
-  return operationInWords(features[feature]);
+function describeFeature({ features = {} }: System, feature: string): string {
+  return describeOperation(features[feature]);
 }
 
-/** The other ids are rules of synthesis, which have a page. */
-function riskInWords(id: string): string {
-  return RISKS[id] ?? `a violation of the rule ${id}`;
+/** Ids without a phrase are rules of synthesis, which the reference describes. */
+function describeRisk(id: string): string {
+  return RISK_PHRASES[id] ?? `a violation of the rule ${id}`;
 }
 
 /** Skills in other systems don't matter for this one. */
-function skillsInWords(skills: readonly string[], { skill, title }: System): string {
+function describeSkills(skills: readonly string[], { skill, title }: System): string {
   const names = {
     [Skill.KUBERNETES.id]: 'Kubernetes',
     [skill.id]: title,
@@ -193,5 +193,5 @@ function skillsInWords(skills: readonly string[], { skill, title }: System): str
     .map((id) => names[id]);
   return known.length === 0
     ? `the team knows neither Kubernetes nor ${title}`
-    : `the team knows ${either(known, 'and')}`;
+    : `the team knows ${joinWithConjunction(known, 'and')}`;
 }

@@ -1,8 +1,8 @@
-import { foundImages, unlistedImages } from './found';
-import { Answer } from '../command/answer';
+import { listImages, unlistedImages } from './found';
+import { CommandResult } from '../command/answer';
 import { parseCommandLine, refuse } from '../command/arguments';
 import { isHelp } from '../command/help';
-import { joined } from '../command/lines';
+import { joinBlocks } from '../command/lines';
 import { asOwner } from '../repository/delivery/owner';
 import { readRepository } from '../repository/repository';
 
@@ -21,9 +21,9 @@ Exit code: 0 if the images are listed; 2 if the command is wrong or the manifest
 `;
 
 /** Runs the command `images` with its arguments. */
-export function run(words: string[]): Answer {
-  if (words.some(isHelp)) return { exitCode: 0, out: usage, err: '' };
-  const { options, positionals: inputs } = parseCommandLine('images', { charts: { value: 'folder' }, json: {} }, words);
+export function run(args: string[]): CommandResult {
+  if (args.some(isHelp)) return { exitCode: 0, out: usage, err: '' };
+  const { options, positionals: inputs } = parseCommandLine('images', { charts: { value: 'folder' }, json: {} }, args);
   if (inputs.length === 0) refuse('no manifests', 'files or folders', 'write cdk8s-data images dist');
   const { environments, notes } = readRepository(inputs, { use: 'manifests', charts: options.charts?.[0] });
   const objects = environments.flatMap((environment) => environment.objects);
@@ -38,12 +38,12 @@ export function run(words: string[]): Answer {
       'run cdk8s synth or helm template first',
     );
   }
-  const images = foundImages(objects);
+  const images = listImages(objects);
   const unlisted = [...unlistedImages(objects.filter((object) => !asOwner(object)?.isFollowed)), ...skipped];
   if (options.json) return { exitCode: 0, out: `${JSON.stringify({ images, unlisted }, undefined, 2)}\n`, err: '' };
   return {
     exitCode: 0,
-    out: joined([images.map(({ image }) => image)]),
-    err: joined([unlisted.map(({ object, reason }) => `not listed: ${object}: ${reason}`)]),
+    out: joinBlocks([images.map(({ image }) => image)]),
+    err: joinBlocks([unlisted.map(({ object, reason }) => `not listed: ${object}: ${reason}`)]),
   };
 }

@@ -1,12 +1,12 @@
-import { CATALOGUE } from '../../catalogue/operators';
+import { OPERATOR_CATALOGUE } from '../../catalogue/operators';
 import { mapImages } from '../../core/manifests/image-fields';
-import { kindOf, KubeObject, nameOf, nameText } from '../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../core/manifests/kube-object';
 import { readYaml } from '../../core/manifests/read/yaml';
-import { at, mapsOf } from '../../core/manifests/value';
-import { containersOf } from '../../operators/vendor/containers';
+import { at, asMaps } from '../../core/manifests/value';
+import { allContainersOf } from '../../operators/vendor/containers';
 import { CatalogueEntry } from '../../operators/vendor/entry';
-import { imagesOf } from '../../operators/vendor/images';
-import { unlisted } from '../../operators/vendor/unlisted';
+import { releaseImages } from '../../operators/vendor/images';
+import { unlistedOperatorEntry } from '../../operators/vendor/unlisted';
 
 /** An image, with the objects that name it. */
 interface FoundImage {
@@ -15,34 +15,37 @@ interface FoundImage {
 }
 
 /** An object whose images, or some of them, the manifests don't name. */
-interface Unlisted {
+interface UnlistedImages {
   readonly object: string;
   readonly reason: string;
 }
 
 /** Kinds in which a field `image` is data or a schema. */
-const WITHOUT_IMAGES = ['ConfigMap', 'Secret', 'apiextensions.k8s.io/CustomResourceDefinition'];
+const KINDS_WITHOUT_IMAGES = ['ConfigMap', 'Secret', 'apiextensions.k8s.io/CustomResourceDefinition'];
 /** Kinds that contain the values of a chart, which are only parts of images. */
 const INSTALLERS = ['argoproj.io/Application', 'helm.toolkit.fluxcd.io/HelmRelease'];
 /** All operators' conventions for images in variables and flags. */
-const OPERATORS = [...CATALOGUE, unlisted('any', '')].filter(
+const OPERATORS = [...OPERATOR_CATALOGUE, unlistedOperatorEntry('any', '')].filter(
   ({ imageVariables, imageArguments }) => imageVariables ?? imageArguments,
 );
 
 /** Returns the images of the objects, sorted. */
-export function foundImages(objects: KubeObject[]): FoundImage[] {
-  const users = new Map<string, Set<string>>();
+export function listImages(objects: KubeObject[]): FoundImage[] {
+  const objectsByImage = new Map<string, Set<string>>();
   for (const object of objects) {
     for (const image of imagesIn(object)) {
-      users.set(image, (users.get(image) ?? new Set<string>()).add(nameText(nameOf(object))));
+      objectsByImage.set(
+        image,
+        (objectsByImage.get(image) ?? new Set<string>()).add(formatObjectName(objectNameOf(object))),
+      );
     }
   }
-  return [...users.keys()].sort().map((image) => ({ image, objects: [...users.get(image)!] }));
+  return [...objectsByImage.keys()].sort().map((image) => ({ image, objects: [...objectsByImage.get(image)!] }));
 }
 
 function imagesIn(object: KubeObject): string[] {
-  if ([...WITHOUT_IMAGES, ...INSTALLERS].includes(kindOf(object))) return [];
-  const images = OPERATORS.flatMap((entry) => imagesOf(entry, [object]));
+  if ([...KINDS_WITHOUT_IMAGES, ...INSTALLERS].includes(groupKindOf(object))) return [];
+  const images = OPERATORS.flatMap((entry) => releaseImages(entry, [object]));
   mapImages([object, ...launchedPods(object)], (image) => {
     images.push(image);
     return image;
@@ -52,32 +55,32 @@ function imagesIn(object: KubeObject): string[] {
 
 /** Returns the manifests of pods in variables, from which Spark's driver creates its executors. */
 function launchedPods(object: KubeObject): unknown[] {
-  return containersOf(object)
-    .flatMap(({ env }) => mapsOf(env))
+  return allContainersOf(object)
+    .flatMap(({ env }) => asMaps(env))
     .filter(({ value }) => typeof value === 'string' && /^kind: Pod$/m.test(value))
     .flatMap(({ value }) => readYaml(value).map((document) => document.value));
 }
 
 /** Returns the objects that cause further images to be pulled. */
-export function unlistedImages(objects: KubeObject[]): Unlisted[] {
-  const absent = CATALOGUE.filter((entry) => !isInstalled(entry, objects));
+export function unlistedImages(objects: KubeObject[]): UnlistedImages[] {
+  const missingOperators = OPERATOR_CATALOGUE.filter((entry) => !isInstalled(entry, objects));
   return objects.flatMap((object) => {
-    const reason = installedElsewhere(object) ?? chosenByOperator(object, absent);
-    return reason === undefined ? [] : [{ object: nameText(nameOf(object)), reason }];
+    const reason = describeUnrenderedSource(object) ?? describeOperatorImages(object, missingOperators);
+    return reason === undefined ? [] : [{ object: formatObjectName(objectNameOf(object)), reason }];
   });
 }
 
 function isInstalled({ controllers }: CatalogueEntry, objects: KubeObject[]): boolean {
   return objects.some(
-    (object) => object.kind === 'Deployment' && controllers.some(({ name }) => name === nameOf(object).name),
+    (object) => object.kind === 'Deployment' && controllers.some(({ name }) => name === objectNameOf(object).name),
   );
 }
 
-function installedElsewhere(object: KubeObject): string | undefined {
-  const kind = kindOf(object);
+function describeUnrenderedSource(object: KubeObject): string | undefined {
+  const kind = groupKindOf(object);
   const sources =
     kind === 'argoproj.io/Application'
-      ? mapsOf([at(object, 'spec', 'source'), ...mapsOf(at(object, 'spec', 'sources'))])
+      ? asMaps([at(object, 'spec', 'source'), ...asMaps(at(object, 'spec', 'sources'))])
       : [];
   if (kind === 'helm.toolkit.fluxcd.io/HelmRelease' || sources.some(({ chart, helm }) => chart ?? helm)) {
     return 'its chart defines the images. Render it with helm template, and pass the result too';
@@ -86,16 +89,18 @@ function installedElsewhere(object: KubeObject): string | undefined {
     kind === 'source.toolkit.fluxcd.io/GitRepository'
       ? [at(object, 'spec', 'url')]
       : sources.map(({ repoURL }) => repoURL);
-  const built = CATALOGUE.find(({ kustomization }) => kustomization && urls.includes(kustomization.repository));
+  const operator = OPERATOR_CATALOGUE.find(
+    ({ kustomization }) => kustomization && urls.includes(kustomization.repository),
+  );
   return (
-    built &&
-    `the folder ${built.kustomization!.folder} of its repository defines the images. Render it with kustomize build, and pass the result too`
+    operator &&
+    `the folder ${operator.kustomization!.folder} of its repository defines the images. Render it with kustomize build, and pass the result too`
   );
 }
 
-function chosenByOperator(object: KubeObject, absent: CatalogueEntry[]): string | undefined {
-  const kind = kindOf(object);
-  const operator = absent.find(({ choosesImages }) => choosesImages?.[kind] !== undefined);
+function describeOperatorImages(object: KubeObject, missingOperators: CatalogueEntry[]): string | undefined {
+  const kind = groupKindOf(object);
+  const operator = missingOperators.find(({ choosesImages }) => choosesImages?.[kind] !== undefined);
   return (
     operator &&
     `${operator.name} chooses the images of ${operator.choosesImages![kind]}, and its Deployment is not in these manifests`

@@ -3,19 +3,26 @@
  * Source: https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping
  */
 
-import type { Facts } from './collect';
-import { affecting, Check, Finding, listed, orPassed, unknown } from './finding';
-import { namespaceOf, Wanted } from './wanted';
-import { KubeObject, nameOf } from '../../core/manifests/kube-object';
-import { indexed } from '../../core/manifests/once';
-import { mapsOf } from '../../core/manifests/value';
-import { groupOfVersion, Resource, valueOf } from '../cluster/lists';
-import { isDeleted } from '../survives/read/health';
+import type { PreflightFacts } from './collect';
+import {
+  objectReferences,
+  PreflightCheck,
+  Finding,
+  formatDistinctNames,
+  findingsOrPassed,
+  unreadableFinding,
+} from './finding';
+import { namespaceOf, ManifestRequirements } from './wanted';
+import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { groupByKeys } from '../../core/manifests/once';
+import { asMaps } from '../../core/manifests/value';
+import { groupOfVersion, ApiResource, valueOrUndefined } from '../cluster/lists';
+import { isBeingDeleted } from '../survives/read/health';
 
-const RBAC = 'rbac.authorization.k8s.io';
+const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
 /** A permission, as a SelfSubjectAccessReview names it. Without a namespace it is for the whole cluster. */
-export interface Access {
+export interface Permission {
   readonly verb: string;
   readonly group: string;
   readonly resource: string;
@@ -23,16 +30,19 @@ export interface Access {
   readonly namespace?: string;
 }
 
-export function accessKey({ verb, group, resource, subresource, namespace }: Access): string {
+export function permissionKey({ verb, group, resource, subresource, namespace }: Permission): string {
   return JSON.stringify([verb, group, resource, subresource, namespace]);
 }
 
-export function resourceOf({ apiVersion, kind }: KubeObject, resources: Facts['resources']): Resource | undefined {
-  return valueOf(resources.get(apiVersion))?.find((resource) => resource.kind === kind);
+export function findApiResource(
+  { apiVersion, kind }: KubeObject,
+  resources: PreflightFacts['resources'],
+): ApiResource | undefined {
+  return valueOrUndefined(resources.get(apiVersion))?.find((resource) => resource.kind === kind);
 }
 
-function accessTo(object: KubeObject, resources: Facts['resources'], ...verbs: string[]): Access[] {
-  const resource = resourceOf(object, resources);
+function permissionsOn(object: KubeObject, resources: PreflightFacts['resources'], ...verbs: string[]): Permission[] {
+  const resource = findApiResource(object, resources);
   if (!resource) return [];
   const namespace = resource.isNamespaced ? namespaceOf(object) : undefined;
   return verbs.map((verb) => ({
@@ -43,46 +53,57 @@ function accessTo(object: KubeObject, resources: Facts['resources'], ...verbs: s
   }));
 }
 
-function toApply(object: KubeObject, resources: Facts['resources']): Access[] {
-  return accessTo(object, resources, 'create', 'patch');
+function permissionsToApply(object: KubeObject, resources: PreflightFacts['resources']): Permission[] {
+  return permissionsOn(object, resources, 'create', 'patch');
 }
 
 function isRole({ apiVersion, kind }: KubeObject): boolean {
-  return groupOfVersion(apiVersion) === RBAC && kind.endsWith('Role');
+  return groupOfVersion(apiVersion) === RBAC_GROUP && kind.endsWith('Role');
 }
 
-/** A user can only grant the permissions that it has itself. */
-function grantedBy(role: KubeObject): Access[] {
-  const all = (values: unknown) => (Array.isArray(values) ? values.map(String) : []);
-  return mapsOf(role.rules).flatMap(({ apiGroups, resources, verbs }) =>
-    all(apiGroups).flatMap((group) =>
-      all(resources).flatMap((path) => {
+/** Returns the permissions that a Role or ClusterRole grants. The user who creates it must have them too. */
+function permissionsGrantedBy(role: KubeObject): Permission[] {
+  const toStrings = (values: unknown) => (Array.isArray(values) ? values.map(String) : []);
+  return asMaps(role.rules).flatMap(({ apiGroups, resources, verbs }) =>
+    toStrings(apiGroups).flatMap((group) =>
+      toStrings(resources).flatMap((path) => {
         const [resource, subresource] = path.split('/');
-        return all(verbs).map((verb) => ({ verb, group, resource, subresource, namespace: nameOf(role).namespace }));
+        return toStrings(verbs).map((verb) => ({
+          verb,
+          group,
+          resource,
+          subresource,
+          namespace: objectNameOf(role).namespace,
+        }));
       }),
     ),
   );
 }
 
-export function neededAccess({ inventory: { objects } }: Wanted, resources: Facts['resources']): Access[] {
+export function requiredPermissions(
+  { inventory: { objects } }: ManifestRequirements,
+  resources: PreflightFacts['resources'],
+): Permission[] {
   return [
-    ...objects.flatMap((object) => toApply(object, resources)),
-    ...objects.filter(isRole).flatMap((role) => [...accessTo(role, resources, 'escalate'), ...grantedBy(role)]),
+    ...objects.flatMap((object) => permissionsToApply(object, resources)),
+    ...objects
+      .filter(isRole)
+      .flatMap((role) => [...permissionsOn(role, resources, 'escalate'), ...permissionsGrantedBy(role)]),
   ];
 }
 
-export const checkNamespaces: Check = ({ namespaces, inventory }, facts) => {
-  const declared = inventory.all('Namespace').map((namespace) => nameOf(namespace).name);
+export const checkNamespaces: PreflightCheck = ({ namespaces, inventory }, facts) => {
+  const declared = inventory.ofKind('Namespace').map((namespace) => objectNameOf(namespace).name);
   // custom resources without a namespace were given the default one
   const isUsed = (name: string) =>
     inventory.objects.some(
-      (one) => namespaceOf(one) === name && resourceOf(one, facts.resources)?.isNamespaced !== false,
+      (one) => namespaceOf(one) === name && findApiResource(one, facts.resources)?.isNamespaced !== false,
     );
   const used = namespaces.filter(isUsed);
   const findings = used.flatMap((name): Finding[] => {
     const { object } = facts.namespaces.get(name)!;
-    if ('failure' in object) return [unknown(`the namespace ${name}`, object)];
-    if (object.value && isDeleted(object.value)) {
+    if ('failure' in object) return [unreadableFinding(`the namespace ${name}`, object)];
+    if (object.value && isBeingDeleted(object.value)) {
       return [
         {
           outcome: 'failed',
@@ -96,43 +117,46 @@ export const checkNamespaces: Check = ({ namespaces, inventory }, facts) => {
       { outcome: 'failed', text: `the namespace ${name} does not exist`, fix: `run kubectl create namespace ${name}` },
     ];
   });
-  return used.length === 0 ? [] : orPassed(findings, listed(used));
+  return used.length === 0 ? [] : findingsOrPassed(findings, formatDistinctNames(used));
 };
 
-function accessInWords(missing: readonly Access[]): string {
-  const byResource = indexed(missing, ({ resource, subresource }) => [
+function describePermissions(missing: readonly Permission[]): string {
+  const byResource = groupByKeys(missing, ({ resource, subresource }) => [
     [resource, subresource].filter(Boolean).join('/'),
   ]);
   const parts = [...byResource].map(
-    ([name, same]) => `${[...new Set(same.map(({ verb }) => verb))].join(' and ')} ${name}`,
+    ([name, permissions]) => `${[...new Set(permissions.map(({ verb }) => verb))].join(' and ')} ${name}`,
   );
   const [{ namespace }] = missing;
-  return `${listed(parts)} ${namespace === undefined ? 'in the whole cluster' : `in ${namespace}`}`;
+  return `${formatDistinctNames(parts)} ${namespace === undefined ? 'in the whole cluster' : `in ${namespace}`}`;
 }
 
-function fixFor({ namespace }: Access): string {
+function permissionFix({ namespace }: Permission): string {
   return namespace === undefined
     ? 'ask an administrator, or see docs/kubernetes-platforms.md#admin-of-one-namespace'
     : `ask for these RBAC permissions in ${namespace}`;
 }
 
-export const checkPermissions: Check = ({ inventory: { objects } }, { allowed, resources }) => {
-  if ('failure' in allowed) return [unknown('your permissions', allowed)];
-  const lacking = (needed: Access[]) => needed.filter((access) => !allowed.value.has(accessKey(access)));
-  const refused = lacking(objects.flatMap((object) => toApply(object, resources)));
-  const applying = [...indexed(refused, ({ namespace }) => [namespace ?? '']).values()].map((same): Finding => ({
-    outcome: 'failed',
-    text: `you may not ${accessInWords(same)}`,
-    fix: fixFor(same[0]),
-  }));
-  const granting = objects
-    .filter((role) => isRole(role) && lacking(toApply(role, resources)).length === 0)
-    .filter((role) => lacking(accessTo(role, resources, 'escalate')).length > 0)
+export const checkPermissions: PreflightCheck = ({ inventory: { objects } }, { allowed, resources }) => {
+  if ('failure' in allowed) return [unreadableFinding('your permissions', allowed)];
+  const missingPermissions = (needed: Permission[]) =>
+    needed.filter((access) => !allowed.value.has(permissionKey(access)));
+  const refused = missingPermissions(objects.flatMap((object) => permissionsToApply(object, resources)));
+  const applyFindings = [...groupByKeys(refused, ({ namespace }) => [namespace ?? '']).values()].map(
+    (permissions): Finding => ({
+      outcome: 'failed',
+      text: `you may not ${describePermissions(permissions)}`,
+      fix: permissionFix(permissions[0]),
+    }),
+  );
+  const grantFindings = objects
+    .filter((role) => isRole(role) && missingPermissions(permissionsToApply(role, resources)).length === 0)
+    .filter((role) => missingPermissions(permissionsOn(role, resources, 'escalate')).length > 0)
     .flatMap((role): Finding[] => {
-      const missing = lacking(grantedBy(role));
+      const missing = missingPermissions(permissionsGrantedBy(role));
       if (missing.length === 0) return [];
-      const text = `you may not grant what you may not do: ${accessInWords(missing)}`;
-      return [{ outcome: 'failed', text, objects: affecting(role), fix: fixFor(missing[0]) }];
+      const text = `you may not grant what you may not do: ${describePermissions(missing)}`;
+      return [{ outcome: 'failed', text, objects: objectReferences(role), fix: permissionFix(missing[0]) }];
     });
-  return orPassed([...applying, ...granting], 'you may apply all objects');
+  return findingsOrPassed([...applyFindings, ...grantFindings], 'you may apply all objects');
 };

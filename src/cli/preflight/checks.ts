@@ -1,18 +1,18 @@
 import { checkNamespaces, checkPermissions } from './access';
 import { checkKinds, checkOperators, checkVersion } from './api';
-import { Facts } from './collect';
-import { Check, Finding } from './finding';
+import { PreflightFacts } from './collect';
+import { PreflightCheck, Finding } from './finding';
 import { checkNodes, checkZones } from './nodes';
 import { checkPodSecurity } from './pod-security';
 import { checkQuotas } from './quotas';
 import { checkIssuers, checkSecrets } from './references';
 import { checkStorage } from './storage';
-import { Wanted } from './wanted';
+import { ManifestRequirements } from './wanted';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { labelOf } from '../../core/manifests/kube-object';
-import { indexed } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/once';
 
-const CHECKS: Readonly<Record<string, Check>> = {
+const CHECKS: Readonly<Record<string, PreflightCheck>> = {
   'version': checkVersion,
   'kinds': checkKinds,
   'operators': checkOperators,
@@ -27,29 +27,31 @@ const CHECKS: Readonly<Record<string, Check>> = {
   'issuers': checkIssuers,
 };
 
-export interface Result extends Finding {
+export interface PreflightResult extends Finding {
   readonly check: string;
 }
 
 /** Runs all checks. Findings that differ only in their objects are joined. */
-export function resultsOf(wanted: Wanted, facts: Facts): Result[] {
+export function runPreflightChecks(requirements: ManifestRequirements, facts: PreflightFacts): PreflightResult[] {
   return Object.entries(CHECKS).flatMap(([check, run]) =>
-    [...indexed(run(wanted, facts), ({ outcome, text }) => [`${outcome} ${text}`]).values()].map((same) => ({
-      check,
-      ...same[0],
-      objects: [...new Set(same.flatMap(({ objects = [] }) => objects))],
-    })),
+    [...groupByKeys(run(requirements, facts), ({ outcome, text }) => [`${outcome} ${text}`]).values()].map(
+      (duplicates) => ({
+        check,
+        ...duplicates[0],
+        objects: [...new Set(duplicates.flatMap(({ objects = [] }) => objects))],
+      }),
+    ),
   );
 }
 
-/** Returns what no request to the API server can show. */
-export function uncheckable({ inventory }: Wanted): string[] {
-  const existing = inventory.all('ConfigMap').filter((one) => labelOf(one, EXISTING_LABEL) === 'true');
+/** Returns the aspects of the manifests that can't be checked with requests to the API server. */
+export function uncheckedAspects({ inventory }: ManifestRequirements): string[] {
+  const existing = inventory.ofKind('ConfigMap').filter((one) => labelOf(one, EXISTING_LABEL) === 'true');
   return [
     'the keys and values in Secrets',
     'images',
     'admission webhooks',
-    ...(inventory.all('networking.k8s.io/NetworkPolicy').length > 0 ? ['whether NetworkPolicies are enforced'] : []),
+    ...(inventory.ofKind('networking.k8s.io/NetworkPolicy').length > 0 ? ['whether NetworkPolicies are enforced'] : []),
     ...existing.map(({ data }) => `the existing system ${data?.name} at ${data?.address}`),
   ];
 }

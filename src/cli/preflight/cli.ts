@@ -1,22 +1,22 @@
-import { Result, resultsOf, uncheckable } from './checks';
-import { collect, collectSite } from './collect';
+import { PreflightResult, runPreflightChecks, uncheckedAspects } from './checks';
+import { readPreflightFacts, readClusterFacts } from './collect';
 import { Outcome } from './finding';
-import { describe } from './platform';
-import { wantedBy } from './wanted';
-import { count } from '../../core/guarantees/words';
+import { suggestPlatform } from './platform';
+import { readRequirements } from './wanted';
+import { formatCount } from '../../core/guarantees/words';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { readInput } from '../../core/manifests/read/folder';
-import { readManifests, TEMPLATE } from '../../core/manifests/read/manifests';
-import { CLUSTER_OPTIONS, Host, targetOf, thisHost } from '../cluster/host';
+import { readManifests, TEMPLATE_NOTE } from '../../core/manifests/read/manifests';
+import { CLUSTER_OPTIONS, Host, resolveClusterTarget, processHost } from '../cluster/host';
 import { Kubectl } from '../cluster/kubectl';
-import { Answer } from '../command/answer';
+import { CommandResult } from '../command/answer';
 import { parseCommandLine, refuse } from '../command/arguments';
 import { isHelp } from '../command/help';
-import { joined, someOf } from '../command/lines';
+import { joinBlocks, formatShortList } from '../command/lines';
 import { textTable } from '../command/table';
 
 /** The version of the format of `--json`. It changes only if programs that read the former one would misread the new one. */
-const FORMAT = 1;
+const FORMAT_VERSION = 1;
 
 /** The text of `--help`. */
 export const usage = `cdk8s-data preflight [<manifests>...]
@@ -36,7 +36,7 @@ Without manifests, it prints the Platform of the cluster. It only reads, with yo
 Exit code: 0; 1 if a check fails; 2 if the command is wrong, a file cannot be read, or the cluster cannot be reached.
 `;
 
-const OUTCOME_WORDS: Readonly<Record<Outcome, string>> = {
+const OUTCOME_LABELS: Readonly<Record<Outcome, string>> = {
   passed: 'ok',
   warning: 'warning',
   unknown: 'unknown',
@@ -44,41 +44,41 @@ const OUTCOME_WORDS: Readonly<Record<Outcome, string>> = {
 };
 
 /** Runs the command `preflight` with its arguments. */
-export async function run(words: string[], host: Host = thisHost()): Promise<Answer> {
-  if (words.some(isHelp)) return { exitCode: 0, out: usage, err: '' };
-  const { options, positionals } = parseCommandLine('preflight', { ...CLUSTER_OPTIONS, strict: {}, json: {} }, words);
-  const target = targetOf(options);
-  const objects = positionals.length > 0 ? objectsIn([...new Set(positionals)]) : undefined;
+export async function run(args: string[], host: Host = processHost()): Promise<CommandResult> {
+  if (args.some(isHelp)) return { exitCode: 0, out: usage, err: '' };
+  const { options, positionals } = parseCommandLine('preflight', { ...CLUSTER_OPTIONS, strict: {}, json: {} }, args);
+  const target = resolveClusterTarget(options);
+  const objects = positionals.length > 0 ? readRenderedObjects([...new Set(positionals)]) : undefined;
   const kubectl = await Kubectl.open(host.kubectl, target);
   const { context } = kubectl;
-  const answer = (exitCode: number, fields: object, ...blocks: string[][]): Answer => {
-    const json = () => `${JSON.stringify({ format: FORMAT, context, ...fields }, undefined, 2)}\n`;
-    return { exitCode, out: options.json ? json() : joined(blocks), err: '' };
+  const answer = (exitCode: number, fields: object, ...blocks: string[][]): CommandResult => {
+    const json = () => `${JSON.stringify({ format: FORMAT_VERSION, context, ...fields }, undefined, 2)}\n`;
+    return { exitCode, out: options.json ? json() : joinBlocks(blocks), err: '' };
   };
-  const site = await collectSite(kubectl);
+  const cluster = await readClusterFacts(kubectl);
   if (!objects) {
-    const { line, remarks } = describe(site);
+    const { line, remarks } = suggestPlatform(cluster);
     return answer(0, { platform: line, remarks }, [
       ...[`context ${context}`, ...remarks].map((one) => `// ${one}`),
       line,
     ]);
   }
-  const wanted = wantedBy(objects, target.namespace ?? kubectl.namespace);
-  const results = resultsOf(wanted, await collect(kubectl, site, wanted));
+  const requirements = readRequirements(objects, target.namespace ?? kubectl.namespace);
+  const results = runPreflightChecks(requirements, await readPreflightFacts(kubectl, cluster, requirements));
   const passed = results.every(({ outcome }) => (options.strict ? outcome === 'passed' : outcome !== 'failed'));
-  const notChecked = uncheckable(wanted);
+  const notChecked = uncheckedAspects(requirements);
   return answer(
     passed ? 0 : 1,
     { passed, results, notChecked },
-    [`context ${context}, ${count(objects.length, 'object')}`],
+    [`context ${context}, ${formatCount(objects.length, 'object')}`],
     resultLines(results),
-    [`not checked: ${notChecked.join(', ')}`, conclusionOf(results, passed)],
+    [`not checked: ${notChecked.join(', ')}`, describeConclusion(results, passed)],
   );
 }
 
-function objectsIn(inputs: readonly string[]): KubeObject[] {
+function readRenderedObjects(inputs: readonly string[]): KubeObject[] {
   const { objects, notes } = readManifests(inputs.flatMap((input) => readInput(input, 'manifests')));
-  const template = notes.find(({ text }) => text === TEMPLATE);
+  const template = notes.find(({ text }) => text === TEMPLATE_NOTE);
   if (template || objects.length === 0) {
     const got = template ? `the template ${template.file}` : `no Kubernetes object in ${inputs.join(', ')}`;
     refuse(got, 'rendered manifests', 'run cdk8s synth or helm template first');
@@ -86,21 +86,21 @@ function objectsIn(inputs: readonly string[]): KubeObject[] {
   return objects;
 }
 
-function resultLines(results: readonly Result[]): string[] {
-  const rows = textTable(results.map(({ outcome, check }) => [OUTCOME_WORDS[outcome], check, '']));
+function resultLines(results: readonly PreflightResult[]): string[] {
+  const rows = textTable(results.map(({ outcome, check }) => [OUTCOME_LABELS[outcome], check, '']));
   return results.flatMap(({ text, objects = [], fix }, i) => [
     rows[i] + text,
-    ...(objects.length > 0 ? [`    in ${someOf(objects)}`] : []),
+    ...(objects.length > 0 ? [`    in ${formatShortList(objects)}`] : []),
     ...(fix === undefined ? [] : [`    -> ${fix}`]),
   ]);
 }
 
-function conclusionOf(results: readonly Result[], passed: boolean): string {
-  const number = (outcome: Outcome) => results.filter((result) => result.outcome === outcome).length;
+function describeConclusion(results: readonly PreflightResult[], passed: boolean): string {
+  const countOutcome = (outcome: Outcome) => results.filter((result) => result.outcome === outcome).length;
   const counts = [
-    ...(number('failed') > 0 ? [count(number('failed'), 'failure')] : []),
-    ...(number('warning') > 0 ? [count(number('warning'), 'warning')] : []),
-    ...(number('unknown') > 0 ? [`${number('unknown')} unknown`] : []),
+    ...(countOutcome('failed') > 0 ? [formatCount(countOutcome('failed'), 'failure')] : []),
+    ...(countOutcome('warning') > 0 ? [formatCount(countOutcome('warning'), 'warning')] : []),
+    ...(countOutcome('unknown') > 0 ? [`${countOutcome('unknown')} unknown`] : []),
   ].join(', ');
   if (!passed) return `failed: ${counts}`;
   return counts === '' ? 'passed' : `nothing failed, but there are doubts: ${counts}; --strict fails on them`;

@@ -2,60 +2,72 @@
  * Reads the facts for `preflight`. The number of calls depends on the namespaces and API groups of the manifests, not on the cluster's size.
  */
 
-import { Access, accessKey, neededAccess } from './access';
-import { Wanted } from './wanted';
+import { Permission, permissionKey, requiredPermissions } from './access';
+import { ManifestRequirements } from './wanted';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { Kubectl, Read } from '../cluster/kubectl';
+import { Kubectl, KubectlResult } from '../cluster/kubectl';
 import * as lists from '../cluster/lists';
-import { groupOfVersion, list, Resource, resourcesOf, servedVersions, valueOf } from '../cluster/lists';
+import {
+  groupOfVersion,
+  listObjects,
+  ApiResource,
+  listApiResources,
+  servedVersions,
+  valueOrUndefined,
+} from '../cluster/lists';
 
-type Objects = Read<KubeObject[]>;
+type ObjectsRead = KubectlResult<KubeObject[]>;
 
 const CERT_MANAGER = 'cert-manager.io/v1';
-const ISSUERS: Resource = { apiVersion: CERT_MANAGER, kind: 'Issuer', plural: 'issuers', isNamespaced: true };
-const CLUSTER_ISSUERS: Resource = { ...ISSUERS, kind: 'ClusterIssuer', plural: 'clusterissuers', isNamespaced: false };
+const ISSUERS: ApiResource = { apiVersion: CERT_MANAGER, kind: 'Issuer', plural: 'issuers', isNamespaced: true };
+const CLUSTER_ISSUERS: ApiResource = {
+  ...ISSUERS,
+  kind: 'ClusterIssuer',
+  plural: 'clusterissuers',
+  isNamespaced: false,
+};
 
 /** The facts that don't depend on manifests. */
-export interface Site {
+export interface ClusterFacts {
   /** `v1.34.2-gke.1500`. */
-  readonly version: Read<string>;
+  readonly version: KubectlResult<string>;
   /** The served versions of each API group. */
   readonly groups: ReadonlyMap<string, readonly string[]>;
-  readonly nodes: Objects;
-  readonly storageClasses: Objects;
+  readonly nodes: ObjectsRead;
+  readonly storageClasses: ObjectsRead;
 }
 
 export interface NamespaceFacts {
   /** The value is undefined if the namespace does not exist. */
-  readonly object: Read<KubeObject | undefined>;
-  readonly quotas: Objects;
-  readonly limitRanges: Objects;
-  readonly pods: Objects;
-  readonly claims: Objects;
-  readonly issuers: Objects;
-  readonly secretNames: Read<string[]>;
+  readonly object: KubectlResult<KubeObject | undefined>;
+  readonly quotas: ObjectsRead;
+  readonly limitRanges: ObjectsRead;
+  readonly pods: ObjectsRead;
+  readonly claims: ObjectsRead;
+  readonly issuers: ObjectsRead;
+  readonly secretNames: KubectlResult<string[]>;
 }
 
-export interface Facts extends Site {
+export interface PreflightFacts extends ClusterFacts {
   /** The kinds of each served API version that the manifests use. */
-  readonly resources: ReadonlyMap<string, Read<Resource[]>>;
+  readonly resources: ReadonlyMap<string, KubectlResult<ApiResource[]>>;
   readonly namespaces: ReadonlyMap<string, NamespaceFacts>;
-  readonly drivers: Objects;
-  /** Those of all namespaces. */
-  readonly deployments: Objects;
-  readonly pods: Objects;
-  readonly clusterIssuers: Objects;
+  readonly drivers: ObjectsRead;
+  /** The Deployments of all namespaces. */
+  readonly deployments: ObjectsRead;
+  readonly pods: ObjectsRead;
+  readonly clusterIssuers: ObjectsRead;
   readonly hasAutoscaler: boolean;
   /** The keys of the permissions that the user has, of those that the manifests need. */
-  readonly allowed: Read<ReadonlySet<string>>;
+  readonly allowed: KubectlResult<ReadonlySet<string>>;
 }
 
-export async function collectSite(kubectl: Kubectl): Promise<Site> {
+export async function readClusterFacts(kubectl: Kubectl): Promise<ClusterFacts> {
   const groups = await servedVersions(kubectl);
   const [version, nodes, storageClasses] = await Promise.all([
     kubectl.get('/version'),
-    list(kubectl, lists.NODES),
-    list(kubectl, lists.STORAGE_CLASSES),
+    listObjects(kubectl, lists.NODES),
+    listObjects(kubectl, lists.STORAGE_CLASSES),
   ]);
   return {
     groups,
@@ -65,49 +77,54 @@ export async function collectSite(kubectl: Kubectl): Promise<Site> {
   };
 }
 
-export async function collect(kubectl: Kubectl, site: Site, wanted: Wanted): Promise<Facts> {
-  const isServed = (apiVersion: string) => site.groups.get(groupOfVersion(apiVersion))?.includes(apiVersion) === true;
-  const ifServed = (resource: Resource, namespace?: string) =>
-    isServed(resource.apiVersion) ? list(kubectl, resource, { namespace }) : Promise.resolve({ value: [] });
-  const versions = [...new Set(wanted.inventory.objects.map(({ apiVersion }) => apiVersion))].filter(isServed);
+export async function readPreflightFacts(
+  kubectl: Kubectl,
+  cluster: ClusterFacts,
+  requirements: ManifestRequirements,
+): Promise<PreflightFacts> {
+  const isServed = (apiVersion: string) =>
+    cluster.groups.get(groupOfVersion(apiVersion))?.includes(apiVersion) === true;
+  const listIfServed = (resource: ApiResource, namespace?: string) =>
+    isServed(resource.apiVersion) ? listObjects(kubectl, resource, { namespace }) : Promise.resolve({ value: [] });
+  const versions = [...new Set(requirements.inventory.objects.map(({ apiVersion }) => apiVersion))].filter(isServed);
   const [resources, namespaces, drivers, deployments, pods, clusterIssuers, autoscaler] = await Promise.all([
-    mapped(versions, (apiVersion) => resourcesOf(kubectl, apiVersion)),
-    mapped(wanted.namespaces, (name) => collectNamespace(kubectl, name, ifServed(ISSUERS, name))),
-    list(kubectl, lists.CSI_DRIVERS),
-    list(kubectl, lists.DEPLOYMENTS),
-    list(kubectl, lists.PODS, { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' }),
-    ifServed(CLUSTER_ISSUERS),
+    readByKey(versions, (apiVersion) => listApiResources(kubectl, apiVersion)),
+    readByKey(requirements.namespaces, (name) => readNamespaceFacts(kubectl, name, listIfServed(ISSUERS, name))),
+    listObjects(kubectl, lists.CSI_DRIVERS),
+    listObjects(kubectl, lists.DEPLOYMENTS),
+    listObjects(kubectl, lists.PODS, { fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed' }),
+    listIfServed(CLUSTER_ISSUERS),
     kubectl.get('/api/v1/namespaces/kube-system/configmaps/cluster-autoscaler-status'),
   ]);
-  const hasAutoscaler = 'value' in autoscaler || site.groups.has('karpenter.sh');
-  const allowed = await review(kubectl, neededAccess(wanted, resources));
-  return { ...site, resources, namespaces, drivers, deployments, pods, clusterIssuers, hasAutoscaler, allowed };
+  const hasAutoscaler = 'value' in autoscaler || cluster.groups.has('karpenter.sh');
+  const allowed = await reviewPermissions(kubectl, requiredPermissions(requirements, resources));
+  return { ...cluster, resources, namespaces, drivers, deployments, pods, clusterIssuers, hasAutoscaler, allowed };
 }
 
-async function mapped<Value>(
+async function readByKey<Value>(
   keys: readonly string[],
   read: (key: string) => Promise<Value>,
 ): Promise<Map<string, Value>> {
   return new Map(await Promise.all(keys.map(async (key) => [key, await read(key)] as const)));
 }
 
-async function collectNamespace(
+async function readNamespaceFacts(
   kubectl: Kubectl,
   namespace: string,
-  issuers: Promise<Objects>,
+  issuers: Promise<ObjectsRead>,
 ): Promise<NamespaceFacts> {
   const [object, quotas, limitRanges, pods, claims, secrets] = await Promise.all([
     kubectl.get(`/api/v1/namespaces/${encodeURIComponent(namespace)}`),
-    list(kubectl, lists.QUOTAS, { namespace }),
-    list(kubectl, lists.LIMIT_RANGES, { namespace }),
-    list(kubectl, lists.PODS, { namespace }),
-    list(kubectl, lists.CLAIMS, { namespace }),
+    listObjects(kubectl, lists.QUOTAS, { namespace }),
+    listObjects(kubectl, lists.LIMIT_RANGES, { namespace }),
+    listObjects(kubectl, lists.PODS, { namespace }),
+    listObjects(kubectl, lists.CLAIMS, { namespace }),
     // the server prints this table, which has no values; `--output=name` would fetch them
     kubectl.request(['get', 'secrets', `--namespace=${namespace}`, '--no-headers']),
   ]);
   const isMissing = 'failure' in object && object.failure.includes('(NotFound)');
   return {
-    object: isMissing ? { value: undefined } : (object as Read<KubeObject>),
+    object: isMissing ? { value: undefined } : (object as KubectlResult<KubeObject>),
     quotas,
     limitRanges,
     pods,
@@ -117,9 +134,12 @@ async function collectNamespace(
   };
 }
 
-/** Asks as `kubectl auth can-i` does, but for all permissions with one call. The API server stores no review. */
-async function review(kubectl: Kubectl, needed: readonly Access[]): Promise<Read<ReadonlySet<string>>> {
-  const distinct = [...new Map(needed.map((access) => [accessKey(access), access]))];
+/** Returns the keys of the permissions that the user has. It works like `kubectl auth can-i`, but for all permissions in one call. The API server stores no review. */
+async function reviewPermissions(
+  kubectl: Kubectl,
+  needed: readonly Permission[],
+): Promise<KubectlResult<ReadonlySet<string>>> {
+  const distinct = [...new Map(needed.map((access) => [permissionKey(access), access]))];
   if (distinct.length === 0) return { value: new Set() };
   const items = distinct.map(([, resourceAttributes]) => ({
     apiVersion: 'authorization.k8s.io/v1',
@@ -128,7 +148,7 @@ async function review(kubectl: Kubectl, needed: readonly Access[]): Promise<Read
   }));
   const args = ['create', '--filename=-', '--validate=false', '--output=jsonpath={.status.allowed}{"\\n"}'];
   const answer = await kubectl.request(args, JSON.stringify({ apiVersion: 'v1', kind: 'List', items }));
-  const verdicts = valueOf(answer)?.match(/true|false/g) ?? [];
+  const verdicts = valueOrUndefined(answer)?.match(/true|false/g) ?? [];
   if ('failure' in answer) return answer;
   if (verdicts.length !== distinct.length) return { failure: 'kubectl has not answered each review' };
   return { value: new Set(distinct.filter((_, i) => verdicts[i] === 'true').map(([key]) => key)) };

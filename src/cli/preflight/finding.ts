@@ -1,7 +1,7 @@
-import type { Facts } from './collect';
-import type { Wanted } from './wanted';
-import { KubeObject, nameOf } from '../../core/manifests/kube-object';
-import { someOf } from '../command/lines';
+import type { PreflightFacts } from './collect';
+import type { ManifestRequirements } from './wanted';
+import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { formatShortList } from '../command/lines';
 
 /** `warning`: it may work, for example after an autoscaler has added nodes. `unknown`: the facts could not be read. */
 export type Outcome = 'passed' | 'warning' | 'unknown' | 'failed';
@@ -15,23 +15,23 @@ export interface Finding {
   readonly fix?: string;
 }
 
-/** Returns nothing if the manifests give no reason for the check. */
-export type Check = (wanted: Wanted, facts: Facts) => Finding[];
+/** Compares the manifests with the cluster. Returns no finding if the check doesn't apply to the manifests. */
+export type PreflightCheck = (requirements: ManifestRequirements, facts: PreflightFacts) => Finding[];
 
-export function unknown(what: string, { failure }: { readonly failure: string }): Finding {
-  return { outcome: 'unknown', text: `${what} can't be read: ${failure}` };
+export function unreadableFinding(subject: string, { failure }: { readonly failure: string }): Finding {
+  return { outcome: 'unknown', text: `${subject} can't be read: ${failure}` };
 }
 
 /** Returns the findings, or else one that says what has passed. */
-export function orPassed(findings: Finding[], text: string): Finding[] {
+export function findingsOrPassed(findings: Finding[], text: string): Finding[] {
   return findings.length > 0 ? findings : [{ outcome: 'passed', text }];
 }
 
-export function affecting(...objects: readonly KubeObject[]): string[] {
-  return objects.map((object) => `${object.kind}/${nameOf(object).name}`);
+export function objectReferences(...objects: readonly KubeObject[]): string[] {
+  return objects.map((object) => `${object.kind}/${objectNameOf(object).name}`);
 }
 
 /** Returns each name once, in a short list. */
-export function listed(names: Iterable<string>): string {
-  return someOf([...new Set(names)].sort(), 6);
+export function formatDistinctNames(names: Iterable<string>): string {
+  return formatShortList([...new Set(names)].sort(), 6);
 }

@@ -3,12 +3,19 @@
  * Source: https://kubernetes.io/docs/concepts/security/pod-security-standards/
  */
 
-import { affecting, Check, Finding, listed, orPassed, unknown } from './finding';
-import { containersOf } from './wanted';
-import { labelOf, nameOf } from '../../core/manifests/kube-object';
-import { at, Fields, mapOf, mapsOf } from '../../core/manifests/value';
+import {
+  objectReferences,
+  PreflightCheck,
+  Finding,
+  formatDistinctNames,
+  findingsOrPassed,
+  unreadableFinding,
+} from './finding';
+import { initAndMainContainers } from './wanted';
+import { labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { at, Fields, asMap, asMaps } from '../../core/manifests/value';
 
-const ENFORCE = 'pod-security.kubernetes.io/enforce';
+const ENFORCE_LABEL = 'pod-security.kubernetes.io/enforce';
 
 const BASELINE_CAPABILITIES =
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(
@@ -24,17 +31,20 @@ function capabilities(context: Fields, change: 'add' | 'drop'): string[] {
   return [at(context, 'capabilities', change) ?? []].flat();
 }
 
-function addsBeyond(allowed: readonly string[]): Control[1] {
+function addsCapabilitiesBeyond(allowed: readonly string[]): Control[1] {
   return (_, contexts) =>
     contexts.some((context) => capabilities(context, 'add').some((name) => !allowed.includes(name)));
 }
 
-const BASELINE: readonly Control[] = [
+const BASELINE_CONTROLS: readonly Control[] = [
   ['host namespaces', (pod) => Boolean(pod.hostNetwork || pod.hostPID || pod.hostIPC)],
   ['a privileged container', (_, contexts) => contexts.some(({ privileged }) => privileged)],
-  ['added capabilities', addsBeyond(BASELINE_CAPABILITIES)],
-  ['a hostPath volume', (pod) => mapsOf(pod.volumes).some(({ hostPath }) => hostPath)],
-  ['a hostPort', (pod) => containersOf(pod).some(({ ports }) => mapsOf(ports).some(({ hostPort }) => hostPort))],
+  ['added capabilities', addsCapabilitiesBeyond(BASELINE_CAPABILITIES)],
+  ['a hostPath volume', (pod) => asMaps(pod.volumes).some(({ hostPath }) => hostPath)],
+  [
+    'a hostPort',
+    (pod) => initAndMainContainers(pod).some(({ ports }) => asMaps(ports).some(({ hostPort }) => hostPort)),
+  ],
   [
     'an Unconfined profile',
     (_, contexts) =>
@@ -42,13 +52,13 @@ const BASELINE: readonly Control[] = [
   ],
 ];
 
-const RESTRICTED: readonly Control[] = [
-  ...BASELINE,
-  ['added capabilities', addsBeyond(['NET_BIND_SERVICE'])],
+const RESTRICTED_CONTROLS: readonly Control[] = [
+  ...BASELINE_CONTROLS,
+  ['added capabilities', addsCapabilitiesBeyond(['NET_BIND_SERVICE'])],
   [
     'other volume types',
     (pod) =>
-      mapsOf(pod.volumes).some((one) =>
+      asMaps(pod.volumes).some((one) =>
         Object.keys(one).some((key) => key !== 'name' && !RESTRICTED_VOLUMES.includes(key)),
       ),
   ],
@@ -64,27 +74,27 @@ const RESTRICTED: readonly Control[] = [
   ],
 ];
 
-const LEVELS = new Map([
-  ['baseline', BASELINE],
-  ['restricted', RESTRICTED],
+const CONTROLS_BY_LEVEL = new Map([
+  ['baseline', BASELINE_CONTROLS],
+  ['restricted', RESTRICTED_CONTROLS],
 ]);
 
 function violationsOf(pod: Fields, controls: readonly Control[]): string[] {
-  const contexts = containersOf(pod).map((container) => ({
-    ...mapOf(pod.securityContext),
-    ...mapOf(container.securityContext),
+  const contexts = initAndMainContainers(pod).map((container) => ({
+    ...asMap(pod.securityContext),
+    ...asMap(container.securityContext),
   }));
   return controls.filter(([, isViolated]) => isViolated(pod, contexts)).map(([violation]) => violation);
 }
 
-export const checkPodSecurity: Check = ({ podSets, inventory }, facts) => {
+export const checkPodSecurity: PreflightCheck = ({ podSets, inventory }, facts) => {
   const enforced: string[] = [];
   const findings = [...new Set(podSets.map(({ namespace }) => namespace))].flatMap((namespace): Finding[] => {
     const { object } = facts.namespaces.get(namespace)!;
-    if ('failure' in object) return [unknown(`the labels of the namespace ${namespace}`, object)];
-    const declared = inventory.all('Namespace').find((one) => nameOf(one).name === namespace);
-    const level = labelOf(declared, ENFORCE) ?? labelOf(object.value, ENFORCE) ?? '';
-    const controls = LEVELS.get(level);
+    if ('failure' in object) return [unreadableFinding(`the labels of the namespace ${namespace}`, object)];
+    const declared = inventory.ofKind('Namespace').find((one) => objectNameOf(one).name === namespace);
+    const level = labelOf(declared, ENFORCE_LABEL) ?? labelOf(object.value, ENFORCE_LABEL) ?? '';
+    const controls = CONTROLS_BY_LEVEL.get(level);
     if (!controls) return [];
     enforced.push(`${level} in ${namespace}`);
     return podSets
@@ -92,12 +102,12 @@ export const checkPodSecurity: Check = ({ podSets, inventory }, facts) => {
       .flatMap(({ source, spec }): Finding[] => {
         const violations = violationsOf(spec, controls);
         if (violations.length === 0) return [];
-        const text = `${namespace} enforces the level ${level}, which refuses pods with ${listed(violations)}`;
+        const text = `${namespace} enforces the level ${level}, which refuses pods with ${formatDistinctNames(violations)}`;
         const fix = 'call PodSecurity.restrict() for your own workloads, or lower the level of the namespace';
-        return [{ outcome: 'failed', text, objects: affecting(source), fix }];
+        return [{ outcome: 'failed', text, objects: objectReferences(source), fix }];
       });
   });
   return podSets.length === 0
     ? []
-    : orPassed(findings, enforced.length > 0 ? listed(enforced) : 'no namespace has a level');
+    : findingsOrPassed(findings, enforced.length > 0 ? formatDistinctNames(enforced) : 'no namespace has a level');
 };

@@ -3,17 +3,24 @@
  * Source: https://kubernetes.io/docs/concepts/storage/storage-classes/
  */
 
-import type { Facts } from './collect';
-import { affecting, Check, Finding, listed, orPassed, unknown } from './finding';
-import { Wanted } from './wanted';
-import { annotationOf, KubeObject, nameOf } from '../../core/manifests/kube-object';
-import { indexed } from '../../core/manifests/once';
-import { Fields, mapOf } from '../../core/manifests/value';
-import { valueOf } from '../cluster/lists';
-import { isZoneKey, valuesOf } from '../survives/judge/rules';
+import type { PreflightFacts } from './collect';
+import {
+  objectReferences,
+  PreflightCheck,
+  Finding,
+  formatDistinctNames,
+  findingsOrPassed,
+  unreadableFinding,
+} from './finding';
+import { ManifestRequirements } from './wanted';
+import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { groupByKeys } from '../../core/manifests/once';
+import { Fields, asMap } from '../../core/manifests/value';
+import { valueOrUndefined } from '../cluster/lists';
+import { isZoneKey, permittedLabelValues } from '../survives/judge/rules';
 
 /** The drivers to which Kubernetes passes the claims of its former built-in provisioners. */
-const MIGRATED: Readonly<Record<string, string>> = {
+const CSI_MIGRATION_DRIVERS: Readonly<Record<string, string>> = {
   'kubernetes.io/aws-ebs': 'ebs.csi.aws.com',
   'kubernetes.io/azure-disk': 'disk.csi.azure.com',
   'kubernetes.io/azure-file': 'file.csi.azure.com',
@@ -27,52 +34,55 @@ interface Claim {
   readonly isZoned: boolean;
 }
 
-export function defaultClassIn(classes: readonly KubeObject[]): KubeObject | undefined {
+export function findDefaultStorageClass(classes: readonly KubeObject[]): KubeObject | undefined {
   return classes.find((one) => annotationOf(one, 'storageclass.kubernetes.io/is-default-class') === 'true');
 }
 
 /** A claim that names its volume, or the class '', is not provisioned. */
-function claimsOf({ podSets, inventory }: Wanted): Claim[] {
-  const ofPods = podSets.flatMap(({ source, spec: pod, claims }) =>
-    claims.map((spec) => ({ source, spec, isZoned: valuesOf(pod, isZoneKey) !== undefined })),
+function claimsToProvision({ podSets, inventory }: ManifestRequirements): Claim[] {
+  const podClaims = podSets.flatMap(({ source, spec: pod, claims }) =>
+    claims.map((spec) => ({ source, spec, isZoned: permittedLabelValues(pod, isZoneKey) !== undefined })),
   );
-  const alone = inventory
-    .all('PersistentVolumeClaim')
-    .map((source) => ({ source, spec: mapOf(source.spec), isZoned: false }));
-  return [...ofPods, ...alone].filter(({ spec }) => spec.storageClassName !== '' && spec.volumeName === undefined);
+  const standaloneClaims = inventory
+    .ofKind('PersistentVolumeClaim')
+    .map((source) => ({ source, spec: asMap(source.spec), isZoned: false }));
+  return [...podClaims, ...standaloneClaims].filter(
+    ({ spec }) => spec.storageClassName !== '' && spec.volumeName === undefined,
+  );
 }
 
-export const checkStorage: Check = (wanted, facts) => {
-  const claims = claimsOf(wanted);
+export const checkStorage: PreflightCheck = (requirements, facts) => {
+  const claims = claimsToProvision(requirements);
   if (claims.length === 0) return [];
-  if ('failure' in facts.storageClasses) return [unknown('the StorageClasses', facts.storageClasses)];
-  const classes = [...wanted.inventory.all('storage.k8s.io/StorageClass'), ...facts.storageClasses.value];
-  const names = classes.map((one) => nameOf(one).name);
-  const byDefault = defaultClassIn(classes);
-  const byClass = indexed(claims, ({ spec }) => [
-    String(spec.storageClassName ?? (byDefault ? nameOf(byDefault).name : '')),
+  if ('failure' in facts.storageClasses) return [unreadableFinding('the StorageClasses', facts.storageClasses)];
+  const classes = [...requirements.inventory.ofKind('storage.k8s.io/StorageClass'), ...facts.storageClasses.value];
+  const names = classes.map((one) => objectNameOf(one).name);
+  const defaultClass = findDefaultStorageClass(classes);
+  const byClass = groupByKeys(claims, ({ spec }) => [
+    String(spec.storageClassName ?? (defaultClass ? objectNameOf(defaultClass).name : '')),
   ]);
-  const findings = [...byClass].flatMap(([name, same]): Finding[] => {
-    const objects = affecting(...same.map(({ source }) => source));
-    const found = classes[names.indexOf(name)];
-    if (found) return classFindings(found, same, facts).map((finding) => ({ ...finding, objects }));
+  const findings = [...byClass].flatMap(([name, classClaims]): Finding[] => {
+    const objects = objectReferences(...classClaims.map(({ source }) => source));
+    const storageClass = classes[names.indexOf(name)];
+    if (storageClass)
+      return classFindings(storageClass, classClaims, facts).map((finding) => ({ ...finding, objects }));
     const text = name === '' ? 'no StorageClass is the default' : `the StorageClass ${name} does not exist`;
     const fix =
       names.length === 0
         ? 'install a storage driver with a StorageClass'
-        : `write one of ${listed(names)} as storageClass of the platform or of DataStorage.persistent()`;
+        : `write one of ${formatDistinctNames(names)} as storageClass of the platform or of DataStorage.persistent()`;
     return [{ outcome: 'failed', text, objects, fix }];
   });
-  return orPassed(findings, listed(byClass.keys()));
+  return findingsOrPassed(findings, formatDistinctNames(byClass.keys()));
 };
 
-function classFindings(storageClass: KubeObject, claims: readonly Claim[], { drivers }: Facts): Finding[] {
-  const { name } = nameOf(storageClass);
+function classFindings(storageClass: KubeObject, claims: readonly Claim[], { drivers }: PreflightFacts): Finding[] {
+  const { name } = objectNameOf(storageClass);
   const findings: Finding[] = [];
   const provisioner = String(storageClass.provisioner);
-  const driver = Object.hasOwn(MIGRATED, provisioner) ? MIGRATED[provisioner] : provisioner;
+  const driver = Object.hasOwn(CSI_MIGRATION_DRIVERS, provisioner) ? CSI_MIGRATION_DRIVERS[provisioner] : provisioner;
   // other provisioners, such as local-path, register no driver
-  if (/\bcsi\b/.test(driver) && valueOf(drivers)?.every((one) => nameOf(one).name !== driver)) {
+  if (/\bcsi\b/.test(driver) && valueOrUndefined(drivers)?.every((one) => objectNameOf(one).name !== driver)) {
     const text = `the StorageClass ${name} needs the driver ${driver}, for which there is no CSIDriver`;
     findings.push({ outcome: 'warning', text, fix: 'install the driver, or write another storageClass' });
   }

@@ -7,8 +7,8 @@
 import { readFileSync, realpathSync } from 'fs';
 import { join, resolve, sep } from 'path';
 import { Obstacle } from './model';
-import { decode } from '../../core/manifests/read/encoding';
-import { statusOf } from '../../core/manifests/read/folder';
+import { decodeLikeKubectl } from '../../core/manifests/read/encoding';
+import { tryStat } from '../../core/manifests/read/folder';
 import { readYaml } from '../../core/manifests/read/yaml';
 import { at, isMap } from '../../core/manifests/value';
 
@@ -27,14 +27,14 @@ export interface Kustomization {
   readonly others: readonly string[];
   readonly obstacle?: Obstacle;
   /** Whether it has a mistake, so that it may name further files. */
-  readonly isDoubtful: boolean;
+  readonly hasYamlProblem: boolean;
 }
 
-const RESOURCES = ['resources', 'bases', 'components'];
-const PLUGINS = ['generators', 'transformers', 'validators'];
-const CHARTS = ['helmcharts', 'helmchartinflationgenerator'];
+const RESOURCE_KEYS = ['resources', 'bases', 'components'];
+const PLUGIN_KEYS = ['generators', 'transformers', 'validators'];
+const CHART_KEYS = ['helmcharts', 'helmchartinflationgenerator'];
 /** The keys with files, at any depth of a kustomization or of the configuration of a built-in plugin. */
-const FILES = [
+const FILE_KEYS = [
   'path',
   'paths',
   'files',
@@ -47,41 +47,41 @@ const FILES = [
   'targetfilepath',
 ];
 /** Maps with the user's own keys. */
-const FREE = ['annotations', 'commonannotations', 'labels', 'commonlabels'];
+const FREE_FORM_KEYS = ['annotations', 'commonannotations', 'labels', 'commonlabels'];
 
 const REMOTE = /^(git::|[a-z][\w+.-]*:\/|https?:|[a-z][\w-]*@|github\.com[/:])/i;
-const BY_HAND = 'render it yourself, and name the output instead';
+const RENDER_MANUALLY = 'render it yourself, and name the output instead';
 
 /** Returns the kustomization of a folder, if it has one. */
 export function readKustomization(folder: string): Kustomization | undefined {
-  const file = KUSTOMIZATION_NAMES.map((name) => join(folder, name)).find((path) => statusOf(path)?.isFile());
-  return file === undefined ? undefined : new References(folder).of(file);
+  const file = KUSTOMIZATION_NAMES.map((name) => join(folder, name)).find((path) => tryStat(path)?.isFile());
+  return file === undefined ? undefined : new KustomizationReader(folder).read(file);
 }
 
-class References {
+class KustomizationReader {
   private readonly folders: string[] = [];
   private readonly resources: string[] = [];
   private readonly others: string[] = [];
   private obstacle?: Obstacle;
-  private isDoubtful = false;
+  private hasYamlProblem = false;
 
   public constructor(private readonly folder: string) {}
 
-  public of(file: string): Kustomization {
-    const documents = this.documentsIn(textOf(file));
-    for (const [key, value] of documents.flatMap(entriesOf)) {
+  public read(file: string): Kustomization {
+    const documents = this.parseDocuments(readTextFile(file));
+    for (const [key, value] of documents.flatMap(lowerCaseEntries)) {
       const names = [value].flat().filter((name) => typeof name === 'string');
-      if (RESOURCES.includes(key)) {
+      if (RESOURCE_KEYS.includes(key)) {
         names.forEach((name) => this.addResource(name));
-      } else if (PLUGINS.includes(key)) {
+      } else if (PLUGIN_KEYS.includes(key)) {
         names.forEach((name) => this.addPlugin(name));
-      } else if (CHARTS.includes(key) && [value ?? []].flat().length > 0) {
-        this.refuse('it inflates a Helm chart, which kustomize may download');
+      } else if (CHART_KEYS.includes(key) && [value ?? []].flat().length > 0) {
+        this.recordObstacle('it inflates a Helm chart, which kustomize may download');
       } else {
         this.addFiles(key, value);
       }
     }
-    const { folder, folders, resources, others, obstacle, isDoubtful } = this;
+    const { folder, folders, resources, others, obstacle, hasYamlProblem } = this;
     return {
       folder,
       file,
@@ -90,62 +90,67 @@ class References {
       resources,
       others,
       obstacle,
-      isDoubtful,
+      hasYamlProblem,
     };
   }
 
-  private refuse(reason: string, next: string = BY_HAND): void {
-    this.obstacle ??= { reason, next };
+  private recordObstacle(reason: string, remedy: string = RENDER_MANUALLY): void {
+    this.obstacle ??= { reason, next: remedy };
   }
 
-  /** Another parser may read a doubtful file differently, and find a URL in it. */
-  private documentsIn(text: string): unknown[] {
+  /** Any YAML problem is an obstacle, because kustomize's parser may read such a file differently and find a URL in it. */
+  private parseDocuments(text: string): unknown[] {
     const documents = readYaml(text);
     const [problem] = documents.flatMap(({ error, remarks }) => error ?? remarks);
-    this.isDoubtful ||= problem !== undefined;
-    if (problem) this.refuse(`line ${problem.line} has a mistake: ${problem.text}`, 'correct it');
+    this.hasYamlProblem ||= problem !== undefined;
+    if (problem) this.recordObstacle(`line ${problem.line} has a mistake: ${problem.text}`, 'correct it');
     return documents.map(({ value }) => value);
   }
 
   /** Returns the path of a local file or folder. */
-  private local(name: string): string | undefined {
+  private resolveLocalPath(name: string): string | undefined {
     if (REMOTE.test(name.trim())) {
-      this.refuse(`it downloads ${name.replace(/\/\/[^/@]*@/, '//')}`, `copy that into the repository, or ${BY_HAND}`);
+      this.recordObstacle(
+        `it downloads ${name.replace(/\/\/[^/@]*@/, '//')}`,
+        `copy that into the repository, or ${RENDER_MANUALLY}`,
+      );
       return undefined;
     }
     const path = resolve(this.folder, name);
-    const real = statusOf(path) && realpathSync(path);
+    const real = tryStat(path) && realpathSync(path);
     // .git/config may have the token of a pipeline
-    if (real?.split(sep).includes('.git')) this.refuse(`it reads ${name}, a file of git`);
+    if (real?.split(sep).includes('.git')) this.recordObstacle(`it reads ${name}, a file of git`);
     else return real;
     return undefined;
   }
 
   private addResource(name: string): void {
-    const path = this.local(name);
-    if (path === undefined) this.refuse(`it names ${name}, which does not exist`, 'add it, or correct the name');
-    else (statusOf(path)?.isDirectory() ? this.folders : this.resources).push(path);
+    const path = this.resolveLocalPath(name);
+    if (path === undefined)
+      this.recordObstacle(`it names ${name}, which does not exist`, 'add it, or correct the name');
+    else (tryStat(path)?.isDirectory() ? this.folders : this.resources).push(path);
   }
 
   private addFiles(key: string, value: unknown): void {
-    if (FREE.includes(key)) return;
+    if (FREE_FORM_KEYS.includes(key)) return;
     for (const item of [value].flat()) {
-      for (const [inner, part] of entriesOf(item)) this.addFiles(inner, part);
-      if (typeof item !== 'string' || !FILES.includes(key)) continue;
-      const path = this.local(key === 'files' ? item.replace(/^[^=]*=/, '') : item);
-      if (path !== undefined && statusOf(path)?.isFile()) this.others.push(path);
+      for (const [inner, part] of lowerCaseEntries(item)) this.addFiles(inner, part);
+      if (typeof item !== 'string' || !FILE_KEYS.includes(key)) continue;
+      const path = this.resolveLocalPath(key === 'files' ? item.replace(/^[^=]*=/, '') : item);
+      if (path !== undefined && tryStat(path)?.isFile()) this.others.push(path);
     }
   }
 
   /** The configuration of a plugin is a file, or is written in place. */
   private addPlugin(name: string): void {
-    const path = this.local(name);
-    if (path !== undefined && !statusOf(path)?.isFile()) return this.refuse(`it builds its plugins from ${name}`);
+    const path = this.resolveLocalPath(name);
+    if (path !== undefined && !tryStat(path)?.isFile())
+      return this.recordObstacle(`it builds its plugins from ${name}`);
     if (path !== undefined) this.others.push(path);
-    for (const plugin of this.documentsIn(path === undefined ? name : textOf(path))) {
+    for (const plugin of this.parseDocuments(path === undefined ? name : readTextFile(path))) {
       const kind = at(plugin, 'kind');
       if (at(plugin, 'apiVersion') !== 'builtin' || typeof kind !== 'string' || /helm/i.test(kind)) {
-        this.refuse(`it runs the plugin ${typeof kind === 'string' ? kind : name}`);
+        this.recordObstacle(`it runs the plugin ${typeof kind === 'string' ? kind : name}`);
       }
       this.addFiles('', plugin);
     }
@@ -153,10 +158,10 @@ class References {
 }
 
 /** kustomize accepts keys in any case. */
-function entriesOf(value: unknown): [string, unknown][] {
+function lowerCaseEntries(value: unknown): [string, unknown][] {
   return isMap(value) ? Object.entries(value).map(([key, inner]) => [key.toUpperCase().toLowerCase(), inner]) : [];
 }
 
-export function textOf(file: string): string {
-  return decode(readFileSync(file)).text;
+export function readTextFile(file: string): string {
+  return decodeLikeKubectl(readFileSync(file)).text;
 }

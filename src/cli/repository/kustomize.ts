@@ -4,45 +4,54 @@
 
 import { realpathSync } from 'fs';
 import { basename, dirname, join, relative, sep } from 'path';
-import { Kustomization, readKustomization, textOf } from './kustomization';
-import { Obstacle, STAGE } from './model';
+import { Kustomization, readKustomization, readTextFile } from './kustomization';
+import { Obstacle, STAGE_FOLDER } from './model';
 import { Origin, setOrigins } from './places';
-import { Rendering } from './rendering';
-import { hashOf, installed, Output, runTool } from './tools';
-import { KubeObject, nameOf } from '../../core/manifests/kube-object';
-import { indexed } from '../../core/manifests/once';
+import { RenderCollector } from './rendering';
+import { hashTexts, findExecutable, ToolOutput, runTool } from './tools';
+import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { groupByKeys } from '../../core/manifests/once';
 import { readYaml } from '../../core/manifests/read/yaml';
 import { at } from '../../core/manifests/value';
-import { progress } from '../command/progress';
+import { reportProgress } from '../command/progress';
 
 /** Renders each kustomization that no other one includes. The bases of one that can't be rendered are rendered instead. */
-export function renderKustomizations(files: readonly string[], tree: Tree, rendering: Rendering): void {
+export function renderKustomizations(
+  files: readonly string[],
+  tree: KustomizationTree,
+  rendering: RenderCollector,
+): void {
   const names = new Map(files.map((file) => [realpathSync(dirname(file)), dirname(file)]));
   const included = new Set<Kustomization>();
-  const ordered = tree.ordered([...names.keys()]).filter(({ folder }) => names.has(folder));
+  const ordered = tree.inInclusionOrder([...names.keys()]).filter(({ folder }) => names.has(folder));
   ordered.forEach((kustomization, i) => {
-    progress('rendering kustomization', i, ordered.length);
+    reportProgress('rendering kustomization', i, ordered.length);
     const name = names.get(kustomization.folder) as string;
     if (included.has(kustomization) && !isStage(kustomization) && !rendering.options.wanted?.has(name)) return;
-    const parts = tree.ordered([kustomization.folder]);
+    const parts = tree.inInclusionOrder([kustomization.folder]);
     rendering.claim(parts.flatMap(({ file, others }) => [file, ...others]));
-    if (render(name, parts, tree, rendering)) {
+    if (renderKustomization(name, parts, tree, rendering)) {
       for (const part of parts) included.add(part);
       rendering.claim(parts.flatMap(({ resources }) => resources));
     }
   });
 }
 
-/** An environment may also be the base of another one. */
+/** Whether the folder looks like a stage, such as `prod`. A stage is rendered even if it is also the base of another one. */
 function isStage({ folder, isComponent }: Kustomization): boolean {
-  return !isComponent && (STAGE.test(basename(folder)) || basename(dirname(folder)) === 'overlays');
+  return !isComponent && (STAGE_FOLDER.test(basename(folder)) || basename(dirname(folder)) === 'overlays');
 }
 
-function render(name: string, parts: readonly Kustomization[], tree: Tree, rendering: Rendering): boolean {
+function renderKustomization(
+  name: string,
+  parts: readonly Kustomization[],
+  tree: KustomizationTree,
+  rendering: RenderCollector,
+): boolean {
   const [{ folder, file, isComponent }] = parts;
-  const shown = (path: string) => join(name, relative(folder, path));
-  const content = contentOf(parts, tree);
-  const unit = { name, file: shown(file), content };
+  const displayPath = (path: string) => join(name, relative(folder, path));
+  const contentHash = hashKustomizations(parts, tree);
+  const unit = { name, file: displayPath(file), content: contentHash };
   if (isComponent) return rendering.skip(unit, 'a component that no rendered kustomization includes');
   const blocked = parts.find(({ obstacle }) => obstacle);
   if (blocked) {
@@ -53,63 +62,66 @@ function render(name: string, parts: readonly Kustomization[], tree: Tree, rende
       next,
     );
   }
-  if (!installed('kustomize') && !installed('kubectl')) {
+  if (!findExecutable('kustomize') && !findExecutable('kubectl')) {
     return rendering.skip(unit, 'the kustomization is not rendered', 'install kustomize or kubectl');
   }
-  const output = rendering.outputs.of(content, () => runKustomize(folder));
-  const written = rendering.add(unit, output, 'kustomize', 'correct it, so that kustomize build succeeds');
-  if (!written) return false;
-  addOrigins(
-    written.map(({ object }) => object),
+  const output = rendering.outputs.getOrRender(contentHash, () => runKustomize(folder));
+  const parsed = rendering.add(unit, output, 'kustomize', 'correct it, so that kustomize build succeeds');
+  if (!parsed) return false;
+  addKustomizeOrigins(
+    parsed.map(({ object }) => object),
     parts,
     [],
     tree,
-    shown,
+    displayPath,
   );
   return true;
 }
 
 /** Returns the hash of all files of a kustomization and of those that it includes. */
-export function contentOf(parts: readonly Kustomization[], tree: Tree): string {
+export function hashKustomizations(parts: readonly Kustomization[], tree: KustomizationTree): string {
   const paths = parts.flatMap((part) => [part.file, ...part.resources, ...part.others]);
-  return hashOf(...paths.flatMap((path) => [relative(parts[0].folder, path), tree.hashOf(path)]));
+  return hashTexts(...paths.flatMap((path) => [relative(parts[0].folder, path), tree.fileHash(path)]));
 }
 
-export function runKustomize(folder: string, flags: readonly string[] = []): Output {
-  const [kustomize, kubectl] = ['kustomize', 'kubectl'].map((name) => installed(name));
+export function runKustomize(folder: string, flags: readonly string[] = []): ToolOutput {
+  const [kustomize, kubectl] = ['kustomize', 'kubectl'].map((name) => findExecutable(name));
   const program = kustomize ?? kubectl;
   if (program === undefined) return { error: 'it is not installed' };
   const result = runTool(program, [kustomize ? 'build' : 'kustomize', folder, ...flags]);
   return 'error' in result ? { error: result.error.replaceAll(`${folder}/`, '') } : result;
 }
 
-/** `plain`: resources that no part names. `shown` returns the path of a file for the output. */
-export function addOrigins(
+/** Records the source files of rendered objects. `plainFiles`: resources that no kustomization lists. `displayPath` returns the path of a file for the output. */
+export function addKustomizeOrigins(
   objects: readonly KubeObject[],
   parts: readonly Kustomization[],
-  plain: readonly string[],
-  tree: Tree,
-  shown: (path: string) => string,
+  plainFiles: readonly string[],
+  tree: KustomizationTree,
+  displayPath: (path: string) => string,
 ): void {
   // bases come first, so that patches follow their resources
-  const ofParts = [...parts].reverse().flatMap((part) => [...part.resources, ...part.others]);
-  const sources = [...plain, ...ofParts].flatMap((path) => tree.documentsOf(path, shown(path)));
-  const byKind = indexed(sources, ({ kind }) => [kind]);
-  const byName = indexed(sources, ({ kind, name: written }) => [`${kind} ${written}`]);
-  const top = parts[0]?.file ?? plain[0];
-  const root = { file: { name: shown(top), text: textOf(top) }, line: 1, isWhole: true };
+  const partFiles = [...parts].reverse().flatMap((part) => [...part.resources, ...part.others]);
+  const sources = [...plainFiles, ...partFiles].flatMap((path) => tree.readDocuments(path, displayPath(path)));
+  const byKind = groupByKeys(sources, ({ kind }) => [kind]);
+  const byName = groupByKeys(sources, ({ kind, name: written }) => [`${kind} ${written}`]);
+  const top = parts[0]?.file ?? plainFiles[0];
+  const root = { file: { name: displayPath(top), text: readTextFile(top) }, line: 1, isWhole: true };
   for (const object of objects) {
-    setOrigins(object, [...(byName.get(`${object.kind} ${nameOf(object).name}`) ?? renamed(object, byKind)), root]);
+    setOrigins(object, [
+      ...(byName.get(`${object.kind} ${objectNameOf(object).name}`) ?? documentsBeforeRename(object, byKind)),
+      root,
+    ]);
   }
 }
 
 /** Returns a test for files that no kustomization names, although they lie beside one or beside its resources. */
-export function unnamedBy(files: readonly string[], tree: Tree): (file: string) => boolean {
-  const parts = tree.ordered(files.map((file) => realpathSync(dirname(file))));
+export function unreferencedFileTest(files: readonly string[], tree: KustomizationTree): (file: string) => boolean {
+  const parts = tree.inInclusionOrder(files.map((file) => realpathSync(dirname(file))));
   const named = new Set(parts.flatMap(({ file, resources, others }) => [file, ...resources, ...others]));
   const folders = new Set(
     parts
-      .filter(({ isDoubtful }) => !isDoubtful)
+      .filter(({ hasYamlProblem }) => !hasYamlProblem)
       .flatMap(({ folder, file, resources }) => [file, ...resources].filter((path) => path.startsWith(folder + sep)))
       .map((path) => dirname(path)),
   );
@@ -122,25 +134,25 @@ interface Document extends Origin {
 }
 
 /** Returns the documents with the longest name that is part of the object's name, which has a prefix or a suffix. */
-function renamed(object: KubeObject, byKind: ReadonlyMap<string, Document[]>): Document[] {
-  const fitting = (byKind.get(object.kind) ?? []).filter(({ name }) => nameOf(object).name.includes(name));
-  const longest = fitting.reduce((most, { name }) => Math.max(most, name.length), 0);
-  return fitting.filter(({ name }) => name.length === longest);
+function documentsBeforeRename(object: KubeObject, byKind: ReadonlyMap<string, Document[]>): Document[] {
+  const candidates = (byKind.get(object.kind) ?? []).filter(({ name }) => objectNameOf(object).name.includes(name));
+  const longest = candidates.reduce((most, { name }) => Math.max(most, name.length), 0);
+  return candidates.filter(({ name }) => name.length === longest);
 }
 
 /** The kustomizations and their files, each read once. */
-export class Tree {
+export class KustomizationTree {
   private readonly kustomizations = new Map<string, Kustomization | undefined>();
   private readonly hashes = new Map<string, string>();
   private readonly documents = new Map<string, Document[]>();
 
   /** Returns the kustomizations of the folders and all that they include. Each comes before those that it includes. */
-  public ordered(folders: readonly string[]): Kustomization[] {
+  public inInclusionOrder(folders: readonly string[]): Kustomization[] {
     const [seen, found] = [new Set<string>(), [] as Kustomization[]];
     const visit = (folder: string) => {
       if (seen.has(folder)) return;
       seen.add(folder);
-      const kustomization = cached(this.kustomizations, folder, readKustomization);
+      const kustomization = getOrCompute(this.kustomizations, folder, readKustomization);
       kustomization?.folders.forEach(visit);
       if (kustomization) found.push(kustomization);
     };
@@ -148,13 +160,13 @@ export class Tree {
     return found.reverse();
   }
 
-  public hashOf(path: string): string {
-    return cached(this.hashes, path, () => hashOf(textOf(path)));
+  public fileHash(path: string): string {
+    return getOrCompute(this.hashes, path, () => hashTexts(readTextFile(path)));
   }
 
-  public documentsOf(path: string, name: string): Document[] {
-    return cached(this.documents, path, () => {
-      const file = { name, text: /\.(ya?ml|json)$/.test(path) ? textOf(path) : '' };
+  public readDocuments(path: string, name: string): Document[] {
+    return getOrCompute(this.documents, path, () => {
+      const file = { name, text: /\.(ya?ml|json)$/.test(path) ? readTextFile(path) : '' };
       return readYaml(file.text)
         .map(({ value, line }) => ({ file, line, kind: at(value, 'kind'), name: at(value, 'metadata', 'name') }))
         .filter((document) => typeof document.kind === 'string' && typeof document.name === 'string');
@@ -162,7 +174,7 @@ export class Tree {
   }
 }
 
-function cached<Value>(values: Map<string, Value>, key: string, compute: (key: string) => Value): Value {
+function getOrCompute<Value>(values: Map<string, Value>, key: string, compute: (key: string) => Value): Value {
   if (!values.has(key)) values.set(key, compute(key));
   return values.get(key) as Value;
 }

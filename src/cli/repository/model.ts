@@ -16,7 +16,7 @@ export interface Environment {
 }
 
 /** A file, or a part of it, that was not read as manifests. */
-export interface Skipped {
+export interface SkippedFile {
   readonly file: string;
   readonly line: number;
   readonly reason: string;
@@ -32,7 +32,7 @@ export interface Skipped {
 
 export interface Repository {
   readonly environments: readonly Environment[];
-  readonly skipped: readonly Skipped[];
+  readonly skipped: readonly SkippedFile[];
   readonly notes: Note[];
   /** Whether the input has `.git`, a kustomization or a chart, so that it is expected to have other files than manifests. */
   readonly isRepository: boolean;
@@ -54,4 +54,4 @@ export interface Obstacle {
 }
 
 /** The names of folders for one stage. */
-export const STAGE = /(^|[-_.])(dev|development|qa|uat|stage|staging|preprod|prod|production)($|[-_.])/i;
+export const STAGE_FOLDER = /(^|[-_.])(dev|development|qa|uat|stage|staging|preprod|prod|production)($|[-_.])/i;

@@ -3,10 +3,10 @@
  */
 
 import { KubeObject } from '../../core/manifests/kube-object';
-import { once } from '../../core/manifests/once';
+import { memoize } from '../../core/manifests/once';
 import { ManifestFile } from '../../core/manifests/read/manifests';
 
-export interface Place {
+export interface SourceLocation {
   readonly file: string;
   readonly line: number;
 }
@@ -31,16 +31,16 @@ export function originsOf(object: KubeObject): readonly Origin[] {
 }
 
 /** Returns the place of a field such as `spec.containers[db].image`, or of the nearest field above it that is written. */
-export function placeOf(
+export function locateField(
   object: KubeObject,
   path: string = '',
   origins: readonly Origin[] = originsOf(object),
-): Place | undefined {
+): SourceLocation | undefined {
   const steps = [...path.matchAll(/\[([^\]]*)\]|([^.[\s]+)/g)].map(([, item, key]) => item ?? key);
-  const found = origins.map((origin) => ({ file: origin.file.name, ...follow(origin, steps) }));
+  const found = origins.map((origin) => ({ file: origin.file.name, ...followPath(origin, steps) }));
   // of two files that have the field, the later one is the patch
-  const most = found.reduce((deepest, one) => Math.max(deepest, one.steps), 0);
-  const best = most === 0 ? found[0] : found.filter((one) => one.steps === most).pop();
+  const maxDepth = found.reduce((deepest, one) => Math.max(deepest, one.steps), 0);
+  const best = maxDepth === 0 ? found[0] : found.filter((one) => one.steps === maxDepth).pop();
   return best && { file: best.file, line: best.line };
 }
 
@@ -52,16 +52,16 @@ interface Line {
   readonly text: string;
 }
 
-const linesOf = once(({ text }: ManifestFile) => text.split(/\r\n?|\n/));
+const linesOf = memoize(({ text }: ManifestFile) => text.split(/\r\n?|\n/));
 
 /** Follows the indentation, which also works in templates. It stops at braces and brackets on one line. */
-function follow({ file, line, isWhole }: Origin, steps: readonly string[]): { line: number; steps: number } {
-  let block = isWhole || steps.length === 0 ? [] : documentAt(linesOf(file), line);
+function followPath({ file, line, isWhole }: Origin, steps: readonly string[]): { line: number; steps: number } {
+  let block = isWhole || steps.length === 0 ? [] : documentLines(linesOf(file), line);
   let found = { line, steps: 0 };
   for (const step of steps) {
     const isList =
       block.length > 0 && found.steps > 0 && block[0].column > block[0].indent && block[0].number > found.line;
-    const part = isList ? itemIn(block, step) : entryIn(block, step);
+    const part = isList ? findListItem(block, step) : findMapEntry(block, step);
     if (!part) break;
     found = { line: part[0].number, steps: found.steps + 1 };
     block = isList ? part : part.slice(1);
@@ -69,7 +69,7 @@ function follow({ file, line, isWhole }: Origin, steps: readonly string[]): { li
   return found;
 }
 
-function documentAt(lines: readonly string[], first: number): Line[] {
+function documentLines(lines: readonly string[], first: number): Line[] {
   const found: Line[] = [];
   for (let i = first - 1; i < lines.length && (i < first || !/^(---|\}\s*$)/.test(lines[i])); i++) {
     const [start, spaces] = /^( *)(?:- +)*/.exec(lines[i]) as RegExpExecArray;
@@ -82,7 +82,7 @@ function documentAt(lines: readonly string[], first: number): Line[] {
 }
 
 /** Returns the line of a key and those of its value. */
-function entryIn(block: readonly Line[], key: string): Line[] | undefined {
+function findMapEntry(block: readonly Line[], key: string): Line[] | undefined {
   const level = block[0]?.column;
   const start = block.findIndex(
     ({ column, text }) =>
@@ -94,12 +94,13 @@ function entryIn(block: readonly Line[], key: string): Line[] | undefined {
 }
 
 /** Returns the lines of an item with a name or an index. */
-function itemIn(block: readonly Line[], name: string): Line[] | undefined {
+function findListItem(block: readonly Line[], name: string): Line[] | undefined {
   const starts = block.flatMap(({ indent, column }, i) => (indent === block[0].indent && column > indent ? [i] : []));
   const items = starts.map((start, i) => block.slice(start, starts[i + 1]));
-  const nameIn = (lines: readonly Line[] = []) =>
-    entryIn(lines, 'name')?.[0].text.replace(/^\S+:\s*|["']|\s+#.*|\s+$/g, '');
+  const readName = (lines: readonly Line[] = []) =>
+    findMapEntry(lines, 'name')?.[0].text.replace(/^\S+:\s*|["']|\s+#.*|\s+$/g, '');
   return (
-    items.find((item) => (nameIn(item) ?? nameIn(entryIn(item, 'metadata')?.slice(1))) === name) ?? items[Number(name)]
+    items.find((item) => (readName(item) ?? readName(findMapEntry(item, 'metadata')?.slice(1))) === name) ??
+    items[Number(name)]
   );
 }

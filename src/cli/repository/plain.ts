@@ -4,19 +4,19 @@
 
 import { basename, join, relative, sep } from 'path';
 import { ownerOf } from './delivery/owner';
-import { Environment, Skipped, STAGE } from './model';
+import { Environment, SkippedFile, STAGE_FOLDER } from './model';
 import { setOrigins } from './places';
-import { hashOf } from './tools';
-import { jsonText } from '../../core/manifests/json-text';
-import { keyOf, KubeObject, nameOf, nameText } from '../../core/manifests/kube-object';
-import { indexed, once } from '../../core/manifests/once';
-import { FileContent, ManifestFile, Note, readObjects, TEMPLATE } from '../../core/manifests/read/manifests';
+import { hashTexts } from './tools';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { objectKeyOf, KubeObject, objectNameOf, formatObjectName } from '../../core/manifests/kube-object';
+import { groupByKeys, memoize } from '../../core/manifests/once';
+import { FileContent, ManifestFile, Note, readObjects, TEMPLATE_NOTE } from '../../core/manifests/read/manifests';
 import { UsageError } from '../../core/manifests/read/usage-error';
-import { same } from '../../core/manifests/value';
-import { progress } from '../command/progress';
+import { isDeepEqual } from '../../core/manifests/value';
+import { reportProgress } from '../command/progress';
 
 /** The objects of a file by their keys, and its path below the root. */
-interface Parsed {
+interface ParsedFile {
   readonly name: string;
   readonly steps: readonly string[];
   readonly objects: ReadonlyMap<string, KubeObject>;
@@ -24,15 +24,15 @@ interface Parsed {
 
 const NO_OBJECT = 'no Kubernetes object: it has no apiVersion and kind';
 /** A line that is neither empty nor a comment. */
-const CONTENT = /^[ \t]*[^#\s]/m;
-const VALUES = /(^|[-._])values([-._].*)?\.ya?ml$/;
-const RENDER = 'render it, and name the output instead';
+const CONTENT_LINE = /^[ \t]*[^#\s]/m;
+const VALUES_FILE = /(^|[-._])values([-._].*)?\.ya?ml$/;
+const RENDER_REMEDY = 'render it, and name the output instead';
 
 /** A repository with owners is read twice, and both readings must return the same objects. */
-const readOnce = once(readObjects);
+const readObjectsCached = memoize(readObjects);
 
 export class PlainManifests {
-  public readonly skipped: Skipped[] = [];
+  public readonly skipped: SkippedFile[] = [];
   public readonly notes: Note[] = [];
   public readonly environments: Environment[];
 
@@ -43,64 +43,64 @@ export class PlainManifests {
     private readonly isRepository: boolean,
     deployed: ReadonlyMap<string, readonly KubeObject[]> = new Map(),
   ) {
-    const parsed = files.map((file, i): Parsed => {
-      progress('reading file', i, files.length);
-      const written = this.objectsIn(file);
-      const applied = deployed.get(file.name)?.map((object) => [keyOf(object), object] as const);
+    const parsed = files.map((file, i): ParsedFile => {
+      reportProgress('reading file', i, files.length);
+      const written = this.readObjectsByKey(file);
+      const applied = deployed.get(file.name)?.map((object) => [objectKeyOf(object), object] as const);
       return { name: file.name, steps: relative(root, file.name).split(sep), objects: new Map(applied ?? written) };
     });
-    this.environments = this.separate(
+    this.environments = this.splitIntoEnvironments(
       parsed.filter(({ objects }) => objects.size > 0),
       root,
       0,
     );
   }
 
-  private objectsIn(file: ManifestFile): Map<string, KubeObject> {
-    const { objects = [], notes = [], skipped = [] } = this.contentOf(file) ?? {};
+  private readObjectsByKey(file: ManifestFile): Map<string, KubeObject> {
+    const { objects = [], notes = [], skipped = [] } = this.parseOrSkip(file) ?? {};
     for (const note of notes) this.notes.push(note);
     if (skipped.length > 0) {
-      const { note } = skipped.find((one) => one.note.text === TEMPLATE) ?? skipped[0];
-      const next = note.text === TEMPLATE && /\bkind\b/.test(file.text) ? RENDER : undefined;
+      const { note } = skipped.find((one) => one.note.text === TEMPLATE_NOTE) ?? skipped[0];
+      const remedy = note.text === TEMPLATE_NOTE && /\bkind\b/.test(file.text) ? RENDER_REMEDY : undefined;
       this.skipped.push({
         file: file.name,
         line: note.line,
-        reason: next ? 'a template' : note.text,
-        next,
-        content: hashOf(jsonText(skipped.map(({ value }) => value))),
+        reason: remedy ? 'a template' : note.text,
+        next: remedy,
+        content: hashTexts(stringifyJson(skipped.map(({ value }) => value))),
       });
     }
     const found = new Map<string, KubeObject>();
     for (const { object, line, isItem } of objects) {
-      const twin = found.get(keyOf(object));
-      if (twin && !same(twin, object)) {
+      const duplicate = found.get(objectKeyOf(object));
+      if (duplicate && !isDeepEqual(duplicate, object)) {
         this.notes.push({
           file: file.name,
           line,
-          text: `the file already has ${nameText(nameOf(object))}: kubectl apply leaves the last one`,
+          text: `the file already has ${formatObjectName(objectNameOf(object))}: kubectl apply leaves the last one`,
         });
       }
       setOrigins(object, [{ file, line, isWhole: isItem }]);
-      found.set(keyOf(object), object);
+      found.set(objectKeyOf(object), object);
     }
     return found;
   }
 
-  private contentOf(file: ManifestFile): FileContent | undefined {
-    const skip = (reason: string, next?: string, error?: Error, line: number = 1) => {
+  private parseOrSkip(file: ManifestFile): FileContent | undefined {
+    const skip = (reason: string, remedy?: string, error?: Error, line: number = 1) => {
       this.notes.push({ file: file.name, line, text: reason });
       this.skipped.push({
         file: file.name,
         line,
         reason,
-        next,
+        next: remedy,
         error,
-        content: hashOf(file.text),
-        isUnused: !CONTENT.test(file.text),
+        content: hashTexts(file.text),
+        isUnused: !CONTENT_LINE.test(file.text),
       });
       return undefined;
     };
-    if (this.isRepository && VALUES.test(basename(file.name)) && !/^kind:/m.test(file.text)) {
+    if (this.isRepository && VALUES_FILE.test(basename(file.name)) && !/^kind:/m.test(file.text)) {
       return skip(
         'the values of a chart that is not in the input',
         'run helm template with them, and name the output instead',
@@ -108,70 +108,72 @@ export class PlainManifests {
     }
     if (this.isRepository && !file.text.includes('apiVersion')) return skip(NO_OBJECT);
     try {
-      return readOnce(file);
+      return readObjectsCached(file);
     } catch (error) {
       if (!this.isRepository || !(error instanceof UsageError)) throw error;
       const [, line, problem] =
         /^:(\d+): manifest: got (.*), expected YAML/.exec(error.message.slice(file.name.length)) ?? [];
-      return skip(`neither YAML nor JSON: ${problem}`, `correct it, or ${RENDER}`, error, Number(line));
+      return skip(`neither YAML nor JSON: ${problem}`, `correct it, or ${RENDER_REMEDY}`, error, Number(line));
     }
   }
 
   /** A folder is one environment, unless it has two manifests for one object, or folders for several stages. */
-  private separate(files: readonly Parsed[], folder: string, depth: number): Environment[] {
+  private splitIntoEnvironments(files: readonly ParsedFile[], folder: string, depth: number): Environment[] {
     if (files.length === 0) return [];
     const stages = new Set(
-      files.map(({ steps }) => steps.slice(depth, -1).find((step) => STAGE.test(step))).filter(Boolean),
+      files.map(({ steps }) => steps.slice(depth, -1).find((step) => STAGE_FOLDER.test(step))).filter(Boolean),
     );
-    if (stages.size < 2 && conflicting(files).size === 0) return [environment(join(folder, '*'), files)];
-    const own = files.filter(({ steps }) => steps.length === depth + 1);
-    const below = indexed(
+    if (stages.size < 2 && conflictingFiles(files).size === 0) return [environment(join(folder, '*'), files)];
+    const directFiles = files.filter(({ steps }) => steps.length === depth + 1);
+    const filesBySubfolder = groupByKeys(
       files.filter(({ steps }) => steps.length > depth + 1),
       ({ steps }) => [steps[depth]],
     );
-    const alone = conflicting(own);
-    for (const [{ name }, text] of alone) this.notes.push({ file: name, line: 1, text });
+    const conflicts = conflictingFiles(directFiles);
+    for (const [{ name }, text] of conflicts) this.notes.push({ file: name, line: 1, text });
     return [
-      ...this.separate(
-        own.filter((file) => !alone.has(file)),
+      ...this.splitIntoEnvironments(
+        directFiles.filter((file) => !conflicts.has(file)),
         folder,
         depth,
       ),
-      ...[...alone.keys()].map((file) => environment(file.name, [file])),
-      ...[...below].flatMap(([step, some]) => this.separate(some, join(folder, step), depth + 1)),
+      ...[...conflicts.keys()].map((file) => environment(file.name, [file])),
+      ...[...filesBySubfolder].flatMap(([step, some]) =>
+        this.splitIntoEnvironments(some, join(folder, step), depth + 1),
+      ),
     ];
   }
 }
 
-/** Returns the files that have another manifest for an object than one of the others, each with a note. */
-function conflicting(files: readonly Parsed[]): Map<Parsed, string> {
+/** Returns the files whose manifest of an object differs from that in another file, each with a note. */
+function conflictingFiles(files: readonly ParsedFile[]): Map<ParsedFile, string> {
   const first = new Map<string, KubeObject>();
-  const keys = new Set<string>();
+  const conflictingKeys = new Set<string>();
   for (const { objects } of files) {
     for (const [key, object] of objects) {
       if (!first.has(key)) first.set(key, object);
-      else if (!isSameObject(first.get(key), object)) keys.add(key);
+      else if (!isSameObject(first.get(key), object)) conflictingKeys.add(key);
     }
   }
   return new Map(
-    keys.size === 0
+    conflictingKeys.size === 0
       ? []
       : files.flatMap((file) =>
           [...file.objects]
-            .filter(([key]) => keys.has(key))
+            .filter(([key]) => conflictingKeys.has(key))
             .slice(0, 1)
-            .map(([, object]): [Parsed, string] => [
+            .map(([, object]): [ParsedFile, string] => [
               file,
-              `another file in this folder has another manifest of ${nameText(nameOf(object))}, so this file is judged apart`,
+              `another file in this folder has another manifest of ${formatObjectName(objectNameOf(object))}, so this file is judged apart`,
             ]),
         ),
   );
 }
 
 function isSameObject(one: KubeObject | undefined, other: KubeObject): boolean {
-  return same(one, other) && ownerOf(one)?.cluster === ownerOf(other)?.cluster;
+  return isDeepEqual(one, other) && ownerOf(one)?.cluster === ownerOf(other)?.cluster;
 }
 
-function environment(name: string, files: readonly Parsed[]): Environment {
+function environment(name: string, files: readonly ParsedFile[]): Environment {
   return { name, objects: [...new Map(files.flatMap(({ objects }) => [...objects])).values()] };
 }

@@ -1,8 +1,8 @@
 import { realpathSync } from 'fs';
-import { Environment, Skipped } from './model';
-import { Output, Outputs } from './tools';
-import { keyOf, KubeObject } from '../../core/manifests/kube-object';
-import { readObjects, Written } from '../../core/manifests/read/manifests';
+import { Environment, SkippedFile } from './model';
+import { ToolOutput, ToolOutputCache } from './tools';
+import { objectKeyOf, KubeObject } from '../../core/manifests/kube-object';
+import { readObjects, LocatedObject } from '../../core/manifests/read/manifests';
 import { UsageError } from '../../core/manifests/read/usage-error';
 
 export interface RenderOptions {
@@ -12,11 +12,11 @@ export interface RenderOptions {
   readonly unwanted?: ReadonlySet<string>;
   /** Whether to hide the values that a chart generates in each rendering. */
   readonly withoutRandom?: boolean;
-  readonly outputs?: Outputs;
+  readonly outputs?: ToolOutputCache;
 }
 
 /** A kustomization, or a chart with one set of values. */
-export interface Unit {
+export interface RenderUnit {
   /** The name of its environment. */
   readonly name: string;
   readonly file: string;
@@ -25,20 +25,20 @@ export interface Unit {
 }
 
 /** The objects that a tool has rendered, and the files that it has read. */
-export interface Rendered {
+export interface RenderResult {
   readonly objects: readonly KubeObject[];
   readonly files: readonly string[];
 }
 
-export interface Failure {
+export interface RenderFailure {
   readonly error: string;
 }
 
-export function objectsOf(output: Output, tool: string): Written[] | Failure {
+export function parseToolOutput(output: ToolOutput, tool: string): LocatedObject[] | RenderFailure {
   if ('error' in output) return { error: `${tool} fails: ${output.error}` };
   try {
     const { objects } = readObjects({ name: 'output', text: output.text });
-    return [...new Map(objects.map((one) => [keyOf(one.object), one])).values()];
+    return [...new Map(objects.map((one) => [objectKeyOf(one.object), one])).values()];
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return { error: `the output of ${tool} can't be read: ${error.message}` };
@@ -46,16 +46,16 @@ export function objectsOf(output: Output, tool: string): Written[] | Failure {
 }
 
 /** Collects the results of kustomizations and charts. */
-export class Rendering {
+export class RenderCollector {
   public environments: Environment[] = [];
-  public skipped: Skipped[] = [];
+  public skipped: SkippedFile[] = [];
   public readonly rendered = new Map<string, boolean>();
-  public readonly outputs: Outputs;
-  private readonly units: Unit[] = [];
+  public readonly outputs: ToolOutputCache;
+  private readonly units: RenderUnit[] = [];
   private readonly claimed = new Set<string>();
 
   public constructor(public readonly options: RenderOptions) {
-    this.outputs = options.outputs ?? new Outputs();
+    this.outputs = options.outputs ?? new ToolOutputCache();
   }
 
   /** Marks files that are not to be read as plain manifests. */
@@ -67,7 +67,7 @@ export class Rendering {
     return this.claimed.size > 0 && this.claimed.has(realpathSync(file));
   }
 
-  public skip(unit: Unit, reason: string, next?: string): false {
+  public skip(unit: RenderUnit, reason: string, next?: string): false {
     this.units.push(unit);
     this.skipped.push({ file: unit.file, line: 1, reason, next, content: unit.content });
     this.rendered.set(unit.name, false);
@@ -87,15 +87,15 @@ export class Rendering {
   }
 
   /** Adds the output of a tool as an environment, and returns its objects. `next` is the step after an error. */
-  public add(unit: Unit, output: Output, tool: string, next: string): Written[] | false {
-    const written = objectsOf(output, tool);
-    if ('error' in written) return this.skip(unit, written.error, next);
+  public add(unit: RenderUnit, output: ToolOutput, tool: string, next: string): LocatedObject[] | false {
+    const parsed = parseToolOutput(output, tool);
+    if ('error' in parsed) return this.skip(unit, parsed.error, next);
     if (this.options.unwanted?.has(unit.name)) {
       return this.skip(unit, 'only one of the two versions can be rendered', 'review the change');
     }
     this.units.push(unit);
-    this.environments.push({ name: unit.name, objects: written.map(({ object }) => object), renderedFrom: unit.file });
+    this.environments.push({ name: unit.name, objects: parsed.map(({ object }) => object), renderedFrom: unit.file });
     this.rendered.set(unit.name, true);
-    return written;
+    return parsed;
   }
 }

@@ -1,30 +1,30 @@
 import { existsSync, realpathSync, statSync } from 'fs';
 import { basename, join } from 'path';
-import { Delivery, environmentsOf, isOwner } from './delivery/delivery';
-import { Folders } from './delivery/folders';
+import { Delivery, deploymentEnvironments, isOwner } from './delivery/delivery';
+import { FolderIndex } from './delivery/folders';
 import { PulledCharts } from './delivery/pulled-charts';
-import { Deployment, Renderer } from './delivery/renderer';
-import { CHART_NAME, renderCharts } from './helm';
+import { DeployedSource, SourceRenderer } from './delivery/renderer';
+import { CHART_FILE_NAME, renderCharts } from './helm';
 import { KUSTOMIZATION_NAMES } from './kustomization';
-import { renderKustomizations, Tree, unnamedBy } from './kustomize';
-import { Repository, Skipped } from './model';
+import { renderKustomizations, KustomizationTree, unreferencedFileTest } from './kustomize';
+import { Repository, SkippedFile } from './model';
 import { originsOf } from './places';
 import { PlainManifests } from './plain';
-import { Rendering, RenderOptions } from './rendering';
-import { hashOf } from './tools';
+import { RenderCollector, RenderOptions } from './rendering';
+import { hashTexts } from './tools';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { indexed } from '../../core/manifests/once';
-import { decode, encryptionOf } from '../../core/manifests/read/encoding';
+import { groupByKeys } from '../../core/manifests/once';
+import { decodeLikeKubectl, findEncryptionTool } from '../../core/manifests/read/encoding';
 import {
-  bytesOf,
-  filesIn,
-  MANIFEST,
-  manifestFile,
-  MOST_MEGABYTES,
+  readFileBytes,
+  listMatchingFiles,
+  MANIFEST_FILE_NAME,
+  decodeManifestFile,
+  MAX_INPUT_MEGABYTES,
   readInput,
   STANDARD_INPUT,
-  statusOf,
-  tooLarge,
+  tryStat,
+  refuseTooLargeInput,
 } from '../../core/manifests/read/folder';
 import { ManifestFile } from '../../core/manifests/read/manifests';
 
@@ -44,96 +44,110 @@ export interface ReadOptions extends RenderOptions {
 }
 
 /** The files of other tools that generate manifests. */
-const GENERATORS =
+const GENERATOR_FILE =
   /(\.(jsonnet|libsonnet|cue|gotmpl|ya?ml\.(j2|jinja2?|erb|in|tm?pl|template))|(^|[\\/])(helmfile|fleet)\.ya?ml)$/i;
 
 /** The files that such inputs import. */
-const LIBRARIES = /\.libsonnet$|(^|[\\/])(cue\.mod|vendor)[\\/]/;
+const LIBRARY_FILE = /\.libsonnet$|(^|[\\/])(cue\.mod|vendor)[\\/]/;
 
 /** The names of the files that are read or listed. */
-export const RELEVANT = new RegExp(`${MANIFEST.source}|${GENERATORS.source}|^Kustomization$`, 'i');
+export const RELEVANT_FILE = new RegExp(`${MANIFEST_FILE_NAME.source}|${GENERATOR_FILE.source}|^Kustomization$`, 'i');
 
 /** cdk8s writes this file beside the manifests, for validation plugins. */
-const METADATA = 'construct-metadata.json';
+const CDK8S_METADATA_FILE = 'construct-metadata.json';
 
-const UNUSED = 'no kustomization names it, so it is not deployed';
+const UNUSED_REASON = 'no kustomization names it, so it is not deployed';
 
 /** Reads folders, files and standard input. Kustomizations and charts in folders are rendered, as Argo CD and Flux deploy them. */
 export function readRepository(inputs: readonly string[], options: ReadOptions): Repository {
-  const folders = inputs.filter((input) => input !== STANDARD_INPUT && statusOf(input)?.isDirectory());
+  const folders = inputs.filter((input) => input !== STANDARD_INPUT && tryStat(input)?.isDirectory());
   const pulled = new PulledCharts(options.charts);
-  const all = [...new Set(folders.flatMap((folder) => limited(folder, options.use)))].filter(
-    (file) => basename(file) !== METADATA && !pulled.contains(file),
+  const allFiles = [...new Set(folders.flatMap((folder) => listFilesWithinLimit(folder, options.use)))].filter(
+    (file) => basename(file) !== CDK8S_METADATA_FILE && !pulled.contains(file),
   );
-  const found = all.filter((file) => options.excluded?.(file) === undefined);
-  const kustomizations = found.filter((file) => KUSTOMIZATION_NAMES.includes(basename(file)));
-  const charts = found.filter((file) => basename(file) === CHART_NAME);
+  const includedFiles = allFiles.filter((file) => options.excluded?.(file) === undefined);
+  const kustomizations = includedFiles.filter((file) => KUSTOMIZATION_NAMES.includes(basename(file)));
+  const charts = includedFiles.filter((file) => basename(file) === CHART_FILE_NAME);
   const isRepository =
     options.isRepository ||
     kustomizations.length + charts.length > 0 ||
     folders.some((folder) => existsSync(join(folder, '.git')));
 
-  const rendering = new Rendering(options);
-  const tree = new Tree();
+  const rendering = new RenderCollector(options);
+  const tree = new KustomizationTree();
   renderKustomizations(kustomizations, tree, rendering);
   renderCharts(charts, folders, rendering);
 
-  const unread: Skipped[] = [];
-  const read = (file: string): ManifestFile[] => {
-    const bytes = bytesOf(file);
-    const skip = (reason: string, next?: string) => {
-      unread.push({ file, line: 1, reason, next, content: hashOf(bytes.toString()) });
+  const unread: SkippedFile[] = [];
+  const readOrSkip = (file: string): ManifestFile[] => {
+    const bytes = readFileBytes(file);
+    const skip = (reason: string, remedy?: string) => {
+      unread.push({ file, line: 1, reason, next: remedy, content: hashTexts(bytes.toString()) });
       return [];
     };
-    const [excluded, { refused }] = [options.excluded?.(file), isRepository ? decode(bytes) : { refused: undefined }];
+    const [excluded, { refused }] = [
+      options.excluded?.(file),
+      isRepository ? decodeLikeKubectl(bytes) : { refused: undefined },
+    ];
     if (excluded !== undefined) return bytes.includes('apiVersion') ? skip(excluded) : [];
-    const encryption = isRepository ? encryptionOf(bytes) : undefined;
+    const encryption = isRepository ? findEncryptionTool(bytes) : undefined;
     if (encryption) return skip(`it is encrypted with ${encryption}`, 'decrypt it first, or review it yourself');
-    if (GENERATORS.test(file)) {
+    if (GENERATOR_FILE.test(file)) {
       return skip(
         'the input of a tool that generates manifests',
-        LIBRARIES.test(file) ? undefined : 'render it, and name the output instead',
+        LIBRARY_FILE.test(file) ? undefined : 'render it, and name the output instead',
       );
     }
-    return refused === undefined ? [manifestFile(file, bytes)] : skip(`its encoding is ${refused}`, 'save it as UTF-8');
+    return refused === undefined
+      ? [decodeManifestFile(file, bytes)]
+      : skip(`its encoding is ${refused}`, 'save it as UTF-8');
   };
-  const isUnnamed = unnamedBy(kustomizations, tree);
-  const isUnused = ({ name, text }: ManifestFile) => /^(apiVersion:|\{\s*"apiVersion")/m.test(text) && isUnnamed(name);
-  const unclaimed = all.filter((file) => !rendering.isClaimed(file)).flatMap(read);
+  const isUnreferenced = unreferencedFileTest(kustomizations, tree);
+  const isUnused = ({ name, text }: ManifestFile) =>
+    /^(apiVersion:|\{\s*"apiVersion")/m.test(text) && isUnreferenced(name);
+  const unclaimed = allFiles.filter((file) => !rendering.isClaimed(file)).flatMap(readOrSkip);
   const unused = new Set(unclaimed.filter(isUnused));
-  const given = inputs.filter((input) => !folders.includes(input)).flatMap((input) => readInput(input, options.use));
+  const explicitFiles = inputs
+    .filter((input) => !folders.includes(input))
+    .flatMap((input) => readInput(input, options.use));
   const root = inputs.length === 1 ? inputs[0] : '.';
-  let files = [...unclaimed.filter((file) => !unused.has(file)), ...given];
+  let files = [...unclaimed.filter((file) => !unused.has(file)), ...explicitFiles];
   let plain = new PlainManifests(files, root, isRepository);
 
-  const written = [...rendering.environments, ...plain.environments];
-  const hasOwners = written.some(({ objects }) => objects.some(isOwner));
+  const environments = [...rendering.environments, ...plain.environments];
+  const hasOwners = environments.some(({ objects }) => objects.some(isOwner));
   const delivery = new Delivery(
-    hasOwners ? written : [],
-    new Folders(folders, hasOwners ? found : [], options.aliases),
-    new Renderer(folders, rendering, tree, pulled),
+    hasOwners ? environments : [],
+    new FolderIndex(folders, hasOwners ? includedFiles : [], options.aliases),
+    new SourceRenderer(folders, rendering, tree, pulled),
     tree,
     options.unfollowed,
   );
-  delivery.follow(root);
+  delivery.followOwners(root);
   const isDeployed = (file: string) => delivery.files.size > 0 && delivery.files.has(realpathSync(file));
-  const { apart, inPlace } = divided(delivery.deployments);
+  const { apart, inPlace } = partitionDeployments(delivery.deployments);
   if (delivery.files.size > 0) {
     rendering.withdraw(delivery.files);
     const known = new Set([...unclaimed.map(({ name }) => name), ...unread.map(({ file }) => file)]);
-    const further = [...inPlace.keys()].filter((file) => !known.has(file)).flatMap(read);
+    const extraFiles = [...inPlace.keys()].filter((file) => !known.has(file)).flatMap(readOrSkip);
     const isPlain = (file: ManifestFile) => inPlace.has(file.name) || !(unused.has(file) || isDeployed(file.name));
-    files = [...unclaimed.filter(isPlain), ...further, ...given];
+    files = [...unclaimed.filter(isPlain), ...extraFiles, ...explicitFiles];
     plain = new PlainManifests(files, root, isRepository, inPlace);
   }
 
   const notDeployed = [...unused]
     .filter(({ name }) => !isDeployed(name))
-    .map(({ name, text }) => ({ file: name, line: 1, reason: UNUSED, content: hashOf(text), isUnused: true }));
+    .map(({ name, text }) => ({
+      file: name,
+      line: 1,
+      reason: UNUSED_REASON,
+      content: hashTexts(text),
+      isUnused: true,
+    }));
   const others = [...rendering.skipped, ...unread, ...notDeployed];
-  const taken = new Set([...rendering.environments, ...plain.environments].map(({ name }) => name));
+  const usedNames = new Set([...rendering.environments, ...plain.environments].map(({ name }) => name));
   return {
-    environments: [...rendering.environments, ...environmentsOf(apart, taken), ...plain.environments],
+    environments: [...rendering.environments, ...deploymentEnvironments(apart, usedNames), ...plain.environments],
     skipped: [...others, ...plain.skipped],
     notes: [
       ...others.map(({ file, line, reason }) => ({ file, line, text: reason })),
@@ -144,38 +158,38 @@ export function readRepository(inputs: readonly string[], options: ReadOptions):
     rendered: rendering.rendered,
     owners: delivery.owners,
     gaps: delivery.gaps,
-    deployedFiles: found.filter(isDeployed),
+    deployedFiles: includedFiles.filter(isDeployed),
     files,
   };
 }
 
-/**
- * Plain manifests with a single owner stay in the environment of their folder, because they may name the objects of other owners.
- * `inPlace` has their objects by file. Other deployments are environments apart.
- */
-function divided(deployments: readonly Deployment[]): { apart: Deployment[]; inPlace: Map<string, KubeObject[]> } {
+/** Plain manifests with a single owner stay in the environment of their folder, because they may refer to the objects of other owners. `inPlace` has their objects by file. Each deployment in `apart` becomes a separate environment. */
+function partitionDeployments(deployments: readonly DeployedSource[]): {
+  apart: DeployedSource[];
+  inPlace: Map<string, KubeObject[]>;
+} {
   const plain = deployments.filter(({ renderedFrom }) => renderedFrom === undefined);
-  const byFile = indexed(plain, ({ files }) => files);
-  const single = new Set(plain.filter(({ files }) => files.every((file) => byFile.get(file)?.length === 1)));
-  const objects = indexed(
-    [...single].flatMap((deployment) => deployment.objects),
+  const byFile = groupByKeys(plain, ({ files }) => files);
+  const soleDeployments = new Set(plain.filter(({ files }) => files.every((file) => byFile.get(file)?.length === 1)));
+  const objects = groupByKeys(
+    [...soleDeployments].flatMap((deployment) => deployment.objects),
     (object) => [originsOf(object)[0].file.name],
   );
   return {
-    apart: deployments.filter((deployment) => !single.has(deployment)),
+    apart: deployments.filter((deployment) => !soleDeployments.has(deployment)),
     inPlace: new Map([...byFile.keys()].map((file) => [file, objects.get(file) ?? []])),
   };
 }
 
-function limited(folder: string, use: string): string[] {
-  const files = filesIn(folder, use, RELEVANT);
-  return files.reduce((sum, file) => sum + statSync(file).size, 0) > MOST_MEGABYTES * 1e6
-    ? tooLarge(folder, use)
+function listFilesWithinLimit(folder: string, use: string): string[] {
+  const files = listMatchingFiles(folder, use, RELEVANT_FILE);
+  return files.reduce((sum, file) => sum + statSync(file).size, 0) > MAX_INPUT_MEGABYTES * 1e6
+    ? refuseTooLargeInput(folder, use)
     : files;
 }
 
 /** Returns the notes of files that were read, but not as their authors probably intended. */
-export function remarksOf({ notes, skipped }: Pick<Repository, 'notes' | 'skipped'>): Repository['notes'] {
+export function notesOfReadFiles({ notes, skipped }: Pick<Repository, 'notes' | 'skipped'>): Repository['notes'] {
   const files = new Set(skipped.map(({ file }) => file));
   return notes.filter(({ file, text }) => !files.has(file) || /kubectl|judged apart/.test(text));
 }

@@ -7,29 +7,29 @@ import { createHash } from 'crypto';
 import { accessSync, constants, mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { delimiter, isAbsolute, join } from 'path';
-import { MOST_MEGABYTES, statusOf } from '../../core/manifests/read/folder';
+import { MAX_INPUT_MEGABYTES, tryStat } from '../../core/manifests/read/folder';
 
-const MOST_SECONDS = 60;
+const TIMEOUT_SECONDS = 60;
 
 /** The output of a tool, or its error. */
-export type Output = { readonly text: string } | { readonly error: string };
+export type ToolOutput = { readonly text: string } | { readonly error: string };
 
 /** A proxy with a port that does not exist, so that requests fail before any connection. */
-const NO_NETWORK = 'http://127.0.0.1:99999';
+const UNREACHABLE_PROXY = 'http://127.0.0.1:99999';
 
 /** The variables that programs and version managers need to start. Others may hold credentials. */
-const INHERITED = ['PATH', 'HOME', 'SystemRoot', 'USERPROFILE', 'TMPDIR', 'TEMP'];
+const INHERITED_VARIABLES = ['PATH', 'HOME', 'SystemRoot', 'USERPROFILE', 'TMPDIR', 'TEMP'];
 
 /** Returns the path of an installed program. Relative entries of PATH are skipped, because they lead into the repository. */
-export function installed(name: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
+export function findExecutable(name: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
   const folders = (env.PATH ?? '').split(delimiter).filter((folder) => isAbsolute(folder));
-  return folders.map((folder) => join(folder, process.platform === 'win32' ? `${name}.exe` : name)).find(isProgram);
+  return folders.map((folder) => join(folder, process.platform === 'win32' ? `${name}.exe` : name)).find(isExecutable);
 }
 
-function isProgram(path: string): boolean {
+function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
-    return statusOf(path)?.isFile() === true;
+    return tryStat(path)?.isFile() === true;
   } catch {
     return false;
   }
@@ -45,40 +45,44 @@ export function inTemporaryFolder<Result>(use: (folder: string) => Result): Resu
 }
 
 /** Runs a tool in an empty folder, without plugins, a cluster, or a way to download. */
-export function runTool(program: string, args: readonly string[]): Output {
-  return inTemporaryFolder((empty) => {
+export function runTool(program: string, args: readonly string[]): ToolOutput {
+  return inTemporaryFolder((emptyFolder) => {
     const env = {
-      ...Object.fromEntries(INHERITED.map((name) => [name, process.env[name]])),
+      ...Object.fromEntries(INHERITED_VARIABLES.map((name) => [name, process.env[name]])),
       ...Object.fromEntries(
         ['HELM_PLUGINS', 'HELM_CACHE_HOME', 'HELM_CONFIG_HOME', 'HELM_DATA_HOME', 'KUSTOMIZE_PLUGIN_HOME'].map(
-          (name) => [name, empty],
+          (name) => [name, emptyFolder],
         ),
       ),
-      KUBECONFIG: join(empty, 'none'),
-      HTTP_PROXY: NO_NETWORK,
-      HTTPS_PROXY: NO_NETWORK,
+      KUBECONFIG: join(emptyFolder, 'none'),
+      HTTP_PROXY: UNREACHABLE_PROXY,
+      HTTPS_PROXY: UNREACHABLE_PROXY,
       GIT_ALLOW_PROTOCOL: 'none',
     };
-    const limits = { timeout: MOST_SECONDS * 1000, killSignal: 'SIGKILL', maxBuffer: MOST_MEGABYTES * 1e6 } as const;
+    const limits = {
+      timeout: TIMEOUT_SECONDS * 1000,
+      killSignal: 'SIGKILL',
+      maxBuffer: MAX_INPUT_MEGABYTES * 1e6,
+    } as const;
     const { status, stdout, stderr, error } = spawnSync(program, args, {
-      cwd: empty,
+      cwd: emptyFolder,
       env,
       encoding: 'utf8',
       stdio: ['ignore', 'pipe', 'pipe'],
       ...limits,
     });
-    if (error) return { error: LIMITS[(error as { code?: string }).code ?? ''] ?? error.message };
-    return status === 0 ? { text: stdout } : { error: errorIn(stderr) };
+    if (error) return { error: LIMIT_MESSAGES[(error as { code?: string }).code ?? ''] ?? error.message };
+    return status === 0 ? { text: stdout } : { error: extractErrorMessage(stderr) };
   });
 }
 
-const LIMITS: Record<string, string> = {
-  ETIMEDOUT: `it took more than ${MOST_SECONDS} s`,
-  ENOBUFS: `it wrote more than ${MOST_MEGABYTES} MB`,
+const LIMIT_MESSAGES: Record<string, string> = {
+  ETIMEDOUT: `it took more than ${TIMEOUT_SECONDS} s`,
+  ENOBUFS: `it wrote more than ${MAX_INPUT_MEGABYTES} MB`,
 };
 
 /** The cause is at the end of a long message. */
-function errorIn(text: string): string {
+function extractErrorMessage(text: string): string {
   const message = text
     .slice(Math.max(0, text.search(/^error:/im)))
     .replace(/^error: |Use --debug flag.*/gim, '')
@@ -88,19 +92,19 @@ function errorIn(text: string): string {
 }
 
 /** Returns a hash of texts. Line ends don't count, because git may convert them. */
-export function hashOf(...texts: string[]): string {
+export function hashTexts(...texts: string[]): string {
   const hash = createHash('sha256');
   for (const text of texts) hash.update(`${text.replaceAll('\r\n', '\n')}\0`);
   return hash.digest('hex').slice(0, 16);
 }
 
 /** The outputs of tools by the hash of their input, so that `check` renders unchanged files once. */
-export class Outputs {
-  private readonly known = new Map<string, Output>();
+export class ToolOutputCache {
+  private readonly outputs = new Map<string, ToolOutput>();
 
-  public of(input: string, render: () => Output): Output {
-    const output = this.known.get(input) ?? render();
-    this.known.set(input, output);
+  public getOrRender(inputHash: string, render: () => ToolOutput): ToolOutput {
+    const output = this.outputs.get(inputHash) ?? render();
+    this.outputs.set(inputHash, output);
     return output;
   }
 }

@@ -1,9 +1,9 @@
-import { millisIn } from '../../core/props/typed-values';
-import { CLUSTER_OPTIONS, targetOf } from '../cluster/host';
-import { Target } from '../cluster/kubectl';
+import { parseDurationMillis } from '../../core/props/typed-values';
+import { CLUSTER_OPTIONS, resolveClusterTarget } from '../cluster/host';
+import { ClusterTarget } from '../cluster/kubectl';
 import { parseCommandLine, refuse } from '../command/arguments';
 
-export interface Arguments extends Target {
+export interface Arguments extends ClusterTarget {
   readonly names: readonly string[];
   /** The default is the namespace of the context. */
   readonly namespace?: string;
@@ -43,8 +43,8 @@ const OPTIONS = {
   'json': {},
 };
 
-export function parseArguments(words: string[]): Arguments {
-  const { options, positionals } = parseCommandLine('status', OPTIONS, words);
+export function parseArguments(args: string[]): Arguments {
+  const { options, positionals } = parseCommandLine('status', OPTIONS, args);
   if (options.namespace && options['all-namespaces']) {
     refuse('--namespace and --all-namespaces', 'one of them', 'remove one of them');
   }
@@ -57,19 +57,19 @@ export function parseArguments(words: string[]): Arguments {
     );
   }
   return {
-    ...targetOf(options),
+    ...resolveClusterTarget(options),
     names: [...new Set(positionals)],
     allNamespaces: options['all-namespaces'] !== undefined || (draining !== undefined && !options.namespace),
     deep: options.deep !== undefined,
     draining,
-    waitSeconds: options.wait && secondsIn(options.wait[0]),
+    waitSeconds: options.wait && parseWaitSeconds(options.wait[0]),
     json: options.json !== undefined,
   };
 }
 
-function secondsIn(duration: string): number {
+function parseWaitSeconds(duration: string): number {
   const milliseconds =
-    millisIn(duration) ??
+    parseDurationMillis(duration) ??
     refuse(`--wait ${duration}`, 'a duration with a unit', `write --wait ${parseFloat(duration) || 10}m`);
   return milliseconds / 1000;
 }

@@ -1,56 +1,59 @@
 import { Arguments, parseArguments, USAGE } from './arguments';
-import { assess } from './assess';
-import { collect, discover } from './collect';
-import { conclusionOf } from './conclusion';
-import { json } from './json';
+import { assessStatus } from './assess';
+import { readClusterView, discoverCustomResources } from './collect';
+import { statusConclusion } from './conclusion';
+import { formatJson } from './json';
 import { Status } from './report';
-import { progressLines, text } from './text';
-import { durationInWords } from './view';
-import { nearest } from '../../core/guarantees/nearest';
-import { Host, thisHost } from '../cluster/host';
+import { progressLines, formatText } from './text';
+import { formatRoundedDuration } from './view';
+import { nearestWord } from '../../core/guarantees/nearest';
+import { Host, processHost } from '../cluster/host';
 import { Kubectl } from '../cluster/kubectl';
-import { Answer } from '../command/answer';
+import { CommandResult } from '../command/answer';
 import { refuse } from '../command/arguments';
 import { isHelp } from '../command/help';
-import { joined } from '../command/lines';
+import { joinBlocks } from '../command/lines';
 
-const PAUSE_SECONDS = 5;
+const POLL_INTERVAL_SECONDS = 5;
 
 /** The text of `--help`. */
 export const usage = USAGE;
 
 /** Runs the command `status` with its arguments. */
-export async function run(words: string[], host: Host = thisHost()): Promise<Answer> {
-  if (words.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
-  const asked = parseArguments(words);
-  const began = host.now();
-  const kubectl = await Kubectl.open(host.kubectl, asked);
-  const discovery = await discover(kubectl);
-  const namespace = asked.allNamespaces ? undefined : (asked.namespace ?? kubectl.namespace);
-  let shown: string[] = [];
+export async function run(args: string[], host: Host = processHost()): Promise<CommandResult> {
+  if (args.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
+  const options = parseArguments(args);
+  const startedAt = host.now();
+  const kubectl = await Kubectl.open(host.kubectl, options);
+  const discovery = await discoverCustomResources(kubectl);
+  const namespace = options.allNamespaces ? undefined : (options.namespace ?? kubectl.namespace);
+  let previousLines: string[] = [];
   for (;;) {
-    const status = await assess(kubectl, await collect(kubectl, discovery, namespace, host.now), {
-      ...asked,
+    const status = await assessStatus(kubectl, await readClusterView(kubectl, discovery, namespace, host.now), {
+      ...options,
       namespace,
     });
-    refuseUnknownNode(status, asked);
-    const conclusion = conclusionOf(status, asked);
-    const waited = (host.now() - began) / 1000;
-    if (conclusion.isFinal || waited >= (asked.waitSeconds ?? 0)) {
-      const out = asked.json ? json(status, conclusion) : text(status, conclusion, asked, kubectl.options);
+    refuseUnknownNode(status, options);
+    const conclusion = statusConclusion(status, options);
+    const waited = (host.now() - startedAt) / 1000;
+    if (conclusion.isFinal || waited >= (options.waitSeconds ?? 0)) {
+      const out = options.json
+        ? formatJson(status, conclusion)
+        : formatText(status, conclusion, options, kubectl.options);
       return { exitCode: conclusion.passed ? 0 : 1, out, err: '' };
     }
     const lines = progressLines(status, conclusion);
-    const news = lines.filter((line) => !shown.includes(line));
-    if (news.length > 0) host.report(joined([news.map((line) => `${durationInWords(waited).padStart(7)}  ${line}`)]));
-    shown = lines;
-    await host.sleep(PAUSE_SECONDS * 1000);
+    const newLines = lines.filter((line) => !previousLines.includes(line));
+    if (newLines.length > 0)
+      host.report(joinBlocks([newLines.map((line) => `${formatRoundedDuration(waited).padStart(7)}  ${line}`)]));
+    previousLines = lines;
+    await host.sleep(POLL_INTERVAL_SECONDS * 1000);
   }
 }
 
-/** A misspelled node has no members, so it would pass. */
+/** Refuses a node that the cluster doesn't have. A misspelled node has no members, so its drain would be reported as safe. */
 function refuseUnknownNode({ nodes }: Status, { draining }: Arguments): void {
   if (draining === undefined || nodes === undefined || nodes.includes(draining)) return;
-  const change = nodes.length > 0 ? `write --draining ${nearest(draining, nodes).word}` : 'check the context';
+  const change = nodes.length > 0 ? `write --draining ${nearestWord(draining, nodes).word}` : 'check the context';
   refuse(`--draining ${draining}`, 'a node of the cluster', change);
 }

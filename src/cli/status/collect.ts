@@ -2,17 +2,25 @@
  * Reads the objects for `status`. The number of requests depends only on the operators that are installed.
  */
 
-import { Unread } from './report';
-import { View } from './view';
+import { UnreadResource } from './report';
+import { ClusterView } from './view';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { at, mapsOf } from '../../core/manifests/value';
+import { at, asMaps } from '../../core/manifests/value';
 import { KNOWN_HEALTH } from '../../gitops/known-health';
 import { Kubectl } from '../cluster/kubectl';
 import * as lists from '../cluster/lists';
-import { fullNameOf, groupOfVersion, list, Resource, resourcesOf, servedVersions, valueOf } from '../cluster/lists';
+import {
+  qualifiedResourceName,
+  groupOfVersion,
+  listObjects,
+  ApiResource,
+  listApiResources,
+  servedVersions,
+  valueOrUndefined,
+} from '../cluster/lists';
 import { OPERATORS } from '../survives/operators';
 
-const NEEDED = [
+const REQUIRED_RESOURCES = [
   lists.PODS,
   lists.STATEFUL_SETS,
   lists.DEPLOYMENTS,
@@ -24,8 +32,8 @@ const NEEDED = [
   lists.SERVICES,
 ];
 
-/** These only add details, and the first two are often closed to the users of one namespace. */
-const HELPFUL = [lists.NODES, lists.STORAGE_CLASSES, lists.EVENTS];
+/** These only add details. Users of a single namespace often lack the permission to list the first two. */
+const OPTIONAL_RESOURCES = [lists.NODES, lists.STORAGE_CLASSES, lists.EVENTS];
 
 /** The custom resources that define systems, their parts and backups, or that have a known health. */
 const CUSTOM_KINDS = new Set([
@@ -35,18 +43,18 @@ const CUSTOM_KINDS = new Set([
 
 /** The custom resources that a cluster has, and the groups whose kinds could not be read. */
 export interface Discovery {
-  readonly resources: readonly Resource[];
-  readonly unread: readonly Unread[];
+  readonly resources: readonly ApiResource[];
+  readonly unread: readonly UnreadResource[];
 }
 
-export async function discover(kubectl: Kubectl): Promise<Discovery> {
+export async function discoverCustomResources(kubectl: Kubectl): Promise<Discovery> {
   const served = await servedVersions(kubectl);
   const groups = new Set([...CUSTOM_KINDS].map(groupOfVersion));
   const versions = [...served].flatMap(([group, all]) => (groups.has(group) ? all : []));
-  const answers = await Promise.all(versions.map((version) => resourcesOf(kubectl, version)));
+  const answers = await Promise.all(versions.map((version) => listApiResources(kubectl, version)));
   // a kind may be missing from the preferred version of its group
-  const resources = new Map<string, Resource>();
-  for (const resource of answers.flatMap((answer) => valueOf(answer) ?? [])) {
+  const resources = new Map<string, ApiResource>();
+  for (const resource of answers.flatMap((answer) => valueOrUndefined(answer) ?? [])) {
     const kind = `${groupOfVersion(resource.apiVersion)}/${resource.kind}`;
     if (CUSTOM_KINDS.has(kind) && resource.isNamespaced && !resources.has(kind)) resources.set(kind, resource);
   }
@@ -58,34 +66,38 @@ export async function discover(kubectl: Kubectl): Promise<Discovery> {
   };
 }
 
-/** `namespace`: undefined for all namespaces. */
-export async function collect(
+/** Lists the objects of a namespace, or of all namespaces if it is undefined. */
+export async function readClusterView(
   kubectl: Kubectl,
   discovery: Discovery,
   namespace: string | undefined,
   now: () => number,
-): Promise<View> {
-  const resources = [...NEEDED, ...HELPFUL, ...discovery.resources];
+): Promise<ClusterView> {
+  const resources = [...REQUIRED_RESOURCES, ...OPTIONAL_RESOURCES, ...discovery.resources];
   const answers = await Promise.all(
     resources.map((resource) =>
-      list(kubectl, resource, { namespace, fieldSelector: resource === lists.EVENTS ? 'type=Warning' : undefined }),
+      listObjects(kubectl, resource, {
+        namespace,
+        fieldSelector: resource === lists.EVENTS ? 'type=Warning' : undefined,
+      }),
     ),
   );
-  const objects = answers.flatMap((answer) => valueOf(answer) ?? []);
-  const unread = answers.flatMap((answer, i): Unread[] => {
+  const objects = answers.flatMap((answer) => valueOrUndefined(answer) ?? []);
+  const unread = answers.flatMap((answer, i): UnreadResource[] => {
     if ('value' in answer) return [];
     const isNeeded =
-      NEEDED.includes(resources[i]) || (!HELPFUL.includes(resources[i]) && isInUse(resources[i], objects));
-    return [{ resource: fullNameOf(resources[i]), reason: answer.failure, isNeeded }];
+      REQUIRED_RESOURCES.includes(resources[i]) ||
+      (!OPTIONAL_RESOURCES.includes(resources[i]) && isOperatorInUse(resources[i], objects));
+    return [{ resource: qualifiedResourceName(resources[i]), reason: answer.failure, isNeeded }];
   });
-  return new View(objects, [...discovery.unread, ...unread], now());
+  return new ClusterView(objects, [...discovery.unread, ...unread], now());
 }
 
-/** An operator that others use should not keep the users of a namespace from an answer. It is in use if it owns an object there. */
-function isInUse({ apiVersion }: Resource, objects: readonly KubeObject[]): boolean {
+/** Whether a resource of the API group owns one of the objects. If none does, an unreadable kind of that operator doesn't make the status unknown. */
+function isOperatorInUse({ apiVersion }: ApiResource, objects: readonly KubeObject[]): boolean {
   const group = groupOfVersion(apiVersion);
   return objects.some((object) =>
-    mapsOf(at(object, 'metadata', 'ownerReferences')).some(
+    asMaps(at(object, 'metadata', 'ownerReferences')).some(
       (owner) => groupOfVersion(String(owner.apiVersion)) === group,
     ),
   );

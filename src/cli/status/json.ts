@@ -1,25 +1,28 @@
 import { Conclusion } from './conclusion';
-import { Entry, Status } from './report';
+import { StatusEntry, Status } from './report';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
-const FORMAT = 1;
+const FORMAT_VERSION = 1;
 
 /** docs/commands/status.md describes the format. */
-export function json({ context, namespace, entries, unread, notJudged }: Status, { passed, text }: Conclusion): string {
+export function formatJson(
+  { context, namespace, entries, unread, notJudged }: Status,
+  { passed, text }: Conclusion,
+): string {
   const report = {
-    format: FORMAT,
+    format: FORMAT_VERSION,
     context,
     namespace,
     passed,
     conclusion: text,
-    entries: entries.map(entryOf),
+    entries: entries.map(entryJson),
     unread,
     notJudged,
   };
   return `${JSON.stringify(report, undefined, 2)}\n`;
 }
 
-function entryOf({
+function entryJson({
   type,
   name,
   namespace,
@@ -31,7 +34,7 @@ function entryOf({
   survives,
   drains,
   wasAsked,
-}: Entry) {
+}: StatusEntry) {
   return {
     type,
     name,

@@ -2,25 +2,25 @@
  * Completes problems with the end of a container's log.
  */
 
-import { Entry, LogSource, Problem } from './report';
-import { commandLine, Kubectl } from '../cluster/kubectl';
-import { valueOf } from '../cluster/lists';
+import { StatusEntry, LogSource, Problem } from './report';
+import { formatShellCommand, Kubectl } from '../cluster/kubectl';
+import { valueOrUndefined } from '../cluster/lists';
 
-const MOST_LOGS = 20;
-const MOST_LINES = 100;
-const MOST_BYTES = 200_000;
-const LONGEST_LINE = 400;
+const MAX_LOGS = 20;
+const MAX_LOG_LINES = 100;
+const MAX_LOG_BYTES = 200_000;
+const MAX_LINE_LENGTH = 400;
 
 /** The lines with which the scripts of this library explain why they wait or stop. The runner of several tasks adds the task's name. */
-const SCRIPT_WORDS =
+const SCRIPT_MESSAGE =
   /^([\w-]+: )?(refused: |waiting[: ]|gave up |failed to set up |the volume is empty|the password of |the store can't )/;
-const WAITING_WORDS = /^waiting[: ]/;
-const ERROR_WORDS = /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b[Ee]rror: |Failed to |Exception: /;
+const WAITING_MESSAGE = /^waiting[: ]/;
+const ERROR_MESSAGE = /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b[Ee]rror: |Failed to |Exception: /;
 
 interface KnownError {
   readonly pattern: RegExp;
   readonly text: string;
-  next(entry: Entry): string;
+  next(entry: StatusEntry): string;
 }
 
 const KNOWN_ERRORS: readonly KnownError[] = [
@@ -48,45 +48,49 @@ const KNOWN_ERRORS: readonly KnownError[] = [
   },
 ];
 
-function argumentsOf({ namespace, pod, container, previous }: LogSource): string[] {
+function logsArguments({ namespace, pod, container, previous }: LogSource): string[] {
   return ['logs', `--namespace=${namespace}`, pod, `--container=${container}`, ...(previous ? ['--previous'] : [])];
 }
 
 /** Reads the logs of the first problems that have one. */
-export async function withLogs(kubectl: Kubectl, entries: readonly Entry[]): Promise<Entry[]> {
-  const sources = entries.flatMap(({ problems }) => problems.flatMap(({ log }) => log ?? [])).slice(0, MOST_LOGS);
-  const limits = [`--tail=${MOST_LINES}`, `--limit-bytes=${MOST_BYTES}`];
-  const texts = await Promise.all(sources.map((source) => kubectl.request([...argumentsOf(source), ...limits])));
-  const logs = new Map(sources.map((source, i) => [source, valueOf(texts[i])]));
-  const explain = (entry: Entry, problem: Problem) => {
+export async function withLogs(kubectl: Kubectl, entries: readonly StatusEntry[]): Promise<StatusEntry[]> {
+  const sources = entries.flatMap(({ problems }) => problems.flatMap(({ log }) => log ?? [])).slice(0, MAX_LOGS);
+  const limits = [`--tail=${MAX_LOG_LINES}`, `--limit-bytes=${MAX_LOG_BYTES}`];
+  const texts = await Promise.all(sources.map((source) => kubectl.request([...logsArguments(source), ...limits])));
+  const logs = new Map(sources.map((source, i) => [source, valueOrUndefined(texts[i])]));
+  const explain = (entry: StatusEntry, problem: Problem) => {
     if (!problem.log) return problem;
-    const read = commandLine(['kubectl', ...kubectl.options, ...argumentsOf(problem.log)]);
-    return explained(entry, { ...problem, next: problem.next ?? `read its log: ${read}` }, logs.get(problem.log));
+    const logsCommand = formatShellCommand(['kubectl', ...kubectl.options, ...logsArguments(problem.log)]);
+    return withLogDiagnosis(
+      entry,
+      { ...problem, next: problem.next ?? `read its log: ${logsCommand}` },
+      logs.get(problem.log),
+    );
   };
   return entries.map((entry) => ({ ...entry, problems: entry.problems.map((problem) => explain(entry, problem)) }));
 }
 
-function explained(entry: Entry, problem: Problem, log: string = ''): Problem {
+function withLogDiagnosis(entry: StatusEntry, problem: Problem, log: string = ''): Problem {
   const known = KNOWN_ERRORS.find(({ pattern }) => pattern.test(log));
-  const lastWords = lastWordsIn(log, problem.log?.isOurs === true, known?.pattern ?? ERROR_WORDS);
+  const lastWords = relevantLogLines(log, problem.log?.isOurs === true, known?.pattern ?? ERROR_MESSAGE);
   if (!known) return { ...problem, lastWords };
   return { ...problem, lastWords, text: `${problem.text}: ${known.text}`, next: known.next(entry) };
 }
 
 /** Returns the last explanation of a script and the last error, or else the last line. */
-function lastWordsIn(log: string, isOurs: boolean, error: RegExp): string[] {
+function relevantLogLines(log: string, isOurs: boolean, error: RegExp): string[] {
   // indented lines continue an error, and a wait is over if other lines follow it
   const lines = log.split('\n').filter((line) => /^\S/.test(line));
-  const current = lines.filter((line, i) => i === lines.length - 1 || !WAITING_WORDS.test(line));
-  const last = (pattern: RegExp) => current.filter((line) => pattern.test(line)).slice(-1);
-  const explanations = new Set([...last(SCRIPT_WORDS), ...(isOurs ? last(error) : [])]);
+  const current = lines.filter((line, i) => i === lines.length - 1 || !WAITING_MESSAGE.test(line));
+  const lastMatching = (pattern: RegExp) => current.filter((line) => pattern.test(line)).slice(-1);
+  const explanations = new Set([...lastMatching(SCRIPT_MESSAGE), ...(isOurs ? lastMatching(error) : [])]);
   const inOrder = [...explanations].sort((a, b) => current.lastIndexOf(a) - current.lastIndexOf(b));
-  const words = inOrder.length === 0 && isOurs ? current.slice(-1) : inOrder;
-  return words.map((line) => shortened(withoutCredentials(line)));
+  const relevant = inOrder.length === 0 && isOurs ? current.slice(-1) : inOrder;
+  return relevant.map((line) => truncateLine(withoutCredentials(line)));
 }
 
-function shortened(line: string): string {
-  return line.length > LONGEST_LINE ? `${line.slice(0, LONGEST_LINE)}...` : line;
+function truncateLine(line: string): string {
+  return line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}...` : line;
 }
 
 /** The scripts log no credentials, but the error of a server or an operator may quote a URL or a statement. */

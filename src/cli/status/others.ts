@@ -2,20 +2,20 @@
  * The state of everything but the data systems in the cluster: existing systems, streams, jobs, and applications.
  */
 
-import { Group } from './groups';
-import { causeOf, problemOf } from './pods';
-import { Entry, Findings, Problem, together, worstState } from './report';
-import { isRun } from './resources';
+import { ObjectGroup } from './groups';
+import { diagnosePod, objectProblem } from './pods';
+import { StatusEntry, Findings, Problem, mergeFindings, worstState } from './report';
+import { runsToCompletion } from './resources';
 import { commonFindings } from './system';
-import { currentJobs, isSetup, scheduleProblems } from './tasks';
-import { isOurs, newestFirst, View } from './view';
-import { jobState, readyPods, wantedPods, workloadProblems } from './workloads';
+import { currentJobs, isSetupJob, scheduleProblems } from './tasks';
+import { isOurs, newestFirst, ClusterView } from './view';
+import { jobState, readyPodCount, desiredReplicas, workloadProblems } from './workloads';
 import { ExistingMarker } from '../../core/manifests/existing';
 import { annotationOf, KubeObject, labelOf } from '../../core/manifests/kube-object';
 import { COMPONENT_LABEL, NAME_LABEL } from '../../render/builtin/names';
 import { SUSPENDED_ANNOTATION } from '../../render/builtin/remembered';
-import { hasEnded, isDeleted, resourceHealth } from '../survives/read/health';
-import { isReady } from '../survives/read/running';
+import { hasEnded, isBeingDeleted, resourceHealth } from '../survives/read/health';
+import { isPodReady } from '../survives/read/running';
 
 const TITLES: Readonly<Record<string, string>> = {
   'cassandra': 'Cassandra',
@@ -36,9 +36,9 @@ function titleOf(system: string): string {
 }
 
 /** Only the Jobs that this library runs for such a system are judged. */
-export function externalEntry(group: Group, marker: KubeObject, view: View): Entry {
+export function externalEntry(group: ObjectGroup, marker: KubeObject, view: ClusterView): StatusEntry {
   const { system, address, level } = marker.data as ExistingMarker;
-  const { problems } = together(commonFindings(group, view), podFindings(group, view));
+  const { problems } = mergeFindings(commonFindings(group, view), podFindings(group, view));
   return {
     type: 'external',
     name: group.name,
@@ -51,17 +51,17 @@ export function externalEntry(group: Group, marker: KubeObject, view: View): Ent
 }
 
 /** A stream, a batch job or a training of this library, or any other workload. */
-export function workEntry(group: Group, view: View): Entry {
+export function workEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
   const { name, namespace, objects } = group;
   const [first] = objects;
-  const runs = runsOf(group, view);
-  const { summary, problems } = together(
-    { summary: runs.map((run) => runInWords(run, view)), problems: [] },
+  const runs = currentRuns(group, view);
+  const { summary, problems } = mergeFindings(
+    { summary: runs.map((run) => describeRun(run, view)), problems: [] },
     podFindings(group, view),
     commonFindings(group, view),
   );
   const isStopped = objects.some(
-    (one) => one.apiVersion === 'apps/v1' && wantedPods(one) > 0 && readyPods(one, view) === 0,
+    (one) => one.apiVersion === 'apps/v1' && desiredReplicas(one) > 0 && readyPodCount(one, view) === 0,
   );
   const hasFailed = runs.some((run) => runState(run) === 'failed');
   return {
@@ -72,23 +72,25 @@ export function workEntry(group: Group, view: View): Entry {
     state: isStopped || hasFailed ? 'down' : worstState(problems.map(({ state }) => state)),
     summary: [...new Set(summary)],
     problems,
-    isRunning: runs.some((run) => runState(run) === 'running' && !isFlinkLeader(run)),
+    isRunning: runs.some((run) => runState(run) === 'running' && !isFlinkJobManager(run)),
   };
 }
 
 /** This library runs the JobManagers of Flink as a Job, which lasts as long as the stream. */
-function isFlinkLeader(job: KubeObject): boolean {
+function isFlinkJobManager(job: KubeObject): boolean {
   return labelOf(job, NAME_LABEL) === 'flink' && labelOf(job, COMPONENT_LABEL) === 'leader';
 }
 
 /** Returns the current Jobs and training resources, and the last Job of each schedule. */
-function runsOf({ objects }: Group, view: View): KubeObject[] {
-  const custom = objects.filter((object) => object.apiVersion !== 'batch/v1' && isRun(object) && !view.ownerOf(object));
+function currentRuns({ objects }: ObjectGroup, view: ClusterView): KubeObject[] {
+  const custom = objects.filter(
+    (object) => object.apiVersion !== 'batch/v1' && runsToCompletion(object) && !view.ownerOf(object),
+  );
   if (custom.length > 0) return newestFirst(custom).slice(0, 1);
   const scheduled = objects
     .filter(({ kind }) => kind === 'CronJob')
-    .flatMap((one) => view.owned(one, 'Job').slice(0, 1));
-  return [...currentJobs(objects, view).filter((job) => !isSetup(job)), ...scheduled];
+    .flatMap((one) => view.ownedBy(one, 'Job').slice(0, 1));
+  return [...currentJobs(objects, view).filter((job) => !isSetupJob(job)), ...scheduled];
 }
 
 function runState(run: KubeObject): ReturnType<typeof jobState> {
@@ -99,47 +101,47 @@ function runState(run: KubeObject): ReturnType<typeof jobState> {
   return run.spec?.suspend || run.spec?.runPolicy?.suspend ? 'suspended' : 'running';
 }
 
-function runInWords(run: KubeObject, view: View): string {
+function describeRun(run: KubeObject, view: ClusterView): string {
   const { startTime, completionTime } = run.status ?? {};
   switch (runState(run)) {
     case 'complete':
-      return completionTime ? `completed ${view.ago(completionTime)}` : 'completed';
+      return completionTime ? `completed ${view.formatAgo(completionTime)}` : 'completed';
     case 'failed':
       return 'failed';
     case 'suspended':
       return 'suspended, or waits in a queue';
     case 'running':
-      return startTime ? `running, started ${view.ago(startTime)}` : 'running';
+      return startTime ? `running, started ${view.formatAgo(startTime)}` : 'running';
   }
 }
 
-function podFindings({ objects }: Group, view: View): Findings {
+function podFindings({ objects }: ObjectGroup, view: ClusterView): Findings {
   const workloads = objects.filter(({ apiVersion }) => apiVersion === 'apps/v1');
   const cronJobs = objects.filter(({ kind }) => kind === 'CronJob');
-  const wanted = workloads.reduce((sum, workload) => sum + wantedPods(workload), 0);
-  const ready = workloads.reduce((sum, workload) => sum + readyPods(workload, view), 0);
+  const wanted = workloads.reduce((sum, workload) => sum + desiredReplicas(workload), 0);
+  const ready = workloads.reduce((sum, workload) => sum + readyPodCount(workload, view), 0);
   const summary = cronJobs.map(({ spec }) => (spec.suspend ? 'not scheduled' : `scheduled at ${spec.schedule}`));
   if (workloads.length > 0) summary.push(wanted > 0 ? `${ready} of ${wanted} Ready` : 'suspended');
   return {
     summary,
     problems: [
-      ...workloads.flatMap((workload) => stoppedServers(workload) ?? workloadProblems(workload, view)),
+      ...workloads.flatMap((workload) => findScaledToZeroProblems(workload) ?? workloadProblems(workload, view)),
       ...cronJobs.flatMap((cronJob) => scheduleProblems(cronJob, view)),
-      ...objects.filter(({ kind }) => kind === 'Pod').flatMap((pod) => waitingPod(pod, view)),
+      ...objects.filter(({ kind }) => kind === 'Pod').flatMap((pod) => unreadyPodProblems(pod, view)),
     ],
   };
 }
 
-/** A StatefulSet of this library has no replicas only if it is suspended. */
-function stoppedServers(workload: KubeObject): Problem[] | undefined {
-  const isScaled = workload.kind === 'StatefulSet' && isOurs(workload) && wantedPods(workload) === 0;
+/** Reports a StatefulSet of this library that is scaled to 0 without being suspended. */
+function findScaledToZeroProblems(workload: KubeObject): Problem[] | undefined {
+  const isScaled = workload.kind === 'StatefulSet' && isOurs(workload) && desiredReplicas(workload) === 0;
   if (!isScaled || annotationOf(workload, SUSPENDED_ANNOTATION) !== undefined) return undefined;
-  return [{ ...problemOf(workload, { text: 'is scaled to 0', next: 'apply the manifests again' }), state: 'down' }];
+  return [{ ...objectProblem(workload, { text: 'is scaled to 0', next: 'apply the manifests again' }), state: 'down' }];
 }
 
-/** For the pods that operators and Spark's driver create, and for JobManagers that are not Ready. */
-function waitingPod(pod: KubeObject, view: View): Problem[] {
-  if (hasEnded(pod) || isDeleted(pod) || isReady(pod, view.inventory)) return [];
-  const cause = causeOf(pod, view);
-  return cause.isStarting && !isFlinkLeader(pod) ? [] : [problemOf(pod, cause)];
+/** Returns the problem of a pod that is not Ready. This covers the pods that operators and Spark's driver create, and JobManagers. */
+function unreadyPodProblems(pod: KubeObject, view: ClusterView): Problem[] {
+  if (hasEnded(pod) || isBeingDeleted(pod) || isPodReady(pod, view.inventory)) return [];
+  const cause = diagnosePod(pod, view);
+  return cause.isStarting && !isFlinkJobManager(pod) ? [] : [objectProblem(pod, cause)];
 }

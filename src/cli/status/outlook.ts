@@ -2,14 +2,14 @@
  * Judges a running system with the model of `survives`.
  */
 
-import { Drain, Outlook } from './report';
-import { indexed } from '../../core/manifests/once';
+import { DrainVerdict, Outlook } from './report';
+import { groupByKeys } from '../../core/manifests/once';
 import { judgeEvent, judgeIncident, judgePresent } from '../survives/judge/events';
-import { isWorse } from '../survives/judge/explain';
-import { healthySubject, partsToJudge, runningSubject, Surroundings } from '../survives/judge/setup';
-import { Subject } from '../survives/judge/subject';
+import { isWorseVerdict } from '../survives/judge/explain';
+import { healthyState, partsToJudge, runningState, Surroundings } from '../survives/judge/setup';
+import { SystemState } from '../survives/judge/subject';
 import { RunningPod } from '../survives/live';
-import { Design, Part, System } from '../survives/model';
+import { SystemDesign, Part, System } from '../survives/model';
 import { runningPositions } from '../survives/read/running';
 import { Judgement } from '../survives/report';
 
@@ -18,11 +18,11 @@ export type Loss = 'node' | 'zone';
 export class Forecast {
   /** Whether it serves without a further failure. */
   public readonly present: Judgement;
-  private readonly parts: Design['parts'];
-  private readonly healthy: Subject;
-  private readonly running: Subject;
+  private readonly parts: SystemDesign['parts'];
+  private readonly healthy: SystemState;
+  private readonly running: SystemState;
 
-  /** `impaired`: the Ready members that the system itself reports as useless. */
+  /** `impaired` has the names of the Ready members that have failed their health check. */
   public constructor(
     system: System,
     surroundings: Surroundings,
@@ -30,8 +30,8 @@ export class Forecast {
     impaired: ReadonlySet<string>,
   ) {
     this.parts = partsToJudge(system);
-    this.healthy = healthySubject(system, surroundings, members);
-    this.running = runningSubject(this.healthy, members, impaired);
+    this.healthy = healthyState(system, surroundings, members);
+    this.running = runningState(this.healthy, members, impaired);
     this.present = judgePresent(this.running, this.parts);
   }
 
@@ -40,46 +40,52 @@ export class Forecast {
   }
 
   /** Returns the result of the worst loss of this kind. */
-  public after(loss: Loss): Outlook {
-    return outlookOf(this.running, this.parts, loss);
+  public afterLoss(loss: Loss): Outlook {
+    return judgeLoss(this.running, this.parts, loss);
   }
 
-  /** Returns the same for a healthy system in any placement that its manifests permit. */
-  public byDesign(loss: Loss): Outlook {
-    return outlookOf(this.healthy, this.parts, loss);
+  /** Returns the result of that loss for a healthy system, in the worst placement that its manifests permit. */
+  public afterLossIfHealthy(loss: Loss): Outlook {
+    return judgeLoss(this.healthy, this.parts, loss);
   }
 
-  /** `mayPause`: whether a pause that no other order of drains avoids is acceptable. */
-  public drains(mayPause: boolean): Drain[] {
+  /** Judges the drain of each node that has a member. With `mayPause`, a pause is acceptable if no other order of drains avoids it. */
+  public judgeDrains(mayPause: boolean): DrainVerdict[] {
     const positions = runningPositions(this.members);
-    return [...indexed(this.members, ({ node }) => (node === undefined ? [] : [node]))].map(([node, there]) => {
-      const { verdict, reason } = judgeIncident(this.running, this.parts, { drainedNode: node }, positions);
-      if (there.every((pod) => this.running.unavailable.has(pod)) && !isWorse(verdict, this.present.verdict)) {
-        return { node, isSafe: true, reason: 'its members there are down already' };
-      }
-      const isUnavoidable = this.allAreAvailable && new Set(there.map(({ pool }) => pool)).size === there.length;
-      if (verdict === 'pauses' && mayPause && isUnavoidable) {
-        return { node, isSafe: true, reason: `it pauses: ${reason}` };
-      }
-      const isForecast = verdict !== 'drain-blocked' && verdict !== 'unknown';
-      return { node, isSafe: verdict === 'serves', reason: isForecast ? `after the drain, ${reason}` : reason };
-    });
+    return [...groupByKeys(this.members, ({ node }) => (node === undefined ? [] : [node]))].map(
+      ([node, membersOnNode]) => {
+        const { verdict, reason } = judgeIncident(this.running, this.parts, { drainedNode: node }, positions);
+        if (
+          membersOnNode.every((pod) => this.running.unavailable.has(pod)) &&
+          !isWorseVerdict(verdict, this.present.verdict)
+        ) {
+          return { node, isSafe: true, reason: 'its members there are down already' };
+        }
+        const isUnavoidable =
+          this.allAreAvailable && new Set(membersOnNode.map(({ pool }) => pool)).size === membersOnNode.length;
+        if (verdict === 'pauses' && mayPause && isUnavoidable) {
+          return { node, isSafe: true, reason: `it pauses: ${reason}` };
+        }
+        const isForecast = verdict !== 'drain-blocked' && verdict !== 'unknown';
+        return { node, isSafe: verdict === 'serves', reason: isForecast ? `after the drain, ${reason}` : reason };
+      },
+    );
   }
 }
 
-function outlookOf(subject: Subject, parts: Design['parts'], loss: Loss): Outlook {
-  const { verdict, reason } = judgeEvent(subject, parts, `${loss}-loss`);
+function judgeLoss(state: SystemState, parts: SystemDesign['parts'], loss: Loss): Outlook {
+  const { verdict, reason } = judgeEvent(state, parts, `${loss}-loss`);
   if (verdict !== 'loses-data' && verdict !== 'unknown') return { verdict, reason, keepsServing: verdict === 'serves' };
-  const service = parts.map((part) =>
+  const availabilityParts = parts.map((part) =>
     'cases' in part
-      ? { ...part, cases: part.cases.map((one) => ({ ...one, part: ignoringLoss(one.part) })) }
-      : ignoringLoss(part),
+      ? { ...part, cases: part.cases.map((one) => ({ ...one, part: withDataLossIgnored(one.part) })) }
+      : withDataLossIgnored(part),
   );
-  return { verdict, reason, keepsServing: judgeEvent(subject, service, `${loss}-loss`).verdict === 'serves' };
+  return { verdict, reason, keepsServing: judgeEvent(state, availabilityParts, `${loss}-loss`).verdict === 'serves' };
 }
 
-/** The verdict for lost data hides whether the system goes on, as it does after a failover to an asynchronous replica. */
-function ignoringLoss(part: Part): Part {
+/** Returns a part that judges only availability. The verdict `loses-data` hides whether the system keeps serving, as it does after a failover to an asynchronous replica. */
+function withDataLossIgnored(part: Part): Part {
   return {
     ...part,
     judge(outage) {

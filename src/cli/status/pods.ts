@@ -3,21 +3,21 @@
  */
 
 import { LogSource, Problem } from './report';
-import { certificateCause } from './resources';
-import { isOurs, MINUTE, namespaceOf, View } from './view';
-import { KubeObject, labelOf, nameOf } from '../../core/manifests/kube-object';
-import { at, Fields, mapsOf } from '../../core/manifests/value';
+import { findCertificateCause } from './resources';
+import { isOurs, MINUTE, namespaceOf, ClusterView } from './view';
+import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { at, Fields, asMaps } from '../../core/manifests/value';
 import { NAME_LABEL } from '../../render/builtin/names';
 import { NODES, STORAGE_CLASSES } from '../cluster/lists';
-import { someOf } from '../command/lines';
-import { isZoneKey, valuesOf } from '../survives/judge/rules';
-import { creatorOfSecret } from '../survives/read/created-secrets';
-import { conditionOf, isDeleted, isNodeLost, isTrue } from '../survives/read/health';
-import { nodeOf } from '../survives/read/running';
-import { labelsOf } from '../survives/read/selectors';
+import { formatShortList } from '../command/lines';
+import { isZoneKey, permittedLabelValues } from '../survives/judge/rules';
+import { findSecretCreator } from '../survives/read/created-secrets';
+import { findCondition, isBeingDeleted, isNodeLost, isConditionTrue } from '../survives/read/health';
+import { findNodeOfPod } from '../survives/read/running';
+import { toLabels } from '../survives/read/selectors';
 
 /** The systems whose containers run only servers and scripts that this library has chosen. */
-const OWN_PROGRAMS = ['postgresql', 'kafka', 'valkey', 'cassandra'];
+const SYSTEMS_WITH_SAFE_LOGS = ['postgresql', 'kafka', 'valkey', 'cassandra'];
 
 /** The longest pause of the kubelet between two starts is five minutes. */
 const RECENT_CRASH_SECONDS = 6 * MINUTE;
@@ -25,60 +25,64 @@ const RECENT_CRASH_SECONDS = 6 * MINUTE;
 /** A cause, without its subject. `isStarting`: nothing has gone wrong so far. */
 export type Cause = Pick<Problem, 'text' | 'next' | 'log'> & { readonly isStarting?: boolean };
 
-export function problemOf(object: KubeObject, { text, next, log }: Cause): Problem {
-  return { state: 'at-risk', subjects: [nameOf(object).name], text, next, log };
+export function objectProblem(object: KubeObject, { text, next, log }: Cause): Problem {
+  return { state: 'at-risk', subjects: [objectNameOf(object).name], text, next, log };
 }
 
 /** Returns why a pod is not Ready. */
-export function causeOf(pod: KubeObject, view: View): Cause {
+export function diagnosePod(pod: KubeObject, view: ClusterView): Cause {
   const node = at(pod, 'spec', 'nodeName');
-  if (isNodeLost(nodeOf(pod, view.inventory))) {
+  if (isNodeLost(findNodeOfPod(pod, view.inventory))) {
     return { text: `is on ${node}, which is not Ready`, next: 'repair the node, or delete it if it is gone for good' };
   }
-  if (isDeleted(pod)) return { text: 'is being deleted', log: logOf(pod, mapsOf(pod.spec?.containers)[0]) };
-  if (node === undefined) return claimCause(pod, view) ?? schedulingCause(pod, view);
+  if (isBeingDeleted(pod)) return { text: 'is being deleted', log: logSource(pod, asMaps(pod.spec?.containers)[0]) };
+  if (node === undefined) return findClaimCause(pod, view) ?? schedulingCause(pod, view);
   if (pod.status?.reason) return { text: `has ended (${pod.status.reason}): ${pod.status.message}` };
-  if (isTrue(pod, 'ContainersReady')) {
+  if (isConditionTrue(pod, 'ContainersReady')) {
     return {
       text: 'is not Ready, although its containers are',
       next: 'check its readiness gates, and whether its node was lost for a while',
     };
   }
-  const containers = [...mapsOf(pod.status?.initContainerStatuses), ...mapsOf(pod.status?.containerStatuses)];
-  const troubled = containers.filter(({ ready, state }) => !ready && at(state, 'terminated', 'exitCode') !== 0);
-  const causes = troubled.map((container) => containerCause(pod, container, view));
+  const containers = [...asMaps(pod.status?.initContainerStatuses), ...asMaps(pod.status?.containerStatuses)];
+  const unready = containers.filter(({ ready, state }) => !ready && at(state, 'terminated', 'exitCode') !== 0);
+  const causes = unready.map((container) => containerCause(pod, container, view));
   return causes.find(({ isStarting }) => !isStarting) ?? causes[0] ?? creationCause(pod, view);
 }
 
-export function logOf(pod: KubeObject, container: Fields | undefined, previous: boolean = false): LogSource {
+export function logSource(pod: KubeObject, container: Fields | undefined, previous: boolean = false): LogSource {
   return {
     namespace: namespaceOf(pod),
-    pod: nameOf(pod).name,
+    pod: objectNameOf(pod).name,
     container: String(container?.name),
     previous,
-    isOurs: isOurs(pod) && OWN_PROGRAMS.includes(labelOf(pod, NAME_LABEL) ?? ''),
+    isOurs: isOurs(pod) && SYSTEMS_WITH_SAFE_LOGS.includes(labelOf(pod, NAME_LABEL) ?? ''),
   };
 }
 
-export function claimsOf(pod: KubeObject, { inventory }: View): KubeObject[] {
-  return mapsOf(pod.spec?.volumes).flatMap((volume) => {
-    const ephemeral = volume.ephemeral && `${nameOf(pod).name}-${volume.name}`;
+export function claimsOfPod(pod: KubeObject, { inventory }: ClusterView): KubeObject[] {
+  return asMaps(pod.spec?.volumes).flatMap((volume) => {
+    const ephemeral = volume.ephemeral && `${objectNameOf(pod).name}-${volume.name}`;
     return (
-      inventory.named('PersistentVolumeClaim', at(volume, 'persistentVolumeClaim', 'claimName') ?? ephemeral, pod) ?? []
+      inventory.findByName(
+        'PersistentVolumeClaim',
+        at(volume, 'persistentVolumeClaim', 'claimName') ?? ephemeral,
+        pod,
+      ) ?? []
     );
   });
 }
 
-function claimCause(pod: KubeObject, view: View): Cause | undefined {
-  for (const claim of claimsOf(pod, view).filter(({ status }) => status?.phase !== 'Bound')) {
+function findClaimCause(pod: KubeObject, view: ClusterView): Cause | undefined {
+  for (const claim of claimsOfPod(pod, view).filter(({ status }) => status?.phase !== 'Bound')) {
     const name = at(claim, 'spec', 'storageClassName');
-    const warning = view.warning(claim, 'ProvisioningFailed');
+    const warning = view.findLatestWarning(claim, 'ProvisioningFailed');
     const isMissing = view.hasRead(STORAGE_CLASSES)
-      ? !view.inventory.named('storage.k8s.io/StorageClass', name, pod)
+      ? !view.inventory.findByName('storage.k8s.io/StorageClass', name, pod)
       : name === undefined || /storageclass.* not found/.test(warning ?? '');
     if (isMissing && name !== '') {
-      const which = name === undefined ? 'no StorageClass is the default' : `the StorageClass ${name} does not exist`;
-      return { text: `is Pending: ${which}`, next: 'see docs/troubleshooting.md#correct-the-storageclass' };
+      const reason = name === undefined ? 'no StorageClass is the default' : `the StorageClass ${name} does not exist`;
+      return { text: `is Pending: ${reason}`, next: 'see docs/troubleshooting.md#correct-the-storageclass' };
     }
     if (warning) {
       return {
@@ -90,7 +94,7 @@ function claimCause(pod: KubeObject, view: View): Cause | undefined {
   return undefined;
 }
 
-const SCHEDULING_STEPS: readonly [RegExp, string][] = [
+const SCHEDULING_REMEDIES: readonly [RegExp, string][] = [
   [/Insufficient/, 'add nodes, or lower the requests in resources'],
   [/volume node affinity|PersistentVolume's node affinity/, 'add a node in the zone of its volume'],
   [/anti-affinity|topology spread/, 'add a node in a zone that has none for it'],
@@ -99,43 +103,45 @@ const SCHEDULING_STEPS: readonly [RegExp, string][] = [
   [/taint|affinity\/selector/, 'add a matching node, or correct nodeSelector and tolerations in pods'],
 ];
 
-function schedulingCause(pod: KubeObject, view: View): Cause {
-  const message: string | undefined = conditionOf(pod, 'PodScheduled')?.message;
+function schedulingCause(pod: KubeObject, view: ClusterView): Cause {
+  const message: string | undefined = findCondition(pod, 'PodScheduled')?.message;
   if (message === undefined) return { text: 'waits for the scheduler', isStarting: true };
-  const wanted = valuesOf(pod.spec, isZoneKey);
+  const permittedZones = permittedLabelValues(pod.spec, isZoneKey);
   const zonesOfNodes = view.inventory
-    .all('Node')
+    .ofKind('Node')
     .flatMap((node) =>
-      Object.entries(labelsOf(node.metadata.labels)).flatMap(([key, zone]) => (isZoneKey(key) ? [zone] : [])),
+      Object.entries(toLabels(node.metadata.labels)).flatMap(([key, zone]) => (isZoneKey(key) ? [zone] : [])),
     );
   const matchesNoNode = view.hasRead(NODES)
-    ? !wanted?.some((zone) => zonesOfNodes.includes(zone))
+    ? !permittedZones?.some((zone) => zonesOfNodes.includes(zone))
     : /^0\/(\d+) nodes are available: \1 node\(s\) didn't match Pod's node affinity/.test(message);
-  if (wanted && matchesNoNode) {
-    const actual = zonesOfNodes.length > 0 ? `; the nodes are in ${someOf([...new Set(zonesOfNodes)].sort())}` : '';
-    const which = view.hasRead(NODES) ? 'no node is in' : 'no node matches its affinity, which names';
+  if (permittedZones && matchesNoNode) {
+    const actual =
+      zonesOfNodes.length > 0 ? `; the nodes are in ${formatShortList([...new Set(zonesOfNodes)].sort())}` : '';
+    const reason = view.hasRead(NODES) ? 'no node is in' : 'no node matches its affinity, which names';
     return {
-      text: `is Pending: ${which} the zones ${wanted.join(', ')}${actual}`,
+      text: `is Pending: ${reason} the zones ${permittedZones.join(', ')}${actual}`,
       next: 'see docs/troubleshooting.md#correct-the-zones',
     };
   }
   const reasons = message.replace(/ (no new claims to deallocate, )?preemption:.*/s, '').replace(/[.,]+$/, '');
-  return { text: `is Pending: ${reasons}`, next: SCHEDULING_STEPS.find(([pattern]) => pattern.test(reasons))?.[1] };
+  return { text: `is Pending: ${reasons}`, next: SCHEDULING_REMEDIES.find(([pattern]) => pattern.test(reasons))?.[1] };
 }
 
-function containerCause(pod: KubeObject, container: Fields, view: View): Cause {
+function containerCause(pod: KubeObject, container: Fields, view: ClusterView): Cause {
   const { waiting, running, terminated } = container.state ?? {};
-  const last = at(container, 'lastState', 'terminated');
-  const hasCrashed = running && last?.exitCode && view.secondsSince(last.finishedAt) < RECENT_CRASH_SECONDS;
+  const lastTermination = at(container, 'lastState', 'terminated');
+  const hasCrashed =
+    running && lastTermination?.exitCode && view.secondsSince(lastTermination.finishedAt) < RECENT_CRASH_SECONDS;
   if (terminated || waiting?.reason === 'CrashLoopBackOff' || (hasCrashed && container.restartCount > 1)) {
-    return crashCause(pod, container, terminated ?? last ?? {});
+    return crashCause(pod, container, terminated ?? lastTermination ?? {});
   }
   if (running) {
     const probe = view
-      .warning(pod, 'Unhealthy')
+      .findLatestWarning(pod, 'Unhealthy')
       ?.replace(/^\w+ probe (failed|errored):\s*(not ready: )?/, '')
       .trim();
-    const log = logOf(pod, container);
+    const log = logSource(pod, container);
     // the output of another program's probe may contain its credentials
     return {
       text: `runs, but is not Ready${probe && log.isOurs ? `: ${probe.split('\n')[0]}` : ''}`,
@@ -150,39 +156,39 @@ function containerCause(pod: KubeObject, container: Fields, view: View): Cause {
     };
   }
   if (/Error/.test(waiting?.reason)) {
-    return secretCause(pod, waiting.message, view) ?? { text: `can't start: ${waiting.message}` };
+    return findSecretCause(pod, waiting.message, view) ?? { text: `can't start: ${waiting.message}` };
   }
   return creationCause(pod, view);
 }
 
 function crashCause(pod: KubeObject, container: Fields, { reason, exitCode }: Fields): Cause {
-  const what = pod.spec?.restartPolicy === 'Never' ? 'has failed' : 'is crash-looping';
+  const symptom = pod.spec?.restartPolicy === 'Never' ? 'has failed' : 'is crash-looping';
   if (reason === 'OOMKilled') {
-    return { text: `${what}: its container ${container.name} runs out of memory`, next: 'raise resources.memory' };
+    return { text: `${symptom}: its container ${container.name} runs out of memory`, next: 'raise resources.memory' };
   }
-  const log = logOf(pod, container, container.state.running !== undefined);
-  return { text: `${what} (${container.name}, exit code ${exitCode})`, log };
+  const log = logSource(pod, container, container.state.running !== undefined);
+  return { text: `${symptom} (${container.name}, exit code ${exitCode})`, log };
 }
 
-function creationCause(pod: KubeObject, view: View): Cause {
+function creationCause(pod: KubeObject, view: ClusterView): Cause {
   // the events of a pod outlast their cause
-  const hasVolumes = conditionOf(pod, 'PodReadyToStartContainers')?.status === 'True';
+  const hasVolumes = findCondition(pod, 'PodReadyToStartContainers')?.status === 'True';
   const warning = hasVolumes
     ? undefined
-    : view.warning(pod, 'FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox');
+    : view.findLatestWarning(pod, 'FailedMount', 'FailedAttachVolume', 'FailedCreatePodSandBox');
   if (warning === undefined) return { text: 'is starting', isStarting: true };
-  return secretCause(pod, warning, view) ?? { text: `can't start: ${warning}` };
+  return findSecretCause(pod, warning, view) ?? { text: `can't start: ${warning}` };
 }
 
-function secretCause(pod: KubeObject, message: string = '', view: View): Cause | undefined {
+function findSecretCause(pod: KubeObject, message: string = '', view: ClusterView): Cause | undefined {
   const name = /secret "([^"]+)" not found/.exec(message)?.[1];
   if (name === undefined) return undefined;
-  const creator = creatorOfSecret(name, pod, view.inventory);
+  const creator = findSecretCreator(name, pod, view.inventory);
   if (creator?.kind === 'Certificate') {
-    const cause = certificateCause(creator, view);
+    const cause = findCertificateCause(creator, view);
     if (cause) return { text: `waits for a Secret of a Certificate that ${cause.text}`, next: cause.next };
   }
-  if (creator) return { text: `waits for the Secret ${name} of the ${creator.kind} ${nameOf(creator).name}` };
+  if (creator) return { text: `waits for the Secret ${name} of the ${creator.kind} ${objectNameOf(creator).name}` };
   return {
     text: `waits for the Secret ${name}, which does not exist`,
     next: 'create it, or wait for the Job of its grant',

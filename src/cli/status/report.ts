@@ -12,7 +12,7 @@ export function worstState(states: readonly State[]): State {
   return STATES[states.reduce((worst, state) => Math.max(worst, STATES.indexOf(state)), 0)];
 }
 
-export function isGood(state: State): boolean {
+export function isPassingState(state: State): boolean {
   return state === 'healthy' || state === 'external';
 }
 
@@ -49,12 +49,16 @@ export interface Findings {
   readonly problems: readonly Problem[];
 }
 
-export const NOTHING: Findings = { summary: [], problems: [] };
+export const NO_FINDINGS: Findings = { summary: [], problems: [] };
 
-export function together(...all: readonly Findings[]): Findings {
-  return { summary: all.flatMap(({ summary }) => summary), problems: all.flatMap(({ problems }) => problems) };
+export function mergeFindings(...findings: readonly Findings[]): Findings {
+  return {
+    summary: findings.flatMap(({ summary }) => summary),
+    problems: findings.flatMap(({ problems }) => problems),
+  };
 }
 
+/** The predicted result of losing a node or a zone. */
 export interface Outlook {
   readonly verdict: Verdict;
   readonly reason: string;
@@ -63,7 +67,7 @@ export interface Outlook {
 }
 
 /** The result of draining a node with members. */
-export interface Drain {
+export interface DrainVerdict {
   readonly node: string;
   readonly isSafe: boolean;
   readonly reason: string;
@@ -78,7 +82,7 @@ export interface MemberStatus {
 }
 
 /** A data system, one that runs elsewhere, a stream or job of this library, or any other workload. */
-export interface Entry extends Findings {
+export interface StatusEntry extends Findings {
   readonly type: 'system' | 'external' | 'work' | 'workload';
   readonly name: string;
   readonly namespace: string;
@@ -88,8 +92,8 @@ export interface Entry extends Findings {
   /** Undefined if the pods of a system were not found. */
   readonly members?: readonly MemberStatus[];
   readonly survives?: { readonly node: Outlook; readonly zone: Outlook };
-  readonly drains?: readonly Drain[];
-  /** Whether `--deep` has asked its servers. */
+  readonly drains?: readonly DrainVerdict[];
+  /** Whether `--deep` has run health checks in its servers. */
   readonly wasAsked?: boolean;
   /** Whether it is a run that will end. */
   readonly isRunning?: boolean;
@@ -100,7 +104,7 @@ export interface Entry extends Findings {
 }
 
 /** A kind of objects that could not be listed. */
-export interface Unread {
+export interface UnreadResource {
   /** `statefulsets.apps`. */
   readonly resource: string;
   readonly reason: string;
@@ -112,8 +116,8 @@ export interface Status {
   readonly context: string;
   /** Undefined for all namespaces. */
   readonly namespace?: string;
-  readonly entries: readonly Entry[];
-  readonly unread: readonly Unread[];
+  readonly entries: readonly StatusEntry[];
+  readonly unread: readonly UnreadResource[];
   /** The workloads that may hold data, but run no known system, with the nodes of their pods. */
   readonly notJudged: readonly { readonly name: string; readonly nodes: readonly string[] }[];
   /** The names of all nodes, if they can be read. */

@@ -2,16 +2,16 @@
  * The state of certificates and of the custom resources of operators.
  */
 
-import { Findings, NOTHING, Problem } from './report';
-import { createdAt, HOUR, MINUTE, View } from './view';
-import { kindOf, KubeObject, nameOf } from '../../core/manifests/kube-object';
-import { at, mapOf, mapsOf } from '../../core/manifests/value';
-import { conditionOf, isOutdated, isTrue, resourceHealth } from '../survives/read/health';
+import { Findings, NO_FINDINGS, Problem } from './report';
+import { createdAt, HOUR, MINUTE, ClusterView } from './view';
+import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { at, asMap, asMaps } from '../../core/manifests/value';
+import { findCondition, isStatusOutdated, isConditionTrue, resourceHealth } from '../survives/read/health';
 
 export const CERTIFICATE = 'cert-manager.io/Certificate';
 
-/** As in the alerts for certificates. */
-const RENEWAL_SECONDS = 2 * HOUR;
+/** How long a renewal may be overdue, as in the alerts for certificates. */
+const RENEWAL_GRACE_SECONDS = 2 * HOUR;
 const RENEWAL_PAGE = 'see docs/certificates.md#repair-a-failed-renewal';
 
 /** A controller that runs writes a first status within seconds. */
@@ -20,9 +20,9 @@ const FIRST_STATUS_SECONDS = MINUTE / 2;
 type Cause = Pick<Problem, 'text' | 'next'>;
 
 /** Returns why a Certificate is not Ready. */
-export function certificateCause(certificate: KubeObject, view: View): Cause | undefined {
-  if (isTrue(certificate, 'Ready')) return undefined;
-  const ready = conditionOf(certificate, 'Ready');
+export function findCertificateCause(certificate: KubeObject, view: ClusterView): Cause | undefined {
+  if (isConditionTrue(certificate, 'Ready')) return undefined;
+  const ready = findCondition(certificate, 'Ready');
   if (!ready) {
     if (view.secondsSince(createdAt(certificate)) < FIRST_STATUS_SECONDS) return { text: 'is new' };
     return {
@@ -30,8 +30,8 @@ export function certificateCause(certificate: KubeObject, view: View): Cause | u
       next: 'install or start cert-manager; the pods continue',
     };
   }
-  const { kind = 'Issuer', name, group = 'cert-manager.io' } = mapOf(at(certificate, 'spec', 'issuerRef'));
-  const issuer = view.inventory.named(`${group}/${kind}`, name, certificate);
+  const { kind = 'Issuer', name, group = 'cert-manager.io' } = asMap(at(certificate, 'spec', 'issuerRef'));
+  const issuer = view.inventory.findByName(`${group}/${kind}`, name, certificate);
   const isListed = kind === 'Issuer' && !view.unread.some(({ resource }) => resource === `issuers.${group}`);
   if (!issuer && isListed && group === 'cert-manager.io') {
     return {
@@ -39,68 +39,74 @@ export function certificateCause(certificate: KubeObject, view: View): Cause | u
       next: 'create it, or correct the issuer in certificates',
     };
   }
-  if (issuer && !isTrue(issuer, 'Ready')) return { text: `waits for the Issuer ${name}` };
+  if (issuer && !isConditionTrue(issuer, 'Ready')) return { text: `waits for the Issuer ${name}` };
   return { text: `is not issued by the ${kind} ${name}: ${ready.message}`, next: RENEWAL_PAGE };
 }
 
-export function certificateFindings(objects: readonly KubeObject[], view: View): Findings {
-  const certificates = objects.filter((object) => kindOf(object) === CERTIFICATE);
-  if (certificates.length === 0) return NOTHING;
+export function certificateFindings(objects: readonly KubeObject[], view: ClusterView): Findings {
+  const certificates = objects.filter((object) => groupKindOf(object) === CERTIFICATE);
+  if (certificates.length === 0) return NO_FINDINGS;
   const problems = certificates.flatMap((certificate): Problem[] => {
-    const cause = certificateCause(certificate, view) ?? renewalCause(certificate, view);
-    return cause ? [{ state: 'at-risk', subjects: [`the Certificate ${nameOf(certificate).name}`], ...cause }] : [];
+    const cause = findCertificateCause(certificate, view) ?? findRenewalCause(certificate, view);
+    return cause
+      ? [{ state: 'at-risk', subjects: [`the Certificate ${objectNameOf(certificate).name}`], ...cause }]
+      : [];
   });
-  const [first] = certificates.flatMap((certificate) => at(certificate, 'status', 'notAfter') ?? []).sort();
-  return { summary: first === undefined ? [] : [`certificates until ${dayOf(first)}`], problems };
+  const [earliestExpiry] = certificates.flatMap((certificate) => at(certificate, 'status', 'notAfter') ?? []).sort();
+  return { summary: earliestExpiry === undefined ? [] : [`certificates until ${formatDay(earliestExpiry)}`], problems };
 }
 
-function renewalCause({ status }: KubeObject, view: View): Cause | undefined {
-  if (!(view.secondsSince(status.renewalTime) > RENEWAL_SECONDS)) return undefined;
+function findRenewalCause({ status }: KubeObject, view: ClusterView): Cause | undefined {
+  if (!(view.secondsSince(status.renewalTime) > RENEWAL_GRACE_SECONDS)) return undefined;
   return {
-    text: `was due for renewal ${view.ago(status.renewalTime)}, and ends on ${dayOf(status.notAfter)}`,
+    text: `was due for renewal ${view.formatAgo(status.renewalTime)}, and ends on ${formatDay(status.notAfter)}`,
     next: RENEWAL_PAGE,
   };
 }
 
-function dayOf(time: string): string {
+function formatDay(time: string): string {
   return time.slice(0, 'YYYY-MM-DD'.length);
 }
 
 /** The kinds that are ready only when their work is complete. */
-const RUNS = /^(TFJob|PyTorchJob|TrainJob|JobSet|Job|FlinkStateSnapshot|CassandraTask|K8ssandraTask)$/;
+const RUN_TO_COMPLETION_KINDS =
+  /^(TFJob|PyTorchJob|TrainJob|JobSet|Job|FlinkStateSnapshot|CassandraTask|K8ssandraTask)$/;
 
-export function isRun({ kind }: KubeObject): boolean {
-  return RUNS.test(kind);
+export function runsToCompletion({ kind }: KubeObject): boolean {
+  return RUN_TO_COMPLETION_KINDS.test(kind);
 }
 
 /** Returns the problem of a custom resource with a known health check. */
-export function resourceProblems(resource: KubeObject, view: View): Problem[] {
+export function resourceProblems(resource: KubeObject, view: ClusterView): Problem[] {
   const health = resourceHealth(resource);
   // backups and certificates have their own findings
   if (health === undefined || health === 'ready' || ['Backup', 'Certificate'].includes(resource.kind)) return [];
-  const about = { state: 'at-risk', subjects: [`the ${resource.kind} ${nameOf(resource).name}`] } as const;
+  const baseProblem = { state: 'at-risk', subjects: [`the ${resource.kind} ${objectNameOf(resource).name}`] } as const;
   if (resource.status === undefined) {
     const isNew = view.secondsSince(createdAt(resource)) < FIRST_STATUS_SECONDS;
     return [
       {
-        ...about,
+        ...baseProblem,
         text: 'has no status',
         next: isNew ? undefined : 'check that its operator runs, and watches this namespace',
       },
     ];
   }
-  if (isOutdated(resource)) return [{ ...about, text: 'has a change that its operator has not applied yet' }];
-  if (health === 'pending' && isRun(resource)) return [];
-  const reason = reasonOf(resource);
+  if (isStatusOutdated(resource))
+    return [{ ...baseProblem, text: 'has a change that its operator has not applied yet' }];
+  if (health === 'pending' && runsToCompletion(resource)) return [];
+  const reason = findFailureReason(resource);
   const text = `${health === 'failed' ? 'has failed' : 'is not ready'}${reason ? `: ${reason}` : ''}`;
-  return [{ ...about, text, isFinal: health === 'failed' && isRun(resource) }];
+  return [{ ...baseProblem, text, isFinal: health === 'failed' && runsToCompletion(resource) }];
 }
 
-function reasonOf({ status }: KubeObject): string | undefined {
-  const bad = mapsOf(status.conditions).find(({ type, status: value, message }) => {
+function findFailureReason({ status }: KubeObject): string | undefined {
+  const failedCondition = asMaps(status.conditions).find(({ type, status: value, message }) => {
     const isNegative = /Fail|NotReady|Degraded|Invalid/.test(type);
     return message && (isNegative ? value === 'True' : type === 'Ready' && value !== 'True');
   });
   const phase = [status.phase, status.phaseReason].filter(Boolean).join(': ');
-  return [phase, bad?.message, status.message, status.error].find((text) => typeof text === 'string' && text !== '');
+  return [phase, failedCondition?.message, status.message, status.error].find(
+    (text) => typeof text === 'string' && text !== '',
+  );
 }

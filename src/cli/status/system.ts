@@ -2,27 +2,36 @@
  * The state of one data system.
  */
 
-import type { Heard } from './deep';
-import { Group } from './groups';
+import type { DeepResult } from './deep';
+import { ObjectGroup } from './groups';
 import { Forecast, Loss } from './outlook';
-import { causeOf, claimsOf, problemOf } from './pods';
-import { Drain, Entry, Findings, NOTHING, Outlook, Problem, together, worstState } from './report';
+import { diagnosePod, claimsOfPod, objectProblem } from './pods';
+import {
+  DrainVerdict,
+  StatusEntry,
+  Findings,
+  NO_FINDINGS,
+  Outlook,
+  Problem,
+  mergeFindings,
+  worstState,
+} from './report';
 import { certificateFindings, resourceProblems } from './resources';
 import { scheduledBackups, scheduleFindings, setupFindings } from './tasks';
-import { isOurs, View } from './view';
-import { isRollingOut, wantedPods, workloadProblems } from './workloads';
-import { count } from '../../core/guarantees/words';
-import { annotationOf, KubeObject, nameOf } from '../../core/manifests/kube-object';
+import { isOurs, ClusterView } from './view';
+import { isRollingOut, desiredReplicas, workloadProblems } from './workloads';
+import { formatCount } from '../../core/guarantees/words';
+import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { Failure } from '../../core/plan';
 import { RISKS_ANNOTATION } from '../../render/builtin/accepted-risks';
 import { PODS } from '../cluster/lists';
-import { obstacleOf, Surroundings } from '../survives/judge/setup';
+import { findReasonNotToJudge, Surroundings } from '../survives/judge/setup';
 import { LiveDefinition, RunningPod } from '../survives/live';
 import { System } from '../survives/model';
-import { declaredGroupsOf } from '../survives/read/declared-groups';
-import { guaranteesOf } from '../survives/read/declared-guarantees';
-import { isDeleted } from '../survives/read/health';
-import { hasZones, runningPods } from '../survives/read/running';
+import { readDeclaredGroups } from '../survives/read/declared-groups';
+import { readDeclaredGuarantees } from '../survives/read/declared-guarantees';
+import { isBeingDeleted } from '../survives/read/health';
+import { hasKnownZones, runningPods } from '../survives/read/running';
 
 const DECLARED_LOSSES: Readonly<Record<string, readonly Loss[]>> = {
   [Failure.NODE]: ['node'],
@@ -30,43 +39,45 @@ const DECLARED_LOSSES: Readonly<Record<string, readonly Loss[]>> = {
 };
 
 /** Returns the commands for a system, if this library runs it with one of its own engines. */
-export function liveDefinitionOf({ objects: [first], live }: System): LiveDefinition | undefined {
-  return isOurs(first) && declaredGroupsOf(first).length === 0 ? live : undefined;
+export function findLiveDefinition({ objects: [first], live }: System): LiveDefinition | undefined {
+  return isOurs(first) && readDeclaredGroups(first).length === 0 ? live : undefined;
 }
 
 /** Returns undefined if the members are not known. */
-export function membersOf(system: System, view: View): RunningPod[] | undefined {
-  return view.hasRead(PODS) && !obstacleOf(system) ? runningPods(system, view.inventory, true) : undefined;
+export function findMembers(system: System, view: ClusterView): RunningPod[] | undefined {
+  return view.hasRead(PODS) && !findReasonNotToJudge(system) ? runningPods(system, view.inventory, true) : undefined;
 }
 
 /** Returns the findings that all entries of this library have: their Jobs, custom resources and certificates. */
-export function commonFindings({ objects }: Group, view: View, live?: LiveDefinition): Findings {
+export function commonFindings({ objects }: ObjectGroup, view: ClusterView, live?: LiveDefinition): Findings {
   const resources = { summary: [], problems: objects.flatMap((object) => resourceProblems(object, view)) };
-  return together(setupFindings(objects, view, live?.pages), resources, certificateFindings(objects, view));
+  return mergeFindings(setupFindings(objects, view, live?.pages), resources, certificateFindings(objects, view));
 }
 
 export function systemEntry(
-  group: Group,
+  group: ObjectGroup,
   system: System,
   surroundings: Surroundings,
-  view: View,
-  heard?: Heard,
-): Entry {
+  view: ClusterView,
+  deepResult?: DeepResult,
+): StatusEntry {
   const { name, namespace, objects } = group;
-  const live = liveDefinitionOf(system);
-  const members = heard?.members ?? membersOf(system, view);
+  const live = findLiveDefinition(system);
+  const members = deepResult?.members ?? findMembers(system, view);
   const backups = scheduledBackups(objects, view) ?? live?.backups?.read(system.objects[0], view.inventory);
-  const { recoveryPointSeconds } = guaranteesOf(system.objects);
-  const service = members ? serviceOf(group, system, members, surroundings, view, heard) : unknownService(system, view);
-  const { summary, problems } = together(
-    service,
+  const { recoveryPointSeconds } = readDeclaredGuarantees(system.objects);
+  const availability = members
+    ? judgeAvailability(group, system, members, surroundings, view, deepResult)
+    : unknownAvailability(system, view);
+  const { summary, problems } = mergeFindings(
+    availability,
     scheduleFindings(objects, view, backups, recoveryPointSeconds, live?.pages),
     commonFindings(group, view, live),
-    isOurs(system.objects[0]) ? unreadCertificates(view) : NOTHING,
+    isOurs(system.objects[0]) ? unreadCertificateFindings(view) : NO_FINDINGS,
   );
   const ready = members?.filter(({ isReady }) => isReady) ?? [];
   return {
-    ...service,
+    ...availability,
     type: 'system',
     name,
     namespace,
@@ -81,55 +92,58 @@ export function systemEntry(
       zone: pod.zone,
       isReady: pod.isReady,
     })),
-    wasAsked: heard !== undefined,
+    wasAsked: deepResult !== undefined,
     commands: { client: ready.length > 0 ? live?.client(ready, system) : undefined, backup: backups?.start },
     volumePage: live?.pages.volume,
   };
 }
 
-function unreadCertificates({ unread }: View): Findings {
-  if (!unread.some(({ resource }) => resource === 'certificates.cert-manager.io')) return NOTHING;
+function unreadCertificateFindings({ unread }: ClusterView): Findings {
+  if (!unread.some(({ resource }) => resource === 'certificates.cert-manager.io')) return NO_FINDINGS;
   return { summary: [], problems: [{ state: 'unknown', subjects: [], text: "its Certificates can't be read" }] };
 }
 
-type Service = Findings & Pick<Entry, 'survives' | 'drains'>;
+type Availability = Findings & Pick<StatusEntry, 'survives' | 'drains'>;
 
-function unknownService(system: System, view: View): Service {
-  const lack = view.hasRead(PODS) ? 'its pods were not found by their names or labels' : "its pods can't be read";
-  return { summary: [], problems: [{ state: 'unknown', subjects: [], text: obstacleOf(system)?.reason ?? lack }] };
-}
-
-function serviceOf(
-  group: Group,
-  system: System,
-  members: readonly RunningPod[],
-  surroundings: Surroundings,
-  view: View,
-  heard?: Heard,
-): Service {
-  const forecast = new Forecast(system, surroundings, members, heard?.impaired ?? new Set());
-  const answers = heard?.problems ?? [];
-  const causes = [...answers, ...memberProblems(group, members, view), ...deletedClaims(members, view)];
-  const isBlocked = causes.some(({ state }) => state === 'down');
-  const survives = isBlocked ? undefined : { node: forecast.after('node'), zone: forecast.after('zone') };
-  const verdict = survives && (presentProblem(forecast) ?? guaranteeProblem(system, forecast, survives, view));
-  const serves = survives && forecast.present.verdict === 'serves';
+function unknownAvailability(system: System, view: ClusterView): Availability {
+  const reason = view.hasRead(PODS) ? 'its pods were not found by their names or labels' : "its pods can't be read";
   return {
-    summary: [placementInWords(members), ...(serves ? [survivalInWords(survives)] : [])],
-    problems: [...(verdict ? [verdict] : []), ...causes],
-    survives,
-    drains: drainsOf(group, system, members, forecast, view, answers),
+    summary: [],
+    problems: [{ state: 'unknown', subjects: [], text: findReasonNotToJudge(system)?.reason ?? reason }],
   };
 }
 
-function placementInWords(members: readonly RunningPod[]): string {
+function judgeAvailability(
+  group: ObjectGroup,
+  system: System,
+  members: readonly RunningPod[],
+  surroundings: Surroundings,
+  view: ClusterView,
+  deepResult?: DeepResult,
+): Availability {
+  const forecast = new Forecast(system, surroundings, members, deepResult?.impaired ?? new Set());
+  const deepProblems = deepResult?.problems ?? [];
+  const causes = [...deepProblems, ...memberProblems(group, members, view), ...deletedClaimProblems(members, view)];
+  const isBlocked = causes.some(({ state }) => state === 'down');
+  const survives = isBlocked ? undefined : { node: forecast.afterLoss('node'), zone: forecast.afterLoss('zone') };
+  const verdict = survives && (findPresentProblem(forecast) ?? findGuaranteeProblem(system, forecast, survives, view));
+  const serves = survives && forecast.present.verdict === 'serves';
+  return {
+    summary: [describeReadyMembers(members), ...(serves ? [describeSurvival(survives)] : [])],
+    problems: [...(verdict ? [verdict] : []), ...causes],
+    survives,
+    drains: drainVerdicts(group, system, members, forecast, view, deepProblems),
+  };
+}
+
+function describeReadyMembers(members: readonly RunningPod[]): string {
   const ready = members.filter(({ isReady }) => isReady);
   const zones = new Set(ready.map(({ zone }) => zone)).size;
-  const where = hasZones(members) && ready.length > 1 ? ` in ${count(zones, 'zone')}` : '';
+  const where = hasKnownZones(members) && ready.length > 1 ? ` in ${formatCount(zones, 'zone')}` : '';
   return `${ready.length} of ${members.length} Ready${where}`;
 }
 
-function survivalInWords(survives: Record<Loss, Outlook>): string {
+function describeSurvival(survives: Record<Loss, Outlook>): string {
   const loss = (['zone', 'node'] as const).find((one) => survives[one].keepsServing);
   if (loss === undefined) {
     return survives.node.verdict === 'unknown' ? 'may not survive a lost node' : 'survives no lost node';
@@ -137,92 +151,96 @@ function survivalInWords(survives: Record<Loss, Outlook>): string {
   return `survives a lost ${loss}${survives[loss].verdict === 'serves' ? '' : ', but may lose the last writes'}`;
 }
 
-function presentProblem({ present: { verdict, reason } }: Forecast): Problem | undefined {
+function findPresentProblem({ present: { verdict, reason } }: Forecast): Problem | undefined {
   if (verdict === 'serves') return undefined;
   if (verdict === 'unknown') return { state: 'at-risk', subjects: [], text: `it may not serve; ${reason}` };
   return { state: 'down', subjects: [], text: reason.replace(/; [^;]* down already$/, '') };
 }
 
-/** Without declared guarantees, a system is expected to survive what its manifests do. */
-function guaranteeProblem(
+/** Reports a loss that the system should survive, but would not in its present state. Without declared guarantees, it should survive what a healthy system with its manifests survives. */
+function findGuaranteeProblem(
   system: System,
   forecast: Forecast,
   survives: Record<Loss, Outlook>,
-  { unread }: View,
+  { unread }: ClusterView,
 ): Problem | undefined {
-  const declared = DECLARED_LOSSES[guaranteesOf(system.objects).survives ?? ''];
+  const declared = DECLARED_LOSSES[readDeclaredGuarantees(system.objects).survives ?? ''];
   const failing = (declared ?? DECLARED_LOSSES[Failure.ZONE]).filter((loss) => !survives[loss].keepsServing);
-  const loss = failing.find((one) => declared !== undefined || forecast.byDesign(one).keepsServing);
+  const loss = failing.find((one) => declared !== undefined || forecast.afterLossIfHealthy(one).keepsServing);
   if (loss === undefined) return undefined;
   const isUncertain = survives[loss].verdict === 'unknown' || unread.some(({ isNeeded }) => isNeeded);
   if (isUncertain && forecast.allAreAvailable) {
     return { state: 'unknown', subjects: [], text: `may not survive the loss of a ${loss}: ${survives[loss].reason}` };
   }
   const hasRisks = system.objects.some((object) => annotationOf(object, RISKS_ANNOTATION) !== undefined);
-  const isAccepted = hasRisks && forecast.allAreAvailable && !forecast.byDesign(loss).keepsServing;
+  const isAccepted = hasRisks && forecast.allAreAvailable && !forecast.afterLossIfHealthy(loss).keepsServing;
   const text = `serves, but would not survive the loss of a ${loss}, as ${declared ? 'declared' : 'its manifests would'}`;
   const reason = forecast.allAreAvailable ? `: ${survives[loss].reason}` : '';
   return { state: isAccepted ? 'healthy' : 'at-risk', subjects: [], text: text + reason };
 }
 
-function workloadsOf({ objects }: Group): KubeObject[] {
+function workloadsOf({ objects }: ObjectGroup): KubeObject[] {
   return objects.filter(({ apiVersion }) => apiVersion === 'apps/v1');
 }
 
-function memberProblems(group: Group, members: readonly RunningPod[], view: View): Problem[] {
-  const ofWorkloads = workloadsOf(group).flatMap((workload): Problem[] => {
+function memberProblems(group: ObjectGroup, members: readonly RunningPod[], view: ClusterView): Problem[] {
+  const fromWorkloads = workloadsOf(group).flatMap((workload): Problem[] => {
     // the model omits a workload without replicas
-    const isStopped = isOurs(workload) && workload.kind === 'StatefulSet' && wantedPods(workload) === 0;
+    const isStopped = isOurs(workload) && workload.kind === 'StatefulSet' && desiredReplicas(workload) === 0;
     if (!isStopped) return workloadProblems(workload, view);
-    return [{ ...problemOf(workload, { text: 'is scaled to 0', next: 'apply the manifests again' }), state: 'down' }];
+    return [
+      { ...objectProblem(workload, { text: 'is scaled to 0', next: 'apply the manifests again' }), state: 'down' },
+    ];
   });
-  const ofOperator = members
+  const fromOperatorPods = members
     .filter(({ pool, isReady }) => pool.demand && !isReady)
     .map(({ name, object }): Problem =>
-      object ? problemOf(object, causeOf(object, view)) : { state: 'at-risk', subjects: [name], text: 'has no pod' },
+      object
+        ? objectProblem(object, diagnosePod(object, view))
+        : { state: 'at-risk', subjects: [name], text: 'has no pod' },
     );
-  return [...ofWorkloads, ...ofOperator];
+  return [...fromWorkloads, ...fromOperatorPods];
 }
 
-function deletedClaimsOf({ object }: RunningPod, view: View): KubeObject[] {
-  return object && !isDeleted(object) ? claimsOf(object, view).filter(isDeleted) : [];
+function deletedClaimsOf({ object }: RunningPod, view: ClusterView): KubeObject[] {
+  return object && !isBeingDeleted(object) ? claimsOfPod(object, view).filter(isBeingDeleted) : [];
 }
 
 /** Kubernetes keeps a deleted claim only while a pod uses it. */
-function deletedClaims(members: readonly RunningPod[], view: View): Problem[] {
+function deletedClaimProblems(members: readonly RunningPod[], view: ClusterView): Problem[] {
   return members.flatMap((member) =>
     deletedClaimsOf(member, view).map((claim): Problem => ({
       state: 'at-risk',
       subjects: [member.name],
-      text: `loses its volume when it stops, because the PVC ${nameOf(claim).name} was deleted`,
+      text: `loses its volume when it stops, because the PVC ${objectNameOf(claim).name} was deleted`,
       next: 'see docs/troubleshooting.md#keep-the-volume-of-a-deleted-pvc',
     })),
   );
 }
 
-/** Adds the reasons against a drain that the model does not see. */
-function drainsOf(
-  group: Group,
+/** Judges the drain of each node with the model, and adds the obstacles that the model does not cover. */
+function drainVerdicts(
+  group: ObjectGroup,
   system: System,
   members: readonly RunningPod[],
   forecast: Forecast,
-  view: View,
-  answers: readonly Problem[],
-): Drain[] {
-  const obstacle = (node: string): string | undefined => {
-    const there = members.filter((member) => member.node === node);
-    if (there.some((member) => deletedClaimsOf(member, view).length > 0)) {
+  view: ClusterView,
+  deepProblems: readonly Problem[],
+): DrainVerdict[] {
+  const findObstacle = (node: string): string | undefined => {
+    const membersOnNode = members.filter((member) => member.node === node);
+    if (membersOnNode.some((member) => deletedClaimsOf(member, view).length > 0)) {
       return 'a member there would lose its deleted PVC';
     }
-    if (!there.some(({ isReady }) => isReady)) return undefined;
-    if (answers.some(({ state }) => state === 'down')) return 'its servers report that writes fail';
-    if (answers.some(({ state }) => state === 'unknown')) return 'its servers could not be asked';
+    if (!membersOnNode.some(({ isReady }) => isReady)) return undefined;
+    if (deepProblems.some(({ state }) => state === 'down')) return 'its servers report that writes fail';
+    if (deepProblems.some(({ state }) => state === 'unknown')) return 'its servers could not be asked';
     const isUpdated =
       members.length > 1 && workloadsOf(group).some((one) => one.kind === 'StatefulSet' && isRollingOut(one));
     return isUpdated ? 'a rolling update restarts its members, whatever the PDB allows' : undefined;
   };
-  return forecast.drains(!guaranteesOf(system.objects).servesDuringMaintenance).map((drain) => {
-    const reason = drain.isSafe ? obstacle(drain.node) : undefined;
+  return forecast.judgeDrains(!readDeclaredGuarantees(system.objects).servesDuringMaintenance).map((drain) => {
+    const reason = drain.isSafe ? findObstacle(drain.node) : undefined;
     return reason === undefined ? drain : { ...drain, isSafe: false, reason };
   });
 }

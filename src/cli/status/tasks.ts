@@ -2,64 +2,74 @@
  * The Jobs and CronJobs that belong to a system: its setup, its backups and its drills.
  */
 
-import { Findings, NOTHING, Problem, together } from './report';
-import { createdAt, durationInWords, HOUR, isOurs, MINUTE, newestFirst, View } from './view';
-import { jobState, pendingJobProblems, runProblems } from './workloads';
-import { count } from '../../core/guarantees/words';
-import { KubeObject, labelOf, nameOf } from '../../core/manifests/kube-object';
-import { indexed } from '../../core/manifests/once';
+import { Findings, NO_FINDINGS, Problem, mergeFindings } from './report';
+import { createdAt, formatRoundedDuration, HOUR, isOurs, MINUTE, newestFirst, ClusterView } from './view';
+import { jobState, pendingJobProblems, longRunningJobProblems } from './workloads';
+import { formatCount } from '../../core/guarantees/words';
+import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { groupByKeys } from '../../core/manifests/once';
 import { at } from '../../core/manifests/value';
-import { longestInterval } from '../../core/props/schedule';
+import { maxCronIntervalSeconds } from '../../core/props/schedule';
 import { COMPONENT_LABEL, TASK_HASH_LENGTH } from '../../render/builtin/names';
-import { BACKUP } from '../../workloads/cluster/backup-tasks';
-import { DRILL } from '../../workloads/cluster/drill';
-import { someOf } from '../command/lines';
+import { BACKUP_TASK } from '../../workloads/cluster/backup-tasks';
+import { DRILL_TASK } from '../../workloads/cluster/drill';
+import { formatShortList } from '../command/lines';
 import { BackupRun, Backups, LiveDefinition } from '../survives/live';
-import { listOfJob } from '../survives/read/created-secrets';
+import { readJobListVariable } from '../survives/read/created-secrets';
 
-type Pages = Partial<LiveDefinition['pages']>;
+type RunbookPages = Partial<LiveDefinition['pages']>;
 
-const HASH = new RegExp(`-[0-9a-f]{${TASK_HASH_LENGTH}}$`);
+const HASH_SUFFIX = new RegExp(`-[0-9a-f]{${TASK_HASH_LENGTH}}$`);
 
 /** The time that a scheduled Job may need to begin, as in the alerts. */
-const START_SECONDS = 5 * MINUTE;
+const START_GRACE_SECONDS = 5 * MINUTE;
 
-function see(page: string | undefined): string | undefined {
+function runbookHint(page: string | undefined): string | undefined {
   return page && `see ${page}`;
 }
 
 /** Returns the Jobs of the current declaration. A ConfigMap names the one that was applied last; otherwise it is the newest of its task. */
-export function currentJobs(objects: readonly KubeObject[], view: View): KubeObject[] {
-  const named = objects.filter(isCurrentMarker).map((marker) => at(marker, 'data', 'name'));
+export function currentJobs(objects: readonly KubeObject[], view: ClusterView): KubeObject[] {
+  const currentNames = objects.filter(isCurrentMarker).map((marker) => at(marker, 'data', 'name'));
   const jobs = objects.filter(
     (one) => one.apiVersion === 'batch/v1' && one.kind === 'Job' && view.ownerOf(one)?.kind !== 'CronJob',
   );
-  const taskOf = (name: string) => name.replace(HASH, '');
-  const ofTask = indexed(jobs, (job) => [isOurs(job) ? String(labelOf(job, COMPONENT_LABEL)) : nameOf(job).name]);
-  return [...ofTask.values()].flatMap((same) => {
-    const current = named.find((name) => same.some((job) => taskOf(nameOf(job).name) === taskOf(name)));
-    return current === undefined ? newestFirst(same).slice(0, 1) : same.filter((job) => nameOf(job).name === current);
+  const taskOf = (name: string) => name.replace(HASH_SUFFIX, '');
+  const jobsByTask = groupByKeys(jobs, (job) => [
+    isOurs(job) ? String(labelOf(job, COMPONENT_LABEL)) : objectNameOf(job).name,
+  ]);
+  return [...jobsByTask.values()].flatMap((taskJobs) => {
+    const current = currentNames.find((name) =>
+      taskJobs.some((job) => taskOf(objectNameOf(job).name) === taskOf(name)),
+    );
+    return current === undefined
+      ? newestFirst(taskJobs).slice(0, 1)
+      : taskJobs.filter((job) => objectNameOf(job).name === current);
   });
 }
 
 function isCurrentMarker(object: KubeObject): boolean {
   return (
-    object.kind === 'ConfigMap' && nameOf(object).name.endsWith('-current') && HASH.test(at(object, 'data', 'name'))
+    object.kind === 'ConfigMap' &&
+    objectNameOf(object).name.endsWith('-current') &&
+    HASH_SUFFIX.test(at(object, 'data', 'name'))
   );
 }
 
 /** A Job of this library that applies a declaration, and then ends. */
-export function isSetup(job: KubeObject): boolean {
-  return isOurs(job) && HASH.test(nameOf(job).name);
+export function isSetupJob(job: KubeObject): boolean {
+  return isOurs(job) && HASH_SUFFIX.test(objectNameOf(job).name);
 }
 
-export function setupFindings(objects: readonly KubeObject[], view: View, pages: Pages = {}): Findings {
+export function setupFindings(objects: readonly KubeObject[], view: ClusterView, pages: RunbookPages = {}): Findings {
   const pending = currentJobs(objects, view).filter((job) => jobState(job) !== 'complete');
   const problems = pending.flatMap((job) =>
-    isSetup(job) ? pendingJobProblems(job, view, effectOf(job, view), see(pages.job)) : runProblems(job, view),
+    isSetupJob(job)
+      ? pendingJobProblems(job, view, describePendingEffect(job, view), runbookHint(pages.job))
+      : longRunningJobProblems(job, view),
   );
   const deleted = objects
-    .filter((object) => isCurrentMarker(object) && !view.inventory.named('batch/Job', object.data.name, object))
+    .filter((object) => isCurrentMarker(object) && !view.inventory.findByName('batch/Job', object.data.name, object))
     .map((marker): Problem => ({
       state: 'healthy',
       subjects: [`the Job ${marker.data.name}`],
@@ -69,41 +79,41 @@ export function setupFindings(objects: readonly KubeObject[], view: View, pages:
   return { summary: [], problems: [...problems, ...deleted] };
 }
 
-function effectOf(job: KubeObject, { inventory }: View): string {
-  if (labelOf(job, COMPONENT_LABEL) === BACKUP) return ', and an empty volume waits for its search for backups';
-  const revoked = listOfJob(job, 'REVOKED', inventory);
+function describePendingEffect(job: KubeObject, { inventory }: ClusterView): string {
+  if (labelOf(job, COMPONENT_LABEL) === BACKUP_TASK) return ', and an empty volume waits for its search for backups';
+  const revoked = readJobListVariable(job, 'REVOKED', inventory);
   if (revoked.length === 0) return ', so changes and revocations may be pending';
-  return `, so changes and ${count(revoked.length, 'revocation')} may be pending (${someOf(revoked)})`;
+  return `, so changes and ${formatCount(revoked.length, 'revocation')} may be pending (${formatShortList(revoked)})`;
 }
 
-function cronJobOf(objects: readonly KubeObject[], task: string): KubeObject | undefined {
+function findCronJob(objects: readonly KubeObject[], task: string): KubeObject | undefined {
   return objects.find((object) => object.kind === 'CronJob' && labelOf(object, COMPONENT_LABEL) === task);
 }
 
 /** Returns the problems of the last run of a CronJob. A failure counts until a later run has succeeded. */
-export function scheduleProblems(cronJob: KubeObject, view: View, next?: string): Problem[] {
-  const jobs = view.owned(cronJob, 'Job');
+export function scheduleProblems(cronJob: KubeObject, view: ClusterView, next?: string): Problem[] {
+  const jobs = view.ownedBy(cronJob, 'Job');
   const ended = jobs.find((job) => ['complete', 'failed'].includes(jobState(job)));
   const isRepeated = jobs[0] !== ended;
   return [...new Set([jobs[0], ended])]
-    .flatMap((job) => (job ? runProblems(job, view, next) : []))
+    .flatMap((job) => (job ? longRunningJobProblems(job, view, next) : []))
     .map((problem) => ({ ...problem, isFinal: problem.isFinal && !isRepeated }));
 }
 
 /** Returns the backups that a CronJob of this library makes. */
-export function scheduledBackups(objects: readonly KubeObject[], view: View): Backups | undefined {
-  const object = cronJobOf(objects, BACKUP);
+export function scheduledBackups(objects: readonly KubeObject[], view: ClusterView): Backups | undefined {
+  const object = findCronJob(objects, BACKUP_TASK);
   if (!object) return undefined;
-  const { name } = nameOf(object);
+  const { name } = objectNameOf(object);
   const runs = view
-    .owned(object, 'Job')
+    .ownedBy(object, 'Job')
     .filter((job) => ['complete', 'running'].includes(jobState(job)))
     .map((job): BackupRun => ({
-      name: nameOf(job).name,
+      name: objectNameOf(job).name,
       began: job.status?.startTime ?? createdAt(job),
       state: jobState(job) === 'complete' ? 'complete' : 'running',
     }));
-  // for Jobs that were deleted
+  // the CronJob's status has the last success, even if its Job was deleted
   const began = at(object, 'status', 'lastSuccessfulTime');
   if (began !== undefined && !runs.some(({ state }) => state === 'complete')) {
     runs.push({ name, began, state: 'complete' });
@@ -112,9 +122,9 @@ export function scheduledBackups(objects: readonly KubeObject[], view: View): Ba
   return { schedule: { object, cron: object.spec.schedule }, runs, start };
 }
 
-function intervalOf(cron: string): number {
+function maxIntervalSeconds(cron: string): number {
   try {
-    return longestInterval('status', 'schedule', cron);
+    return maxCronIntervalSeconds('status', 'schedule', cron);
   } catch {
     // a schedule that was changed by hand, and never starts
     return Infinity;
@@ -122,31 +132,36 @@ function intervalOf(cron: string): number {
 }
 
 /** A backup has the data of its start. Before the first one, the time counts from the creation of the schedule. */
-function backupFindings(backups: Backups, recoveryPoint: number | undefined, view: View, page?: string): Findings {
+function backupFindings(
+  backups: Backups,
+  recoveryPoint: number | undefined,
+  view: ClusterView,
+  page?: string,
+): Findings {
   const { schedule, archive } = backups;
   const runs = [...backups.runs].sort((a, b) => Date.parse(b.began) - Date.parse(a.began));
   const newest = runs.find(({ state }) => state === 'complete');
   const age = view.secondsSince(newest?.began ?? createdAt(schedule.object));
-  const problem = (text: string): Problem => ({ state: 'at-risk', subjects: [], text, next: see(page) });
-  const last = newest
-    ? `the last backup began ${view.ago(newest.began)}`
-    : `no backup has completed in ${durationInWords(age)}`;
+  const problem = (text: string): Problem => ({ state: 'at-risk', subjects: [], text, next: runbookHint(page) });
+  const lastBackupText = newest
+    ? `the last backup began ${view.formatAgo(newest.began)}`
+    : `no backup has completed in ${formatRoundedDuration(age)}`;
   const problems: Problem[] = [];
   if (archive?.error !== undefined) {
     problems.push(problem(`the WAL is not archived, so a restore would lose the latest writes: ${archive.error}`));
   }
-  if (recoveryPoint !== undefined && !archive && age > recoveryPoint + START_SECONDS) {
-    problems.push(problem(`${last}, but the recoveryPoint (RPO) is ${durationInWords(recoveryPoint)}`));
-  } else if (age > intervalOf(schedule.cron) * (runs[0]?.state === 'running' ? 2 : 1) + HOUR) {
-    problems.push(problem(`${last}, which is longer than its schedule allows`));
+  if (recoveryPoint !== undefined && !archive && age > recoveryPoint + START_GRACE_SECONDS) {
+    problems.push(problem(`${lastBackupText}, but the recoveryPoint (RPO) is ${formatRoundedDuration(recoveryPoint)}`));
+  } else if (age > maxIntervalSeconds(schedule.cron) * (runs[0]?.state === 'running' ? 2 : 1) + HOUR) {
+    problems.push(problem(`${lastBackupText}, which is longer than its schedule allows`));
   }
   if (schedule.object.spec?.suspend) problems.push(problem('the schedule of the backups is suspended'));
   const ended = runs.find(({ state }) => state !== 'running');
   if (ended?.state === 'failed') problems.push(problem(`the backup ${ended.name} has failed: ${ended.error}`));
-  return { summary: [newest ? `backup ${view.ago(newest.began)}` : 'no backup yet'], problems };
+  return { summary: [newest ? `backup ${view.formatAgo(newest.began)}` : 'no backup yet'], problems };
 }
 
-function drillFindings(drill: KubeObject, view: View): Findings {
+function drillFindings(drill: KubeObject, view: ClusterView): Findings {
   const { lastSuccessfulTime: passed, lastScheduleTime: scheduled, active } = drill.status ?? {};
   const next = 'see docs/drills.md#when-a-drill-passes';
   const problems = scheduleProblems(drill, view, next);
@@ -154,30 +169,33 @@ function drillFindings(drill: KubeObject, view: View): Findings {
   const age = view.secondsSince(passed ?? createdAt(drill));
   // a failed Job is deleted after a day
   const hasFailed = !active && view.secondsSince(scheduled) < age;
-  if (problems.length === 0 && (hasFailed || age > intervalOf(drill.spec.schedule) + deadline)) {
-    const text = hasFailed ? 'the last drill has failed' : `no drill has passed for ${durationInWords(age)}`;
+  if (problems.length === 0 && (hasFailed || age > maxIntervalSeconds(drill.spec.schedule) + deadline)) {
+    const text = hasFailed ? 'the last drill has failed' : `no drill has passed for ${formatRoundedDuration(age)}`;
     problems.push({ state: 'at-risk', subjects: [], text, next });
   }
-  return { summary: [passed ? `restored ${view.ago(passed)}` : 'no drill yet'], problems };
+  return { summary: [passed ? `restored ${view.formatAgo(passed)}` : 'no drill yet'], problems };
 }
 
 /** Returns the findings of a system's backups, of its drill, and of its other CronJobs. */
 export function scheduleFindings(
   objects: readonly KubeObject[],
-  view: View,
+  view: ClusterView,
   backups: Backups | undefined,
   recoveryPoint: number | undefined,
-  pages: Pages = {},
+  pages: RunbookPages = {},
 ): Findings {
-  const drill = cronJobOf(objects, DRILL);
+  const drill = findCronJob(objects, DRILL_TASK);
   const others = objects.filter((object) => object.kind === 'CronJob' && object !== drill);
   const pageOf = (cronJob: KubeObject) => (cronJob === backups?.schedule.object ? pages.backup : undefined);
-  const { summary, problems } = together(
-    backups ? backupFindings(backups, recoveryPoint, view, pages.backup) : NOTHING,
-    drill ? drillFindings(drill, view) : NOTHING,
+  const { summary, problems } = mergeFindings(
+    backups ? backupFindings(backups, recoveryPoint, view, pages.backup) : NO_FINDINGS,
+    drill ? drillFindings(drill, view) : NO_FINDINGS,
   );
   // a later run may succeed
-  const failures = [...problems, ...others.flatMap((cronJob) => scheduleProblems(cronJob, view, see(pageOf(cronJob))))];
+  const failures = [
+    ...problems,
+    ...others.flatMap((cronJob) => scheduleProblems(cronJob, view, runbookHint(pageOf(cronJob)))),
+  ];
   return {
     summary: summary.length > 0 ? [summary.join(', ')] : [],
     problems: failures.map((one) => ({ ...one, isFinal: false })),

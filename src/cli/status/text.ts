@@ -1,43 +1,53 @@
 import { Arguments } from './arguments';
-import { Conclusion, drainOf, fullName, STATE_WORDS } from './conclusion';
-import { Entry, isGood, Problem, Status, Unread } from './report';
-import { indexed } from '../../core/manifests/once';
-import { commandLine } from '../cluster/kubectl';
-import { joined, someOf } from '../command/lines';
+import { Conclusion, drainVerdict, entryDisplayName, STATE_LABELS } from './conclusion';
+import { StatusEntry, isPassingState, Problem, Status, UnreadResource } from './report';
+import { groupByKeys } from '../../core/manifests/once';
+import { formatShellCommand } from '../cluster/kubectl';
+import { joinBlocks, formatShortList } from '../command/lines';
 import { textTable } from '../command/table';
 
 /** Further problems of an entry are counted. `--json` has all. */
-const MOST_PROBLEMS = 8;
+const MAX_LISTED_PROBLEMS = 8;
 const INDENT = ' '.repeat(4);
 
-/** `options`: those of kubectl that choose the cluster. */
-export function text(status: Status, conclusion: Conclusion, asked: Arguments, options: readonly string[]): string {
+/** Formats the status for a terminal. `kubectlOptions` select the cluster in the printed commands. */
+export function formatText(
+  status: Status,
+  conclusion: Conclusion,
+  args: Arguments,
+  kubectlOptions: readonly string[],
+): string {
   const scope = status.namespace === undefined ? 'all namespaces' : `namespace ${status.namespace}`;
   const [only] = status.entries;
-  return joined(
+  return joinBlocks(
     [
       [`context ${status.context}, ${scope}`],
-      entryLines(status, asked),
-      asked.names.length === 1 && status.entries.length === 1 ? commandLines(only, options) : [],
-      [...remarks(status, asked), conclusion.text],
+      entryLines(status, args),
+      args.names.length === 1 && status.entries.length === 1 ? commandLines(only, kubectlOptions) : [],
+      [...remarkLines(status, args), conclusion.text],
     ].filter((lines) => lines.length > 0),
   );
 }
 
 /** Returns a line for each entry that `--wait` still waits for. */
 export function progressLines(status: Status, conclusion: Conclusion): string[] {
-  const waiting = status.entries.filter(({ state }) => !isGood(state));
-  const causeOf = ({ problems }: Entry) => problems.find(({ subjects }) => subjects.length > 0) ?? problems[0];
+  const waiting = status.entries.filter(({ state }) => !isPassingState(state));
+  const mainProblem = ({ problems }: StatusEntry) =>
+    problems.find(({ subjects }) => subjects.length > 0) ?? problems[0];
   const lines = waiting
     .filter(({ problems }) => problems.length > 0)
-    .map((entry) => `${fullName(entry, status)}: ${sentenceOf(causeOf(entry))}`);
+    .map((entry) => `${entryDisplayName(entry, status)}: ${describeProblem(mainProblem(entry))}`);
   return lines.length > 0 ? lines : [conclusion.text];
 }
 
-/** Other people's workloads are listed only if they have a problem, or were named. */
+/** Workloads that this library did not create are listed only if they have a problem, or were named on the command line. */
 function entryLines(status: Status, { names, draining }: Arguments): string[] {
-  const entries = status.entries.filter(({ type, state }) => type !== 'workload' || !isGood(state) || names.length > 0);
-  const rows = textTable(entries.map((entry) => [fullName(entry, status), entry.title, STATE_WORDS[entry.state], '']));
+  const entries = status.entries.filter(
+    ({ type, state }) => type !== 'workload' || !isPassingState(state) || names.length > 0,
+  );
+  const rows = textTable(
+    entries.map((entry) => [entryDisplayName(entry, status), entry.title, STATE_LABELS[entry.state], '']),
+  );
   return entries.flatMap((entry, i) => [
     rows[i] + entry.summary.join('; '),
     ...problemLines(entry.problems),
@@ -45,58 +55,61 @@ function entryLines(status: Status, { names, draining }: Arguments): string[] {
   ]);
 }
 
-function sentenceOf({ subjects, text: words }: Problem): string {
+function describeProblem({ subjects, text: words }: Problem): string {
   if (subjects.length === 0) return words;
   return `${subjects[0]}${subjects.length > 1 ? ` (like ${subjects.length - 1} more)` : ''} ${words}`;
 }
 
 function problemLines(problems: readonly Problem[]): string[] {
   const lines = problems
-    .slice(0, MOST_PROBLEMS)
+    .slice(0, MAX_LISTED_PROBLEMS)
     .flatMap((problem) => [
-      sentenceOf(problem),
+      describeProblem(problem),
       ...(problem.lastWords ?? []).map((line) => `  > ${line}`),
       ...(problem.next === undefined ? [] : [`  -> ${problem.next}`]),
     ]);
-  if (problems.length > MOST_PROBLEMS) {
-    lines.push(`and ${problems.length - MOST_PROBLEMS} more problems, which --json lists`);
+  if (problems.length > MAX_LISTED_PROBLEMS) {
+    lines.push(`and ${problems.length - MAX_LISTED_PROBLEMS} more problems, which --json lists`);
   }
   return lines.map((line) => INDENT + line);
 }
 
-function drainLines(entry: Entry, draining: string | undefined): string[] {
+function drainLines(entry: StatusEntry, draining: string | undefined): string[] {
   if (draining !== undefined) {
-    const { isSafe, reason } = drainOf(entry, draining);
+    const { isSafe, reason } = drainVerdict(entry, draining);
     return [`${draining} ${isSafe ? 'can' : 'must not'} be drained: ${reason}`];
   }
   const unsafe = (entry.drains ?? []).filter(({ isSafe }) => !isSafe);
   const nodes = unsafe.map(({ node }) => node).sort();
-  return unsafe.length === 0 ? [] : [`do not drain ${someOf(nodes, 6)}: ${unsafe[0].reason}`];
+  return unsafe.length === 0 ? [] : [`do not drain ${formatShortList(nodes, 6)}: ${unsafe[0].reason}`];
 }
 
-function commandLines({ namespace, commands = {} }: Entry, options: readonly string[]): string[] {
+function commandLines({ namespace, commands = {} }: StatusEntry, kubectlOptions: readonly string[]): string[] {
   // the name of a plugin must come before all options
   const line = ([verb, ...rest]: readonly string[]) =>
-    commandLine(['kubectl', verb, ...options, '-n', namespace, ...rest]);
+    formatShellCommand(['kubectl', verb, ...kubectlOptions, '-n', namespace, ...rest]);
   return [
     ...(commands.client ? [`open a client:   ${line(commands.client)}`] : []),
     ...(commands.backup ? [`start a backup:  ${line(commands.backup)}`] : []),
   ];
 }
 
-function unreadLine(reason: string, same: readonly Unread[]): string {
-  const names = same.map(({ resource }) => resource);
+function unreadLine(reason: string, resources: readonly UnreadResource[]): string {
+  const names = resources.map(({ resource }) => resource);
   const zones = names.includes('nodes') ? '; zones follow from the pods or their scheduling rules' : '';
-  return `not read (${reason}): ${someOf(names, 6)}${zones}`;
+  return `not read (${reason}): ${formatShortList(names, 6)}${zones}`;
 }
 
-function remarks(status: Status, { deep, draining }: Arguments): string[] {
-  const lines = [...indexed(status.unread, ({ reason }) => [reason])].map(([reason, same]) => unreadLine(reason, same));
-  const doubtful = status.notJudged.filter(({ nodes }) => draining !== undefined && nodes.includes(draining));
-  if (doubtful.length > 0) lines.push(`not judged, but may hold data: ${someOf(doubtful.map(({ name }) => name))}`);
-  const notAsked = status.entries.filter(({ type, wasAsked }) => type === 'system' && !wasAsked);
-  if (notAsked.length === 0) return lines;
-  const names = someOf(notAsked.map((entry) => fullName(entry, status)));
+function remarkLines(status: Status, { deep, draining }: Arguments): string[] {
+  const lines = [...groupByKeys(status.unread, ({ reason }) => [reason])].map(([reason, resources]) =>
+    unreadLine(reason, resources),
+  );
+  const unjudged = status.notJudged.filter(({ nodes }) => draining !== undefined && nodes.includes(draining));
+  if (unjudged.length > 0)
+    lines.push(`not judged, but may hold data: ${formatShortList(unjudged.map(({ name }) => name))}`);
+  const unchecked = status.entries.filter(({ type, wasAsked }) => type === 'system' && !wasAsked);
+  if (unchecked.length === 0) return lines;
+  const names = formatShortList(unchecked.map((entry) => entryDisplayName(entry, status)));
   if (deep) return [...lines, `not asked, for lack of commands or of a Ready member: ${names}`];
   return [...lines, 'the servers were not asked, and Ready can be wrong; --deep asks those of this library'];
 }

@@ -1,16 +1,16 @@
-import { Unread } from './report';
-import { count } from '../../core/guarantees/words';
-import { KubeObject, labelOf, nameOf } from '../../core/manifests/kube-object';
-import { indexed } from '../../core/manifests/once';
-import { at, mapsOf } from '../../core/manifests/value';
-import { MANAGED_BY_LABEL, MANAGER } from '../../render/builtin/names';
-import { fullNameOf, Resource } from '../cluster/lists';
+import { UnreadResource } from './report';
+import { formatCount } from '../../core/guarantees/words';
+import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { groupByKeys } from '../../core/manifests/once';
+import { at, asMaps } from '../../core/manifests/value';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
+import { qualifiedResourceName, ApiResource } from '../cluster/lists';
 import { Inventory } from '../survives/read/inventory';
 
 export const [MINUTE, HOUR, DAY] = [60, 3600, 86400];
 
 /** The objects of a cluster at one time. */
-export class View {
+export class ClusterView {
   public readonly inventory: Inventory;
   private readonly byUid: Map<string, KubeObject>;
   private readonly byOwner: Map<string, KubeObject[]>;
@@ -19,19 +19,19 @@ export class View {
   /** `now`: milliseconds since 1970. */
   public constructor(
     objects: readonly KubeObject[],
-    public readonly unread: readonly Unread[],
+    public readonly unread: readonly UnreadResource[],
     public readonly now: number,
   ) {
     const others = objects.filter(({ kind }) => kind !== 'Event');
     this.inventory = new Inventory(others);
     this.byUid = new Map(others.map((object) => [uidOf(object), object]));
-    this.byOwner = indexed(others, ownerUids);
+    this.byOwner = groupByKeys(others, ownerUids);
     const events = objects.filter(({ kind }) => kind === 'Event');
-    this.warnings = indexed(events, (event) => [String(at(event, 'involvedObject', 'uid'))]);
+    this.warnings = groupByKeys(events, (event) => [String(at(event, 'involvedObject', 'uid'))]);
   }
 
-  public hasRead(resource: Resource): boolean {
-    return !this.unread.some((one) => one.resource === fullNameOf(resource));
+  public hasRead(resource: ApiResource): boolean {
+    return !this.unread.some((one) => one.resource === qualifiedResourceName(resource));
   }
 
   public ownerOf(object: KubeObject): KubeObject | undefined {
@@ -39,12 +39,12 @@ export class View {
   }
 
   /** Returns the objects of a kind that an object owns, the newest first. */
-  public owned(owner: KubeObject, kind: string): KubeObject[] {
+  public ownedBy(owner: KubeObject, kind: string): KubeObject[] {
     return newestFirst((this.byOwner.get(uidOf(owner)) ?? []).filter((object) => object.kind === kind));
   }
 
   /** Returns the message of an object's latest warning with one of these reasons. */
-  public warning(object: KubeObject, ...reasons: string[]): string | undefined {
+  public findLatestWarning(object: KubeObject, ...reasons: string[]): string | undefined {
     const timeOf = (event: KubeObject) =>
       Date.parse(at(event, 'series', 'lastObservedTime') ?? event.lastTimestamp ?? event.eventTime);
     const events = (this.warnings.get(uidOf(object)) ?? []).filter(({ reason }) => reasons.includes(reason));
@@ -56,14 +56,14 @@ export class View {
   }
 
   /** `4 h ago`. */
-  public ago(time: unknown): string {
-    return `${durationInWords(Math.max(0, this.secondsSince(time)))} ago`;
+  public formatAgo(time: unknown): string {
+    return `${formatRoundedDuration(Math.max(0, this.secondsSince(time)))} ago`;
   }
 }
 
 /** `40 s`, `90 min`, `4 h`, `2 days`. */
-export function durationInWords(seconds: number): string {
-  if (seconds >= 2 * DAY) return count(Math.floor(seconds / DAY), 'day');
+export function formatRoundedDuration(seconds: number): string {
+  if (seconds >= 2 * DAY) return formatCount(Math.floor(seconds / DAY), 'day');
   if (seconds >= 2 * HOUR) return `${Math.floor(seconds / HOUR)} h`;
   return seconds >= 2 * MINUTE ? `${Math.floor(seconds / MINUTE)} min` : `${Math.floor(seconds)} s`;
 }
@@ -73,7 +73,7 @@ function uidOf(object: KubeObject): string {
 }
 
 function ownerUids(object: KubeObject): string[] {
-  return mapsOf(at(object, 'metadata', 'ownerReferences')).map(({ uid }) => String(uid));
+  return asMaps(at(object, 'metadata', 'ownerReferences')).map(({ uid }) => String(uid));
 }
 
 export function createdAt(object: KubeObject): string {
@@ -85,9 +85,9 @@ export function newestFirst(objects: readonly KubeObject[]): KubeObject[] {
 }
 
 export function isOurs(object: KubeObject): boolean {
-  return labelOf(object, MANAGED_BY_LABEL) === MANAGER;
+  return labelOf(object, MANAGED_BY_LABEL) === MANAGED_BY_VALUE;
 }
 
 export function namespaceOf(object: KubeObject): string {
-  return nameOf(object).namespace ?? '';
+  return objectNameOf(object).namespace ?? '';
 }

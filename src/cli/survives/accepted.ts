@@ -1,11 +1,11 @@
 import { existsSync } from 'fs';
-import { isWorse } from './judge/explain';
+import { isWorseVerdict } from './judge/explain';
 import { EventName, EVENTS, Report, SystemReport, Verdict, VERDICTS } from './report';
-import { jsonText } from '../../core/manifests/json-text';
-import { indexed } from '../../core/manifests/once';
-import { wrong } from '../../core/manifests/read/usage-error';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { groupByKeys } from '../../core/manifests/once';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { isMap } from '../../core/manifests/value';
-import { readAccepted } from '../command/accepted-file';
+import { readAcceptedFile } from '../command/accepted-file';
 
 /** The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps tools ignore it. */
 export const ACCEPTED_FILE = 'cdk8s-data.survives';
@@ -27,90 +27,103 @@ interface Exemption extends Pick<Acceptance, 'reason' | 'environment'> {
   readonly notJudged: string;
 }
 
-type Entry = Acceptance | Exemption;
+type AcceptedEntry = Acceptance | Exemption;
 
-const KEYS = ['system', 'event', 'verdict', 'reason'];
+const ACCEPTANCE_KEYS = ['system', 'event', 'verdict', 'reason'];
 
 /** Returns the name of a system with its namespace. */
-export function fullNameOf({ namespace, name }: SystemReport): string {
+export function qualifiedSystemName({ namespace, name }: SystemReport): string {
   return namespace === undefined ? name : `${namespace}/${name}`;
 }
 
 /** Returns the accepted findings. Only a file that is named explicitly must exist. */
-export function acceptedFindings(named?: string): Entry[] {
-  return named === undefined && !existsSync(ACCEPTED_FILE) ? [] : readAccepted(named ?? ACCEPTED_FILE, KEYS, checked);
+export function readAcceptedFindings(file?: string): AcceptedEntry[] {
+  return file === undefined && !existsSync(ACCEPTED_FILE)
+    ? []
+    : readAcceptedFile(file ?? ACCEPTED_FILE, ACCEPTANCE_KEYS, parseAcceptedEntry);
 }
 
-function checked(entry: unknown, place: string): Entry {
+function parseAcceptedEntry(entry: unknown, place: string): AcceptedEntry {
   if (!isMap(entry)) {
-    return wrong(
+    return throwUsageError(
       place,
       'accepted finding',
-      jsonText(entry),
-      `a map with ${KEYS.join(', ')}`,
+      stringifyJson(entry),
+      `a map with ${ACCEPTANCE_KEYS.join(', ')}`,
       'write "system: " before the system',
     );
   }
-  const keys = [...(Object.hasOwn(entry, 'notJudged') ? ['notJudged', 'reason'] : KEYS), 'environment'];
+  const keys = [...(Object.hasOwn(entry, 'notJudged') ? ['notJudged', 'reason'] : ACCEPTANCE_KEYS), 'environment'];
   const unknown = Object.keys(entry).find((key) => !keys.includes(key));
   if (unknown !== undefined) {
-    wrong(place, 'accepted finding', `the key ${unknown}`, keys.join(', '), 'correct or remove it');
+    throwUsageError(place, 'accepted finding', `the key ${unknown}`, keys.join(', '), 'correct or remove it');
   }
-  const got = (key: string) => (entry[key] === undefined || entry[key] === null ? 'nothing' : jsonText(entry[key]));
-  const text = (key: string, change: string): string =>
+  const formatField = (key: string) =>
+    entry[key] === undefined || entry[key] === null ? 'nothing' : stringifyJson(entry[key]);
+  const readText = (key: string, change: string): string =>
     typeof entry[key] === 'string' && entry[key].trim() !== ''
       ? entry[key].trim()
-      : wrong(place, key, got(key), 'a text', change);
-  const oneOf = <Value>(key: string, values: readonly Value[]) =>
+      : throwUsageError(place, key, formatField(key), 'a text', change);
+  const readChoice = <Value>(key: string, values: readonly Value[]) =>
     values.find((value) => value === entry[key]) ??
-    wrong(place, key, got(key), `one of ${values.join(', ')}`, 'copy the entry from the output of --require');
+    throwUsageError(
+      place,
+      key,
+      formatField(key),
+      `one of ${values.join(', ')}`,
+      'copy the entry from the output of --require',
+    );
   const environment =
-    entry.environment === undefined ? undefined : text('environment', 'copy the name from the output');
+    entry.environment === undefined ? undefined : readText('environment', 'copy the name from the output');
   if (keys.includes('notJudged')) {
     return {
       environment,
-      notJudged: text('notJudged', 'copy the name from the output'),
-      reason: text('reason', 'write why it needs no verdict'),
+      notJudged: readText('notJudged', 'copy the name from the output'),
+      reason: readText('reason', 'write why it needs no verdict'),
     };
   }
   return {
     environment,
-    system: text('system', 'copy the name from the output'),
-    event: oneOf('event', EVENTS),
-    verdict: oneOf('verdict', VERDICTS),
-    reason: text('reason', 'write why the finding is acceptable'),
+    system: readText('system', 'copy the name from the output'),
+    event: readChoice('event', EVENTS),
+    verdict: readChoice('verdict', VERDICTS),
+    reason: readText('reason', 'write why the finding is acceptable'),
   };
 }
 
 /** An entry accepts its verdict and better ones. `unknown` may be any verdict, so only an entry for `unknown` or for lost data accepts it. */
-function accepts({ system, event, verdict }: Acceptance, found: SystemReport): boolean {
-  const is = found.events[event].verdict;
+function acceptsFinding({ system, event, verdict }: Acceptance, report: SystemReport): boolean {
+  const actual = report.events[event].verdict;
   return (
-    system === fullNameOf(found) &&
-    is !== 'serves' &&
-    (is === verdict || (is === 'unknown' ? verdict === 'loses-data' : verdict !== 'unknown' && !isWorse(is, verdict)))
+    system === qualifiedSystemName(report) &&
+    actual !== 'serves' &&
+    (actual === verdict ||
+      (actual === 'unknown' ? verdict === 'loses-data' : verdict !== 'unknown' && !isWorseVerdict(actual, verdict)))
   );
 }
 
 /** Returns the report with the reasons of accepted findings, and a warning for each entry that accepts nothing. */
-export function withAccepted(report: Report, entries: readonly Entry[]): { report: Report; warnings: string[] } {
-  const used = new Set<Entry>();
-  const byName = indexed(entries, (entry) => ['system' in entry ? entry.system : entry.notJudged]);
+export function withAcceptedFindings(
+  report: Report,
+  entries: readonly AcceptedEntry[],
+): { report: Report; warnings: string[] } {
+  const used = new Set<AcceptedEntry>();
+  const byName = groupByKeys(entries, (entry) => ['system' in entry ? entry.system : entry.notJudged]);
   const entriesFor = (name: string, environment?: string) =>
     (byName.get(name) ?? []).filter((entry) => (entry.environment ?? environment) === environment);
   const systems = report.systems.map((system) => {
     const events = { ...system.events };
-    for (const entry of entriesFor(fullNameOf(system), system.environment)) {
-      if (!('system' in entry) || !accepts(entry, system)) continue;
+    for (const entry of entriesFor(qualifiedSystemName(system), system.environment)) {
+      if (!('system' in entry) || !acceptsFinding(entry, system)) continue;
       used.add(entry);
       events[entry.event] = { ...events[entry.event], accepted: entry.reason };
     }
     return { ...system, events };
   });
-  const notJudged = report.notJudged.map((one) => {
-    const entry = entriesFor(one.name, one.environment).find((candidate) => 'notJudged' in candidate);
+  const notJudged = report.notJudged.map((item) => {
+    const entry = entriesFor(item.name, item.environment).find((candidate) => 'notJudged' in candidate);
     if (entry) used.add(entry);
-    return { ...one, accepted: entry?.reason };
+    return { ...item, accepted: entry?.reason };
   });
   const warnings = entries
     .filter((entry) => !used.has(entry))

@@ -1,32 +1,33 @@
-/*
- * Joins what is equal, so that the outputs print it once.
- */
+/* Groups equal systems, findings and reasons, so that the outputs print each once. */
 
-import { fullNameOf } from './accepted';
+import { qualifiedSystemName } from './accepted';
 import { EventName, EVENTS, NotJudged, SystemReport } from './report';
-import { jsonText } from '../../core/manifests/json-text';
-import { indexed } from '../../core/manifests/once';
-import { someOf } from '../command/lines';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { groupByKeys } from '../../core/manifests/once';
+import { formatShortList } from '../command/lines';
 
 /** A system, and the environments in which it has the same findings. */
-export interface Row {
+export interface SystemRow {
   readonly system: SystemReport;
   readonly environments: readonly string[];
 }
 
-export function rowsOf(systems: readonly SystemReport[]): Row[] {
-  return groups(systems, (system) => [fullNameOf(system), system.summary, findingsOf(system)]).map((equal) => ({
-    system: equal[0],
-    environments: equal.flatMap(({ environment }) => environment ?? []),
-  }));
+/** Returns one row for each system, merging the environments in which it has the same findings. */
+export function systemRows(systems: readonly SystemReport[]): SystemRow[] {
+  return groupByJsonKey(systems, (system) => [qualifiedSystemName(system), system.summary, findingsKey(system)]).map(
+    (equal) => ({
+      system: equal[0],
+      environments: equal.flatMap(({ environment }) => environment ?? []),
+    }),
+  );
 }
 
-/** Returns the rows with equal findings together. */
-export function withEqualFindings(rows: readonly Row[]): Row[][] {
-  return groups(rows, ({ system }) => findingsOf(system));
+/** Groups the rows that have equal findings. */
+export function groupByFindings(rows: readonly SystemRow[]): SystemRow[][] {
+  return groupByJsonKey(rows, ({ system }) => findingsKey(system));
 }
 
-function findingsOf({ events, risks, siteLoss, present }: SystemReport): unknown {
+function findingsKey({ events, risks, siteLoss, present }: SystemReport): unknown {
   return [
     present,
     risks,
@@ -41,28 +42,31 @@ function findingsOf({ events, risks, siteLoss, present }: SystemReport): unknown
 }
 
 /** Returns each change once, with the events that it helps in. */
-export function changesOf({ events }: SystemReport): [change: string, events: EventName[]][] {
+export function suggestedChanges({ events }: SystemReport): [change: string, events: EventName[]][] {
   return [
-    ...indexed(
+    ...groupByKeys(
       EVENTS.filter((event) => events[event].accepted === undefined),
       (event) => [events[event].change ?? []].flat(),
     ),
   ];
 }
 
-/** Returns the objects and files with the same reason together, each once. */
-export function byReason(notJudged: readonly NotJudged[]): NotJudged[][] {
-  const distinct = groups(notJudged, ({ name, reason, place, accepted }) => [name, reason, place, accepted]).map(
-    ([first]) => first,
-  );
-  return groups(distinct, ({ data, reason, next, accepted }) => [data, reason, next, accepted]);
+/** Groups the objects and files that were not judged by their reason, and removes duplicates. */
+export function groupByReason(notJudged: readonly NotJudged[]): NotJudged[][] {
+  const distinct = groupByJsonKey(notJudged, ({ name, reason, place, accepted }) => [
+    name,
+    reason,
+    place,
+    accepted,
+  ]).map(([first]) => first);
+  return groupByJsonKey(distinct, ({ data, reason, next, accepted }) => [data, reason, next, accepted]);
 }
 
-/** ` in dev, prod`, or nothing. */
-export function inEnvironments(environments: readonly string[]): string {
-  return environments.length > 0 ? ` in ${someOf(environments)}` : '';
+/** Returns a suffix such as ` in dev, prod`, or an empty string if there are no environments. */
+export function environmentSuffix(environments: readonly string[]): string {
+  return environments.length > 0 ? ` in ${formatShortList(environments)}` : '';
 }
 
-function groups<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Item[][] {
-  return [...indexed(items, (item) => [jsonText(keyOf(item))]).values()];
+function groupByJsonKey<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Item[][] {
+  return [...groupByKeys(items, (item) => [stringifyJson(keyOf(item))]).values()];
 }

@@ -1,7 +1,7 @@
 import { ACCEPTED_FILE } from './accepted';
-import { EventName, EVENTS, Incident, SHORT_NAMES, Verdict } from './report';
-import { nearest } from '../../core/guarantees/nearest';
-import { Format, formatOf, Option, parseCommandLine, refuse } from '../command/arguments';
+import { EventName, EVENTS, Incident, EVENT_SHORT_NAMES, Verdict } from './report';
+import { nearestWord } from '../../core/guarantees/nearest';
+import { OutputFormat, resolveOutputFormat, Option, parseCommandLine, refuse } from '../command/arguments';
 
 export interface Arguments {
   readonly inputs: readonly string[];
@@ -17,23 +17,23 @@ export interface Arguments {
   readonly assumesHealthy?: boolean;
   /** Whether to list the objects and files that were not judged and have no sign of data. */
   readonly all?: boolean;
-  readonly format: Format;
+  readonly format: OutputFormat;
   readonly html?: string;
   /** The folder with pulled charts. */
   readonly charts?: string;
   /** The options for the costs on the page. */
-  readonly ofCost: Partial<Record<string, string[]>>;
+  readonly costArguments: Partial<Record<string, string[]>>;
 }
 
 /** The folder that `cdk8s synth` writes to. */
-const SYNTHESIZED = 'dist';
+const DEFAULT_INPUT = 'dist';
 
 export const USAGE = `cdk8s-data survives [<folder>...]
 
 Finds the data systems in any manifests and reports what happens when a node, a zone or a volume is lost,
 a node is drained, or the pods restart.
 
-  <folder>             a repository, a folder, a file, or - for standard input (default: ${SYNTHESIZED})
+  <folder>             a repository, a folder, a file, or - for standard input (default: ${DEFAULT_INPUT})
   --require <events>   fail unless each system serves in these events: node, zone, drain, restart, volume or all,
                        separated by commas. node=pauses also lets a pause pass
   --strict             also fail if something that may hold data was not judged
@@ -69,26 +69,26 @@ const OPTIONS = {
   'html': { value: 'file' },
 };
 
-const TOLERABLE: readonly Verdict[] = ['serves', 'pauses', 'stops-until-repaired'];
+const TOLERABLE_VERDICTS: readonly Verdict[] = ['serves', 'pauses', 'stops-until-repaired'];
 
-export function parseArguments(words: string[], costOptions: Record<string, Option> = {}): Arguments {
-  const { options, positionals } = parseCommandLine('survives', { ...OPTIONS, ...costOptions }, words);
-  const ofCost = Object.fromEntries(Object.entries(options).filter(([name]) => name in costOptions));
-  for (const name of options.html ? [] : Object.keys(ofCost)) {
+export function parseArguments(args: string[], costOptions: Record<string, Option> = {}): Arguments {
+  const { options, positionals } = parseCommandLine('survives', { ...OPTIONS, ...costOptions }, args);
+  const costArguments = Object.fromEntries(Object.entries(options).filter(([name]) => name in costOptions));
+  for (const name of options.html ? [] : Object.keys(costArguments)) {
     refuse(
       `--${name} without --html`,
       'both, because only the page shows costs',
       'add --html report.html, or run cdk8s-data cost',
     );
   }
-  const required = new Map((options.require ?? []).flatMap((list) => list.split(',')).flatMap(requirement));
+  const required = new Map((options.require ?? []).flatMap((list) => list.split(',')).flatMap(parseRequirement));
   const incident =
-    options.without || options.draining ? incidentOf(options.without ?? [], options.draining?.[0]) : undefined;
+    options.without || options.draining ? parseIncident(options.without ?? [], options.draining?.[0]) : undefined;
   if (incident && required.size > 0) {
     refuse('--require with --without or --draining', 'one of them', 'run the command once for each');
   }
-  const inputs = positionals.length > 0 ? [...new Set(positionals)] : [SYNTHESIZED];
-  const format = formatOf(options);
+  const inputs = positionals.length > 0 ? [...new Set(positionals)] : [DEFAULT_INPUT];
+  const format = resolveOutputFormat(options);
   if (incident && ['markdown', 'github'].includes(format)) {
     refuse(`--${format} with --without or --draining`, 'text or --json', `remove --${format}`);
   }
@@ -96,27 +96,30 @@ export function parseArguments(words: string[], costOptions: Record<string, Opti
   const [strict, assumesHealthy] = [options.strict !== undefined, options['assume-healthy'] !== undefined];
   const all = options.all !== undefined;
   const charts = options.charts?.[0];
-  return { inputs, required, incident, format, strict, all, assumesHealthy, accepted, html, charts, ofCost };
+  return { inputs, required, incident, format, strict, all, assumesHealthy, accepted, html, charts, costArguments };
 }
 
-function requirement(word: string): [EventName, Verdict][] {
+/** Parses one value of `--require`, such as `node=pauses`, into the worst verdict that passes for each event that it names. */
+function parseRequirement(word: string): [EventName, Verdict][] {
   const [, name, level = 'serves'] = /^([^=]*)(?:=(.*))?$/s.exec(word.trim().toLowerCase()) ?? [];
-  const events = EVENTS.filter((event) => [event, SHORT_NAMES[event], 'all'].some((one) => one.toLowerCase() === name));
+  const events = EVENTS.filter((event) =>
+    [event, EVENT_SHORT_NAMES[event], 'all'].some((one) => one.toLowerCase() === name),
+  );
   if (events.length === 0) {
-    const names = Object.values(SHORT_NAMES);
-    refuse(`--require '${name}'`, `${names.join(', ')} or all`, `write --require ${nearest(name, names).word}`);
+    const names = Object.values(EVENT_SHORT_NAMES);
+    refuse(`--require '${name}'`, `${names.join(', ')} or all`, `write --require ${nearestWord(name, names).word}`);
   }
   const verdict =
-    TOLERABLE.find((one) => one === level) ??
+    TOLERABLE_VERDICTS.find((one) => one === level) ??
     refuse(
       `--require ${word}`,
-      `one of ${TOLERABLE.join(', ')} after =`,
-      `write --require ${name}=${nearest(level, TOLERABLE).word}`,
+      `one of ${TOLERABLE_VERDICTS.join(', ')} after =`,
+      `write --require ${name}=${nearestWord(level, TOLERABLE_VERDICTS).word}`,
     );
   return events.map((event) => [event, verdict]);
 }
 
-function incidentOf(without: readonly string[], drainedNode?: string): Incident {
+function parseIncident(without: readonly string[], drainedNode?: string): Incident {
   const lost = without
     .flatMap((list) => list.split(','))
     .map(

@@ -1,48 +1,64 @@
 import { writeFileSync } from 'fs';
 import { parseArguments, USAGE } from './arguments';
-import { github } from './github';
-import { nameOfInput } from './input';
-import { json } from './json';
-import { markdown } from './markdown';
+import { formatAnnotations } from './github';
+import { formatInputNames } from './input';
+import { formatJson } from './json';
+import { formatMarkdown } from './markdown';
 import { CostSection, htmlPage } from './page/page';
-import { resultOf } from './result';
-import { text } from './text';
-import { whatIfs } from './what-if';
-import { wrong } from '../../core/manifests/read/usage-error';
-import { Answer } from '../command/answer';
+import { judgeInputs } from './result';
+import { formatText } from './text';
+import { judgeWhatIfs } from './what-if';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
+import { CommandResult } from '../command/answer';
 import { isHelp } from '../command/help';
 
 /** The text of `--help`. */
 export const usage = USAGE;
 
 /** Runs the command `survives` with its arguments. */
-export function run(words: string[], cost?: CostSection): Answer {
-  if (words.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
-  const asked = parseArguments(words, cost?.options);
-  const result = resultOf(asked);
-  const incidents = asked.incident && whatIfs(result.report, asked.incident);
-  if (asked.html !== undefined) {
-    write(
-      asked.html,
-      htmlPage(result.report, nameOfInput(asked.inputs), cost?.of(result.repository, asked.inputs, asked.ofCost)),
+export function run(args: string[], cost?: CostSection): CommandResult {
+  if (args.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
+  const options = parseArguments(args, cost?.options);
+  const result = judgeInputs(options);
+  const incidents = options.incident && judgeWhatIfs(result.report, options.incident);
+  if (options.html !== undefined) {
+    writePage(
+      options.html,
+      htmlPage(
+        result.report,
+        formatInputNames(options.inputs),
+        cost?.render(result.repository, options.inputs, options.costArguments),
+      ),
     );
   }
   const formats = {
-    text: () => text(result, incidents, asked.accepted),
-    json: () => json(result, incidents),
-    markdown: () => markdown(result, nameOfInput(asked.inputs)),
-    github: () => github(result),
+    text: () => formatText(result, incidents, options.accepted),
+    json: () => formatJson(result, incidents),
+    markdown: () => formatMarkdown(result, formatInputNames(options.inputs)),
+    github: () => formatAnnotations(result),
   };
-  return { exitCode: result.passed ? 0 : 1, out: formats[asked.format](), err: '' };
+  return { exitCode: result.passed ? 0 : 1, out: formats[options.format](), err: '' };
 }
 
-function write(file: string, page: string): void {
+function writePage(file: string, page: string): void {
   if (/\.(ya?ml|json)$/i.test(file)) {
-    wrong(file, '--html', 'the name of a manifest', 'the name of the page to write', 'write --html report.html');
+    throwUsageError(
+      file,
+      '--html',
+      'the name of a manifest',
+      'the name of the page to write',
+      'write --html report.html',
+    );
   }
   try {
     writeFileSync(file, page);
   } catch (error) {
-    wrong(file, '--html', (error as Error).message, 'a file that can be written', 'name a file in an existing folder');
+    throwUsageError(
+      file,
+      '--html',
+      (error as Error).message,
+      'a file that can be written',
+      'name a file in an existing folder',
+    );
   }
 }

@@ -2,7 +2,7 @@
  * Where the servers of a system keep their data. `survives` and `check` both read it, through read/data.ts.
  */
 
-import type { Fact } from './model';
+import type { SourcedValue } from './model';
 import type { PodNames } from './read/identity';
 import type { Settings } from './read/settings';
 
@@ -25,22 +25,22 @@ export interface ImageFamily {
   readonly layout: ImageLayout | ((major?: number) => ImageLayout);
 }
 
-/** The places that can set a folder with data. */
-export interface FolderDefinition {
+/** The variables and settings that can configure the path of a data folder. */
+export interface FolderSettings {
   /** The exact names of variables. The first that is set decides. */
   readonly variables?: readonly string[];
   /** Matches an option or a line of a configuration file. The first group is the folder, or several with commas between them. */
-  readonly written?: RegExp;
-  /** Whether `written` also matches other settings, so that a match proves nothing. */
+  readonly pattern?: RegExp;
+  /** Whether `pattern` also matches other settings, so that a match proves nothing. */
   readonly ambiguous?: boolean;
 }
 
 /** The name under which a server stores its data. Its value may have the placeholders of `PodNames`. */
-export interface Identity extends Fact<string> {
+export interface ServerIdentity extends SourcedValue<string> {
   /** A noun for texts: `node name`. */
   readonly title: string;
   /** The effect of another name on a server with data. */
-  readonly otherwise: 'starts empty' | 'refuses to start';
+  readonly effectOfRename: 'starts empty' | 'refuses to start';
   /** The change that keeps the name the same. */
   readonly change: string;
 }
@@ -49,12 +49,12 @@ export interface IdentityDefinition {
   /** The variables that can set the name. */
   readonly variables: readonly string[];
   /** Returns undefined if the name is not known, or if the role of the server has none. */
-  read(names: PodNames, settings: Settings, family?: ImageFamily): Identity | undefined;
+  read(names: PodNames, settings: Settings, family?: ImageFamily): ServerIdentity | undefined;
 }
 
 export interface DataDefinition {
   /** The folders that a server needs to keep acknowledged writes. */
-  readonly folders: readonly FolderDefinition[];
+  readonly folders: readonly FolderSettings[];
   readonly families: readonly ImageFamily[];
   /** Undefined if a server uses its folder under any name. */
   readonly identity?: IdentityDefinition;
@@ -70,23 +70,28 @@ export interface DataDefinition {
   readonly otherFiles?: RegExp;
 }
 
-export const OFFICIAL = 'the official image';
-export const BITNAMI = "Bitnami's image";
+export const OFFICIAL_IMAGE = 'the official image';
+export const BITNAMI_IMAGE = "Bitnami's image";
 
-/** An image of the project, with one folder that is also its `VOLUME`. */
-export function official(repositories: readonly string[], folder: string, software?: string): ImageFamily {
-  return { name: OFFICIAL, repositories, software, layout: { folders: [folder], volumes: [folder] } };
+/** Returns the family of a system's official image, with one data folder that is also its `VOLUME`. */
+export function officialFamily(repositories: readonly string[], folder: string, software?: string): ImageFamily {
+  return { name: OFFICIAL_IMAGE, repositories, software, layout: { folders: [folder], volumes: [folder] } };
 }
 
 /** An image with one folder, and without a `VOLUME` that could hide a mount. */
-export function family(name: string, repositories: readonly string[], folder?: string, software?: string): ImageFamily {
+export function imageFamily(
+  name: string,
+  repositories: readonly string[],
+  folder?: string,
+  software?: string,
+): ImageFamily {
   return { name, repositories, software, layout: { folders: folder === undefined ? [] : [folder] } };
 }
 
 /** Source: the README of each image in https://github.com/bitnami/containers */
-export function bitnami(images: readonly string[], folder: string, software?: string): ImageFamily {
-  return family(
-    BITNAMI,
+export function bitnamiFamily(images: readonly string[], folder: string, software?: string): ImageFamily {
+  return imageFamily(
+    BITNAMI_IMAGE,
     images.map((image) => `bitnami/${image}`),
     folder,
     software,
@@ -94,7 +99,7 @@ export function bitnami(images: readonly string[], folder: string, software?: st
 }
 
 /** Matches `--name=value`, `-Ename=value`, `name = value`, `"name": "value"` and `name value`. The names are a regular expression. */
-export function setting(names: string): RegExp {
+export function settingPattern(names: string): RegExp {
   return new RegExp(
     `(?:^[ \\t]*["']?|(?<![^\\s"'])(?:--?|-E|-c |--override ))(?:${names})["']?(?:[ \\t]*[=:][ \\t]*|[ \\t]+)["']?([^\\s"';]+)`,
     'm',

@@ -1,11 +1,11 @@
 import { DataDefinition } from './data-definition';
 import { LiveDefinition } from './live';
-import { Design, Pool, withRole } from './model';
+import { SystemDesign, Pool, poolsWithRole } from './model';
 import { Inventory } from './read/inventory';
 import { Settings } from './read/settings';
 import { DecidingField } from './report';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { indexed } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/once';
 
 /** The container of a workload that runs a system. */
 export interface Server {
@@ -24,7 +24,8 @@ export interface Server {
   readonly settings: Settings;
 }
 
-export type Servers = Pool & Server;
+/** The pods of a workload, with the container that runs the server in them. */
+export type ServerPool = Pool & Server;
 
 /** A data system: how to recognize its servers, and what they need to serve. */
 export interface SystemDefinition {
@@ -48,19 +49,20 @@ export interface SystemDefinition {
   readonly peers?: readonly string[];
   /** The roles without data. */
   readonly stateless?: readonly string[];
-  /** The reason and the change for a server that keeps its data only in memory. */
-  readonly notInMemory?: Pool['misplaced'];
+  /** The reason and the suggested change that are reported for a server that keeps its data only in memory. */
+  readonly inMemoryProblem?: Pool['misplaced'];
   /** What `status` uses if this library runs the system on built-in objects. */
   readonly live?: LiveDefinition;
   /** Returns the role, or undefined if the container is no member. */
   roleOf(server: Server): string | undefined;
   /** Returns the setting by which the server keeps its data only in memory. */
-  inMemory?(server: Server): DecidingField | undefined;
-  design(servers: readonly Servers[], inventory: Inventory): Design;
+  findInMemorySetting?(server: Server): DecidingField | undefined;
+  /** Returns the structure of the system that these workloads form. */
+  design(servers: readonly ServerPool[], inventory: Inventory): SystemDesign;
 }
 
 /** A system that an operator runs for a custom resource. */
-export interface Managed extends Design {
+export interface ManagedSystem extends SystemDesign {
   readonly system: SystemDefinition;
   readonly pools: readonly Pool[];
   /** The name, if it is not that of the resource. */
@@ -74,22 +76,22 @@ export interface Managed extends Design {
 export interface OperatorDefinition {
   /** The kinds of its custom resources, with their groups. */
   readonly kinds: readonly string[];
-  /** The other kinds that `read` looks up. `status` lists only those that it knows of. */
+  /** The other kinds that `read` looks up. `status` reads only the declared kinds from the cluster. */
   readonly related?: readonly string[];
   readonly sources: readonly string[];
   /** What `status` uses if this library has written the resource. */
   readonly live?: LiveDefinition;
-  read(resource: KubeObject, inventory: Inventory): Managed[];
+  read(resource: KubeObject, inventory: Inventory): ManagedSystem[];
 }
 
 /** Returns the settings of several workloads together. */
-export function settingsOf(servers: readonly Servers[]): Settings {
-  return Settings.all(servers.map(({ settings }) => settings));
+export function mergedSettings(servers: readonly ServerPool[]): Settings {
+  return Settings.merge(servers.map(({ settings }) => settings));
 }
 
 /** Splits workloads by a key, such as the name of a shard. */
 export function splitBy<P>(pools: readonly P[], keyOf: (pool: P) => string): P[][] {
-  return [...indexed(pools, (pool) => [keyOf(pool)]).values()];
+  return [...groupByKeys(pools, (pool) => [keyOf(pool)]).values()];
 }
 
 /** Whether a label or the end of a name marks the servers as replicas. */
@@ -98,9 +100,9 @@ export function isNamedReplica({ names }: Pick<Server, 'names'>): boolean {
 }
 
 /** Returns each primary with its replicas. With several primaries the replicas are omitted, because their primary is unknown. */
-export function primariesIn(servers: readonly Servers[]): Servers[][] {
+export function groupByPrimary(servers: readonly ServerPool[]): ServerPool[][] {
   const primaries = servers.filter(({ role }) => role !== 'replica');
   return primaries.length === 1
-    ? [[...primaries, ...withRole(servers, 'replica')]]
+    ? [[...primaries, ...poolsWithRole(servers, 'replica')]]
     : primaries.map((primary) => [primary]);
 }

@@ -1,14 +1,14 @@
 import { relative } from 'path';
 import { Inventory } from './read/inventory';
 import { NotJudged, Report } from './report';
-import { signOfFile } from './signs/files';
+import { fileDataSign } from './signs/files';
 import { compareSigns } from './signs/sign';
-import { survey } from './survey';
-import { referenceTo } from './words';
-import { keyOf, KubeObject } from '../../core/manifests/kube-object';
-import { indexed } from '../../core/manifests/once';
-import { same } from '../../core/manifests/value';
-import { externalSystemsIn } from '../command/external';
+import { surveyManifests } from './survey';
+import { kindAndName } from './words';
+import { objectKeyOf, KubeObject } from '../../core/manifests/kube-object';
+import { groupByKeys } from '../../core/manifests/once';
+import { isDeepEqual } from '../../core/manifests/value';
+import { readExternalSystems } from '../command/external';
 import { asOwner } from '../repository/delivery/owner';
 import { Repository } from '../repository/model';
 
@@ -18,24 +18,24 @@ export function surveyRepository(repository: Repository, assumesHealthy: boolean
   const shared = environments.length > 1 ? new Inventory(sharedObjects(repository)) : undefined;
   const reports = environments.map(({ name, objects }) => {
     const environment = environments.length > 1 ? name : undefined;
-    const { systems, notJudged } = survey({ objects, notes: [] }, shared, assumesHealthy);
-    const followed = new Set(objects.filter((object) => asOwner(object)?.isFollowed).map(referenceTo));
+    const { systems, notJudged } = surveyManifests({ objects, notes: [] }, shared, assumesHealthy);
+    const followed = new Set(objects.filter((object) => asOwner(object)?.isFollowed).map(kindAndName));
     return {
       systems: systems.map((system) => ({ ...system, environment })),
-      external: externalSystemsIn(objects).map((system) => ({ ...system, environment })),
+      external: readExternalSystems(objects).map((system) => ({ ...system, environment })),
       notJudged: notJudged
         .filter(({ object }) => !followed.has(object as string))
         .map((one) => ({ ...one, environment })),
     };
   });
-  const files = skipped.flatMap(({ file, line, reason, next }): NotJudged[] => {
+  const skippedFiles = skipped.flatMap(({ file, line, reason, next }): NotJudged[] => {
     if (next === undefined) return [];
-    const data = signOfFile(relative(root, file), file) === 'likely' ? 'likely' : 'unknown';
+    const data = fileDataSign(relative(root, file), file) === 'likely' ? 'likely' : 'unknown';
     return [{ name: file, reason, next, data, place: { file, line } }];
   });
   return {
     systems: reports.flatMap(({ systems }) => systems),
-    notJudged: [...files, ...reports.flatMap(({ notJudged }) => notJudged)].sort((a, b) =>
+    notJudged: [...skippedFiles, ...reports.flatMap(({ notJudged }) => notJudged)].sort((a, b) =>
       compareSigns(a.data, b.data),
     ),
     external: reports.flatMap(({ external }) => external),
@@ -49,7 +49,7 @@ function sharedObjects({ environments }: Repository): KubeObject[] {
   const candidates = environments.flatMap(({ objects, renderedFrom }) =>
     renderedFrom === undefined ? objects : objects.filter(({ kind }) => kind === 'StorageClass'),
   );
-  return [...indexed(candidates, (object) => [keyOf(object)]).values()]
-    .filter(([first, ...others]) => others.every((other) => same(first, other)))
+  return [...groupByKeys(candidates, (object) => [objectKeyOf(object)]).values()]
+    .filter(([first, ...others]) => others.every((other) => isDeepEqual(first, other)))
     .map(([first]) => first);
 }

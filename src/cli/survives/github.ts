@@ -1,41 +1,41 @@
-import { fullNameOf } from './accepted';
-import { byReason, changesOf, inEnvironments, Row, rowsOf } from './alike';
-import { EVENT_WORDS, EventName, SystemReport, VERDICT_WORDS } from './report';
-import { conclusionOf, Result } from './result';
-import { sentences } from '../../core/guarantees/message';
-import { indexed } from '../../core/manifests/once';
-import { Annotation, annotationsText } from '../command/annotations';
+import { qualifiedSystemName } from './accepted';
+import { groupByReason, suggestedChanges, environmentSuffix, SystemRow, systemRows } from './alike';
+import { EVENT_LABELS, EventName, SystemReport, VERDICT_LABELS } from './report';
+import { describeConclusion, SurvivesResult } from './result';
+import { formatProblemAndFix } from '../../core/guarantees/message';
+import { groupByKeys } from '../../core/manifests/once';
+import { GithubAnnotation, formatGithubAnnotations } from '../command/annotations';
 
 /** Formats the result as annotations of GitHub Actions: errors for failures, and warnings for lost data and for what was not judged. */
-export function github(result: Result): string {
-  const keyOf = (system: SystemReport) => `${system.environment} ${fullNameOf(system)} ${system.objects}`;
-  const failures = indexed(result.failures, ({ system }) => [keyOf(system)]);
-  const systems = rowsOf(result.report.systems).flatMap((row) =>
-    ofSystem(
+export function formatAnnotations(result: SurvivesResult): string {
+  const keyOf = (system: SystemReport) => `${system.environment} ${qualifiedSystemName(system)} ${system.objects}`;
+  const failures = groupByKeys(result.failures, ({ system }) => [keyOf(system)]);
+  const systems = systemRows(result.report.systems).flatMap((row) =>
+    systemAnnotations(
       row,
       (failures.get(keyOf(row.system)) ?? []).map(({ event }) => event),
     ),
   );
-  const others = byReason(result.listed.filter(({ accepted }) => accepted === undefined))
+  const notJudged = groupByReason(result.listed.filter(({ accepted }) => accepted === undefined))
     .flat()
-    .map(({ name, reason, next, place }): Annotation => ({
+    .map(({ name, reason, next, place }): GithubAnnotation => ({
       level: result.strict ? 'error' : 'warning',
       place,
       title: `not judged: ${name}`,
-      text: sentences({ problem: reason, change: next }),
+      text: formatProblemAndFix({ problem: reason, change: next }),
     }));
-  return `${annotationsText([...systems, ...others])}${conclusionOf(result)}\n`;
+  return `${formatGithubAnnotations([...systems, ...notJudged])}${describeConclusion(result)}\n`;
 }
 
-function ofSystem({ system, environments }: Row, failing: readonly EventName[]): Annotation[] {
-  return changesOf(system).flatMap(([change, events]): Annotation[] => {
+function systemAnnotations({ system, environments }: SystemRow, failing: readonly EventName[]): GithubAnnotation[] {
+  return suggestedChanges(system).flatMap(([change, events]): GithubAnnotation[] => {
     const fails = events.some((event) => failing.includes(event));
     if (!fails && !events.some((event) => system.events[event].verdict === 'loses-data')) return [];
     const lines = events.map(
       (event) =>
-        `${EVENT_WORDS[event]}: ${VERDICT_WORDS[system.events[event].verdict]}, because ${system.events[event].reason}`,
+        `${EVENT_LABELS[event]}: ${VERDICT_LABELS[system.events[event].verdict]}, because ${system.events[event].reason}`,
     );
-    const title = `${fullNameOf(system)} (${system.summary})${inEnvironments(environments)}`;
+    const title = `${qualifiedSystemName(system)} (${system.summary})${environmentSuffix(environments)}`;
     return [
       {
         level: fails ? 'error' : 'warning',

@@ -1,15 +1,18 @@
-import { fullNameOf } from './accepted';
+import { qualifiedSystemName } from './accepted';
 import { EVENTS, Finding, SystemReport } from './report';
-import { Result } from './result';
+import { SurvivesResult } from './result';
 import { WhatIf } from './what-if';
-import { jsonText } from '../../core/manifests/json-text';
+import { stringifyJson } from '../../core/manifests/json-text';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
-const FORMAT = 1;
+const FORMAT_VERSION = 1;
 
 /** Formats the report as JSON for programs. docs/commands/survives.md describes the format. */
-export function json({ report, failures, warnings }: Result, whatIfs?: ReadonlyMap<SystemReport, WhatIf>): string {
-  const finding = ({ verdict, reason, change, fields, accepted, place }: Finding) => ({
+export function formatJson(
+  { report, failures, warnings }: SurvivesResult,
+  whatIfs?: ReadonlyMap<SystemReport, WhatIf>,
+): string {
+  const findingJson = ({ verdict, reason, change, fields, accepted, place }: Finding) => ({
     verdict,
     reason,
     change: change ?? null,
@@ -17,13 +20,13 @@ export function json({ report, failures, warnings }: Result, whatIfs?: ReadonlyM
     accepted,
     ...place,
   });
-  return `${jsonText(
+  return `${stringifyJson(
     {
-      format: FORMAT,
+      format: FORMAT_VERSION,
       systems: report.systems.map((system) => {
         const { name, namespace, environment, place, objects, engine, summary, groups, risks, sources } = system;
-        const events = Object.fromEntries(EVENTS.map((event) => [event, finding(system.events[event])]));
-        const siteLoss = system.siteLoss && finding(system.siteLoss);
+        const events = Object.fromEntries(EVENTS.map((event) => [event, findingJson(system.events[event])]));
+        const siteLoss = system.siteLoss && findingJson(system.siteLoss);
         return {
           name,
           namespace,
@@ -42,7 +45,7 @@ export function json({ report, failures, warnings }: Result, whatIfs?: ReadonlyM
         };
       }),
       failures: failures.map(({ system, event }) => ({
-        system: fullNameOf(system),
+        system: qualifiedSystemName(system),
         environment: system.environment,
         event,
         verdict: system.events[event].verdict,

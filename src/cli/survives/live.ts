@@ -1,12 +1,10 @@
-/*
- * What `cdk8s-data status` knows of a system that this library runs: how to ask its servers, to open a client, and to find its backups.
- */
+/* The definitions that `cdk8s-data status` needs for a system that this library runs: its health checks, the command for a client, and its backups. */
 
 import { join } from 'path';
 import type { Pod, System } from './model';
 import type { Inventory } from './read/inventory';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { scriptFolder } from '../../core/script/script-folder';
+import { scriptReader } from '../../core/script/script-folder';
 
 /** A member in a cluster. */
 export interface RunningPod extends Pod {
@@ -18,17 +16,18 @@ export interface RunningPod extends Pod {
   readonly isReady: boolean;
 }
 
-/** A script that only reads. It prints facts, each as a line with a key, a space and a value. */
-export interface Question {
+/** A read-only script that runs in a member. It prints facts, each as a line with a key, a space and a value. */
+export interface HealthCheck {
   /** The members to run it in. The next one is tried if it fails. */
   readonly members: readonly RunningPod[];
   readonly script: string;
   readonly args?: readonly string[];
-  /** More than the time limits in the script add up to. */
+  /** The timeout. It must exceed the sum of the time limits in the script. */
   readonly seconds: number;
 }
 
-export interface Reply {
+/** The facts that a health check has printed in one member. */
+export interface CheckOutput {
   readonly member: RunningPod;
   /** The values of each key. */
   readonly facts: ReadonlyMap<string, readonly string[]>;
@@ -45,19 +44,20 @@ export interface Fault {
   readonly page: string;
 }
 
-/** The answers of a system's Ready members. */
-export interface Hearing {
+/** The results of the health checks in a system's Ready members. */
+export interface CheckResults {
   readonly system: System;
   readonly members: readonly RunningPod[];
-  readonly replies: readonly Reply[];
-  /** Whether all questions have a reply. Otherwise the lack of a primary proves nothing. */
+  readonly outputs: readonly CheckOutput[];
+  /** Whether all checks have an output. Otherwise the lack of a primary proves nothing. */
   readonly isComplete: boolean;
   readonly inventory: Inventory;
 }
 
-export interface Inquiry {
-  questions(ready: readonly RunningPod[], system: System): Question[];
-  faults(hearing: Hearing): Fault[];
+/** The health checks of `status --deep` for a system, and the evaluation of their results. */
+export interface DeepHealth {
+  checks(ready: readonly RunningPod[], system: System): HealthCheck[];
+  faults(results: CheckResults): Fault[];
 }
 
 export interface BackupRun {
@@ -74,12 +74,12 @@ export interface Backups {
   readonly runs: readonly BackupRun[];
   /** Set if the log is archived between the backups, so that their age does not decide the RPO. */
   readonly archive?: { readonly error?: string };
-  /** The arguments of kubectl that start one. */
+  /** The arguments of kubectl that start a backup. */
   readonly start?: readonly string[];
 }
 
 export interface LiveDefinition {
-  readonly inquiry?: Inquiry;
+  readonly deepHealth?: DeepHealth;
   /** The custom resources with the backups of an operator, and a function that reads them. */
   readonly backups?: {
     readonly kinds: readonly string[];
@@ -91,32 +91,32 @@ export interface LiveDefinition {
   client(ready: readonly RunningPod[], system: System): string[];
 }
 
-const script = scriptFolder(join(__dirname, 'systems/scripts'));
+const readScript = scriptReader(join(__dirname, 'systems/scripts'));
 
-/** Returns the text of a script, after that of the functions that all of them share. */
-export function questionScript(name: string): string {
-  return script('volume.sh') + script(name);
+/** Returns the text of a health check's script, preceded by the shared functions of volume.sh. */
+export function healthCheckScript(name: string): string {
+  return readScript('volume.sh') + readScript(name);
 }
 
-export function factOf({ facts }: Reply, key: string): string | undefined {
+export function findFact({ facts }: CheckOutput, key: string): string | undefined {
   return facts.get(key)?.[0];
 }
 
-/** PostgreSQL needs this much for the next file of its log. */
-const LEAST_FREE_KIB = 16 * 1024;
+/** The space that PostgreSQL needs for the next segment of its write-ahead log (WAL). */
+const MIN_FREE_KIB = 16 * 1024;
 
 /** Returns the fault that volume.sh has found. */
-export function volumeFault(reply: Reply): string | undefined {
-  const stalled = factOf(reply, 'stalled-seconds');
+export function findVolumeFault(output: CheckOutput): string | undefined {
+  const stalled = findFact(output, 'stalled-seconds');
   if (stalled !== undefined) return `has waited for its volume for more than ${stalled} s`;
-  return Number(factOf(reply, 'free-kib') || NaN) < LEAST_FREE_KIB ? 'has a full volume' : undefined;
+  return Number(findFact(output, 'free-kib') || NaN) < MIN_FREE_KIB ? 'has a full volume' : undefined;
 }
 
 /** Returns the arguments of kubectl for an interactive command in the server's container, which is the first one. */
-export function execIn({ name, object }: RunningPod, ...command: string[]): string[] {
-  return ['exec', '-it', name, '-c', serverContainer(object), '--', ...command];
+export function execArguments({ name, object }: RunningPod, ...command: string[]): string[] {
+  return ['exec', '-it', name, '-c', serverContainerName(object), '--', ...command];
 }
 
-export function serverContainer(pod: KubeObject | undefined): string {
+export function serverContainerName(pod: KubeObject | undefined): string {
   return String(pod?.spec?.containers?.[0]?.name);
 }

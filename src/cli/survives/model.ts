@@ -1,27 +1,25 @@
-/*
- * A data system as the judgement sees it. Workloads and custom resources become pools of pods; the parts define which pods the system needs.
- */
+/* The model of a data system. Workloads and custom resources become pools of pods; the parts define which pods the system needs. */
 
 import type { LiveDefinition } from './live';
 import { DecidingField, Judgement, Storage, Verdict } from './report';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { Fields } from '../../core/manifests/value';
 
-/** The pods of one template, as label selectors see them. */
-export interface Template {
+/** The pods of one pod template, with the labels that selectors match. */
+export interface PodSet {
   readonly source: KubeObject;
   readonly replicas: number;
   readonly labels: Record<string, string>;
 }
 
 /** A value with the field that sets it. */
-export interface Fact<Value> {
+export interface SourcedValue<Value> {
   readonly value: Value;
   readonly field: DecidingField;
 }
 
-/** A disruption budget. The pools that it covers share the object. */
-export interface Budget {
+/** A PodDisruptionBudget (PDB). All pools that it covers refer to the same instance. */
+export interface DisruptionBudget {
   /** The number of pods that may be evicted while all are healthy. */
   readonly allowed: number;
   readonly field: DecidingField;
@@ -33,13 +31,13 @@ export interface Budget {
 export type Readiness = 'member' | 'port' | 'started';
 
 /** The changes that keep pods apart, if an operator has its own fields for them. */
-export interface Advice {
+export interface PlacementAdvice {
   readonly node?: string;
   readonly zone?: string;
 }
 
 /** The requests of one pod that an operator creates. */
-export interface Demand {
+export interface PodDemand {
   /** The spec of the pod, as far as it has resources. */
   readonly pod: Fields;
   /** The specs of its claims. */
@@ -49,32 +47,33 @@ export interface Demand {
 }
 
 /** Pods of an operator that a system doesn't need to serve, such as an exporter. */
-export interface Helper {
+export interface HelperPods {
   readonly name: string;
   readonly replicas: number;
-  readonly demand: Demand;
+  readonly demand: PodDemand;
   /** The resource that defines them, if it is not that of the system. */
   readonly source?: KubeObject;
 }
 
-export interface Pool extends Template {
+/** The pods of a system that have the same template and role, such as those of one StatefulSet. */
+export interface Pool extends PodSet {
   readonly name: string;
   readonly role: string;
   readonly replicasField: DecidingField;
   /** The fields of the pod's spec that restrict its placement, and their path in the source. */
-  readonly scheduling: { readonly spec: Fields; readonly path: string; readonly advice?: Advice };
-  readonly storage: Fact<Storage>;
+  readonly scheduling: { readonly spec: Fields; readonly path: string; readonly advice?: PlacementAdvice };
+  readonly storage: SourcedValue<Storage>;
   /** The reason why the data is not on the volume that is meant for it, and the change. */
   readonly misplaced?: { readonly reason: string; readonly change: string };
   /** Whether the pod can only run on the node that has its volume. */
   readonly bound: boolean;
-  readonly readiness: Fact<Readiness>;
+  readonly readiness: SourcedValue<Readiness>;
   /** The number of pods that a rolling restart stops at once. An `operator` restarts one pod of the system at a time, and waits for it. */
-  readonly restart: Fact<number | 'operator'>;
+  readonly restart: SourcedValue<number | 'operator'>;
   /** The budgets that an operator creates. */
-  readonly budgets: readonly Budget[];
+  readonly budgets: readonly DisruptionBudget[];
   /** Undefined if the source is a workload, which has its own template. */
-  readonly demand?: Demand;
+  readonly demand?: PodDemand;
 }
 
 export interface Pod {
@@ -84,7 +83,7 @@ export interface Pod {
 }
 
 /** A pod that does not run. */
-export interface Down {
+export interface DownPod {
   readonly pod: Pod;
   /** Whether its data is gone. */
   readonly empty: boolean;
@@ -96,13 +95,14 @@ export interface Down {
 
 /** The pods of a part that are down at the same time. */
 export interface Outage {
-  readonly down: readonly Down[];
-  /** Pods shut down in order in an `eviction` and a `restart`, so replicas receive their last writes. */
+  readonly down: readonly DownPod[];
+  /** Pods shut down gracefully in an `eviction` and a `restart`, so replicas receive their last writes. */
   readonly cause: 'crash' | 'eviction' | 'restart';
   /** The zone of each pod, if the outage depends on the placement. */
   readonly zones?: ReadonlyMap<Pod, string>;
 }
 
+/** The verdict of one part for one outage. */
 export interface Outcome {
   readonly verdict: Verdict;
   readonly reason: string;
@@ -125,17 +125,17 @@ export interface Part {
 }
 
 /** A part that depends on a setting outside of the manifests. A verdict is known only if it is the same in all cases. */
-export interface OpenPart {
+export interface UncertainPart {
   /** A clause that names the setting: `clients set the copies of each keyspace`. */
   readonly missing: string;
   readonly change: string;
-  /** The plausible values, from the least to the most careful. */
+  /** The plausible values of the setting, from the least safe to the safest. */
   readonly cases: readonly { readonly when: string; readonly part: Part }[];
 }
 
 /** The structure of one system. */
-export interface Design {
-  readonly parts: readonly (Part | OpenPart)[];
+export interface SystemDesign {
+  readonly parts: readonly (Part | UncertainPart)[];
   /** The engine and its name in texts, if they differ from those of the definition. */
   readonly engine?: string;
   readonly title?: string;
@@ -143,12 +143,12 @@ export interface Design {
   readonly form?: string;
   /** The result of losing the whole Kubernetes cluster, if the system has a second site. */
   readonly siteLoss?: Judgement;
-  readonly helpers?: readonly Helper[];
+  readonly helpers?: readonly HelperPods[];
   /** Whether its operator writes backups. */
   readonly hasBackups?: boolean;
 }
 
-export interface System extends Design {
+export interface System extends SystemDesign {
   readonly name: string;
   readonly engine: string;
   readonly title: string;
@@ -159,15 +159,15 @@ export interface System extends Design {
   readonly live?: LiveDefinition;
 }
 
-export function sizeOf(pools: readonly Template[]): number {
+export function totalReplicas(pools: readonly PodSet[]): number {
   return pools.reduce((sum, { replicas }) => sum + replicas, 0);
 }
 
-export function withRole<P extends Pool>(pools: readonly P[], ...roles: string[]): P[] {
+export function poolsWithRole<P extends Pool>(pools: readonly P[], ...roles: string[]): P[] {
   return pools.filter(({ role }) => roles.includes(role));
 }
 
-/** Returns the fields of the facts that are set. */
-export function fieldsOf(...facts: (Fact<unknown> | undefined)[]): DecidingField[] {
-  return facts.flatMap((fact) => (fact ? [fact.field] : []));
+/** Returns the fields of the values that are set. */
+export function decidingFields(...values: (SourcedValue<unknown> | undefined)[]): DecidingField[] {
+  return values.flatMap((fact) => (fact ? [fact.field] : []));
 }

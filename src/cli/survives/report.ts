@@ -5,7 +5,7 @@
 import { DataSign } from './signs/sign';
 import { Note } from '../../core/manifests/read/manifests';
 import { ExternalSystem } from '../command/external';
-import { Place } from '../repository/places';
+import { SourceLocation } from '../repository/places';
 
 export const EVENTS = ['node-loss', 'zone-loss', 'drain', 'rolling-restart', 'volume-loss'] as const;
 export type EventName = (typeof EVENTS)[number];
@@ -14,7 +14,7 @@ export type EventName = (typeof EVENTS)[number];
 export const VERDICTS = ['serves', 'unknown', 'pauses', 'drain-blocked', 'stops-until-repaired', 'loses-data'] as const;
 export type Verdict = (typeof VERDICTS)[number];
 
-export const EVENT_WORDS: Readonly<Record<EventName, string>> = {
+export const EVENT_LABELS: Readonly<Record<EventName, string>> = {
   'node-loss': 'node lost',
   'zone-loss': 'zone lost',
   'drain': 'node drained',
@@ -22,12 +22,12 @@ export const EVENT_WORDS: Readonly<Record<EventName, string>> = {
   'volume-loss': 'volume lost',
 };
 
-export const EXTERNAL_WORDS = 'what they survive depends on whoever runs them';
+export const EXTERNAL_SYSTEMS_NOTE = 'what they survive depends on whoever runs them';
 
-export const SITE_LOSS_WORDS = 'site lost';
+export const SITE_LOSS_LABEL = 'site lost';
 
 /** The names on the command line and in overviews. */
-export const SHORT_NAMES: Readonly<Record<EventName, string>> = {
+export const EVENT_SHORT_NAMES: Readonly<Record<EventName, string>> = {
   'node-loss': 'node',
   'zone-loss': 'zone',
   'drain': 'drain',
@@ -35,7 +35,7 @@ export const SHORT_NAMES: Readonly<Record<EventName, string>> = {
   'volume-loss': 'volume',
 };
 
-export const VERDICT_WORDS: Readonly<Record<Verdict, string>> = {
+export const VERDICT_LABELS: Readonly<Record<Verdict, string>> = {
   'serves': 'serves',
   'unknown': 'unknown',
   'pauses': 'pauses',
@@ -62,11 +62,11 @@ export interface NotJudged {
   /** `StatefulSet/store`. Undefined for a file. */
   readonly object?: string;
   readonly reason: string;
-  /** A clause that begins with a verb. */
+  /** The user's next step: a clause that begins with a verb. */
   readonly next: string;
   /** `likely` if its names or fields suggest data, and otherwise `unknown`. */
   readonly data: DataSign;
-  readonly place?: Place;
+  readonly place?: SourceLocation;
   readonly environment?: string;
   /** The reason in the file of accepted findings, if it is in that file. */
   readonly accepted?: string;
@@ -78,7 +78,7 @@ export interface SystemReport {
   readonly namespace?: string;
   /** The overlay, chart or folder, if the input has several. */
   readonly environment?: string;
-  readonly place?: Place;
+  readonly place?: SourceLocation;
   /** The objects that define its pods: `StatefulSet/db`. */
   readonly objects: readonly string[];
   /** `postgresql`. */
@@ -91,7 +91,7 @@ export interface SystemReport {
   /** The placement in the cluster, if the input contains the system's Pods, as the output of `kubectl get` does. */
   readonly running?: Placement;
   /** The state of these Pods. If it is set, the events start from it, in that placement. */
-  readonly present?: Present;
+  readonly present?: PresentState;
   readonly events: Readonly<Record<EventName, Finding>>;
   /** The result of losing the whole Kubernetes cluster, if the system has a second site. */
   readonly siteLoss?: Judgement;
@@ -100,7 +100,7 @@ export interface SystemReport {
   /** The documents that describe the behaviour and the defaults of the system, as URLs. */
   readonly sources: readonly string[];
   /** Judges an incident in a placement of this system. Without a placement, it judges the worst one that the manifests permit. */
-  whatIf(incident: Incident, placement?: Placement): Consequence;
+  whatIf(incident: Incident, placement?: Placement): IncidentResult;
 }
 
 /** Pods from one template. */
@@ -166,13 +166,13 @@ export interface Judgement {
 }
 
 /** Whether a system serves before any event. */
-export interface Present extends Judgement {
+export interface PresentState extends Judgement {
   /** The members that are missing or not Ready. */
   readonly notReady: readonly string[];
 }
 
 /** The result of an incident. */
-export interface Consequence extends Judgement {
+export interface IncidentResult extends Judgement {
   readonly placement: Placement;
   /** The state of each member that the incident affects, by name. The other members keep running. */
   readonly members: Readonly<Record<string, MemberState>>;
@@ -187,7 +187,7 @@ export type MemberState = 'returns' | 'returns-empty' | 'waits' | 'stays';
 /** The worst result of an event. */
 export interface Finding extends Judgement {
   /** The place of the first deciding field that is written in an object of the system. */
-  readonly place?: Place;
+  readonly place?: SourceLocation;
   /** The incident and the placement with that result. Rolling restarts and lost volumes don't depend on the placement. */
   readonly worst?: { readonly incident: Incident; readonly placement: Placement };
   /** The reason in the file of accepted findings, if the finding is in it. */

@@ -1,33 +1,33 @@
-import { ACCEPTED_FILE, fullNameOf } from './accepted';
-import { byReason, changesOf, inEnvironments, Row, rowsOf, withEqualFindings } from './alike';
+import { ACCEPTED_FILE, qualifiedSystemName } from './accepted';
+import { groupByReason, suggestedChanges, environmentSuffix, SystemRow, systemRows, groupByFindings } from './alike';
 import {
   DecidingField,
-  EVENT_WORDS,
+  EVENT_LABELS,
   EVENTS,
-  EXTERNAL_WORDS,
+  EXTERNAL_SYSTEMS_NOTE,
   Finding,
   Incident,
   MemberState,
   NotJudged,
-  SHORT_NAMES,
-  SITE_LOSS_WORDS,
+  EVENT_SHORT_NAMES,
+  SITE_LOSS_LABEL,
   SystemReport,
   Verdict,
-  VERDICT_WORDS,
+  VERDICT_LABELS,
 } from './report';
-import { conclusionOf, Result, unlistedText } from './result';
+import { describeConclusion, SurvivesResult, describeUnlisted } from './result';
 import { WhatIf } from './what-if';
-import { count } from '../../core/guarantees/words';
-import { jsonText } from '../../core/manifests/json-text';
-import { ExternalSystem, externalText } from '../command/external';
-import { joined, someOf } from '../command/lines';
+import { formatCount } from '../../core/guarantees/words';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { ExternalSystem, formatExternalSystem } from '../command/external';
+import { joinBlocks, formatShortList } from '../command/lines';
 import { textTable } from '../command/table';
 
 /** Further fields and notes are counted but not listed. */
-const MOST_FIELDS = 4;
-const MOST_LISTED = 10;
+const MAX_LISTED_FIELDS = 4;
+const MAX_LISTED_NOTES = 10;
 
-const STATE_WORDS: Readonly<Record<MemberState, string>> = {
+const MEMBER_STATE_LABELS: Readonly<Record<MemberState, string>> = {
   'returns': 'starts on another node',
   'returns-empty': 'starts empty on another node',
   'waits': 'cannot start elsewhere',
@@ -36,42 +36,46 @@ const STATE_WORDS: Readonly<Record<MemberState, string>> = {
 
 const INDENT = ' '.repeat(6);
 
-/** `acceptedFile`: the file of accepted findings, if it is not the default one. */
-export function text(result: Result, whatIfs?: ReadonlyMap<SystemReport, WhatIf>, acceptedFile?: string): string {
-  const rows = rowsOf(result.report.systems);
-  return joined(
+/** Formats the result for a terminal. `acceptedFile` is the file of accepted findings, if it is not the default one. */
+export function formatText(
+  result: SurvivesResult,
+  whatIfs?: ReadonlyMap<SystemReport, WhatIf>,
+  acceptedFile?: string,
+): string {
+  const rows = systemRows(result.report.systems);
+  return joinBlocks(
     [
-      result.report.systems.length + result.listed.length === 0 && !result.isGate ? [conclusionOf(result)] : [],
-      ...(whatIfs ? whatIfText(whatIfs) : [overview(rows), ...withEqualFindings(rows).map(details)]),
+      result.report.systems.length + result.listed.length === 0 && !result.isGate ? [describeConclusion(result)] : [],
+      ...(whatIfs ? whatIfParagraphs(whatIfs) : [overviewLines(rows), ...groupByFindings(rows).map(detailLines)]),
       externalLines(result.report.external),
-      ...byReason(result.listed).map(notJudgedText),
-      result.unlisted > 0 ? [`not judged: ${unlistedText(result.unlisted)}; --all lists them`] : [],
-      ...remarksText(result),
-      result.isGate ? conclusionText(result, acceptedFile) : [],
+      ...groupByReason(result.listed).map(notJudgedLines),
+      result.unlistedCount > 0 ? [`not judged: ${describeUnlisted(result.unlistedCount)}; --all lists them`] : [],
+      ...remarkParagraphs(result),
+      result.isGate ? conclusionLines(result, acceptedFile) : [],
     ].filter((lines) => lines.length > 0),
   );
 }
 
 /** One line for each system. */
-function overview(rows: readonly Row[]): string[] {
+function overviewLines(rows: readonly SystemRow[]): string[] {
   const cells = rows.map(({ system, environments }) => [
-    fullNameOf(system),
+    qualifiedSystemName(system),
     system.summary.split(',')[0],
-    ...EVENTS.map((event) => `${SHORT_NAMES[event]}: ${verdictWord(system.events[event].verdict)}`),
-    inEnvironments(environments).trim(),
+    ...EVENTS.map((event) => `${EVENT_SHORT_NAMES[event]}: ${formatVerdict(system.events[event].verdict)}`),
+    environmentSuffix(environments).trim(),
   ]);
   return textTable(cells);
 }
 
-function details(rows: readonly Row[]): string[] {
+function detailLines(rows: readonly SystemRow[]): string[] {
   const [{ system }] = rows;
   return [
     ...rows.map(heading),
     ...presentLines(system),
-    ...EVENTS.flatMap((event) => verdictLines(EVENT_WORDS[event].padEnd(18), system.events[event])),
-    ...(system.siteLoss ? verdictLines(SITE_LOSS_WORDS.padEnd(18), system.siteLoss) : []),
-    ...changesOf(system).flatMap(([change, helped]) => [
-      `  -> ${change} (${helped.map((event) => EVENT_WORDS[event]).join(', ')})`,
+    ...EVENTS.flatMap((event) => verdictLines(EVENT_LABELS[event].padEnd(18), system.events[event])),
+    ...(system.siteLoss ? verdictLines(SITE_LOSS_LABEL.padEnd(18), system.siteLoss) : []),
+    ...suggestedChanges(system).flatMap(([change, helped]) => [
+      `  -> ${change} (${helped.map((event) => EVENT_LABELS[event]).join(', ')})`,
       ...fieldLines(rows.flatMap((row) => helped.flatMap((event) => row.system.events[event].fields))),
     ]),
     ...system.risks.map(({ rule, reason }) => `  accepted risk ${rule}: ${reason}`),
@@ -81,45 +85,47 @@ function details(rows: readonly Row[]): string[] {
 function presentLines({ present }: SystemReport): string[] {
   if (!present) return [];
   const { verdict, notReady } = present;
-  const reason = notReady.length === 0 ? 'all members are Ready' : `not Ready: ${someOf(notReady)}`;
+  const reason = notReady.length === 0 ? 'all members are Ready' : `not Ready: ${formatShortList(notReady)}`;
   return verdictLines('as exported'.padEnd(18), { verdict, reason, fields: [] });
 }
 
-function whatIfText(results: ReadonlyMap<SystemReport, WhatIf>): string[][] {
+function whatIfParagraphs(results: ReadonlyMap<SystemReport, WhatIf>): string[][] {
   return [...results].map(([system, result]) => [
     heading({ system, environments: [system.environment ?? []].flat() }),
     ...presentLines(system),
-    `  ${incidentWords(result.incident)}, in ${system.running ? 'the running placement' : 'the worst permitted placement'}`,
+    `  ${describeIncident(result.incident)}, in ${system.running ? 'the running placement' : 'the worst permitted placement'}`,
     ...verdictLines('', result),
     ...Object.entries(result.members)
       .filter(([name]) => !system.present?.notReady.includes(name))
-      .map(([name, state]) => `${INDENT}${name} ${STATE_WORDS[state]}`),
+      .map(([name, state]) => `${INDENT}${name} ${MEMBER_STATE_LABELS[state]}`),
     ...(result.change === undefined ? [] : [`  -> ${result.change}`, ...fieldLines(result.fields)]),
   ]);
 }
 
 function externalLines(external: readonly ExternalSystem[] = []): string[] {
   if (external.length === 0) return [];
-  return [`external: ${EXTERNAL_WORDS}`, ...external.map((system) => `  ${externalText(system)}`)];
+  return [`external: ${EXTERNAL_SYSTEMS_NOTE}`, ...external.map((system) => `  ${formatExternalSystem(system)}`)];
 }
 
-function notJudgedText(equal: readonly NotJudged[]): string[] {
-  const [{ reason, next, accepted }] = equal;
+function notJudgedLines(group: readonly NotJudged[]): string[] {
+  const [{ reason, next, accepted }] = group;
   return [
     `not judged: ${reason}`,
-    ...equal.map(
+    ...group.map(
       ({ name, object, place }) => `  ${name}${object !== undefined && place ? `  ${place.file}:${place.line}` : ''}`,
     ),
     accepted === undefined ? `  -> ${next}` : `  accepted: ${accepted}`,
   ];
 }
 
-function remarksText({ report: { skipped }, remarks, warnings }: Result): string[][] {
+function remarkParagraphs({ report: { skipped }, remarks, warnings }: SurvivesResult): string[][] {
   const list = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? [] : [title, ...listed(lines, MOST_LISTED, '  ')];
+    lines.length === 0 ? [] : [title, ...truncatedLines(lines, MAX_LISTED_NOTES, '  ')];
   return [
     skipped.length > 0
-      ? [`skipped ${count(skipped.length, 'file')} with other content than manifests: ${someOf(skipped)}`]
+      ? [
+          `skipped ${formatCount(skipped.length, 'file')} with other content than manifests: ${formatShortList(skipped)}`,
+        ]
       : [],
     list(
       'not read as written',
@@ -130,30 +136,33 @@ function remarksText({ report: { skipped }, remarks, warnings }: Result): string
 }
 
 /** Prints the failures as entries for the file of accepted findings. */
-function conclusionText(result: Result, file: string = ACCEPTED_FILE): string[] {
-  if (result.passed) return [conclusionOf(result)];
-  const where = (environment?: string) => (environment === undefined ? '' : ` environment: ${jsonText(environment)},`);
+function conclusionLines(result: SurvivesResult, file: string = ACCEPTED_FILE): string[] {
+  if (result.passed) return [describeConclusion(result)];
+  const environmentField = (environment?: string) =>
+    environment === undefined ? '' : ` environment: ${stringifyJson(environment)},`;
   return [
-    `${conclusionOf(result)}. Fix each, or add it to ${file} with a reason:`,
+    `${describeConclusion(result)}. Fix each, or add it to ${file} with a reason:`,
     ...result.failures.map(
       ({ system, event }) =>
-        `- { system: ${jsonText(fullNameOf(system))},${where(system.environment)} event: ${event}, verdict: ${system.events[event].verdict}, reason: "" }`,
+        `- { system: ${stringifyJson(qualifiedSystemName(system))},${environmentField(system.environment)} event: ${event}, verdict: ${system.events[event].verdict}, reason: "" }`,
     ),
-    ...new Set((result.strict ? result.open : []).map(({ name }) => `- { notJudged: ${jsonText(name)}, reason: "" }`)),
+    ...new Set(
+      (result.strict ? result.unreviewed : []).map(({ name }) => `- { notJudged: ${stringifyJson(name)}, reason: "" }`),
+    ),
   ];
 }
 
-function heading({ system, environments }: Row): string {
-  return `${fullNameOf(system)} (${system.summary})${inEnvironments(environments)}${system.place ? `  ${system.place.file}:${system.place.line}` : ''}`;
+function heading({ system, environments }: SystemRow): string {
+  return `${qualifiedSystemName(system)} (${system.summary})${environmentSuffix(environments)}${system.place ? `  ${system.place.file}:${system.place.line}` : ''}`;
 }
 
-function verdictWord(verdict: Verdict): string {
-  return verdict === 'loses-data' ? VERDICT_WORDS[verdict].toUpperCase() : VERDICT_WORDS[verdict];
+function formatVerdict(verdict: Verdict): string {
+  return verdict === 'loses-data' ? VERDICT_LABELS[verdict].toUpperCase() : VERDICT_LABELS[verdict];
 }
 
 function verdictLines(event: string, { verdict, reason, accepted }: Finding): string[] {
   return [
-    `  ${event}${verdictWord(verdict).padEnd(23)}${reason}`,
+    `  ${event}${formatVerdict(verdict).padEnd(23)}${reason}`,
     ...(accepted === undefined ? [] : [`${INDENT}accepted: ${accepted}`]),
   ];
 }
@@ -162,15 +171,16 @@ function fieldLines(fields: readonly DecidingField[]): string[] {
   const lines = fields.map(
     ({ object, path, value }) => `${object} ${path}: ${value === '' ? '""' : (value ?? 'not set')}`,
   );
-  return listed([...new Set(lines)], MOST_FIELDS, INDENT);
+  return truncatedLines([...new Set(lines)], MAX_LISTED_FIELDS, INDENT);
 }
 
-function listed(lines: readonly string[], most: number, indent: string): string[] {
-  const shown = lines.length > most + 1 ? [...lines.slice(0, most), `and ${lines.length - most} more`] : lines;
-  return shown.map((line) => indent + line);
+function truncatedLines(lines: readonly string[], maxLines: number, indent: string): string[] {
+  const visible =
+    lines.length > maxLines + 1 ? [...lines.slice(0, maxLines), `and ${lines.length - maxLines} more`] : lines;
+  return visible.map((line) => indent + line);
 }
 
-function incidentWords({ lostZones = [], lostNodes = [], drainedNode }: Incident): string {
+function describeIncident({ lostZones = [], lostNodes = [], drainedNode }: Incident): string {
   const drained = drainedNode === undefined ? [] : [`node ${drainedNode} drained`];
   return [
     ...lostZones.map((zone) => `zone ${zone} lost`),

@@ -3,12 +3,12 @@
  * Source: https://github.com/cdk8s-team/cdk8s-cli/blob/2.x/src/plugins/validation.ts
  */
 
-import { fullNameOf } from './accepted';
+import { qualifiedSystemName } from './accepted';
 import { parseArguments } from './arguments';
-import { EVENT_WORDS, VERDICT_WORDS } from './report';
-import { conclusionOf, Result, resultOf } from './result';
-import { wrong } from '../../core/manifests/read/usage-error';
-import { Place } from '../repository/places';
+import { EVENT_LABELS, VERDICT_LABELS } from './report';
+import { describeConclusion, SurvivesResult, judgeInputs } from './result';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
+import { SourceLocation } from '../repository/places';
 
 /** The `properties` in cdk8s.yaml. They are the options of the command. */
 interface Properties {
@@ -40,20 +40,20 @@ interface Context {
 const PROPERTIES = ['require', 'strict', 'accepted'];
 
 export class Survives {
-  private readonly words: string[];
+  private readonly args: string[];
 
   public constructor(properties: Properties) {
     const unknown = Object.keys(properties).find((key) => !PROPERTIES.includes(key));
     if (unknown !== undefined) {
-      wrong('cdk8s.yaml', 'properties of Survives', unknown, PROPERTIES.join(', '), 'correct or remove it');
+      throwUsageError('cdk8s.yaml', 'properties of Survives', unknown, PROPERTIES.join(', '), 'correct or remove it');
     }
     const { require: events = [], strict = false, accepted } = properties;
     if (typeof strict !== 'boolean') {
-      wrong('cdk8s.yaml', 'strict', `'${strict}'`, 'true or false', 'write strict: true');
+      throwUsageError('cdk8s.yaml', 'strict', `'${strict}'`, 'true or false', 'write strict: true');
     }
     const required = [events].flat().map((list) => `--require=${list}`);
     if (required.length === 0) {
-      wrong(
+      throwUsageError(
         'cdk8s.yaml',
         'properties of Survives',
         'no require',
@@ -61,23 +61,23 @@ export class Survives {
         'write require: node,drain=pauses',
       );
     }
-    this.words = [
+    this.args = [
       ...required,
       ...(strict ? ['--strict'] : []),
       ...(accepted === undefined ? [] : [`--accepted=${accepted}`]),
     ];
-    parseArguments(this.words);
+    parseArguments(this.args);
   }
 
   public async validate({ manifests, report }: Context): Promise<void> {
-    const result = resultOf({ ...parseArguments(this.words), inputs: manifests });
+    const result = judgeInputs({ ...parseArguments(this.args), inputs: manifests });
     for (const violation of violationsOf(result)) report.addViolation(violation);
-    report.submit(result.passed ? 'success' : 'failure', { Result: conclusionOf(result) });
+    report.submit(result.passed ? 'success' : 'failure', { Result: describeConclusion(result) });
   }
 }
 
-function violationsOf({ failures, open, strict }: Result): Violation[] {
-  const resource = (reference: string, place: Place | undefined, locations: string[]) => ({
+function violationsOf({ failures, unreviewed, strict }: SurvivesResult): Violation[] {
+  const resource = (reference: string, place: SourceLocation | undefined, locations: string[]) => ({
     resourceName: reference.replace(/^\w+\//, ''),
     manifestPath: place?.file ?? '',
     locations,
@@ -86,7 +86,7 @@ function violationsOf({ failures, open, strict }: Result): Violation[] {
     ...failures.map(({ system, event }) => {
       const { verdict, reason, change = '', fields, place } = system.events[event];
       const locations = fields.map(({ object, path, value }) => `${object} ${path}: ${value ?? 'not set'}`);
-      const ruleName = `${fullNameOf(system)}, ${EVENT_WORDS[event]}: ${VERDICT_WORDS[verdict]}`;
+      const ruleName = `${qualifiedSystemName(system)}, ${EVENT_LABELS[event]}: ${VERDICT_LABELS[verdict]}`;
       return {
         ruleName,
         recommendation: reason,
@@ -94,7 +94,7 @@ function violationsOf({ failures, open, strict }: Result): Violation[] {
         violatingResources: [resource(system.objects[0], place, locations)],
       };
     }),
-    ...(strict ? open : []).map(({ name, object = name, reason, next, place }) => ({
+    ...(strict ? unreviewed : []).map(({ name, object = name, reason, next, place }) => ({
       ruleName: `${name}: not judged`,
       recommendation: reason,
       fix: next,

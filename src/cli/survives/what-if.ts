@@ -1,49 +1,57 @@
-import { Consequence, Incident, Placement, Report, SystemReport } from './report';
+import { IncidentResult, Incident, Placement, Report, SystemReport } from './report';
 import { refuse } from '../command/arguments';
 
 /** The result of `--without` and `--draining` for one system. */
-export interface WhatIf extends Consequence {
+export interface WhatIf extends IncidentResult {
   /** The incident, with the system's names of the zones. */
   readonly incident: Incident;
 }
 
 /** Judges an incident for each system: in the running placement if the input has one, and otherwise in the worst one. */
-export function whatIfs({ systems }: Report, asked: Incident): Map<SystemReport, WhatIf> {
-  const nodes = [...(asked.lostNodes ?? []), ...(asked.drainedNode === undefined ? [] : [asked.drainedNode])];
-  const known = [
+export function judgeWhatIfs({ systems }: Report, requested: Incident): Map<SystemReport, WhatIf> {
+  const nodes = [
+    ...(requested.lostNodes ?? []),
+    ...(requested.drainedNode === undefined ? [] : [requested.drainedNode]),
+  ];
+  const knownNodes = [
     ...new Set(
       systems.flatMap(({ running }) => running?.zones.flatMap((zone) => zone.nodes.map(({ name }) => name)) ?? []),
     ),
   ].sort();
-  const strange = systems.every(({ running }) => running) ? nodes.find((node) => !known.includes(node)) : undefined;
-  if (strange !== undefined) {
-    refuse(`the node ${strange}, on which no member runs`, `one of ${known.join(', ')}`, 'correct the name');
+  const unknownNode = systems.every(({ running }) => running)
+    ? nodes.find((node) => !knownNodes.includes(node))
+    : undefined;
+  if (unknownNode !== undefined) {
+    refuse(`the node ${unknownNode}, on which no member runs`, `one of ${knownNodes.join(', ')}`, 'correct the name');
   }
-  const several = nodes.length + (asked.lostZones?.length ?? 0) > 1;
-  const found = new Map(
+  const hasSeveralFailures = nodes.length + (requested.lostZones?.length ?? 0) > 1;
+  const results = new Map(
     systems.map((system) => {
       const incident = {
-        ...asked,
-        lostZones: asked.lostZones?.map((word) => zoneNamed(word, system.running ?? system.placement)),
+        ...requested,
+        lostZones: requested.lostZones?.map((word) => resolveZoneName(word, system.running ?? system.placement)),
       };
       // The suggested changes are calculated for one failure, and may not help against several.
-      return [system, { ...system.whatIf(incident, system.running), ...(several && { change: undefined }), incident }];
+      return [
+        system,
+        { ...system.whatIf(incident, system.running), ...(hasSeveralFailures && { change: undefined }), incident },
+      ];
     }),
   );
   const zones = [
-    ...new Set([...found.values()].flatMap(({ placement }) => placement.zones.map(({ name }) => name))),
+    ...new Set([...results.values()].flatMap(({ placement }) => placement.zones.map(({ name }) => name))),
   ].sort();
-  const unknown = asked.lostZones?.find(
-    (_, i) => ![...found.values()].some(({ incident }) => zones.includes(incident.lostZones?.[i] as string)),
+  const unknownZone = requested.lostZones?.find(
+    (_, i) => ![...results.values()].some(({ incident }) => zones.includes(incident.lostZones?.[i] as string)),
   );
-  if (unknown !== undefined && zones.length > 0) {
-    refuse(`the zone ${unknown}`, `one of ${zones.join(', ')}, or its number`, 'correct the name');
+  if (unknownZone !== undefined && zones.length > 0) {
+    refuse(`the zone ${unknownZone}`, `one of ${zones.join(', ')}, or its number`, 'correct the name');
   }
-  return found;
+  return results;
 }
 
 /** Finds a zone by its name, by the end of its name, or by its position. */
-function zoneNamed(word: string, { zones }: Placement): string {
+function resolveZoneName(word: string, { zones }: Placement): string {
   const names = zones.map(({ name }) => name);
   return (
     names.find((name) => name === word) ??

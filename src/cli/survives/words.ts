@@ -1,22 +1,23 @@
-import { Fact, Pool } from './model';
+import { SourcedValue, Pool } from './model';
 import { DecidingField } from './report';
-import { jsonText } from '../../core/manifests/json-text';
-import { KubeObject, nameOf } from '../../core/manifests/kube-object';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 
-const LONGEST_VALUE = 120;
+const MAX_VALUE_LENGTH = 120;
 
-/** `StatefulSet/db`. */
-export function referenceTo(object: KubeObject): string {
-  return `${object.kind}/${nameOf(object).name}`;
+/** Returns the kind and name of an object: `StatefulSet/db`. */
+export function kindAndName(object: KubeObject): string {
+  return `${object.kind}/${objectNameOf(object).name}`;
 }
 
-export function fieldOf(object: KubeObject, path: string, value?: unknown): DecidingField {
-  if (value === undefined || value === null) return { object: referenceTo(object), path };
-  const text = typeof value === 'string' ? value : jsonText(value);
+/** Describes a field of an object for a report. A long value is truncated. */
+export function decidingField(object: KubeObject, path: string, value?: unknown): DecidingField {
+  if (value === undefined || value === null) return { object: kindAndName(object), path };
+  const text = typeof value === 'string' ? value : stringifyJson(value);
   return {
-    object: referenceTo(object),
+    object: kindAndName(object),
     path,
-    value: text.length > LONGEST_VALUE ? `${text.slice(0, LONGEST_VALUE)}...` : text,
+    value: text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}...` : text,
   };
 }
 
@@ -26,28 +27,33 @@ export function plural(noun: string): string {
 }
 
 /** Returns the role that the pools share, or `member`. */
-export function roleOf(pools: readonly Pool[]): string {
+export function commonRole(pools: readonly Pool[]): string {
   const roles = new Set(pools.map(({ role }) => role));
   return roles.size === 1 ? pools[0].role : 'member';
 }
 
-/** `2 of 3 brokers`, `all 3 brokers`, `the only broker`. */
-export function share(some: number, all: number, role: string): string {
-  if (all === 1 && some === 1) return `the only ${role}`;
-  return some === all ? `${all === 2 ? 'both' : `all ${all}`} ${plural(role)}` : `${some} of ${all} ${plural(role)}`;
+/** Returns a phrase such as `2 of 3 brokers`, `all 3 brokers` or `the only broker`. */
+export function describeShare(affected: number, total: number, role: string): string {
+  if (total === 1 && affected === 1) return `the only ${role}`;
+  return affected === total
+    ? `${total === 2 ? 'both' : `all ${total}`} ${plural(role)}`
+    : `${affected} of ${total} ${plural(role)}`;
 }
 
-/** `is` or `are`. */
-export function be(number: number): string {
+export function isOrAre(number: number): string {
   return number === 1 ? 'is' : 'are';
 }
 
-/** Returns the field of a setting, or its absence from the first of the pools. */
-export function settingField(pools: readonly Pool[], name: string, fact: Fact<unknown> | undefined): DecidingField[] {
-  return fact ? [fact.field] : pools.slice(0, 1).map(({ source }) => fieldOf(source, name));
+/** Returns the field of a setting. If it is not set, returns a field without a value in the object of the first pool. */
+export function settingField(
+  pools: readonly Pool[],
+  name: string,
+  setting: SourcedValue<unknown> | undefined,
+): DecidingField[] {
+  return setting ? [setting.field] : pools.slice(0, 1).map(({ source }) => decidingField(source, name));
 }
 
-/** `in 3 shards`, or nothing for one. */
-export function inShards(shards: number): string | undefined {
+/** Returns a phrase such as `in 3 shards`, or undefined for one shard. */
+export function describeShards(shards: number): string | undefined {
   return shards > 1 ? `in ${shards} shards` : undefined;
 }

@@ -1,5 +1,5 @@
 import { isRequired, Schema, SchemaShape } from '../../operators/own/schema';
-import { free, pascal, singular } from '../../operators/own/type-names';
+import { reserveTypeName, toPascalCase, itemTypeName } from '../../operators/own/type-names';
 import { TypedKind } from '../../operators/own/typed-kind';
 
 /*
@@ -22,39 +22,39 @@ const IMPORTS: Record<string, string> = {
 
 const JSON_TYPE = 'apiextensionsv1.JSON';
 /** The fields of `Condition` in k8s.io/apimachinery, pkg/apis/meta/v1. */
-const CONDITION = ['lastTransitionTime', 'message', 'observedGeneration', 'reason', 'status', 'type'];
+const CONDITION_FIELDS = ['lastTransitionTime', 'message', 'observedGeneration', 'reason', 'status', 'type'];
 /** Names that encoding/json reads from a tag without changes. */
 const TAG_NAME = /^(?!-$)[A-Za-z0-9_.$/:+-]+$/;
-const INT32 = 2 ** 31;
+const INT32_LIMIT = 2 ** 31;
 
 interface Structs {
-  readonly done: string[];
+  readonly declarations: string[];
   /** The type names that are already used. */
   readonly names: Set<string>;
 }
 
 /** Returns the file of a Go package with the types of all kinds in one version of an API group. */
-export function goOf(packageName: string, kinds: TypedKind[]): string {
+export function generateGoFile(packageName: string, kinds: TypedKind[]): string {
   const [
     {
       resource: { group },
       version: { name: version },
     },
   ] = kinds;
-  const taken = kinds.flatMap(({ resource: { kind, listKind } }) => [kind, listKind]);
-  const found: Structs = { done: [], names: new Set(['AddToScheme', 'GroupVersion', ...taken]) };
-  const roots = kinds.map((kind) => root(kind, found));
+  const rootNames = kinds.flatMap(({ resource: { kind, listKind } }) => [kind, listKind]);
+  const structs: Structs = { declarations: [], names: new Set(['AddToScheme', 'GroupVersion', ...rootNames]) };
+  const roots = kinds.map((kind) => rootStructs(kind, structs));
   const body = `// GroupVersion is the API group and the version of the types.
 var GroupVersion = schema.GroupVersion{Group: "${group}", Version: "${version}"}
 
 // AddToScheme registers the types, so that clients know their kinds.
 func AddToScheme(scheme *runtime.Scheme) error {
-	scheme.AddKnownTypes(GroupVersion, ${taken.map((name) => `&${name}{}`).join(', ')})
+	scheme.AddKnownTypes(GroupVersion, ${rootNames.map((name) => `&${name}{}`).join(', ')})
 	metav1.AddToGroupVersion(scheme, GroupVersion)
 	return nil
 }
 
-${[...roots, ...found.done].join('\n')}`;
+${[...roots, ...structs.declarations].join('\n')}`;
   const imports = Object.entries(IMPORTS)
     .filter(([name]) => new RegExp(`\\b${name}\\.[A-Z]`).test(body.replace(/^\s*\/\/.*$/gm, '')))
     .map(([name, path]) => (path.endsWith(`/${name}`) ? `\t"${path}"` : `\t${name} "${path}"`))
@@ -73,10 +73,10 @@ ${imports.join('\n')}
 ${body}`;
 }
 
-function root({ resource: { kind, listKind }, version: { spec, status } }: TypedKind, found: Structs): string {
-  const specField = field('Spec', 'spec', spec, `${kind}Spec`, found);
-  const statusType = typeOf(status, `${kind}Status`, found);
-  return `${comment('', `${kind}: ${spec._shape.options.description ?? 'an object of this kind.'}`)}//
+function rootStructs({ resource: { kind, listKind }, version: { spec, status } }: TypedKind, structs: Structs): string {
+  const specField = structField('Spec', 'spec', spec, `${kind}Spec`, structs);
+  const statusType = goType(status, `${kind}Status`, structs);
+  return `${goComment('', `${kind}: ${spec._shape.options.description ?? 'an object of this kind.'}`)}//
 // +kubebuilder:object:root=true
 type ${kind} struct {
 	metav1.TypeMeta   \`json:",inline"\`
@@ -100,23 +100,24 @@ type ${listKind} struct {
 }
 
 /** Returns a field of a struct, with its tag. */
-function field(name: string, key: string, schema: Schema, typeName: string, found: Structs): string {
+function structField(name: string, key: string, schema: Schema, typeName: string, structs: Structs): string {
   const {
     kind,
-    options: { nullable, default: standard },
+    options: { nullable, default: defaultValue },
   } = schema._shape;
-  const type = typeOf(schema, typeName, found);
-  const nil = /^(\[\]|map\[)/.test(type);
-  const always = isRequired(schema);
+  const type = goType(schema, typeName, structs);
+  const isNilable = /^(\[\]|map\[)/.test(type);
+  const required = isRequired(schema);
   // null replaces the default, so it must be written
-  const omitted = !always && !(nullable && standard !== undefined);
-  const pointer = (!nil && kind !== 'anything' && nullable) || (!nil && !always && !isNeverZero(schema._shape));
-  return `${name} ${pointer ? '*' : ''}${type} \`json:"${key}${omitOption(omitted, nil)}"\``;
+  const canOmit = !required && !(nullable && defaultValue !== undefined);
+  const isPointer =
+    (!isNilable && kind !== 'anything' && nullable) || (!isNilable && !required && !isNeverZero(schema._shape));
+  return `${name} ${isPointer ? '*' : ''}${type} \`json:"${key}${omitOption(canOmit, isNilable)}"\``;
 }
 
-function omitOption(omitted: boolean, nil: boolean): string {
-  if (!omitted) return '';
-  return nil ? ',omitzero' : ',omitempty';
+function omitOption(canOmit: boolean, isNilable: boolean): string {
+  if (!canOmit) return '';
+  return isNilable ? ',omitzero' : ',omitempty';
 }
 
 /** Whether the schema refuses the zero value of the Go type. */
@@ -128,7 +129,7 @@ function isNeverZero({
   return (kind === 'integer' || kind === 'number') && (minimum > 0 || maximum < 0);
 }
 
-function typeOf({ _shape: shape }: Schema, name: string, found: Structs): string {
+function goType({ _shape: shape }: Schema, name: string, structs: Structs): string {
   const {
     kind,
     items,
@@ -136,17 +137,17 @@ function typeOf({ _shape: shape }: Schema, name: string, found: Structs): string
   } = shape;
   switch (kind) {
     case 'object':
-      return isCondition(shape) ? 'metav1.Condition' : structOf(shape, name, found);
+      return isCondition(shape) ? 'metav1.Condition' : declareStruct(shape, name, structs);
     case 'map':
-      return `map[string]${itemOf(items!, `${name}Value`, found)}`;
+      return `map[string]${goItemType(items!, `${name}Value`, structs)}`;
     case 'list':
     case 'set':
     case 'mapList':
-      return `[]${itemOf(items!, singular(name), found)}`;
+      return `[]${goItemType(items!, itemTypeName(name), structs)}`;
     case 'string':
       return 'string';
     case 'integer':
-      return format === 'int32' || (minimum >= -INT32 && maximum < INT32) ? 'int32' : 'int64';
+      return format === 'int32' || (minimum >= -INT32_LIMIT && maximum < INT32_LIMIT) ? 'int32' : 'int64';
     case 'number':
       return 'float64';
     case 'boolean':
@@ -160,49 +161,49 @@ function typeOf({ _shape: shape }: Schema, name: string, found: Structs): string
   }
 }
 
-function itemOf(schema: Schema, name: string, found: Structs): string {
-  const type = typeOf(schema, name, found);
+function goItemType(schema: Schema, name: string, structs: Structs): string {
+  const type = goType(schema, name, structs);
   return schema._shape.options.nullable && !/^(\[\]|map\[)/.test(type) && type !== JSON_TYPE ? `*${type}` : type;
 }
 
 function isCondition({ properties = {} }: SchemaShape): boolean {
-  return Object.keys(properties).sort().join() === CONDITION.join();
+  return Object.keys(properties).sort().join() === CONDITION_FIELDS.join();
 }
 
-function structOf({ properties = {}, options }: SchemaShape, wanted: string, found: Structs): string {
+function declareStruct({ properties = {}, options }: SchemaShape, preferredName: string, structs: Structs): string {
   if (!Object.keys(properties).every((name) => TAG_NAME.test(name))) return JSON_TYPE;
-  const name = free(wanted, found.names);
+  const name = reserveTypeName(preferredName, structs.names);
   // reserves the place before the structs of its fields
-  const at = found.done.push('') - 1;
+  const position = structs.declarations.push('') - 1;
   // controller-gen adds these methods
   const names = new Set(['DeepCopy', 'DeepCopyInto']);
   const fields = Object.entries(properties).map(([key, schema]) => {
-    const own = free(pascal(key).replace(/^(?=\d)/, 'Field'), names);
-    return `${comment('\t', about(schema))}\t${field(own, key, schema, `${name}${pascal(key)}`, found)}\n`;
+    const fieldName = reserveTypeName(toPascalCase(key).replace(/^(?=\d)/, 'Field'), names);
+    return `${goComment('\t', describeField(schema))}\t${structField(fieldName, key, schema, `${name}${toPascalCase(key)}`, structs)}\n`;
   });
-  found.done[at] =
-    `${comment('', options.description === undefined ? undefined : `${name}: ${options.description}`)}type ${name} struct {${fields.length > 0 ? '\n' : ''}${fields.join('\n')}}\n`;
+  structs.declarations[position] =
+    `${goComment('', options.description === undefined ? undefined : `${name}: ${options.description}`)}type ${name} struct {${fields.length > 0 ? '\n' : ''}${fields.join('\n')}}\n`;
   return name;
 }
 
 /** Returns the comment of a field: its description, and the choices and the default, which Go types can't express. */
-function about({
+function describeField({
   _shape: {
-    options: { description, default: standard },
+    options: { description, default: defaultValue },
     limits,
     kind,
   },
 }: Schema): string | undefined {
-  const said = [
+  const sentences = [
     ...(description === undefined ? [] : [description]),
     ...(kind === 'string' && limits.enum
       ? [`One of ${limits.enum.map((value: string) => JSON.stringify(value)).join(', ')}.`]
       : []),
-    ...(standard === undefined ? [] : [`Default: ${JSON.stringify(standard)}.`]),
+    ...(defaultValue === undefined ? [] : [`Default: ${JSON.stringify(defaultValue)}.`]),
   ];
-  return said.length > 0 ? said.join(' ') : undefined;
+  return sentences.length > 0 ? sentences.join(' ') : undefined;
 }
 
-function comment(indent: string, text: string | undefined): string {
+function goComment(indent: string, text: string | undefined): string {
   return text === undefined ? '' : `${indent}// ${text.replace(/\s+/g, ' ').trim()}\n`;
 }

@@ -1,5 +1,5 @@
 import { IssuerKind } from './issuer-kind';
-import { CA_VALID, CertificateLifetime, Lifetime, lifetime } from './lifetime';
+import { CA_VALIDITY_MINUTES, CertificateLifetime, Lifetime, resolveLifetime } from './lifetime';
 import { refuse } from '../guarantees/message';
 import { isObjectName } from '../props/object-name';
 
@@ -36,13 +36,13 @@ export class Certificates {
    */
   public static selfSigned(told: CertificateLifetime = {}): Certificates {
     const path = 'Certificates.selfSigned';
-    const checked = lifetime(told, path);
-    if (checked.valid >= CA_VALID) {
+    const checked = resolveLifetime(told, path);
+    if (checked.valid >= CA_VALIDITY_MINUTES) {
       refuse({
         path,
         what: 'validFor',
         got: `${checked.valid} minutes`,
-        expected: `less than the ${CA_VALID} minutes (10 years) of the root`,
+        expected: `less than the ${CA_VALIDITY_MINUTES} minutes (10 years) of the root`,
         change: 'write validFor: Duration.days(730)',
       });
     }
@@ -60,9 +60,9 @@ export class Certificates {
    */
   public static issuer(props: CertificateIssuerProps): Certificates {
     const path = 'Certificates.issuer';
-    requireName('name', props.name, 'the name of an issuer', path);
+    checkReferencedName('name', props.name, 'the name of an issuer', path);
     const { group, kind } = props.kind ?? IssuerKind.ISSUER;
-    return new Certificates(lifetime(props, path), { group, kind, name: props.name });
+    return new Certificates(resolveLifetime(props, path), { group, kind, name: props.name });
   }
 
   /**
@@ -77,9 +77,9 @@ export class Certificates {
   public static secrets(secretNames: Record<string, string>): Certificates {
     const path = 'Certificates.secrets';
     for (const [certificate, secretName] of Object.entries(secretNames)) {
-      requireName(certificate, secretName, 'the name of a Secret', path);
+      checkReferencedName(certificate, secretName, 'the name of a Secret', path);
     }
-    return new Certificates(lifetime({}, path), undefined, { ...secretNames });
+    return new Certificates(resolveLifetime({}, path), undefined, { ...secretNames });
   }
 
   private constructor(
@@ -93,12 +93,16 @@ export class Certificates {
 }
 
 /** Returns the name of a certificate's Secret. If `Certificates.secrets()` lacks it, `WorkloadCertificates` fails the synthesis. */
-export function secretNameOf({ _secrets: given = {} }: Certificates, workload: string, certificate: string): string {
-  return Object.hasOwn(given, certificate) ? given[certificate] : `${workload}-${certificate}-tls`;
+export function secretNameForCertificate(
+  { _secrets: secretNames = {} }: Certificates,
+  workload: string,
+  certificate: string,
+): string {
+  return Object.hasOwn(secretNames, certificate) ? secretNames[certificate] : `${workload}-${certificate}-tls`;
 }
 
 /** Checks that a name is a DNS subdomain, as names of Kubernetes objects must be. */
-function requireName(what: string, name: string, expected: string, path: string) {
+function checkReferencedName(what: string, name: string, expected: string, path: string) {
   if (typeof name !== 'string' || !isObjectName(name)) {
     refuse({ path, what, got: `'${name}'`, expected, change: 'use lower-case letters, digits, dashes and dots' });
   }

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../guarantees/message';
-import { nearestDuration } from '../props/typed-values';
+import { nearestDurationCode } from '../props/typed-values';
 
 /**
  * The lifetime of certificates.
@@ -33,22 +33,25 @@ export interface Lifetime {
   readonly renewBefore: number;
 }
 
-const HOUR = 60;
+const MINUTES_PER_HOUR = 60;
 
 /** Ten years, in minutes. */
-export const CA_VALID = 10 * 365 * 24 * HOUR;
+export const CA_VALIDITY_MINUTES = 10 * 365 * 24 * MINUTES_PER_HOUR;
 
-const DEFAULT: Lifetime = {
-  valid: 2 * 365 * 24 * HOUR,
+const DEFAULT_LIFETIME: Lifetime = {
+  valid: 2 * 365 * 24 * MINUTES_PER_HOUR,
   // 12 months of support and two of maintenance: https://kubernetes.io/releases/patch-releases/#support-period
-  renewBefore: 425 * 24 * HOUR,
+  renewBefore: 425 * 24 * MINUTES_PER_HOUR,
 };
 
 /** Fills in defaults, and rejects values that cert-manager's webhook would reject. */
-export function lifetime(told: CertificateLifetime, path: string): Lifetime {
+export function resolveLifetime(options: CertificateLifetime, path: string): Lifetime {
   // The limits: https://cert-manager.io/docs/reference/api-docs/#cert-manager.io/v1.CertificateSpec
-  const valid = told.validFor === undefined ? DEFAULT.valid : minutes('validFor', told.validFor, HOUR, path);
-  const renewBefore = renewBeforeMinutes(told, valid, path);
+  const valid =
+    options.validFor === undefined
+      ? DEFAULT_LIFETIME.valid
+      : checkWholeMinutes('validFor', options.validFor, MINUTES_PER_HOUR, path);
+  const renewBefore = renewBeforeMinutes(options, valid, path);
   if (renewBefore >= valid) {
     refuse({
       path,
@@ -61,27 +64,27 @@ export function lifetime(told: CertificateLifetime, path: string): Lifetime {
   return { valid, renewBefore };
 }
 
-function renewBeforeMinutes(told: CertificateLifetime, valid: number, path: string): number {
-  if (told.renewBefore !== undefined) return minutes('renewBefore', told.renewBefore, 5, path);
-  return told.validFor !== undefined ? Math.floor(valid / 2) : DEFAULT.renewBefore;
+function renewBeforeMinutes(options: CertificateLifetime, valid: number, path: string): number {
+  if (options.renewBefore !== undefined) return checkWholeMinutes('renewBefore', options.renewBefore, 5, path);
+  return options.validFor !== undefined ? Math.floor(valid / 2) : DEFAULT_LIFETIME.renewBefore;
 }
 
-function minutes(what: string, duration: Duration, least: number, path: string): number {
+function checkWholeMinutes(what: string, duration: Duration, minMinutes: number, path: string): number {
   const count = duration.toMinutes({ integral: false });
-  if (!Number.isInteger(count) || count < least) {
+  if (!Number.isInteger(count) || count < minMinutes) {
     const example = `Duration.days(${what === 'validFor' ? 730 : 425})`;
     refuse({
       path,
       what,
       got: `${count} minutes`,
-      expected: `a whole number of minutes, at least ${least}`,
-      change: `write ${what}: ${nearestDuration(60 * Math.ceil(count), example, 60 * least)}`,
+      expected: `a whole number of minutes, at least ${minMinutes}`,
+      change: `write ${what}: ${nearestDurationCode(60 * Math.ceil(count), example, 60 * minMinutes)}`,
     });
   }
   return count;
 }
 
 /** Formats minutes for manifests: `17520h`. */
-export function written(count: number): string {
-  return count % HOUR === 0 ? `${count / HOUR}h` : `${count}m`;
+export function formatMinutes(minutes: number): string {
+  return minutes % MINUTES_PER_HOUR === 0 ? `${minutes / MINUTES_PER_HOUR}h` : `${minutes}m`;
 }

@@ -5,11 +5,11 @@ import { CertificatePlan } from '../plan';
 /** Warns if other namespaces can use the issuer to get a certificate that logs in with the workload's own rights. */
 export function warnOfSharedIssuer(path: string, { _issuer: issuer }: Certificates, plans: CertificatePlan[]): void {
   const logins = plans.filter(({ logsInAs }) => logsInAs !== undefined);
-  if (issuer === undefined || !isClusterScoped(issuer.kind) || logins.length === 0) return;
+  if (issuer === undefined || !isClusterIssuerKind(issuer.kind) || logins.length === 0) return;
 
   const roles = [...new Set(logins.map(({ logsInAs }) => logsInAs))].join(' or ');
   const anySubject = logins.some(({ acceptsAnySubject }) => acceptsAnySubject);
-  const subject = anySubject ? 'any subject' : `the subject ${logins.map(subjectOf).join(' or ')}`;
+  const subject = anySubject ? 'any subject' : `the subject ${logins.map(formatSubject).join(' or ')}`;
   const reserved = anySubject ? 'the issuer' : 'these subjects';
   warn({
     path,
@@ -24,10 +24,10 @@ export function warnOfSharedIssuer(path: string, { _issuer: issuer }: Certificat
 }
 
 /** Synthesis can't read the scope from the CRD, but kinds name it: `AWSPCAClusterIssuer`, `ClusterOriginIssuer`. */
-function isClusterScoped(kind: string): boolean {
+function isClusterIssuerKind(kind: string): boolean {
   return /cluster/i.test(kind);
 }
 
-function subjectOf({ commonName, unit, organization }: CertificatePlan): string {
+function formatSubject({ commonName, unit, organization }: CertificatePlan): string {
   return `CN=${commonName},${unit === undefined ? '' : `OU=${unit},`}O=${organization}`;
 }

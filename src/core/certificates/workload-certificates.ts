@@ -1,12 +1,12 @@
 import { Construct } from 'constructs';
 import { Certificates } from './certificates';
-import { CA_VALID, written } from './lifetime';
-import { message, refuse } from '../guarantees/message';
+import { CA_VALIDITY_MINUTES, formatMinutes } from './lifetime';
+import { formatMessage, refuse } from '../guarantees/message';
 import { PlainObject } from '../manifests/write/plain-object';
 import { CertificatePlan } from '../plan';
 
 /** An obsolete purpose (RFC 4945), with which TLS rejects a certificate. A certificate that names no purpose would be valid for all. */
-const NO_USE = 'ipsec user';
+const NON_TLS_USAGE = 'ipsec user';
 
 const API_VERSION = 'cert-manager.io/v1';
 
@@ -37,7 +37,7 @@ interface WorkloadCertificatesProps {
  */
 export class WorkloadCertificates extends Construct {
   /** All certificates, including the root. */
-  private readonly known: Array<Pick<CertificatePlan, 'name' | 'secretName'>> = [];
+  private readonly declared: Array<Pick<CertificatePlan, 'name' | 'secretName'>> = [];
   private issuer?: { readonly group: string; readonly kind: string; readonly name: string };
 
   constructor(
@@ -47,7 +47,7 @@ export class WorkloadCertificates extends Construct {
   ) {
     super(scope, id);
     props.plans.forEach((plan) => this.add(plan));
-    this.node.addValidation({ validate: () => [...this.missingSecrets(), ...this.unusedSecrets()] });
+    this.node.addValidation({ validate: () => [...this.missingSecretErrors(), ...this.unusedSecretErrors()] });
   }
 
   /** Adds a certificate. Users are declared after the workload. */
@@ -55,20 +55,20 @@ export class WorkloadCertificates extends Construct {
     const { certificates } = this.props;
     // a workload without certificates needs no root
     if (!certificates._secrets) this.issuer ??= certificates._issuer ?? this.renderRoot();
-    this.check(plan);
-    this.known.push(plan);
+    this.checkCertificate(plan);
+    this.declared.push(plan);
     if (this.issuer) {
-      this.render(plan.name, `${this.props.workload}-${plan.name}`, {
+      this.renderCertificate(plan.name, `${this.props.workload}-${plan.name}`, {
         ...(plan.combined && { additionalOutputFormats: [{ type: 'CombinedPEM' }] }),
         commonName: plan.commonName,
         ...(plan.dnsNames.length > 0 && { dnsNames: plan.dnsNames }),
-        duration: written(this.props.certificates._lifetime.valid),
+        duration: formatMinutes(this.props.certificates._lifetime.valid),
         issuerRef: this.issuer,
         ...(plan.keystorePassword !== undefined && {
           keystores: { jks: { create: true, password: plan.keystorePassword } },
         }),
         privateKey: { ...PRIVATE_KEY, rotationPolicy: 'Always' }, // explicit, because the default was Never before 1.18
-        renewBefore: written(this.props.certificates._lifetime.renewBefore),
+        renewBefore: formatMinutes(this.props.certificates._lifetime.renewBefore),
         secretName: plan.secretName,
         ...(plan.secretLabels && { secretTemplate: { labels: plan.secretLabels } }),
         subject: {
@@ -76,7 +76,7 @@ export class WorkloadCertificates extends Construct {
           ...(plan.unit !== undefined && { organizationalUnits: [plan.unit] }),
         },
         // `key encipherment` is only used with RSA (https://www.rfc-editor.org/rfc/rfc5480#section-3).
-        usages: ['digital signature', ...(forTls ? tlsUsages(plan) : [NO_USE])],
+        usages: ['digital signature', ...(forTls ? tlsUsages(plan) : [NON_TLS_USAGE])],
       });
     }
   }
@@ -86,22 +86,22 @@ export class WorkloadCertificates extends Construct {
     const { workload, namespaceName, certificates } = this.props;
     const name = `${workload}-ca`;
     const secretName = `${name}-tls`;
-    requireSubject('common name of the root', name, this.node.scope!.node.path);
+    checkSubjectLength('common name of the root', name, this.node.scope!.node.path);
     const selfSigned = this.renderIssuer('self-signed', `${workload}-self-signed`, { selfSigned: {} });
-    this.render('root', name, {
+    this.renderCertificate('root', name, {
       commonName: name,
-      duration: written(CA_VALID),
+      duration: formatMinutes(CA_VALIDITY_MINUTES),
       isCA: true,
       issuerRef: selfSigned,
       // The key never changes: members that trust a root with a new key would reject those that still use the old one.
       privateKey: { ...PRIVATE_KEY, rotationPolicy: 'Never' },
       // A certificate that is signed just before the root is renewed expires before the root does.
-      renewBefore: written(certificates._lifetime.valid),
+      renewBefore: formatMinutes(certificates._lifetime.valid),
       secretName,
       subject: { organizations: [namespaceName] },
       usages: ['cert sign', 'crl sign'],
     });
-    this.known.push({ name: 'ca', secretName });
+    this.declared.push({ name: 'ca', secretName });
     return this.renderIssuer('issuer', name, { ca: { secretName } });
   }
 
@@ -110,7 +110,7 @@ export class WorkloadCertificates extends Construct {
     return { group: 'cert-manager.io', kind: 'Issuer', name };
   }
 
-  private render(id: string, name: string, spec: object) {
+  private renderCertificate(id: string, name: string, spec: object) {
     new PlainObject(this, `certificate-${id}`, {
       apiVersion: API_VERSION,
       kind: 'Certificate',
@@ -124,12 +124,12 @@ export class WorkloadCertificates extends Construct {
     return { name, namespace: this.props.namespaceName, labels: { ...this.props.labels } };
   }
 
-  private check(plan: CertificatePlan) {
+  private checkCertificate(plan: CertificatePlan) {
     const path = this.node.scope!.node.path;
-    requireSubject(`common name of certificate '${plan.name}'`, plan.commonName, path);
-    requireSubject(`organization of certificate '${plan.name}'`, plan.organization, path);
-    requireSubject(`organizational unit of certificate '${plan.name}'`, plan.unit ?? 'none', path);
-    if (this.known.some((other) => other.name === plan.name)) {
+    checkSubjectLength(`common name of certificate '${plan.name}'`, plan.commonName, path);
+    checkSubjectLength(`organization of certificate '${plan.name}'`, plan.organization, path);
+    checkSubjectLength(`organizational unit of certificate '${plan.name}'`, plan.unit ?? 'none', path);
+    if (this.declared.some((other) => other.name === plan.name)) {
       refuse({
         path,
         what: 'certificates',
@@ -140,27 +140,26 @@ export class WorkloadCertificates extends Construct {
     }
     // Two Certificates with the same Secret overwrite each other forever:
     // https://github.com/cert-manager/cert-manager/pull/6425
-    const rival = this.issuer && this.known.find((other) => other.secretName === plan.secretName);
-    if (rival) {
+    const withSameSecret = this.issuer && this.declared.find((other) => other.secretName === plan.secretName);
+    if (withSameSecret) {
       refuse({
         path,
         what: `secret of certificate '${plan.name}'`,
-        got: `'${plan.secretName}', which is the Secret of '${rival.name}'`,
+        got: `'${plan.secretName}', which is the Secret of '${withSameSecret.name}'`,
         expected: 'a separate Secret for each certificate',
         change: 'rename one of them',
       });
     }
   }
 
-  /** Returns errors for Secrets of certificates that don't exist, which are usually typing errors. They are only known at synthesis. */
-  /** Users are declared after their cluster, so only synthesis can name all missing Secrets at once. */
-  private missingSecrets(): string[] {
+  /** Returns an error for the certificates without a Secret in `Certificates.secrets()`. Users are declared after their cluster, so only synthesis can name all missing Secrets at once. */
+  private missingSecretErrors(): string[] {
     const given = this.props.certificates._secrets;
-    const missing = given ? this.known.filter(({ name }) => !Object.hasOwn(given, name)) : [];
+    const missing = given ? this.declared.filter(({ name }) => !Object.hasOwn(given, name)) : [];
     if (missing.length === 0) return [];
     const entries = missing.map(({ name, secretName }) => `'${name}': '${secretName}'`);
     return [
-      message({
+      formatMessage({
         path: this.node.scope!.node.path,
         what: 'certificates',
         got: `Secrets for ${Object.keys(given!).join(', ') || 'nothing'}`,
@@ -170,13 +169,14 @@ export class WorkloadCertificates extends Construct {
     ];
   }
 
-  private unusedSecrets(): string[] {
+  /** Returns errors for Secrets of certificates that don't exist, which are usually typing errors. They are only known at synthesis. */
+  private unusedSecretErrors(): string[] {
     const given = Object.keys(this.props.certificates._secrets ?? {});
-    const needed = this.known.map((plan) => plan.name);
+    const needed = this.declared.map((plan) => plan.name);
     return given
       .filter((name) => !needed.includes(name))
       .map((name) =>
-        message({
+        formatMessage({
           path: this.node.scope!.node.path,
           what: 'certificates',
           got: `a Secret for '${name}'`,
@@ -191,7 +191,7 @@ export class WorkloadCertificates extends Construct {
  * Each part of a subject has at most 64 characters; cert-manager's webhook counts bytes.
  * https://www.rfc-editor.org/rfc/rfc5280#appendix-A.1 (ub-common-name, ub-organization-name, ub-organizational-unit-name)
  */
-function requireSubject(what: string, value: string, path: string) {
+function checkSubjectLength(what: string, value: string, path: string) {
   const bytes = Buffer.byteLength(value);
   if (bytes < 1 || bytes > 64) {
     refuse({

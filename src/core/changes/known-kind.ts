@@ -3,39 +3,39 @@ import { KubeObject } from '../manifests/kube-object';
 /** The effect of a changed field on data and clients. */
 export enum Effect {
   /** From now on, volumes are deleted where they were kept before. */
-  KEPT_NO_MORE = 'kept no more',
+  RETENTION_DISABLED = 'kept no more',
   /** A volume is removed. */
-  VOLUME_GONE = 'volume gone',
+  VOLUME_REMOVED = 'volume gone',
   /** Members are removed, even if they hold data. */
-  MEMBERS_GONE = 'members gone',
+  MEMBERS_REMOVED = 'members gone',
   /** The number of voting members changes, and their earlier decisions may be lost. */
-  VOTERS = 'voters',
+  VOTERS_CHANGED = 'voters',
   /** Members are only removed when they hold no data, but nothing moves their data away. */
-  MEMBERS_HELD = 'members held',
+  SCALE_IN_BLOCKED = 'members held',
   /** The change has no effect, because the operator can't make it. */
   IGNORED = 'ignored',
   /** Running clients fail, because an address, a permission or a limit changes. */
-  ENDPOINT = 'endpoint',
+  CLIENTS_BROKEN = 'endpoint',
   /** The operator moves data. */
-  MOVED = 'moved',
+  DATA_MOVED = 'moved',
   /** The operator restarts members. */
   RESTARTED = 'restarted',
   /** The system deletes data earlier than before. */
-  EXPIRED = 'expired',
+  RETENTION_SHORTENED = 'expired',
   /** The work starts again without its state. */
   STATE_LOST = 'state lost',
   /** A stream continues from another state than its last one, which stays in the store. */
   STATE_REPLACED = 'state replaced',
   /** The work stops, because the task or the savepoint that it continues from is missing. */
-  UNPREPARED = 'unprepared',
+  PREREQUISITE_MISSING = 'unprepared',
   /** Stored data is read by an image with other libraries. */
-  IMAGE_FAMILY = 'image family',
+  IMAGE_FAMILY_CHANGED = 'image family',
   /** Work that runs once starts again from its beginning. */
   RUN_AGAIN = 'run again',
   /** The primary changes to another site, which may lack its last writes. */
   PROMOTED = 'promoted',
   /** Topics, users and the like change without a loss of data. */
-  CONTENTS = 'contents',
+  RESOURCES_CHANGED = 'contents',
 }
 
 /** Keys of maps, and `[name]` for an element of a list. */
@@ -47,17 +47,17 @@ export interface Consequence {
   /** Empty for an added object. */
   readonly path: FieldPath;
   /** The effect in words, and how to avoid it. */
-  readonly todo: string;
+  readonly remedy: string;
 }
 
 /** All previous and all new manifests. */
-export interface Beside {
+export interface ComparedManifests {
   readonly previous: KubeObject[];
   readonly next: KubeObject[];
 }
 
 /** The versions that an object sets for its members. */
-interface SaidSoftware {
+interface DeclaredSoftware {
   /** The name of the software in the rules for updates, such as `kafka`. */
   readonly system: string;
   readonly version?: string;
@@ -67,11 +67,11 @@ interface SaidSoftware {
 /** The effects of changes to a kind of custom resource, according to the documentation and source of its operator. The command `check` uses them. */
 export interface KnownKind {
   /** The effects of deleting the object, except on data. */
-  readonly gone?: string;
+  readonly deletionEffect?: string;
   /** The fields with the versions of the binaries and of the stored data. */
   readonly versionPaths?: { readonly version: FieldPath; readonly stateVersion: FieldPath };
   /** Returns which data is deleted with the object and which stays, or undefined if none is deleted. */
-  lost?(object: KubeObject): string | undefined;
+  describeDataLoss?(object: KubeObject): string | undefined;
   /** Returns the same text for objects that stand for the same thing under different names, such as the same topic. */
   identity?(object: KubeObject): string;
   /** Whether an added object of another kind takes the place of a removed one, without its data. */
@@ -79,7 +79,7 @@ export interface KnownKind {
   /** Returns the name of the Secret that is deleted with the object. */
   secretName?(object: KubeObject): string | undefined;
   /** Returns the versions that its members run. */
-  software?(object: KubeObject): SaidSoftware;
+  software?(object: KubeObject): DeclaredSoftware;
   /** Returns the effects of the changed fields. `before` is undefined for an added object. */
-  consequences?(before: KubeObject | undefined, after: KubeObject, beside: Beside): Consequence[];
+  consequences?(before: KubeObject | undefined, after: KubeObject, manifests: ComparedManifests): Consequence[];
 }

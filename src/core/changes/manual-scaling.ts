@@ -1,9 +1,9 @@
 /**
- * The texts of `check` for a system whose members a person must empty. Its declaration only records that step.
+ * The texts of `check` for a system whose members must be drained manually before a scale-in. Its declaration only records that step.
  * `members` is a text such as `members 3, 4`.
  */
 export interface ManualScaling {
-  /** What follows when new members have started. It continues a sentence. */
+  /** The steps after new members have started. The text continues a sentence. */
   readonly afterGrowth: string;
   /** The steps before members are removed. `ordinals` is a text such as `[3, 4]`. */
   beforeRemoval(ordinals: string): string;

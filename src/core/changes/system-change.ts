@@ -52,18 +52,18 @@ export interface SystemChange {
   readonly is?: unknown;
   readonly effect: Effect;
   /** The effect of the change, and what to do. */
-  readonly todo: string;
+  readonly remedy: string;
 }
 
 /** Compares all systems of one kind with their previous state. Returns only changes that the user should know about. */
 export type CompareSystems = (previous: DeclaredSystem[], next: DeclaredSystem[]) => SystemChange[];
 
 /** Finds the same system in other manifests. A system without a namespace matches any namespace. */
-export function sameSystem(of: DeclaredSystem, systems: DeclaredSystem[]): DeclaredSystem | undefined {
-  const named = systems.filter(({ name }) => name === of.name);
+export function findSameSystem(system: DeclaredSystem, systems: DeclaredSystem[]): DeclaredSystem | undefined {
+  const named = systems.filter(({ name }) => name === system.name);
   return (
-    named.find(({ namespace }) => namespace === of.namespace) ??
-    named.find(({ namespace }) => namespace === undefined || of.namespace === undefined)
+    named.find(({ namespace }) => namespace === system.namespace) ??
+    named.find(({ namespace }) => namespace === undefined || system.namespace === undefined)
   );
 }
 

@@ -7,7 +7,7 @@ export interface Software {
 }
 
 /** The reason why an upgrade step is not supported. */
-export interface Objection {
+export interface UpgradeProblem {
   readonly got: string;
   readonly expected: string;
   /** The smallest change that fixes it. */
@@ -15,4 +15,4 @@ export interface Objection {
 }
 
 /** Checks an upgrade step between two versions of a system. */
-export type Transition = (from: Software, to: Software) => Objection[];
+export type Transition = (from: Software, to: Software) => UpgradeProblem[];

@@ -2,7 +2,7 @@ import { Chart } from 'cdk8s';
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { SecretKeyPlan } from '../plan';
 
-/** The beginning of the names of slots and publications. A database drops those that have it and are not declared, so it must never change. */
+/** The prefix of the names of replication slots and publications. A database drops those that have it and are not declared, so it must never change. */
 export const CAPTURE_PREFIX = 'cdk8s_data_';
 
 /**
@@ -52,8 +52,8 @@ export interface CaptureConnection {
   readonly followsPrimary: boolean;
   /** Whether the database is a replica of another site, which has no log to read until it is promoted. */
   readonly isReplica: boolean;
-  /** The most log that the server keeps for the reader, in bytes. */
+  /** The maximum size of the write-ahead log (WAL) that the server retains for the reader, in bytes. */
   readonly keptBytes: number;
-  /** Returns the change with which the server keeps this many bytes. Undefined if they depend on the size of its volume. */
+  /** Returns a hint how to make the server retain this many bytes. Undefined if the limit depends on the size of its volume. */
   readonly keepMore?: (bytes: number) => string;
 }

@@ -1,13 +1,13 @@
 import { refuse } from '../guarantees/message';
-import { shown } from '../props/values';
+import { formatValue } from '../props/values';
 
 /** Checks the name of an external source or sink. It appears in messages and in the plan. */
-export function externalName(path: string, name: string): string {
+export function checkExternalName(path: string, name: string): string {
   if (typeof name === 'string' && /^\S(.{0,251}\S)?$/.test(name)) return name;
   return refuse({
     path,
     what: 'name',
-    got: shown(name),
+    got: formatValue(name),
     expected: 'a name of one line, with 1 to 253 characters',
     change: "write 'ledger'",
   });

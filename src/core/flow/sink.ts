@@ -1,11 +1,11 @@
 import { Duration } from 'cdk8s';
 import { ISink } from './ends';
-import { externalName } from './external';
+import { checkExternalName } from './external';
 import { FlowClient, FlowConnection, SinkUse } from './flow-client';
 import { refuse } from '../guarantees/message';
 import { FlowDirection, FlowEnd } from '../plan';
-import { nearestDuration } from '../props/typed-values';
-import { required } from '../props/values';
+import { nearestDurationCode } from '../props/typed-values';
+import { checkInstance } from '../props/values';
 
 /**
  * Options of a transactional sink.
@@ -34,7 +34,7 @@ export class Sink implements ISink {
    * @throws if the name is not valid
    */
   public static external(name: string): Sink {
-    return new Sink(externalName('Sink.external', name), { end: FlowEnd.PLAIN });
+    return new Sink(checkExternalName('Sink.external', name), { end: FlowEnd.PLAIN });
   }
 
   /**
@@ -44,9 +44,9 @@ export class Sink implements ISink {
    */
   public static transactional(sink: ISink, options: TransactionOptions = {}): Sink {
     const path = 'Sink.transactional';
-    const transactionSeconds = seconds(path, 'timeout', options.timeout);
-    const longestTransactionSeconds = seconds(path, 'longestTimeout', options.longestTimeout);
-    return Sink.used(path, sink, {
+    const transactionSeconds = resolveTimeoutSeconds(path, 'timeout', options.timeout);
+    const longestTransactionSeconds = resolveTimeoutSeconds(path, 'longestTimeout', options.longestTimeout);
+    return Sink.wrap(path, sink, {
       end: FlowEnd.TRANSACTIONAL,
       transactionSeconds,
       longestTransactionSeconds,
@@ -57,16 +57,16 @@ export class Sink implements ISink {
    * Declares that repeated writes have no further effect, as with upserts, or with a compacted topic if its readers use the last value of each key.
    */
   public static idempotent(sink: ISink): Sink {
-    return Sink.used('Sink.idempotent', sink, { end: FlowEnd.IDEMPOTENT });
+    return Sink.wrap('Sink.idempotent', sink, { end: FlowEnd.IDEMPOTENT });
   }
 
   /** Declares that repeated records appear more than once. */
   public static atLeastOnce(sink: ISink): Sink {
-    return Sink.used('Sink.atLeastOnce', sink, { end: FlowEnd.PLAIN });
+    return Sink.wrap('Sink.atLeastOnce', sink, { end: FlowEnd.PLAIN });
   }
 
-  private static used(path: string, sink: ISink, use: SinkUse): Sink {
-    required(path, 'sink', sink, '_connectSink', "cluster.addTopic('alerts', ...)");
+  private static wrap(path: string, sink: ISink, use: SinkUse): Sink {
+    checkInstance(path, 'sink', sink, '_connectSink', "cluster.addTopic('alerts', ...)");
     return new Sink(sink.flowName, use, sink);
   }
 
@@ -92,17 +92,19 @@ export class Sink implements ISink {
   }
 }
 
-function seconds(path: string, what: string, duration?: Duration): number | undefined {
+function resolveTimeoutSeconds(path: string, what: string, duration?: Duration): number | undefined {
   if (duration === undefined) return undefined;
-  const got = required(path, what, duration, 'toSeconds', 'Duration.minutes(15)').toSeconds({ integral: false });
-  if (!Number.isInteger(got) || got < 1) {
+  const seconds = checkInstance(path, what, duration, 'toSeconds', 'Duration.minutes(15)').toSeconds({
+    integral: false,
+  });
+  if (!Number.isInteger(seconds) || seconds < 1) {
     refuse({
       path,
       what,
-      got: `${got} s`,
+      got: `${seconds} s`,
       expected: 'a whole number of seconds, at least 1',
-      change: `write ${what}: ${nearestDuration(got, 'Duration.minutes(15)')}`,
+      change: `write ${what}: ${nearestDurationCode(seconds, 'Duration.minutes(15)')}`,
     });
   }
-  return got;
+  return seconds;
 }

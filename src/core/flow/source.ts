@@ -1,5 +1,5 @@
 import { ISource } from './ends';
-import { externalName } from './external';
+import { checkExternalName } from './external';
 import { FlowClient, FlowConnection } from './flow-client';
 import { FlowDirection, FlowEnd } from '../plan';
 
@@ -24,7 +24,7 @@ export class Source implements ISource {
    * @throws if the name is not valid
    */
   public static external(name: string, options: ExternalSourceOptions = {}): Source {
-    return new Source(externalName('Source.external', name), options.replayable ?? true);
+    return new Source(checkExternalName('Source.external', name), options.replayable ?? true);
   }
 
   public readonly flowName: string;

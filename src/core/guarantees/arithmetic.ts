@@ -4,7 +4,7 @@ export function majorityOf(voters: number): number {
 }
 
 /** Returns how many voters can fail while a majority remains: floor((n-1)/2). */
-export function toleratedBy(voters: number): number {
+export function toleratedFailures(voters: number): number {
   return voters - majorityOf(voters);
 }
 
@@ -14,6 +14,6 @@ export function evenShare(members: number, domains: number): number {
 }
 
 /** Returns the largest number of copies in some of the domains, if each domain holds one copy before any domain holds a second one. */
-export function mostCopiesIn(copies: number, domains: number, some: number = 1): number {
-  return Math.max(some, copies - (domains - some));
+export function maxCopiesInDomains(copies: number, domains: number, chosenDomains: number = 1): number {
+  return Math.max(chosenDomains, copies - (domains - chosenDomains));
 }

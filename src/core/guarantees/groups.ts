@@ -20,7 +20,7 @@ export function groupsOf(plan: WorkloadPlan, component: ComponentPlan): GroupPla
 }
 
 /** Returns the number of pods in the group, over all its components. */
-export function membersOf(plan: WorkloadPlan, group: GroupPlan): number {
+export function countGroupMembers(plan: WorkloadPlan, group: GroupPlan): number {
   return componentsOf(plan, group).reduce((sum, component) => sum + component.replicas, 0);
 }
 
@@ -28,7 +28,7 @@ export function membersOf(plan: WorkloadPlan, group: GroupPlan): number {
  * Whether the group replicates data, so that other members replace a lost copy.
  * Otherwise its pods are interchangeable and have no state.
  */
-export function livesOnCopies(group: GroupPlan): boolean {
+export function replicatesData(group: GroupPlan): boolean {
   return group.holdsState || group.takeover !== Takeover.NOT_NEEDED;
 }
 
@@ -36,16 +36,16 @@ export function livesOnCopies(group: GroupPlan): boolean {
  * Whether the work of the group stops when any pod is lost, and continues when the pod has been replaced, as in a gang of
  * stateless workers. More pods don't change that, so rules about numbers don't apply.
  */
-export function onlyPauses(group: GroupPlan): boolean {
-  return !livesOnCopies(group) && group.lossOfOne !== LossEffect.NOTHING;
+export function pausesOnPodLoss(group: GroupPlan): boolean {
+  return !replicatesData(group) && group.lossOfOne !== LossEffect.NOTHING;
 }
 
 /** Whether the group is a gang: several members, all of which are needed for the work. */
 export function isGang(plan: WorkloadPlan, group: GroupPlan): boolean {
   return (
     group.lossOfOne === LossEffect.START_OVER &&
-    group.servesWith >= membersOf(plan, group) &&
-    membersOf(plan, group) > 1
+    group.servesWith >= countGroupMembers(plan, group) &&
+    countGroupMembers(plan, group) > 1
   );
 }
 
@@ -60,12 +60,12 @@ export function makesLastCheckpoint({ lossOfOne, progress }: GroupPlan): boolean
 }
 
 /** Returns the groups with several members. Groups that only pause when a member is lost are omitted. */
-export function groupsOfSeveral(plan: WorkloadPlan): GroupPlan[] {
-  return plan.groups.filter((group) => !onlyPauses(group) && membersOf(plan, group) > 1);
+export function redundantGroups(plan: WorkloadPlan): GroupPlan[] {
+  return plan.groups.filter((group) => !pausesOnPodLoss(group) && countGroupMembers(plan, group) > 1);
 }
 
 /** Returns the endpoints for clients. Endpoints whose ports only accept the workload's own pods are omitted. */
-export function clientEndpoints(plan: WorkloadPlan): EndpointPlan[] {
+export function clientFacingEndpoints(plan: WorkloadPlan): EndpointPlan[] {
   return plan.endpoints.filter(
     ({ component, port }) =>
       plan.components.find(({ name }) => name === component)?.ports.find(({ name }) => name === port)?.audience !==
@@ -74,7 +74,7 @@ export function clientEndpoints(plan: WorkloadPlan): EndpointPlan[] {
 }
 
 /** Returns the regular checkpoints of all groups that store them outside of the pods. */
-export function progressOutside(plan: WorkloadPlan): (ProgressPlan & { readonly everySeconds: number })[] {
+export function durableCheckpoints(plan: WorkloadPlan): (ProgressPlan & { readonly everySeconds: number })[] {
   return plan.groups.flatMap(({ progress }) => {
     const everySeconds = progress?.keptOutside ? progress.everySeconds : undefined;
     return progress && everySeconds !== undefined ? [{ ...progress, everySeconds }] : [];
@@ -82,6 +82,6 @@ export function progressOutside(plan: WorkloadPlan): (ProgressPlan & { readonly 
 }
 
 /** Returns the checkpoint intervals in seconds. */
-export function checkpointsOutside(plan: WorkloadPlan): number[] {
-  return progressOutside(plan).map(({ everySeconds }) => everySeconds);
+export function durableCheckpointIntervals(plan: WorkloadPlan): number[] {
+  return durableCheckpoints(plan).map(({ everySeconds }) => everySeconds);
 }

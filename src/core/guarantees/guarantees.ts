@@ -82,16 +82,16 @@ export function resolveGuarantees(guarantees: Guarantees = {}, path = 'guarantee
     keepsAcknowledgedWrites,
     servesDuringMaintenance,
     ...(guarantees.recoveryPoint && {
-      recoveryPointSeconds: wholeSeconds(path, 'recoveryPoint', guarantees.recoveryPoint),
+      recoveryPointSeconds: floorToSeconds(path, 'recoveryPoint', guarantees.recoveryPoint),
     }),
     ...(guarantees.recoveryTime && {
-      recoveryTimeSeconds: wholeSeconds(path, 'recoveryTime', guarantees.recoveryTime),
+      recoveryTimeSeconds: floorToSeconds(path, 'recoveryTime', guarantees.recoveryTime),
     }),
   };
 }
 
 /** Rounds down, so that the guarantee never becomes weaker. */
-function wholeSeconds(path: string, what: string, duration: Duration): number {
+function floorToSeconds(path: string, what: string, duration: Duration): number {
   if (typeof duration.toSeconds !== 'function') {
     refuse({
       path,

@@ -1,9 +1,9 @@
-import { evenShare, mostCopiesIn } from './arithmetic';
-import { componentsOf, membersOf } from './groups';
+import { evenShare, maxCopiesInDomains } from './arithmetic';
+import { componentsOf, countGroupMembers } from './groups';
 import { ComponentPlan, Domain, Failure, GroupPlan, WorkloadPlan } from '../plan';
 
 /** Returns the largest number of the component's pods that hard placements allow in one domain. */
-export function hardCap(component: ComponentPlan, over: Domain): number | undefined {
+export function hardPlacementLimit(component: ComponentPlan, over: Domain): number | undefined {
   const caps = (component.placement ?? []).filter((p) => p.hard && p.over === over).map((p) => p.atMost);
   return caps.length > 0 ? Math.min(...caps) : undefined;
 }
@@ -13,15 +13,15 @@ export function hardCap(component: ComponentPlan, over: Domain): number | undefi
  * placed separately. Components without a hard limit count as evenly distributed, because placement/domains reports them
  * and other rules should not report them again.
  */
-function mostInOne(plan: WorkloadPlan, group: GroupPlan, over: Domain): number {
+function maxMembersPerDomain(plan: WorkloadPlan, group: GroupPlan, over: Domain): number {
   return componentsOf(plan, group).reduce((sum, component) => {
     const even = over === Domain.ZONE ? evenShare(component.replicas, Math.max(1, plan.site.zones.length)) : 1;
-    return sum + Math.min(component.replicas, hardCap(component, over) ?? even);
+    return sum + Math.min(component.replicas, hardPlacementLimit(component, over) ?? even);
   }, 0);
 }
 
 /** Returns the failure domain that is lost. */
-export function domainOf(failure: Failure): Domain | undefined {
+export function failureDomain(failure: Failure): Domain | undefined {
   switch (failure) {
     case Failure.NODE:
       return Domain.HOST;
@@ -40,16 +40,16 @@ export function domainOf(failure: Failure): Domain | undefined {
  * (Cassandra counts the repeated racks in total, and not per rack). So the worst case is copies - (domains - 1),
  * and not ceil(copies / domains).
  */
-export function copiesLost(plan: WorkloadPlan, group: GroupPlan, failure: Failure): number {
-  const domain = domainOf(failure);
+export function maxCopiesLost(plan: WorkloadPlan, group: GroupPlan, failure: Failure): number {
+  const domain = failureDomain(failure);
   if (domain === undefined) {
     return 0;
   }
-  const held = mostInOne(plan, group, domain);
-  const worst = Math.min(group.copies, held);
-  if (group.spreadOver !== domain || held < 1) {
+  const membersInDomain = maxMembersPerDomain(plan, group, domain);
+  const worst = Math.min(group.copies, membersInDomain);
+  if (group.spreadOver !== domain || membersInDomain < 1) {
     return worst;
   }
-  const domainsInUse = Math.ceil(membersOf(plan, group) / held);
-  return Math.min(worst, mostCopiesIn(group.copies, domainsInUse));
+  const domainsInUse = Math.ceil(countGroupMembers(plan, group) / membersInDomain);
+  return Math.min(worst, maxCopiesInDomains(group.copies, domainsInUse));
 }

@@ -1,7 +1,7 @@
 /**
  * The parts of an error message about an invalid value.
  */
-export interface Complaint {
+export interface InvalidValue {
   /** The construct's path in the tree, or the plan's name. */
   readonly path: string;
   /** The prop or setting that is wrong. */
@@ -15,49 +15,51 @@ export interface Complaint {
 }
 
 /** The parts of an error message that has no valid values to list, such as for two props that exclude each other. */
-export interface Problem extends Omit<Complaint, 'got' | 'expected'> {
+export interface Problem extends Omit<InvalidValue, 'got' | 'expected'> {
   /** The problem as one sentence, without the full stop. */
   readonly problem: string;
 }
 
 /** Formats an error as one line: `orders/events: replicas: got 2.5, expected a whole number of 1 or more. Write replicas: 3`. */
-export function message(complaint: Complaint | Problem): string {
-  const { path, what } = complaint;
-  return oneLine(`${path}: ${what}: ${sentences(complaint)}`);
+export function formatMessage(parts: InvalidValue | Problem): string {
+  const { path, what } = parts;
+  return escapeLineBreaks(`${path}: ${what}: ${formatProblemAndFix(parts)}`);
 }
 
 /** Returns one sentence with the problem and one with the fix. */
-export function sentences(parts: Omit<Complaint, 'path' | 'what'> | Omit<Problem, 'path' | 'what'>): string {
+export function formatProblemAndFix(
+  parts: Omit<InvalidValue, 'path' | 'what'> | Omit<Problem, 'path' | 'what'>,
+): string {
   const problem = 'problem' in parts ? parts.problem : `got ${parts.got}, expected ${parts.expected}`;
   return `${problem}. ${parts.change.charAt(0).toUpperCase()}${parts.change.slice(1)}`;
 }
 
 /** Escapes line breaks, which values from the user may contain. */
-function oneLine(text: string): string {
+function escapeLineBreaks(text: string): string {
   return text.replace(/\r?\n|\r/g, '\\n');
 }
 
-const complaints = new WeakMap<object, Complaint | Problem>();
+const partsByError = new WeakMap<object, InvalidValue | Problem>();
 
 /** Throws an error for invalid input while the construct is created. */
-export function refuse(complaint: Complaint | Problem): never {
-  const error = new Error(message(complaint));
-  complaints.set(error, complaint);
+export function refuse(parts: InvalidValue | Problem): never {
+  const error = new Error(formatMessage(parts));
+  partsByError.set(error, parts);
   throw error;
 }
 
 /** Returns the parts of an error that `refuse` has thrown. */
-export function complaintOf(error: unknown): Complaint | Problem | undefined {
-  return complaints.get(error as object);
+export function findErrorParts(error: unknown): InvalidValue | Problem | undefined {
+  return partsByError.get(error as object);
 }
 
 /** Reports a declaration that works, but badly. A text must already name the construct, the problem and the fix. */
-export function warn(complaint: Complaint | Problem | string): void {
-  process.stderr.write(`warning: ${typeof complaint === 'string' ? complaint : message(complaint)}\n`);
+export function warn(parts: InvalidValue | Problem | string): void {
+  process.stderr.write(`warning: ${typeof parts === 'string' ? parts : formatMessage(parts)}\n`);
 }
 
 /** Returns a `warn` that prints each text once, because cdk8s validates an app several times. */
-export function warningOnce(): (warning: string) => void {
+export function createWarnOnce(): (warning: string) => void {
   const warned = new Set<string>();
   return (warning) => {
     if (!warned.has(warning)) warn(warning);

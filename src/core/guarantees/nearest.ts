@@ -1,12 +1,12 @@
 /** Returns the known word with the smallest edit distance, for suggestions in error messages. */
-export function nearest(word: string, known: readonly string[]): { word: string; distance: number } {
+export function nearestWord(word: string, known: readonly string[]): { word: string; distance: number } {
   return known
-    .map((candidate) => ({ word: candidate, distance: distance(word, candidate) }))
+    .map((candidate) => ({ word: candidate, distance: editDistance(word, candidate) }))
     .reduce((best, each) => (each.distance < best.distance ? each : best));
 }
 
 /** The edit distance between two words: the number of letters to add, remove, change, or swap with the next one. */
-function distance(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let row = [...Array(b.length + 1).keys()];
   for (let i = 1; i <= a.length; i++) {

@@ -1,20 +1,20 @@
-import { message } from './message';
+import { formatMessage } from './message';
 import { AcceptedRiskPlan, WorkloadPlan } from '../plan';
 import { GUARANTEES_CONTRADICTION } from './rules/guarantees-contradiction';
 import { Finding } from './rules/rule-definition';
 
 /** Whether a risk accepts a finding of its rule. */
-export function covers({ settings }: AcceptedRiskPlan, finding: Finding): boolean {
-  return settings === undefined || settings.some((limit) => isWithin(finding, limit));
+export function riskCoversFinding({ settings }: AcceptedRiskPlan, finding: Finding): boolean {
+  return settings === undefined || settings.some((limit) => isAboutSetting(finding, limit));
 }
 
 /** Whether a finding is about a setting, or about a field below it. */
-export function isWithin({ setting }: Finding, limit: string): boolean {
+export function isAboutSetting({ setting }: Finding, limit: string): boolean {
   return setting === limit || ['.', '[', ':'].some((separator) => setting?.startsWith(limit + separator));
 }
 
 /** Returns how a program limits a risk: `.limitedTo("config['fsync']")`. */
-export function limitCall(settings: string[]): string {
+export function formatLimitedToCall(settings: string[]): string {
   return `.limitedTo(${settings.map((setting) => JSON.stringify(setting)).join(', ')})`;
 }
 
@@ -26,16 +26,16 @@ export function unlimitedRiskWarnings(plan: WorkloadPlan, path: string): string[
   const findings = check(plan);
   if (limited.length === risks.length || findings.length === 0) return [];
 
-  const covered = findings.filter((finding) => !limited.some((risk) => covers(risk, finding)));
+  const covered = findings.filter((finding) => !limited.some((risk) => riskCoversFinding(risk, finding)));
   const settings = [...new Set(covered.map(({ setting }) => setting!))];
   const place = { path, what: 'acceptedRisks' };
   const problem = `the risk '${id}' has no limit, so it accepts all later settings and patches`;
-  if (settings.length === 0) return [message({ ...place, problem, change: 'keep only the limited risks' })];
+  if (settings.length === 0) return [formatMessage({ ...place, problem, change: 'keep only the limited risks' })];
   return [
-    message({
+    formatMessage({
       ...place,
       problem: `${problem}, and these: ${covered.map((finding) => finding.problem).join('; ')}`,
-      change: `append ${limitCall(settings)} to Risk.accept(), without those that you don't intend`,
+      change: `append ${formatLimitedToCall(settings)} to Risk.accept(), without those that you don't intend`,
     }),
   ];
 }

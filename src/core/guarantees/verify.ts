@@ -1,12 +1,12 @@
 import { DECISION_RISKS } from './decision-risks';
-import { message } from './message';
-import { nearest } from './nearest';
-import { covers, isWithin, limitCall } from './risk-limits';
+import { formatMessage } from './message';
+import { nearestWord } from './nearest';
+import { riskCoversFinding, isAboutSetting, formatLimitedToCall } from './risk-limits';
 import { RULES } from './rules';
 import { AcceptedRiskPlan, Failure, WorkloadPlan } from '../plan';
 import { PLACEMENT_DOMAINS } from './rules/placement-domains';
 import { Finding, RuleDefinition } from './rules/rule-definition';
-import { constant } from './words';
+import { formatEnumConstant } from './words';
 
 /** The result of the rules for a plan, as messages. */
 export interface Verdict {
@@ -23,8 +23,8 @@ export interface Verdict {
  * @param path the construct's path, for messages
  * @param rules the rules to check
  */
-export function verify(plan: WorkloadPlan, path: string, rules: RuleDefinition[] = RULES): Verdict {
-  const dangling = danglingNames(plan, path);
+export function verifyPlan(plan: WorkloadPlan, path: string, rules: RuleDefinition[] = RULES): Verdict {
+  const dangling = validateComponentReferences(plan, path);
   // The rules count the pods of the components that groups and budgets name, so these names must be correct.
   if (dangling.length > 0) {
     return { errors: dangling, warnings: [] };
@@ -32,32 +32,34 @@ export function verify(plan: WorkloadPlan, path: string, rules: RuleDefinition[]
 
   const accepted = new Set(plan.acceptedRisks.map((risk) => risk.rule));
   const acceptable: string[] = [...rules.map((rule) => rule.id), ...DECISION_RISKS];
-  const errors = [...accepted].filter((id) => !acceptable.includes(id)).map((id) => unknownRisk(path, id, acceptable));
+  const errors = [...accepted]
+    .filter((id) => !acceptable.includes(id))
+    .map((id) => unknownRiskError(path, id, acceptable));
   const warnings: string[] = [];
   for (const rule of rules) {
-    const findings = rule.check(planFor(rule, plan, accepted));
+    const findings = rule.check(planForRule(rule, plan, accepted));
     const risks = plan.acceptedRisks.filter((risk) => risk.rule === rule.id);
     for (const finding of findings) {
-      if (finding.tolerated || risks.some((risk) => covers(risk, finding))) continue;
-      errors.push(violation(path, rule.id, finding, plan.changes?.[rule.id] ?? finding.change));
+      if (finding.tolerated || risks.some((risk) => riskCoversFinding(risk, finding))) continue;
+      errors.push(formatViolation(path, rule.id, finding, plan.changes?.[rule.id] ?? finding.change));
     }
-    warnings.push(...risks.flatMap((risk) => needlessRisk(path, risk, findings)));
+    warnings.push(...risks.flatMap((risk) => unusedRiskWarnings(path, risk, findings)));
   }
   // Groups that share their pods can have the same finding.
   return { errors: [...new Set(errors)], warnings: [...new Set(warnings)] };
 }
 
 /** Returns a warning if a risk accepts no finding, or one for each of its limits that accepts none. */
-function needlessRisk(path: string, { rule, settings }: AcceptedRiskPlan, findings: Finding[]): string[] {
+function unusedRiskWarnings(path: string, { rule, settings }: AcceptedRiskPlan, findings: Finding[]): string[] {
   const warning = (where: string) =>
-    message({
+    formatMessage({
       path,
       what: 'acceptedRisks',
       problem: `the rule '${rule}' is not violated ${where}`,
       change: 'remove it, unless the same program needs it for another configuration',
     });
   if (settings === undefined) return findings.length === 0 ? [warning('here')] : [];
-  const unused = settings.filter((limit) => !findings.some((finding) => isWithin(finding, limit)));
+  const unused = settings.filter((limit) => !findings.some((finding) => isAboutSetting(finding, limit)));
   return unused.map((limit) => warning(`by ${limit}`));
 }
 
@@ -65,7 +67,7 @@ function needlessRisk(path: string, { rule, settings }: AcceptedRiskPlan, findin
  * Returns the plan that a rule checks. The loss of a zone can only be calculated with several zones. With fewer, `placement/domains` reports
  * an error, and the other rules check the loss of a node instead.
  */
-function planFor(rule: RuleDefinition, plan: WorkloadPlan, accepted: ReadonlySet<string>): WorkloadPlan {
+function planForRule(rule: RuleDefinition, plan: WorkloadPlan, accepted: ReadonlySet<string>): WorkloadPlan {
   const calculable =
     plan.promise.survives !== Failure.ZONE || plan.site.zones.length > 1 || accepted.has(PLACEMENT_DOMAINS.id);
   return calculable || rule === PLACEMENT_DOMAINS
@@ -73,34 +75,34 @@ function planFor(rule: RuleDefinition, plan: WorkloadPlan, accepted: ReadonlySet
     : { ...plan, promise: { ...plan.promise, survives: Failure.NODE } };
 }
 
-function violation(path: string, id: string, { problem, setting }: Finding, change: string): string {
-  const limit = setting === undefined ? '' : limitCall([setting]);
-  return message({
+function formatViolation(path: string, id: string, { problem, setting }: Finding, change: string): string {
+  const limit = setting === undefined ? '' : formatLimitedToCall([setting]);
+  return formatMessage({
     path,
     what: id,
     problem,
-    change: `${change}, or accept the risk: acceptedRisks: [Risk.accept(${constantOf(id)}, 'why')${limit}]`,
+    change: `${change}, or accept the risk: acceptedRisks: [Risk.accept(${formatRuleConstant(id)}, 'why')${limit}]`,
   });
 }
 
 /** Returns how a rule is written in a program: `Rule.STORAGE_DURABLE`. */
-export function constantOf(id: string): string {
+export function formatRuleConstant(id: string): string {
   const known = RULES.some((rule) => rule.id === id);
-  return known ? constant('Rule', id) : `Rule.of('${id}')`;
+  return known ? formatEnumConstant('Rule', id) : `Rule.of('${id}')`;
 }
 
-function danglingNames(plan: WorkloadPlan, path: string): string[] {
+function validateComponentReferences(plan: WorkloadPlan, path: string): string[] {
   const names = plan.components.map((component) => component.name);
-  const users = [
+  const references = [
     ...plan.groups.map((group) => ({ what: `group ${group.name}`, components: group.components })),
     ...plan.budgets.map((budget, i) => ({ what: `PDB ${i + 1}`, components: budget.components })),
     ...plan.endpoints.map((endpoint) => ({ what: `endpoint ${endpoint.name}`, components: [endpoint.component] })),
   ];
-  return users.flatMap(({ what, components }) =>
+  return references.flatMap(({ what, components }) =>
     components
       .filter((name) => !names.includes(name))
       .map((name) =>
-        message({
+        formatMessage({
           path,
           what,
           got: `component '${name}'`,
@@ -111,12 +113,12 @@ function danglingNames(plan: WorkloadPlan, path: string): string[] {
   );
 }
 
-function unknownRisk(path: string, id: string, known: string[]): string {
-  const { word } = nearest(id, known);
-  return message({
+function unknownRiskError(path: string, id: string, known: string[]): string {
+  const { word } = nearestWord(id, known);
+  return formatMessage({
     path,
     what: 'acceptedRisks',
     problem: `there is no rule '${id}'`,
-    change: `did you mean ${constantOf(word)}, '${word}'?`,
+    change: `did you mean ${formatRuleConstant(word)}, '${word}'?`,
   });
 }

@@ -1,11 +1,11 @@
-import { membersOf } from './groups';
+import { countGroupMembers } from './groups';
 import { Domain, Failure, GroupPlan, SitePlan, WorkloadPlan } from '../plan';
 
 /** With fewer zones, neither a majority nor two of three copies survive the loss of one zone. */
-const ENOUGH_ZONES = 3;
+const MIN_ZONES = 3;
 
 /** The call that declares the zones, for each platform. */
-const ZONES_OF: Readonly<Record<string, string>> = {
+const ZONES_EXAMPLE_BY_PLATFORM: Readonly<Record<string, string>> = {
   'aks': "Platform.aks({ region: ..., zones: ['1', '2', '3'] })",
   'eks': "Platform.eks({ region: ..., zones: ['a', 'b', 'c'] })",
   'gke': "Platform.gke({ region: ..., zones: ['a', 'b', 'c'] })",
@@ -14,22 +14,22 @@ const ZONES_OF: Readonly<Record<string, string>> = {
 };
 
 /** Returns a hint how to declare the zones of a platform. Without a platform the hint shows two alternatives. */
-export function nameZones({ platform }: SitePlan): string {
-  return Object.hasOwn(ZONES_OF, platform)
-    ? `write ${ZONES_OF[platform]}`
-    : `write ${ZONES_OF.aks}.applyTo(app) or ${ZONES_OF['on-prem']}.applyTo(app) before the first chart`;
+export function suggestDeclaringZones({ platform }: SitePlan): string {
+  return Object.hasOwn(ZONES_EXAMPLE_BY_PLATFORM, platform)
+    ? `write ${ZONES_EXAMPLE_BY_PLATFORM[platform]}`
+    : `write ${ZONES_EXAMPLE_BY_PLATFORM.aks}.applyTo(app) or ${ZONES_EXAMPLE_BY_PLATFORM['on-prem']}.applyTo(app) before the first chart`;
 }
 
 /** Returns a hint for a loss that the zones cause: too few zones, or an uneven number of members. */
-export function mendZones(plan: WorkloadPlan, group: GroupPlan): string | undefined {
+export function suggestZoneFix(plan: WorkloadPlan, group: GroupPlan): string | undefined {
   if (plan.promise.survives !== Failure.ZONE) {
     return undefined;
   }
   const zones = plan.site.zones.length;
-  if (zones < ENOUGH_ZONES) {
-    return `declare at least ${ENOUGH_ZONES} zones in the platform instead of ${zones}`;
+  if (zones < MIN_ZONES) {
+    return `declare at least ${MIN_ZONES} zones in the platform instead of ${zones}`;
   }
-  const members = membersOf(plan, group);
+  const members = countGroupMembers(plan, group);
   if (group.spreadOver !== Domain.ZONE || members % zones === 0) {
     return undefined;
   }

@@ -2,13 +2,13 @@
  * The ConfigMap that stands for an existing system in the manifests. The commands read it, because such a system has no pods there.
  */
 
-/** Its label, with the value `true`. */
+/** The label of the ConfigMap, with the value `true`. */
 export const EXISTING_LABEL = 'cdk8s-data/existing';
 
 /** `connect`: workloads log in with the program's Secrets. `manage`: a Job also creates databases, users or topics. */
 export type ExistingLevel = 'connect' | 'manage';
 
-/** Its data. */
+/** The data of the ConfigMap. */
 export type ExistingMarker = {
   /** The name of its engine. */
   readonly system: string;

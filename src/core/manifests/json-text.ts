@@ -1,24 +1,24 @@
-/** Enclose the digits of a number that only a bigint can hold, until the text is written. */
+/** Private-use characters that mark the digits of a bigint in a string, so that its quotes can be removed from the JSON. */
 const [BEGIN, END] = ['\ue000', '\ue001'];
-const LONG_NUMBER = new RegExp(`"${BEGIN}(-?\\d+)${END}"`, 'g');
+const MARKED_BIGINT = new RegExp(`"${BEGIN}(-?\\d+)${END}"`, 'g');
 
 /** Formats values that were read from manifests as JSON. JSON.stringify can't write their largest whole numbers, which are bigints. */
-export function jsonText(value: unknown, indent?: number): string {
-  let long = false;
+export function stringifyJson(value: unknown, indent?: number): string {
+  let hasBigint = false;
   const text = JSON.stringify(
     value,
     (_, part) => {
       if (typeof part !== 'bigint') return part;
-      long = true;
+      hasBigint = true;
       return `${BEGIN}${part}${END}`;
     },
     indent,
   );
-  return long ? text.replace(LONG_NUMBER, '$1') : text;
+  return hasBigint ? text.replace(MARKED_BIGINT, '$1') : text;
 }
 
 /** Reads JSON from a field of a manifest. Returns undefined if the field is missing or damaged. */
-export function parsedJson(text: unknown): unknown {
+export function tryParseJson(text: unknown): unknown {
   try {
     return JSON.parse(String(text));
   } catch {

@@ -55,7 +55,7 @@ const FORMER_GROUPS: Record<string, Record<string, string>> = {
   },
 };
 
-function kinds(groups: Record<string, string>): Set<string> {
+function qualifiedKinds(groups: Record<string, string>): Set<string> {
   return new Set(
     Object.entries(groups).flatMap(([group, names]) =>
       names.split(' ').map((name) => (group === '' ? name : `${group}/${name}`)),
@@ -63,18 +63,18 @@ function kinds(groups: Record<string, string>): Set<string> {
   );
 }
 
-const NAMESPACED_KINDS = kinds(NAMESPACED);
-const CLUSTER_SCOPED_KINDS = kinds(CLUSTER_SCOPED);
+const NAMESPACED_KINDS = qualifiedKinds(NAMESPACED);
+const CLUSTER_SCOPED_KINDS = qualifiedKinds(CLUSTER_SCOPED);
 
 /** The group of an apiVersion, '' for core. */
-export function groupOf(apiVersion: string, kind: string): string {
+export function apiGroupOf(apiVersion: string, kind: string): string {
   const slash = apiVersion.indexOf('/');
   const group = slash < 0 ? '' : apiVersion.slice(0, slash);
   return at(FORMER_GROUPS, group, kind) ?? group;
 }
 
 /** Whether the effects of changing the kind are known, such as `apps/StatefulSet`. */
-export function isKnown(kind: string): boolean {
+export function isStandardKind(kind: string): boolean {
   return NAMESPACED_KINDS.has(kind) || CLUSTER_SCOPED_KINDS.has(kind);
 }
 

@@ -1,4 +1,4 @@
-import { groupOf, isClusterScoped } from './kinds';
+import { apiGroupOf, isClusterScoped } from './kinds';
 import { at, Fields } from './value';
 
 /** An object as in its manifest. Only its kind and name are certain to exist. */
@@ -17,30 +17,30 @@ export interface ObjectName {
 }
 
 /** Kind with group, `apps/StatefulSet`; without one for the core group, `Service`. */
-export function kindOf(object: KubeObject): string {
-  const group = groupOf(object.apiVersion, object.kind);
+export function groupKindOf(object: KubeObject): string {
+  const group = apiGroupOf(object.apiVersion, object.kind);
   return group === '' ? object.kind : `${group}/${object.kind}`;
 }
 
-export function nameOf(object: KubeObject): ObjectName {
+export function objectNameOf(object: KubeObject): ObjectName {
   const namespace = at(object, 'metadata', 'namespace');
-  const inOne = namespace !== undefined && namespace !== '' && !isClusterScoped(kindOf(object));
+  const isNamespaced = namespace !== undefined && namespace !== '' && !isClusterScoped(groupKindOf(object));
   return {
     apiVersion: object.apiVersion,
     kind: object.kind,
-    ...(inOne && { namespace: String(namespace) }),
+    ...(isNamespaced && { namespace: String(namespace) }),
     name: String(at(object, 'metadata', 'name')),
   };
 }
 
 /** Returns the same key for an object before and after a change. */
-export function keyOf(object: KubeObject): string {
-  const { namespace = '', name } = nameOf(object);
-  return JSON.stringify([kindOf(object), namespace, name]);
+export function objectKeyOf(object: KubeObject): string {
+  const { namespace = '', name } = objectNameOf(object);
+  return JSON.stringify([groupKindOf(object), namespace, name]);
 }
 
-/** `StatefulSet orders/events-broker`. */
-export function nameText({ kind, namespace, name }: ObjectName): string {
+/** Formats the name of an object: `StatefulSet orders/events-broker`. */
+export function formatObjectName({ kind, namespace, name }: ObjectName): string {
   return `${kind} ${namespace === undefined ? '' : `${namespace}/`}${name}`;
 }
 

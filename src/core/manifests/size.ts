@@ -1,12 +1,12 @@
-import { jsonText } from './json-text';
+import { stringifyJson } from './json-text';
 import { annotationOf, KubeObject } from './kube-object';
-import { at, Fields, mapOf } from './value';
+import { at, Fields, asMap } from './value';
 
 /** The most bytes that all values of a ConfigMap or a Secret may have together: MaxSecretSize in pkg/apis/core/types.go. */
-export const MOST_DATA = 1024 * 1024;
+export const MAX_DATA_BYTES = 1024 * 1024;
 
 /** The most bytes that all annotations of an object may have: TotalAnnotationSizeLimitB in apimachinery, pkg/api/validation/objectmeta.go. */
-export const MOST_ANNOTATIONS = 256 * 1024;
+export const MAX_ANNOTATION_BYTES = 256 * 1024;
 
 /** The annotation in which `kubectl apply` stores the whole object, unless it applies on the server. */
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
@@ -16,16 +16,18 @@ export const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 
 /** The bytes of all values of a ConfigMap or a Secret. */
 export function dataBytes(object: KubeObject): number {
-  const encoded = (field: string) =>
-    Object.values(mapOf(at(object, field))).reduce((sum, value) => sum + Buffer.byteLength(String(value), 'base64'), 0);
-  const plain = (field: string) =>
-    Object.values(mapOf(at(object, field))).reduce((sum, value) => sum + Buffer.byteLength(String(value)), 0);
-  return object.kind === 'Secret' ? encoded('data') + plain('stringData') : plain('data') + encoded('binaryData');
+  const base64Bytes = (field: string) =>
+    Object.values(asMap(at(object, field))).reduce((sum, value) => sum + Buffer.byteLength(String(value), 'base64'), 0);
+  const textBytes = (field: string) =>
+    Object.values(asMap(at(object, field))).reduce((sum, value) => sum + Buffer.byteLength(String(value)), 0);
+  return object.kind === 'Secret'
+    ? base64Bytes('data') + textBytes('stringData')
+    : textBytes('data') + base64Bytes('binaryData');
 }
 
 /** The bytes of an object as kubectl encodes it. Go writes each of `<`, `>` and `&` as an escape of six bytes. */
 export function objectBytes(object: KubeObject): number {
-  const json = jsonText(object);
+  const json = stringifyJson(object);
   return Buffer.byteLength(json) + 5 * (json.match(/[<>&]/g)?.length ?? 0);
 }
 
@@ -36,16 +38,16 @@ export function annotationBytes(annotations: Fields): number {
 
 /** Whether the annotations are within their limit after `kubectl apply` has added its own, with a final line break. */
 export function fitsClientSideApply(object: KubeObject): boolean {
-  const annotations = { ...mapOf(at(object, 'metadata', 'annotations')), [LAST_APPLIED]: '\n' };
-  return annotationBytes(annotations) + objectBytes(object) <= MOST_ANNOTATIONS;
+  const annotations = { ...asMap(at(object, 'metadata', 'annotations')), [LAST_APPLIED]: '\n' };
+  return annotationBytes(annotations) + objectBytes(object) <= MAX_ANNOTATION_BYTES;
 }
 
 /** Whether an annotation makes Argo CD apply the object on the server. */
-export function asksForServerSideApply(object: KubeObject): boolean {
+export function hasServerSideApplyOption(object: KubeObject): boolean {
   return (annotationOf(object, SYNC_OPTIONS) ?? '').includes('ServerSideApply=true');
 }
 
 /** Whether `kubectl apply` needs `--server-side` for the object, and no annotation makes Argo CD use it. */
 export function needsServerSideApply(object: KubeObject): boolean {
-  return !asksForServerSideApply(object) && !fitsClientSideApply(object);
+  return !hasServerSideApplyOption(object) && !fitsClientSideApply(object);
 }

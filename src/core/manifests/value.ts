@@ -9,17 +9,17 @@ export function isMap(value: unknown): value is Fields {
 }
 
 /** The map, or an empty one. */
-export function mapOf(value: unknown): Fields {
+export function asMap(value: unknown): Fields {
   return isMap(value) ? value : {};
 }
 
 /** The maps in a list, or none. */
-export function mapsOf(value: unknown): Fields[] {
+export function asMaps(value: unknown): Fields[] {
   return Array.isArray(value) ? value.filter(isMap) : [];
 }
 
-/** Like `mapsOf`, for a typed list that a user may have written or patched. */
-export function itemsOf<Item extends object>(list: Item[] | undefined): Item[] {
+/** Like `asMaps`, for a typed list that a user may have written or patched. */
+export function asItems<Item extends object>(list: Item[] | undefined): Item[] {
   return Array.isArray(list) ? list.filter(isMap) : [];
 }
 
@@ -34,11 +34,12 @@ export function at(value: unknown, ...keys: string[]): any {
 }
 
 /** Whether two values are equal. Kubernetes treats null as absent. */
-export function same(a: unknown, b: unknown): boolean {
+export function isDeepEqual(a: unknown, b: unknown): boolean {
   if (a === b || (a ?? undefined) === (b ?? undefined)) return true;
-  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((item, i) => same(item, b[i]));
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((item, i) => isDeepEqual(item, b[i]));
   if (!isMap(a) || !isMap(b)) return false;
-  return keysOf(a, b).every((key) => same(at(a, key), at(b, key)));
+  return unionOfKeys(a, b).every((key) => isDeepEqual(at(a, key), at(b, key)));
 }
 
 /** The keys of a map, sorted. Many maps are written in this order, and checking it is much faster than sorting. */
@@ -48,6 +49,6 @@ export function sortedKeys(map: object): string[] {
 }
 
 /** The keys of both maps, sorted. */
-export function keysOf(a: Fields, b: Fields): string[] {
+export function unionOfKeys(a: Fields, b: Fields): string[] {
   return [...new Set([...Object.keys(a), ...Object.keys(b)])].sort();
 }

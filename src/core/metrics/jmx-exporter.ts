@@ -2,7 +2,7 @@ import { MetricsRequest } from './metrics';
 import { PUBLISHED_AGENT } from './published-agent';
 import { Audience, BorrowedFilePlan, ComponentPlan, FilePlan, PortPlan } from '../plan';
 import { withoutUndefined } from '../plan/absent';
-import { checkedImage } from '../props/image';
+import { checkImage } from '../props/image';
 import { imageName, IMAGES } from '../props/known-images';
 
 /** The port in the exporter's examples, which is commonly used. */
@@ -74,7 +74,7 @@ export interface AgentSetup {
 }
 
 /** Adds the JMX exporter's agent to a component. The probes don't change. */
-export function watchedComponent(
+export function withJmxExporter(
   component: ComponentPlan,
   workload: Workload,
   metrics: MetricsRequest,
@@ -92,15 +92,20 @@ export function watchedComponent(
 }
 
 /** Returns the option of the JVM that starts the agent with a configuration file. */
-export function agentOption(configurationPath: string): string {
+export function javaAgentOption(configurationPath: string): string {
   return `-javaagent:${AGENT_PATH}=${METRICS_PORT.number}:${configurationPath}`;
 }
 
 /** Returns the exporter's agent, which an init container copies. */
 function jmxExporterAgent({ path, imageRegistry }: Workload, metrics: MetricsRequest): BorrowedFilePlan {
   const { image = PUBLISHED_AGENT.image, jarPath = PUBLISHED_AGENT.jarPath } = metrics;
-  const from = image === PUBLISHED_AGENT.image ? imageName(IMAGES.jmxExporter, imageRegistry) : image;
-  return { name: 'jmx-exporter', image: checkedImage(path, 'metrics.image', from), source: jarPath, path: AGENT_PATH };
+  const agentImage = image === PUBLISHED_AGENT.image ? imageName(IMAGES.jmxExporter, imageRegistry) : image;
+  return {
+    name: 'jmx-exporter',
+    image: checkImage(path, 'metrics.image', agentImage),
+    source: jarPath,
+    path: AGENT_PATH,
+  };
 }
 
 /**
@@ -113,18 +118,18 @@ export function jmxExporterSettings(
   labels: Record<string, string>,
   only: Record<string, string[]> = {},
 ): ExporterSettings {
-  const rules = metrics.map(({ name, type, help, bean, attribute, labels: own }) => {
+  const rules = metrics.map(({ name, type, help, bean, attribute, labels: metricLabels }) => {
     const [domain, list] = bean.split(':');
     const properties = list.split(',').map((property) => property.split('='));
-    const matched = properties.map(
+    const propertyPatterns = properties.map(
       ([key, value]) => `${key}=${value === '*' ? `(${only[key]?.join('|') ?? '.+'})` : value}`,
     );
-    const ofBean = properties
+    const wildcardLabels = properties
       .filter(([, value]) => value === '*')
       .map(([key], i) => [key.replaceAll('-', '_'), `$${i + 1}`]);
     // such as `kafka.log<type=Log, name=Size, topic=(.+), partition=(.+)><>Value:`
-    const pattern = `^${domain.replaceAll('.', '\\.')}<${matched.join(', ')}><>${attribute}:`;
-    return { pattern, name, type, help, labels: { ...labels, ...Object.fromEntries(ofBean), ...own } };
+    const pattern = `^${domain.replaceAll('.', '\\.')}<${propertyPatterns.join(', ')}><>${attribute}:`;
+    return { pattern, name, type, help, labels: { ...labels, ...Object.fromEntries(wildcardLabels), ...metricLabels } };
   });
   return { objectNames: [...new Set(metrics.map(({ bean }) => bean))], rules };
 }
@@ -134,21 +139,21 @@ export function jmxExporterSettings(
  * are escaped as in JSON, which YAML supports.
  */
 export function jmxExporterFile({ objectNames, rules }: ExporterSettings): FilePlan {
-  const text = JSON.stringify;
+  const quote = JSON.stringify;
   return {
     name: 'jmx-exporter.yaml',
     content: [
       'includeObjectNames:',
-      ...objectNames.map((name) => `- ${text(name)}`),
+      ...objectNames.map((name) => `- ${quote(name)}`),
       'rules:',
       ...rules.flatMap((rule) => [
-        `- pattern: ${text(rule.pattern)}`,
+        `- pattern: ${quote(rule.pattern)}`,
         '  cache: true',
         `  name: ${rule.name}`,
         `  type: ${rule.type}`,
-        `  help: ${text(rule.help)}`,
+        `  help: ${quote(rule.help)}`,
         '  labels:',
-        ...Object.entries(rule.labels).map(([name, value]) => `    ${name}: ${text(value)}`),
+        ...Object.entries(rule.labels).map(([name, value]) => `    ${name}: ${quote(value)}`),
       ]),
       '',
     ].join('\n'),

@@ -3,9 +3,9 @@ import { Scrape } from './scrape';
 import { refuse } from '../guarantees/message';
 import { ScrapePlan } from '../plan';
 import { isNamespaceName } from '../props/namespace';
-import { respelled } from '../props/typed-values';
+import { suggestValidSpelling } from '../props/typed-values';
 
-const PAGE = /^https?:\/\/[^\s#]+$/;
+const URL_WITHOUT_FRAGMENT = /^https?:\/\/[^\s#]+$/;
 
 const JAR_PATH = /^(\/[\w.+-]+)+$/;
 
@@ -95,7 +95,11 @@ export class Metrics {
   public static jmxExporter(options: JmxExporterOptions = {}): Metrics {
     const path = 'Metrics.jmxExporter';
     if (options.image === undefined && options.jarPath === undefined) {
-      return new Metrics({ image: PUBLISHED_AGENT.image, jarPath: PUBLISHED_AGENT.jarPath, ...common(path, options) });
+      return new Metrics({
+        image: PUBLISHED_AGENT.image,
+        jarPath: PUBLISHED_AGENT.jarPath,
+        ...resolveMetricsOptions(path, options),
+      });
     }
     const { image, jarPath = '/jmx_prometheus_javaagent.jar' } = options;
     if (typeof image !== 'string' || image === '') {
@@ -113,10 +117,10 @@ export class Metrics {
         what: 'jarPath',
         got: `'${jarPath}'`,
         expected: 'an absolute path of letters, digits, dots and hyphens',
-        change: `write jarPath: ${respelled(jarPath, JAR_PATH, '/jmx_prometheus_javaagent.jar')}`,
+        change: `write jarPath: ${suggestValidSpelling(jarPath, JAR_PATH, '/jmx_prometheus_javaagent.jar')}`,
       });
     }
-    return new Metrics({ image, jarPath, ...common(path, options) });
+    return new Metrics({ image, jarPath, ...resolveMetricsOptions(path, options) });
   }
 
   /**
@@ -128,7 +132,7 @@ export class Metrics {
    * @throws if the namespace is not valid
    */
   public static ofSystem(options: MetricsOptions = {}): Metrics {
-    return new Metrics(common('Metrics.ofSystem', options));
+    return new Metrics(resolveMetricsOptions('Metrics.ofSystem', options));
   }
 
   private constructor(private readonly request: MetricsRequest) {}
@@ -140,7 +144,7 @@ export class Metrics {
 }
 
 /** Validates the options of all exporters. */
-function common(path: string, options: MetricsOptions): MetricsRequest {
+function resolveMetricsOptions(path: string, options: MetricsOptions): MetricsRequest {
   const { scrape = Scrape.podMonitor(), collectorNamespace = 'monitoring', dashboard = false, runbooks } = options;
   if (!isNamespaceName(collectorNamespace)) {
     refuse({
@@ -148,10 +152,10 @@ function common(path: string, options: MetricsOptions): MetricsRequest {
       what: 'collectorNamespace',
       got: `'${collectorNamespace}'`,
       expected: 'the name of a namespace',
-      change: `write collectorNamespace: ${respelled(collectorNamespace, isNamespaceName, 'monitoring')}`,
+      change: `write collectorNamespace: ${suggestValidSpelling(collectorNamespace, isNamespaceName, 'monitoring')}`,
     });
   }
-  if (runbooks !== undefined && !PAGE.test(runbooks)) {
+  if (runbooks !== undefined && !URL_WITHOUT_FRAGMENT.test(runbooks)) {
     const page = String(runbooks)
       .replace(/^(?!\w+:\/\/)/, 'https://')
       .replace(/#.*/, '');
@@ -160,7 +164,7 @@ function common(path: string, options: MetricsOptions): MetricsRequest {
       what: 'runbooks',
       got: `'${runbooks}'`,
       expected: 'a URL without a fragment',
-      change: `write runbooks: ${respelled(runbooks, PAGE, 'https://wiki.example.com/kafka', page)}`,
+      change: `write runbooks: ${suggestValidSpelling(runbooks, URL_WITHOUT_FRAGMENT, 'https://wiki.example.com/kafka', page)}`,
     });
   }
   return { scrape: scrape.toPlan(), collectorNamespace, dashboard, runbooks };

@@ -2,36 +2,36 @@ import { MetricsRequest } from './metrics';
 import { warn } from '../guarantees/message';
 import { PanelKind, PanelPlan, PanelQueryPlan } from '../plan';
 
-type Limits = Pick<PanelPlan, 'goodFrom' | 'badFrom'>;
+type Thresholds = Pick<PanelPlan, 'goodFrom' | 'badFrom'>;
 
 /** Returns a panel with the current value of a number. */
-export function stat(
+export function statPanel(
   title: string,
   description: string,
   expression: string,
-  limits: Limits,
+  thresholds: Thresholds,
   unit = 'short',
 ): PanelPlan {
-  return { title, description, kind: PanelKind.STAT, unit, queries: [{ expression }], ...limits };
+  return { title, description, kind: PanelKind.STAT, unit, queries: [{ expression }], ...thresholds };
 }
 
 /** Returns a panel with values over time. */
-export function lines(
+export function timeSeriesPanel(
   title: string,
   description: string,
   unit: string,
   queries: PanelQueryPlan[],
-  limits: Limits = {},
+  thresholds: Thresholds = {},
 ): PanelPlan {
-  return { title, description, kind: PanelKind.TIME_SERIES, unit, queries, ...limits };
+  return { title, description, kind: PanelKind.TIME_SERIES, unit, queries, ...thresholds };
 }
 
 /** Returns a query with a line for each value of a label. */
-export function each(expression: string, label = 'pod'): PanelQueryPlan {
+export function queryPerLabel(expression: string, label = 'pod'): PanelQueryPlan {
   return { expression, legend: `{{${label}}}` };
 }
 
-/** This is no error, because programs pass one value of `metrics` to all constructs. */
+/** Warns if a dashboard is requested for a system that has none. This is no error, because programs pass one value of `metrics` to all constructs. */
 export function warnOfMissingDashboard(path: string, { dashboard }: MetricsRequest, system: string): void {
   if (!dashboard) return;
   warn({

@@ -1,7 +1,7 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../guarantees/message';
 import { ScrapePlan, ScrapeWay } from '../plan';
-import { nearestDuration } from '../props/typed-values';
+import { nearestDurationCode } from '../props/typed-values';
 
 /**
  * Options for scraping with the Prometheus operator.
@@ -21,7 +21,7 @@ export interface PodMonitorOptions {
 }
 
 /** The alerts need two scrapes in two minutes. */
-const LONGEST_INTERVAL = 60;
+const MAX_INTERVAL_SECONDS = 60;
 
 /**
  * How Prometheus finds the pods, and how it gets the alerts.
@@ -36,14 +36,14 @@ export class Scrape {
     const everySeconds = options.every?.toSeconds({ integral: false });
     if (
       everySeconds !== undefined &&
-      (!Number.isInteger(everySeconds) || everySeconds < 1 || everySeconds > LONGEST_INTERVAL)
+      (!Number.isInteger(everySeconds) || everySeconds < 1 || everySeconds > MAX_INTERVAL_SECONDS)
     ) {
       refuse({
         path: 'Scrape.podMonitor',
         what: 'every',
         got: `${everySeconds} s`,
-        expected: `whole seconds from 1 to ${LONGEST_INTERVAL}, because the alerts need two scrapes in two minutes`,
-        change: `write every: ${nearestDuration(everySeconds, 'Duration.seconds(30)', 1, LONGEST_INTERVAL)}`,
+        expected: `whole seconds from 1 to ${MAX_INTERVAL_SECONDS}, because the alerts need two scrapes in two minutes`,
+        change: `write every: ${nearestDurationCode(everySeconds, 'Duration.seconds(30)', 1, MAX_INTERVAL_SECONDS)}`,
       });
     }
     return new Scrape({

@@ -12,9 +12,7 @@ export enum DoneWhen {
   ANY = 'any',
 }
 
-/**
- * When run-to-completion work is started again and again.
- */
+/** The schedule on which run-to-completion work is repeated. */
 export interface SchedulePlan {
   /** Five cron fields, such as `0 3 * * *`. */
   readonly cron: string;

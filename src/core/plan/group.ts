@@ -127,7 +127,7 @@ export interface BudgetPlan {
   /** The number of pods that may be down at the same time, 1 or more. */
   readonly maxUnavailable: number;
   /**
-   * Whether pods that are not ready may always be evicted, because they hold nothing that only they have.
+   * Whether pods that are not ready may always be evicted, because they never hold the only copy of any data.
    * @default false
    */
   readonly evictsUnready?: boolean;

@@ -1,11 +1,11 @@
 import { AZURE_CLIENT_ID } from './azure-identity';
 import { PlatformOptions } from './options';
-import { AUTOSCALER_DRAIN_SECONDS, checkedFlag, Facts, site } from './site';
+import { AUTOSCALER_DRAIN_SECONDS, checkOptionalBoolean, PlatformFacts, buildSitePlan } from './site';
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 import { KARPENTER_SPOT } from '../props/nodes';
-import { acceptsToken } from '../props/tokens';
-import { respelled } from '../props/typed-values';
+import { registerIfToken } from '../props/tokens';
+import { suggestValidSpelling } from '../props/typed-values';
 
 const REGION = /^[a-z]+[0-9]*[a-z]*$/;
 
@@ -59,33 +59,33 @@ const SPOT_TAINT = { key: 'kubernetes.azure.com/scalesetpriority', value: 'spot'
  * The safeguards reject Services with equal selectors. They give a container without a CPU limit 500 millicores, and a pod that requests more is then invalid.
  * https://learn.microsoft.com/azure/aks/deployment-safeguards
  */
-const AUTOMATIC: Partial<Facts> = {
+const AUTOMATIC: Partial<PlatformFacts> = {
   admission: { uniqueSelectors: true },
   interruptible: { labels: KARPENTER_SPOT, noticeSeconds: 30, taints: [SPOT_TAINT] },
   defaults: { checkSharedVolumes: true, containerLimits: {}, steadyNodes: true },
 };
 
 /** The description of AKS. */
-export function aks(props: AksProps): SitePlan {
+export function aksSite(props: AksProps): SitePlan {
   const path = 'Platform.aks';
   const { region, zones = [] } = props;
-  if (!acceptsToken(region) && !REGION.test(region)) {
+  if (!registerIfToken(region) && !REGION.test(region)) {
     refuse({
       path,
       what: 'region',
       got: `'${region}'`,
       expected: "the region's name, in lower case and without spaces",
-      change: `write region: ${respelled(region, REGION, 'eastus')}, the name that \`az account list-locations\` shows`,
+      change: `write region: ${suggestValidSpelling(region, REGION, 'eastus')}, the name that \`az account list-locations\` shows`,
     });
   }
-  return site(
+  return buildSitePlan(
     {
       path,
       platform: 'aks',
       // The label's value is `<region>-<zone>`. For a node that is in no zone, it is the fault domain, `0`.
       // https://learn.microsoft.com/azure/aks/reliability-zone-resiliency-recommendations (eastus2-1, eastus2-2, eastus2-3)
       // https://cloud-provider-azure.sigs.k8s.io/topics/availability-zones/
-      zones: zones.map((zone) => label(zone, region, path)),
+      zones: zones.map((zone) => resolveZoneLabel(zone, region, path)),
       storageClass: props.storageClass ?? 'managed-csi-premium',
       // https://learn.microsoft.com/azure/aks/concepts-storage#storage-classes, https://learn.microsoft.com/azure/aks/create-volume-azure-files
       storage: {
@@ -131,14 +131,14 @@ export function aks(props: AksProps): SitePlan {
           { key: resource, effect: 'NoSchedule' },
         ],
       })),
-      ...(checkedFlag(path, 'automatic', props.automatic) && AUTOMATIC),
+      ...(checkOptionalBoolean(path, 'automatic', props.automatic) && AUTOMATIC),
     },
     props,
   );
 }
 
-function label(zone: string, region: string, path: string): string {
-  if (acceptsToken(zone) || (acceptsToken(region) && !/^[1-9]$/.test(zone))) return zone;
+function resolveZoneLabel(zone: string, region: string, path: string): string {
+  if (registerIfToken(zone) || (registerIfToken(region) && !/^[1-9]$/.test(zone))) return zone;
   const number = zone.startsWith(`${region}-`) ? zone.slice(region.length + 1) : zone;
   if (!/^[1-9]$/.test(number)) {
     refuse({

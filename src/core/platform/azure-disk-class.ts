@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import type * as k8s from '../manifests/k8s';
 import { PlannedObject } from '../manifests/write/planned-object';
-import { keepTexts } from '../manifests/write/yaml-texts';
+import { enableSafeYamlQuoting } from '../manifests/write/yaml-texts';
 
 /**
  * Properties of an `AzureDiskClass`.
@@ -36,7 +36,7 @@ export class AzureDiskClass extends Construct {
 
   constructor(scope: Construct, id: string, props: AzureDiskClassProps = {}) {
     super(scope, id);
-    keepTexts(this);
+    enableSafeYamlQuoting(this);
     this.className = props.className ?? id;
     new PlannedObject(this, 'class', {
       apiVersion: 'storage.k8s.io/v1',

@@ -1,10 +1,10 @@
 import { IConstruct } from 'constructs';
 import { Platform } from './platform';
 import { SitePlan } from '../plan';
-import { required } from '../props/values';
+import { checkInstance } from '../props/values';
 
 /** Returns the site of a construct's prop `platform`, or else that of its scope. */
 export function resolveSite(construct: IConstruct, declared?: Platform): SitePlan {
   const platform = declared ?? Platform.of(construct);
-  return required(construct.node.path, 'platform', platform, 'toSite', 'Platform.onPrem()').toSite();
+  return checkInstance(construct.node.path, 'platform', platform, 'toSite', 'Platform.onPrem()').toSite();
 }

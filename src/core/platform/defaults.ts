@@ -1,12 +1,12 @@
 import { PlatformOptions } from './options';
 import { refuse } from '../guarantees/message';
 import { PodPlan, SitePlan } from '../plan';
-import { checkedReplacements, registryOf } from '../props/image';
+import { checkImageReplacements, checkImageRegistry } from '../props/image';
 import {
-  checkedPods,
-  checkReferences,
+  checkPodsProp,
+  checkPodReferences,
   IDENTITY_FIELDS,
-  mergedPods,
+  mergePodOptions,
   refusePodFields,
   variableNames,
 } from '../props/pod';
@@ -14,13 +14,13 @@ import {
 /* The values that a platform gives to all constructs below it. */
 
 /** The props of a construct for which its platform has defaults. */
-export interface Inherited {
+export interface InheritedProps {
   readonly pods?: PodPlan;
   readonly imageRegistry?: string;
 }
 
 /** Validates the defaults in the options of a platform. */
-export function checkedDefaults(
+export function resolvePlatformDefaults(
   path: string,
   { pods, imageRegistry, images }: PlatformOptions,
 ): Pick<SitePlan, 'pods' | 'imageRegistry' | 'images'> {
@@ -37,36 +37,36 @@ export function checkedDefaults(
     change: 'move it to the pods of each construct that needs it',
   });
   return {
-    ...(pods !== undefined && { pods: checkedPods(path, pods) }),
-    ...(imageRegistry !== undefined && { imageRegistry: registryOf(path, imageRegistry) }),
-    ...(images !== undefined && { images: checkedReplacements(path, images) }),
+    ...(pods !== undefined && { pods: checkPodsProp(path, pods) }),
+    ...(imageRegistry !== undefined && { imageRegistry: checkImageRegistry(path, imageRegistry) }),
+    ...(images !== undefined && { images: checkImageReplacements(path, images) }),
   };
 }
 
 /** Returns the props of a construct with the defaults of its platform. @throws if its variables from Secrets or its mounts are not valid */
-export function withDefaults<Props extends Inherited>(path: string, site: SitePlan, props: Props): Props {
-  checkReferences(path, props.pods);
+export function withPlatformDefaults<Props extends InheritedProps>(path: string, site: SitePlan, props: Props): Props {
+  checkPodReferences(path, props.pods);
   if (site.pods === undefined && site.imageRegistry === undefined) return props;
   return {
     ...props,
-    pods: site.pods === undefined ? props.pods : mergedPods(site.pods, props.pods),
+    pods: site.pods === undefined ? props.pods : mergePodOptions(site.pods, props.pods),
     imageRegistry: props.imageRegistry ?? site.imageRegistry,
   };
 }
 
-/** Returns the additions without those variables of the platform that the library or another prop sets too. `taken`: the names of the latter. */
-export function withoutShadowed(
+/** Returns the pod options without the platform's default variables that are overridden. `takenNames` are the variables that the library or another prop sets. */
+export function withoutShadowedVariables(
   { pods: defaults }: SitePlan,
   pod: PodPlan | undefined,
-  taken: string[],
+  takenNames: string[],
 ): PodPlan | undefined {
   if (defaults === undefined || pod === undefined) return pod;
   const plain = Object.entries(pod.environment ?? {}).filter(
-    ([name, value]) => !(taken.includes(name) && defaults.environment?.[name] === value),
+    ([name, value]) => !(takenNames.includes(name) && defaults.environment?.[name] === value),
   );
-  const names = [...taken, ...plain.map(([name]) => name)];
+  const names = [...takenNames, ...plain.map(([name]) => name)];
   const secretVariables = pod.secretVariables?.filter(
-    (variable) => !(names.includes(variable.name) && includes(defaults.secretVariables, variable)),
+    (variable) => !(names.includes(variable.name) && isPlatformDefault(defaults.secretVariables, variable)),
   );
   return { ...pod, environment: Object.fromEntries(plain), secretVariables };
 }
@@ -75,7 +75,7 @@ export function withoutShadowed(
  * Returns the variables and files for pods that only support a workload, such as a pooler: those that the platform declares, with the values of the
  * construct. The construct's other variables are meant for its servers.
  */
-export function forHelpers({ pods: defaults }: SitePlan, pod: PodPlan | undefined): PodPlan {
+export function helperPodOptions({ pods: defaults }: SitePlan, pod: PodPlan | undefined): PodPlan {
   const names = variableNames(defaults);
   return {
     environment: Object.fromEntries(Object.entries(pod?.environment ?? {}).filter(([name]) => names.includes(name))),
@@ -85,6 +85,6 @@ export function forHelpers({ pods: defaults }: SitePlan, pod: PodPlan | undefine
 }
 
 /** Whether a list of the platform contains an equal entry. */
-export function includes<Entry>(defaults: Entry[] | undefined, entry: Entry): boolean {
+export function isPlatformDefault<Entry>(defaults: Entry[] | undefined, entry: Entry): boolean {
   return (defaults ?? []).some((one) => JSON.stringify(one) === JSON.stringify(entry));
 }

@@ -1,10 +1,10 @@
 import { PlatformOptions } from './options';
-import { AUTOSCALER_DRAIN_SECONDS, checkedFlag, Facts, site } from './site';
+import { AUTOSCALER_DRAIN_SECONDS, checkOptionalBoolean, PlatformFacts, buildSitePlan } from './site';
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 import { KARPENTER_SPOT } from '../props/nodes';
-import { acceptsToken } from '../props/tokens';
-import { respelled } from '../props/typed-values';
+import { registerIfToken } from '../props/tokens';
+import { suggestValidSpelling } from '../props/typed-values';
 
 const REGION = /^[a-z]{2,}(-[a-z]+)+-[0-9]+$/;
 
@@ -52,31 +52,31 @@ export interface EksProps extends PlatformOptions {
  * Auto Mode creates nodes with Karpenter, and none for a pod that names a label of managed node groups.
  * https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html
  */
-const AUTO_MODE: Partial<Facts> = {
+const AUTO_MODE: Partial<PlatformFacts> = {
   interruptible: { labels: KARPENTER_SPOT, noticeSeconds: 120 },
   defaults: { checkSharedVolumes: true, steadyNodes: true },
 };
 
 /** The description of EKS. */
-export function eks(props: EksProps): SitePlan {
+export function eksSite(props: EksProps): SitePlan {
   const path = 'Platform.eks';
   const { region, zones = [] } = props;
-  if (!acceptsToken(region) && !REGION.test(region)) {
+  if (!registerIfToken(region) && !REGION.test(region)) {
     refuse({
       path,
       what: 'region',
       got: `'${region}'`,
       expected: "the region's code",
-      change: `write region: ${respelled(region, REGION, 'us-east-1', String(region).replace(/-?(\d+)[a-z]?$/, '-$1'))}`,
+      change: `write region: ${suggestValidSpelling(region, REGION, 'us-east-1', String(region).replace(/-?(\d+)[a-z]?$/, '-$1'))}`,
     });
   }
-  return site(
+  return buildSitePlan(
     {
       path,
       platform: 'eks',
       // The label contains the zone's name: the region and a letter. Local zones add a place (us-west-2-lax-1a).
       // https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html (us-west-2a, us-west-2b)
-      zones: zones.map((zone) => label(zone, region, path)),
+      zones: zones.map((zone) => resolveZoneLabel(zone, region, path)),
       storageClass: props.storageClass,
       // EBS volumes: https://docs.aws.amazon.com/eks/latest/userguide/ebs-csi.html. Their classes can have any name; these are common ones.
       storage: {
@@ -99,10 +99,10 @@ export function eks(props: EksProps): SitePlan {
         taints: [{ key: resource, effect: 'NoSchedule' }],
       })),
       loadBalancers: {
-        internalAnnotations: loadBalancer('internal'),
-        internetAnnotations: loadBalancer('internet-facing'),
+        internalAnnotations: loadBalancerAnnotations('internal'),
+        internetAnnotations: loadBalancerAnnotations('internet-facing'),
       },
-      ...(checkedFlag(path, 'autoMode', props.autoMode) && AUTO_MODE),
+      ...(checkOptionalBoolean(path, 'autoMode', props.autoMode) && AUTO_MODE),
     },
     props,
   );
@@ -116,7 +116,7 @@ export function eks(props: EksProps): SitePlan {
  * https://docs.aws.amazon.com/eks/latest/userguide/auto-configure-nlb.html
  * https://docs.aws.amazon.com/elasticloadbalancing/latest/network/target-group-health-checks.html ("a few minutes")
  */
-function loadBalancer(scheme: string): Record<string, string> {
+function loadBalancerAnnotations(scheme: string): Record<string, string> {
   return {
     'service.beta.kubernetes.io/aws-load-balancer-type': 'external',
     'service.beta.kubernetes.io/aws-load-balancer-nlb-target-type': 'instance',
@@ -124,9 +124,9 @@ function loadBalancer(scheme: string): Record<string, string> {
   };
 }
 
-function label(zone: string, region: string, path: string): string {
+function resolveZoneLabel(zone: string, region: string, path: string): string {
   const name = /^[a-z]$/.test(zone) ? `${region}${zone}` : zone;
-  if (acceptsToken(zone) || acceptsToken(region)) return name;
+  if (registerIfToken(zone) || registerIfToken(region)) return name;
   if (!name.startsWith(region) || !/^([a-z]|-[-a-z0-9]*[a-z0-9])$/.test(name.slice(region.length))) {
     refuse({
       path,

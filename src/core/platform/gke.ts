@@ -1,10 +1,10 @@
 import { PlatformOptions } from './options';
-import { AUTOSCALER_DRAIN_SECONDS, checkedFlag, Facts, site } from './site';
+import { AUTOSCALER_DRAIN_SECONDS, checkOptionalBoolean, PlatformFacts, buildSitePlan } from './site';
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 import { GIB } from '../props/bytes';
-import { acceptsToken } from '../props/tokens';
-import { respelled } from '../props/typed-values';
+import { registerIfToken } from '../props/tokens';
+import { suggestValidSpelling } from '../props/typed-values';
 
 const REGION = /^[a-z]+-[a-z]+[0-9]+$/;
 
@@ -52,31 +52,31 @@ export interface GkeProps extends PlatformOptions {
  * Autopilot gives a container without ephemeral storage 1 GiB, and evicts the pod above it. Its rules reject larger pods, and small ones with anti-affinity.
  * https://cloud.google.com/kubernetes-engine/docs/concepts/autopilot-resource-requests
  */
-const AUTOPILOT: Partial<Facts> = {
+const AUTOPILOT: Partial<PlatformFacts> = {
   admission: { leastApartCpuMillis: 500, mostDiskBytes: 10 * GIB, needsAcceleratorModel: true },
   defaults: { checkSharedVolumes: true, containerLimits: {} },
 };
 
 /** The description of GKE. */
-export function gke(props: GkeProps): SitePlan {
+export function gkeSite(props: GkeProps): SitePlan {
   const path = 'Platform.gke';
   const { region, zones = [] } = props;
-  const autopilot = checkedFlag(path, 'autopilot', props.autopilot);
-  if (!acceptsToken(region) && !REGION.test(region)) {
+  const autopilot = checkOptionalBoolean(path, 'autopilot', props.autopilot);
+  if (!registerIfToken(region) && !REGION.test(region)) {
     refuse({
       path,
       what: 'region',
       got: `'${region}'`,
       expected: "the region's name, without a zone",
-      change: `write region: ${respelled(region, REGION, 'us-central1', String(region).replace(/-?(\d+)(-[a-z])?$/, '$1'))}`,
+      change: `write region: ${suggestValidSpelling(region, REGION, 'us-central1', String(region).replace(/-?(\d+)(-[a-z])?$/, '$1'))}`,
     });
   }
-  return site(
+  return buildSitePlan(
     {
       path,
       platform: 'gke',
       // https://cloud.google.com/compute/docs/regions-zones: a zone's name is the region, a dash, and a letter
-      zones: zones.map((zone) => label(zone, region, path)),
+      zones: zones.map((zone) => resolveZoneLabel(zone, region, path)),
       storageClass: props.storageClass ?? 'premium-rwo',
       // https://cloud.google.com/kubernetes-engine/docs/how-to/persistent-volumes/gce-pd-csi-driver, https://cloud.google.com/filestore/docs/csi-driver
       storage: {
@@ -121,9 +121,9 @@ export function gke(props: GkeProps): SitePlan {
   );
 }
 
-function label(zone: string, region: string, path: string): string {
+function resolveZoneLabel(zone: string, region: string, path: string): string {
   const name = /^[a-z]$/.test(zone) ? `${region}-${zone}` : zone;
-  if (acceptsToken(zone) || acceptsToken(region)) return name;
+  if (registerIfToken(zone) || registerIfToken(region)) return name;
   if (!name.startsWith(`${region}-`) || !/^[a-z0-9]+$/.test(name.slice(region.length + 1))) {
     refuse({
       path,

@@ -4,11 +4,11 @@ import { refuse } from '../guarantees/message';
  * The oldest supported minor version of Kubernetes, and the default.
  * The library uses cdk8s-plus-27, which is made for 1.27.
  */
-export const LOWEST_MINOR = 27;
+export const MIN_KUBERNETES_MINOR = 27;
 
 /** Returns a hint how to declare the version of the cluster. `minor` is the declared version; charts without a platform have the oldest one. */
-export function declareVersion(minor: number): string {
-  return minor === LOWEST_MINOR
+export function suggestDeclaringVersion(minor: number): string {
+  return minor === MIN_KUBERNETES_MINOR
     ? "write Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(app) before the first chart, or kubernetesVersion: '1.34' in your platform, with the version of the cluster"
     : "write kubernetesVersion: '1.34' in the platform, with the version of the cluster";
 }
@@ -21,9 +21,9 @@ export function declareVersion(minor: number): string {
  *
  * @param path the name of the caller, which messages contain
  */
-export function kubernetesMinor(version: string, path: string): number {
-  const told = /^v?1\.(\d{1,2})(\.\d+)?([-+][0-9A-Za-z.+-]+)?$/.exec(version);
-  if (!told) {
+export function resolveKubernetesMinor(version: string, path: string): number {
+  const match = /^v?1\.(\d{1,2})(\.\d+)?([-+][0-9A-Za-z.+-]+)?$/.exec(version);
+  if (!match) {
     refuse({
       path,
       what: 'kubernetesVersion',
@@ -32,16 +32,16 @@ export function kubernetesMinor(version: string, path: string): number {
       change: "write kubernetesVersion: '1.34'",
     });
   }
-  const minor = Number(told[1]);
-  if (minor < LOWEST_MINOR) {
+  const minor = Number(match[1]);
+  if (minor < MIN_KUBERNETES_MINOR) {
     refuse({
       path,
       what: 'kubernetesVersion',
       got: `'${version}'`,
-      expected: `1.${LOWEST_MINOR} or later`,
-      change: /^[3-9]$/.test(told[1])
-        ? `write kubernetesVersion: '1.${told[1]}0' as text, because a number loses its last zero`
-        : `upgrade the cluster to 1.${LOWEST_MINOR} or later`,
+      expected: `1.${MIN_KUBERNETES_MINOR} or later`,
+      change: /^[3-9]$/.test(match[1])
+        ? `write kubernetesVersion: '1.${match[1]}0' as text, because a number loses its last zero`
+        : `upgrade the cluster to 1.${MIN_KUBERNETES_MINOR} or later`,
     });
   }
   return minor;

@@ -1,11 +1,11 @@
 import { Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { refuse, warn } from '../guarantees/message';
-import { bytes as inWords } from '../guarantees/words';
+import { formatMiBOrGiB as inWords } from '../guarantees/words';
 import { LimitsSitePlan, ResourcePlan, SitePlan } from '../plan';
 import { GIB, MIB } from '../props/bytes';
-import { diskBytesOf, resourcesOf } from '../props/resources';
-import { shown } from '../props/values';
+import { resolveDiskBytes, resolveResources } from '../props/resources';
+import { formatValue } from '../props/values';
 
 /**
  * The limits of all containers that declare none, for namespaces with a ResourceQuota, a LimitRange or a policy that demands limits.
@@ -28,35 +28,35 @@ export interface ContainerLimits {
 }
 
 /** Probes start shells and Java processes, and time out with less. */
-const LEAST_CPU_MILLIS = 100;
+const MIN_CPU_MILLIS = 100;
 /** The kubelet keeps up to 50 MiB of logs for each container, and counts them: containerLogMaxSize and containerLogMaxFiles. */
-const LEAST_DISK_BYTES = 64 * MIB;
+const MIN_DISK_BYTES = 64 * MIB;
 
 /** Validates the option `containerLimits`. */
-export function checkedLimits(path: string, limits: ContainerLimits): LimitsSitePlan {
+export function resolveContainerLimits(path: string, limits: ContainerLimits): LimitsSitePlan {
   const what = 'containerLimits';
   if (typeof limits !== 'object' || limits === null) {
     refuse({
       path,
       what,
-      got: shown(limits),
+      got: formatValue(limits),
       expected: 'the limits',
       change: 'write containerLimits: { cpu: Cpu.units(1) }',
     });
   }
-  const { cpuLimitMillis: cpuMillis = 1000 } = resourcesOf(path, { cpu: { limit: limits.cpu } }, what);
-  const diskBytes = diskBytesOf(path, { ephemeralStorage: { limit: limits.ephemeralStorage } }, what) ?? GIB;
-  if (!(cpuMillis >= LEAST_CPU_MILLIS)) {
+  const { cpuLimitMillis: cpuMillis = 1000 } = resolveResources(path, { cpu: { limit: limits.cpu } }, what);
+  const diskBytes = resolveDiskBytes(path, { ephemeralStorage: { limit: limits.ephemeralStorage } }, what) ?? GIB;
+  if (!(cpuMillis >= MIN_CPU_MILLIS)) {
     refuse({
       path,
       what: `${what}.cpu`,
       got: `${cpuMillis}m`,
-      expected: `${LEAST_CPU_MILLIS}m or more`,
+      expected: `${MIN_CPU_MILLIS}m or more`,
       change: 'write cpu: Cpu.units(1)',
     });
   }
-  if (!(diskBytes >= LEAST_DISK_BYTES)) {
-    const expected = `${inWords(LEAST_DISK_BYTES)} or more, because logs count too`;
+  if (!(diskBytes >= MIN_DISK_BYTES)) {
+    const expected = `${inWords(MIN_DISK_BYTES)} or more, because logs count too`;
     refuse({
       path,
       what: `${what}.ephemeralStorage`,
@@ -69,7 +69,7 @@ export function checkedLimits(path: string, limits: ContainerLimits): LimitsSite
 }
 
 /** Returns the declared CPU limit of a container, or else that of the platform, which is never below the request. */
-export function cpuLimitOf(
+export function effectiveCpuLimitMillis(
   { admission }: SitePlan,
   { cpuMillis = 0, cpuLimitMillis }: Pick<ResourcePlan, 'cpuMillis' | 'cpuLimitMillis'>,
 ): number | undefined {
@@ -88,7 +88,7 @@ export function warnOfDiskLimit(path: string, { admission }: SitePlan, what: str
 }
 
 /** Returns the size of a temporary volume, reduced to what the platform admits beside the logs of a pod without accelerators. */
-export function admittedVolumeBytes({ admission }: SitePlan, wanted: number): number {
-  const room = (admission?.mostDiskBytes ?? Infinity) - (admission?.limits?.diskBytes ?? 0);
-  return room > 0 ? Math.min(wanted, room) : wanted;
+export function admittedVolumeBytes({ admission }: SitePlan, requestedBytes: number): number {
+  const availableBytes = (admission?.mostDiskBytes ?? Infinity) - (admission?.limits?.diskBytes ?? 0);
+  return availableBytes > 0 ? Math.min(requestedBytes, availableBytes) : requestedBytes;
 }

@@ -1,10 +1,10 @@
 import { PlatformOptions } from './options';
 import { refuse } from '../guarantees/message';
 import { EgressPlan, PodPlan, ServiceMesh, SitePlan } from '../plan';
-import { isAddressRange, rangesCode } from '../props/address-range';
-import { mergedPods } from '../props/pod';
-import { acceptsToken } from '../props/tokens';
-import { shown } from '../props/values';
+import { isAddressRange, addressRangesCode } from '../props/address-range';
+import { mergePodOptions } from '../props/pod';
+import { registerIfToken } from '../props/tokens';
+import { formatValue } from '../props/values';
 
 /* The options of a platform that describe its network. */
 
@@ -16,7 +16,7 @@ export const NO_WAYPOINT = { 'istio.io/use-waypoint': 'none' };
  * Between two pods of a mesh, one tunnel carries all ports.
  * https://istio.io/latest/docs/ambient/usage/networkpolicy, https://linkerd.io/2/common-errors/network-policy
  */
-const OUTSIDE_OF: Record<ServiceMesh, PodPlan> = {
+const MESH_OPT_OUT: Record<ServiceMesh, PodPlan> = {
   [ServiceMesh.ISTIO]: {
     labels: { 'istio.io/dataplane-mode': 'none', 'sidecar.istio.io/inject': 'false', ...NO_WAYPOINT },
   },
@@ -24,7 +24,7 @@ const OUTSIDE_OF: Record<ServiceMesh, PodPlan> = {
 };
 
 /** Validates the options. With a mesh, the result has the platform's additions to all pods together with those for the mesh. */
-export function checkedNetwork(
+export function resolveNetworkOptions(
   path: string,
   options: PlatformOptions,
 ): Pick<SitePlan, 'egress' | 'fullDnsNames' | 'serviceMesh' | 'pods'> {
@@ -33,7 +33,7 @@ export function checkedNetwork(
     refuse({
       path,
       what: 'fullDnsNames',
-      got: shown(fullDnsNames),
+      got: formatValue(fullDnsNames),
       expected: 'true or false',
       change: 'write fullDnsNames: true',
     });
@@ -42,24 +42,24 @@ export function checkedNetwork(
     refuse({
       path,
       what: 'serviceMesh',
-      got: shown(serviceMesh),
+      got: formatValue(serviceMesh),
       expected: 'a value of ServiceMesh',
       change: 'write serviceMesh: ServiceMesh.ISTIO',
     });
   }
   return {
-    ...(egress !== undefined && { egress: checkedEgress(path, egress) }),
+    ...(egress !== undefined && { egress: checkEgress(path, egress) }),
     ...(fullDnsNames && { fullDnsNames }),
-    ...(serviceMesh !== undefined && { serviceMesh, pods: mergedPods(OUTSIDE_OF[serviceMesh], pods) }),
+    ...(serviceMesh !== undefined && { serviceMesh, pods: mergePodOptions(MESH_OPT_OUT[serviceMesh], pods) }),
   };
 }
 
-function checkedEgress(path: string, egress: EgressPlan): EgressPlan {
+function checkEgress(path: string, egress: EgressPlan): EgressPlan {
   if (typeof egress !== 'object' || egress === null || Array.isArray(egress)) {
     refuse({
       path,
       what: 'egress',
-      got: shown(egress),
+      got: formatValue(egress),
       expected: 'options, which may be empty',
       change: 'write egress: {}',
     });
@@ -74,7 +74,7 @@ function checkedEgress(path: string, egress: EgressPlan): EgressPlan {
     refuse({
       path,
       what: 'egress.apiServerPorts',
-      got: shown(ports),
+      got: formatValue(ports),
       expected: 'one or more ports from 1 to 65535',
       change: 'write apiServerPorts: [443, 8443]',
     });
@@ -82,15 +82,15 @@ function checkedEgress(path: string, egress: EgressPlan): EgressPlan {
   return egress;
 }
 
-function checkRanges(path: string, prop: string, ranges: string[] | undefined, least: number): void {
-  const isRange = (range: string) => isAddressRange(range) || acceptsToken(range);
-  if (ranges === undefined || (Array.isArray(ranges) && ranges.length >= least && ranges.every(isRange))) return;
+function checkRanges(path: string, prop: string, ranges: string[] | undefined, minCount: number): void {
+  const isRange = (range: string) => isAddressRange(range) || registerIfToken(range);
+  if (ranges === undefined || (Array.isArray(ranges) && ranges.length >= minCount && ranges.every(isRange))) return;
   refuse({
     path,
     what: `egress.${prop}`,
-    got: shown(ranges),
-    expected: `${least > 0 ? 'one or more ' : ''}address ranges`,
-    change: `write ${prop}: ${rangesCode(ranges, "['10.0.0.1/32']")}, or remove it to allow all addresses`,
+    got: formatValue(ranges),
+    expected: `${minCount > 0 ? 'one or more ' : ''}address ranges`,
+    change: `write ${prop}: ${addressRangesCode(ranges, "['10.0.0.1/32']")}, or remove it to allow all addresses`,
   });
 }
 

@@ -1,5 +1,5 @@
 import { PlatformOptions } from './options';
-import { Facts, site } from './site';
+import { PlatformFacts, buildSitePlan } from './site';
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 
@@ -37,14 +37,14 @@ export interface OnPremProps extends PlatformOptions {
 }
 
 /** The description of an on-premises cluster. */
-export function onPrem(props: OnPremProps): SitePlan {
-  return site(onPremFacts('Platform.onPrem', props), props);
+export function onPremSite(props: OnPremProps): SitePlan {
+  return buildSitePlan(onPremFacts('Platform.onPrem', props), props);
 }
 
-/** The facts of a cluster about which only its user knows more. */
-export function onPremFacts(path: string, props: OnPremProps): Facts {
-  requireLabelKey('zoneLabel', props.zoneLabel, path);
-  requireLabelKey('hostLabel', props.hostLabel, path);
+/** The facts of a cluster without provider defaults: its zones, labels and storage class come from the props. */
+export function onPremFacts(path: string, props: OnPremProps): PlatformFacts {
+  checkNodeLabelKey('zoneLabel', props.zoneLabel, path);
+  checkNodeLabelKey('hostLabel', props.hostLabel, path);
   return {
     path,
     platform: 'on-prem',
@@ -69,7 +69,7 @@ export function onPremFacts(path: string, props: OnPremProps): Facts {
 }
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
-function requireLabelKey(what: string, key: string | undefined, path: string) {
+function checkNodeLabelKey(what: string, key: string | undefined, path: string) {
   if (
     key !== undefined &&
     !/^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/.test(key)

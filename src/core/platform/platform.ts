@@ -1,18 +1,18 @@
 import { IConstruct } from 'constructs';
-import { aks, AksProps } from './aks';
-import { eks, EksProps } from './eks';
-import { gke, GkeProps } from './gke';
-import { onPrem, OnPremProps } from './on-prem';
-import { openShift, OpenShiftProps } from './open-shift';
-import { AUTOSCALER_DRAIN_SECONDS, site } from './site';
-import { watchReplacements } from './unused-images';
+import { aksSite, AksProps } from './aks';
+import { eksSite, EksProps } from './eks';
+import { gkeSite, GkeProps } from './gke';
+import { onPremSite, OnPremProps } from './on-prem';
+import { openShiftSite, OpenShiftProps } from './open-shift';
+import { AUTOSCALER_DRAIN_SECONDS, buildSitePlan } from './site';
+import { warnOfUnusedReplacements } from './unused-images';
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 
 /** The platform of each construct. It is not stored in the tree, because context can't be changed after a construct has children. */
-const applied = new WeakMap<IConstruct, Platform>();
-/** The scopes above constructs that have read their platform. A platform that is applied to these scopes later would have no effect. */
-const asked = new WeakMap<IConstruct, IConstruct>();
+const platformByScope = new WeakMap<IConstruct, Platform>();
+/** For each scope, a construct below it that has read its platform. A platform that is applied to such a scope later would have no effect. */
+const platformReaderByScope = new WeakMap<IConstruct, IConstruct>();
 
 /**
  * The platform on which workloads run: its node labels, storage classes and drain limits.
@@ -27,7 +27,7 @@ export class Platform {
    * @throws if the region, the zones or the version are not valid for AKS
    */
   public static aks(props: AksProps): Platform {
-    return new Platform(aks(props));
+    return new Platform(aksSite(props));
   }
 
   /**
@@ -37,7 +37,7 @@ export class Platform {
    * @throws if the region, the zones or the version are not valid for EKS
    */
   public static eks(props: EksProps): Platform {
-    return new Platform(eks(props));
+    return new Platform(eksSite(props));
   }
 
   /**
@@ -46,7 +46,7 @@ export class Platform {
    * @throws if the region, the zones or the version are not valid for GKE
    */
   public static gke(props: GkeProps): Platform {
-    return new Platform(gke(props));
+    return new Platform(gkeSite(props));
   }
 
   /**
@@ -56,7 +56,7 @@ export class Platform {
    * @throws if the zones, the labels or the version are not valid
    */
   public static onPrem(props: OnPremProps = {}): Platform {
-    return new Platform(onPrem(props));
+    return new Platform(onPremSite(props));
   }
 
   /**
@@ -66,7 +66,7 @@ export class Platform {
    * @throws if the zones, the labels or the version are not valid
    */
   public static openShift(props: OpenShiftProps = {}): Platform {
-    return new Platform(openShift(props));
+    return new Platform(openShiftSite(props));
   }
 
   /**
@@ -79,14 +79,14 @@ export class Platform {
    */
   public static of(scope: IConstruct): Platform {
     const platform = Platform._appliedTo(scope);
-    for (const above of scope.node.scopes) asked.set(above, scope);
-    return platform ?? new Platform(neutral());
+    for (const ancestor of scope.node.scopes) platformReaderByScope.set(ancestor, scope);
+    return platform ?? new Platform(defaultSite());
   }
 
   /** Returns the platform that was applied to a construct or above it, if any. @internal */
   public static _appliedTo(scope: IConstruct): Platform | undefined {
-    const owner = [...scope.node.scopes].reverse().find((above) => applied.has(above));
-    return owner && applied.get(owner);
+    const owner = [...scope.node.scopes].reverse().find((ancestor) => platformByScope.has(ancestor));
+    return owner && platformByScope.get(owner);
   }
 
   private readonly apps = new WeakSet<IConstruct>();
@@ -100,7 +100,7 @@ export class Platform {
    * @throws if the construct has another platform, or if a workload below it was created before
    */
   public applyTo(scope: IConstruct): void {
-    const other = applied.get(scope);
+    const other = platformByScope.get(scope);
     if (other && other !== this) {
       refuse({
         path: scope.node.path || 'app',
@@ -110,19 +110,19 @@ export class Platform {
         change: 'apply each platform to a separate chart',
       });
     }
-    const late = asked.get(scope);
-    if (!other && late) {
+    const earlierReader = platformReaderByScope.get(scope);
+    if (!other && earlierReader) {
       refuse({
         path: scope.node.path || 'app',
         what: 'platform',
-        got: `a platform that is applied after ${late.node.path} was created`,
+        got: `a platform that is applied after ${earlierReader.node.path} was created`,
         expected: 'a platform that is applied before workloads are created',
         change: 'call applyTo() first, right after new App()',
       });
     }
-    applied.set(scope, this);
+    platformByScope.set(scope, this);
     const { root } = scope.node;
-    if (this.plan.images && !this.apps.has(root)) watchReplacements(root, 'Platform', this.plan.images);
+    if (this.plan.images && !this.apps.has(root)) warnOfUnusedReplacements(root, 'Platform', this.plan.images);
     this.apps.add(root);
   }
 
@@ -133,6 +133,6 @@ export class Platform {
 }
 
 /** The defaults without a platform. */
-function neutral(): SitePlan {
-  return site({ path: 'Platform', platform: 'any', zones: [], drainSeconds: AUTOSCALER_DRAIN_SECONDS }, {});
+function defaultSite(): SitePlan {
+  return buildSitePlan({ path: 'Platform', platform: 'any', zones: [], drainSeconds: AUTOSCALER_DRAIN_SECONDS }, {});
 }

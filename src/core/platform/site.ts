@@ -1,7 +1,7 @@
-import { checkedDefaults } from './defaults';
-import { kubernetesMinor, LOWEST_MINOR } from './kubernetes-version';
-import { checkedLimits } from './limits';
-import { checkedNetwork } from './network';
+import { resolvePlatformDefaults } from './defaults';
+import { resolveKubernetesMinor, MIN_KUBERNETES_MINOR } from './kubernetes-version';
+import { resolveContainerLimits } from './limits';
+import { resolveNetworkOptions } from './network';
 import { NodeSize, PlatformOptions } from './options';
 import { refuse } from '../guarantees/message';
 import {
@@ -15,9 +15,9 @@ import {
 } from '../plan';
 import { withoutUndefined } from '../plan/absent';
 import { isObjectName } from '../props/object-name';
-import { acceptsToken, hasToken } from '../props/tokens';
-import { nearestDuration } from '../props/typed-values';
-import { shown } from '../props/values';
+import { registerIfToken, hasToken } from '../props/tokens';
+import { nearestDurationCode } from '../props/typed-values';
+import { formatValue } from '../props/values';
 
 /**
  * The standard node labels of Kubernetes.
@@ -34,7 +34,7 @@ const HOST_LABEL = 'kubernetes.io/hostname';
 export const AUTOSCALER_DRAIN_SECONDS = 600;
 
 /** The description of a platform. */
-export interface Facts {
+export interface PlatformFacts {
   /** The name of the factory method, for messages: `Platform.aks`. */
   readonly path: string;
   /** The platform's short name. */
@@ -56,34 +56,34 @@ export interface Facts {
   readonly interruptible?: InterruptibleSitePlan;
   /** The types of nodes with accelerators. */
   readonly accelerators?: AcceleratorSitePlan[];
-  /** What the platform demands of pods and Services. */
+  /** The platform's admission requirements for pods and Services. */
   readonly admission?: AdmissionSitePlan;
   /** The options that are set on this platform unless the user sets them. */
   readonly defaults?: Pick<PlatformOptions, 'checkSharedVolumes' | 'containerLimits' | 'steadyNodes'>;
 }
 
 /** Validates the options that all platforms have, and returns the plan's part about the platform. */
-export function site(facts: Facts, options: PlatformOptions): SitePlan {
+export function buildSitePlan(facts: PlatformFacts, options: PlatformOptions): SitePlan {
   const { path } = facts;
   const { kubernetesVersion, volumesFollowPods, drainLimit, clusterDomain } = options;
   const { containerLimits = facts.defaults?.containerLimits } = options;
-  const steadyNodes = checkedFlag(path, 'steadyNodes', options.steadyNodes) ?? facts.defaults?.steadyNodes;
+  const steadyNodes = checkOptionalBoolean(path, 'steadyNodes', options.steadyNodes) ?? facts.defaults?.steadyNodes;
   const checkSharedVolumes =
-    checkedFlag(path, 'checkSharedVolumes', options.checkSharedVolumes) ?? facts.defaults?.checkSharedVolumes;
-  const interruptible = spotNodes(path, facts.interruptible, options);
+    checkOptionalBoolean(path, 'checkSharedVolumes', options.checkSharedVolumes) ?? facts.defaults?.checkSharedVolumes;
+  const interruptible = resolveSpotNodes(path, facts.interruptible, options);
   const admission =
     containerLimits === undefined
       ? facts.admission
-      : { ...facts.admission, limits: checkedLimits(path, containerLimits) };
-  requireZones(facts.zones, path);
-  requireName(
+      : { ...facts.admission, limits: resolveContainerLimits(path, containerLimits) };
+  checkZones(facts.zones, path);
+  checkOptionalName(
     'storageClass',
     facts.storageClass,
     'the name of a StorageClass',
     'use one that `kubectl get storageclass` shows',
     path,
   );
-  requireName(
+  checkOptionalName(
     'clusterDomain',
     clusterDomain,
     'a DNS domain without a dot at its end',
@@ -97,12 +97,13 @@ export function site(facts: Facts, options: PlatformOptions): SitePlan {
       what: 'drainLimit',
       got: `${drainSeconds} seconds`,
       expected: 'a whole number of seconds, at least 1',
-      change: `write drainLimit: ${nearestDuration(drainSeconds, 'Duration.minutes(10)')}`,
+      change: `write drainLimit: ${nearestDurationCode(drainSeconds, 'Duration.minutes(10)')}`,
     });
   }
   return {
     platform: facts.platform,
-    kubernetesMinor: kubernetesVersion === undefined ? LOWEST_MINOR : kubernetesMinor(kubernetesVersion, path),
+    kubernetesMinor:
+      kubernetesVersion === undefined ? MIN_KUBERNETES_MINOR : resolveKubernetesMinor(kubernetesVersion, path),
     zones: [...facts.zones],
     zoneLabel: facts.zoneLabel ?? ZONE_LABEL,
     hostLabel: facts.hostLabel ?? HOST_LABEL,
@@ -115,22 +116,22 @@ export function site(facts: Facts, options: PlatformOptions): SitePlan {
     loadBalancers: facts.loadBalancers,
     interruptible,
     accelerators: facts.accelerators,
-    ...(options.nodeSizes !== undefined && { nodeSizes: nodeSizes(path, options.nodeSizes) }),
+    ...(options.nodeSizes !== undefined && { nodeSizes: resolveNodeSizes(path, options.nodeSizes) }),
     admission,
     ...(steadyNodes && { steadyNodes }),
     checkSharedVolumes,
-    ...checkedDefaults(path, options),
-    ...checkedNetwork(path, options),
+    ...resolvePlatformDefaults(path, options),
+    ...resolveNetworkOptions(path, options),
   };
 }
 
 /** Validates an option that is true or false. */
-export function checkedFlag(path: string, what: string, flag: boolean | undefined): boolean | undefined {
+export function checkOptionalBoolean(path: string, what: string, flag: boolean | undefined): boolean | undefined {
   if (flag === undefined || typeof flag === 'boolean') return flag;
-  return refuse({ path, what, got: shown(flag), expected: 'true or false', change: `write ${what}: true` });
+  return refuse({ path, what, got: formatValue(flag), expected: 'true or false', change: `write ${what}: true` });
 }
 
-function nodeSizes(path: string, sizes: NodeSize[]): NodeSizePlan[] {
+function resolveNodeSizes(path: string, sizes: NodeSize[]): NodeSizePlan[] {
   const planned = (Array.isArray(sizes) ? sizes : []).map((size) => ({
     cpuMillis: size?.cores * 1000,
     memoryBytes: size?.memory?.toKibibytes?.() * 1024,
@@ -141,16 +142,16 @@ function nodeSizes(path: string, sizes: NodeSize[]): NodeSizePlan[] {
   return refuse({
     path,
     what: 'nodeSizes',
-    got: shown(sizes),
+    got: formatValue(sizes),
     expected: 'at least one size, each with cores and memory above 0',
     change: 'write nodeSizes: [{ cores: 7.5, memory: Size.gibibytes(28) }]',
   });
 }
 
 /** Returns the interruptible nodes: those of the platform, changed by the user's options. */
-function spotNodes(
+function resolveSpotNodes(
   path: string,
-  own: InterruptibleSitePlan | undefined,
+  platformNodes: InterruptibleSitePlan | undefined,
   { spotLabels, spotNotice }: PlatformOptions,
 ): InterruptibleSitePlan | undefined {
   const seconds = spotNotice?.toSeconds({ integral: false });
@@ -160,10 +161,10 @@ function spotNodes(
       what: 'spotNotice',
       got: `${seconds} seconds`,
       expected: 'a whole number of seconds, at least 1',
-      change: `write spotNotice: ${nearestDuration(seconds, 'Duration.seconds(30)')}`,
+      change: `write spotNotice: ${nearestDurationCode(seconds, 'Duration.seconds(30)')}`,
     });
   }
-  if (seconds !== undefined && !own && !spotLabels) {
+  if (seconds !== undefined && !platformNodes && !spotLabels) {
     refuse({
       path,
       what: 'spotNotice',
@@ -172,15 +173,15 @@ function spotNodes(
       change: "write spotLabels: { 'example.com/spot': 'true' }",
     });
   }
-  if (!own && !spotLabels) return undefined;
+  if (!platformNodes && !spotLabels) return undefined;
   return {
-    ...own,
+    ...platformNodes,
     ...withoutUndefined({ labels: spotLabels, noticeSeconds: seconds }),
   };
 }
 
 /** Checks that zone labels are valid and unique. */
-function requireZones(zones: string[], path: string) {
+function checkZones(zones: string[], path: string) {
   const change = 'write each zone once, with the value of the node label';
   for (const zone of zones) {
     // https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set
@@ -195,8 +196,8 @@ function requireZones(zones: string[], path: string) {
 }
 
 /** Checks that a name is a DNS subdomain, as names of Kubernetes objects must be. */
-function requireName(what: string, name: string | undefined, expected: string, change: string, path: string) {
-  if (name === undefined || acceptsToken(name)) return;
+function checkOptionalName(what: string, name: string | undefined, expected: string, change: string, path: string) {
+  if (name === undefined || registerIfToken(name)) return;
   if (!isObjectName(name)) {
     refuse({ path, what, got: `'${name}'`, expected, change });
   }

@@ -1,16 +1,16 @@
 import { Chart } from 'cdk8s';
 import { Construct } from 'constructs';
-import { Code, codeFrom, isLiteral } from './code';
-import { existingNeeds, FIRST_GUESSES, Made } from './first-guesses';
-import { Invocation, Library, propsParameter } from './library';
-import { corrected, withValue } from './unknown-names';
+import { Code, coerceToCode, isObjectLiteral } from './code';
+import { existingClusterExtraProps, DECLARATION_EXAMPLES, FactoryResult } from './first-guesses';
+import { Invocation, Library, findPropsParameter } from './library';
+import { correctPropNames, withValueAtPath } from './unknown-names';
 import { chartNamespace, namespaceExample } from '../props/construct';
-import { commandCode, quoted, typedCode } from '../props/typed-values';
+import { commandCode, stringLiteralCode, codeForType } from '../props/typed-values';
 
 /** Longer texts are not repeated in a message. Nor are maps, whose values may be secret. */
-const LONGEST_TEXT = 200;
+const MAX_TEXT_LENGTH = 200;
 /** The packages of the names that are not the library's. */
-const PACKAGES: Readonly<Record<string, string>> = {
+const PACKAGE_BY_IMPORT: Readonly<Record<string, string>> = {
   Chart: 'cdk8s',
   Duration: 'cdk8s',
   Size: 'cdk8s',
@@ -22,24 +22,30 @@ const PACKAGES: Readonly<Record<string, string>> = {
  * Returns a program that declares a construct, with the user's values and examples for the rest. For the factory of an application or a framework, it
  * declares the construct that takes the result. Returns undefined for other calls.
  */
-export function wholeDeclaration(library: Library, call: Invocation): string | undefined {
-  const guess = FIRST_GUESSES[call.type];
-  if (guess === undefined) return undefined;
-  if (guess.usedBy !== undefined) return wholeDeclaration(library, inConstruct(library, call));
+export function suggestDeclaration(library: Library, call: Invocation): string | undefined {
+  const example = DECLARATION_EXAMPLES[call.type];
+  if (example === undefined) return undefined;
+  if (example.usedBy !== undefined) return suggestDeclaration(library, enclosingConstructCall(library, call));
   const [scope, id] = call.args;
-  const chart = chartOf(scope);
-  const lines = propLines(library, call).map((line) => `  ${line}${line.startsWith('/*') ? '' : ','}`);
-  const code = [`${call.callee}(chart, ${quoted(typeof id === 'string' ? id : 'job')}, {`, ...lines, '});'];
+  const chart = findChartOfScope(scope);
+  const lines = propCodeLines(library, call).map((line) => `  ${line}${line.startsWith('/*') ? '' : ','}`);
+  const code = [`${call.callee}(chart, ${stringLiteralCode(typeof id === 'string' ? id : 'job')}, {`, ...lines, '});'];
   if (chart === undefined || chartNamespace(chart) === undefined) {
     const chartId = chart?.node.id ?? 'apps';
-    code.unshift(`const chart = new Chart(app, ${quoted(chartId)}, { namespace: '${namespaceExample(chartId)}' });`);
+    code.unshift(
+      `const chart = new Chart(app, ${stringLiteralCode(chartId)}, { namespace: '${namespaceExample(chartId)}' });`,
+    );
   }
-  return [...importsOf(code.join('\n')), '', ...code].join('\n');
+  return [...importStatements(code.join('\n')), '', ...code].join('\n');
 }
 
 /** Returns the call of the construct that takes the result of a factory. `args` are the construct's own arguments. */
-export function inConstruct(library: Library, factory: Invocation, [scope, id, props]: unknown[] = []): Invocation {
-  const { construct, prop } = FIRST_GUESSES[factory.type].usedBy!;
+export function enclosingConstructCall(
+  library: Library,
+  factory: Invocation,
+  [scope, id, props]: unknown[] = [],
+): Invocation {
+  const { construct, prop } = DECLARATION_EXAMPLES[factory.type].usedBy!;
   const result = new (class Result {})();
   library.origins.set(result, factory);
   return {
@@ -51,7 +57,7 @@ export function inConstruct(library: Library, factory: Invocation, [scope, id, p
 }
 
 /** Returns the chart of a scope, if it is a construct in one. */
-export function chartOf(scope: unknown): Chart | undefined {
+export function findChartOfScope(scope: unknown): Chart | undefined {
   return Construct.isConstruct(scope) ? [...scope.node.scopes].reverse().find(Chart.isChart) : undefined;
 }
 
@@ -60,12 +66,14 @@ export function neededProps(library: Library, call: Invocation): [string, string
   const isExisting = call.callee.endsWith('Cluster.existing');
   if (!isExisting && !call.callee.startsWith('new ')) return [];
   const props = declaredProps(library, call);
-  if (isExisting) return Object.entries(existingNeeds(props)).filter(([prop]) => props[prop] === undefined);
-  const madeBy = (prop: string): Made | undefined => {
+  if (isExisting) return Object.entries(existingClusterExtraProps(props)).filter(([prop]) => props[prop] === undefined);
+  const findFactory = (prop: string): FactoryResult | undefined => {
     const origin = library.origins.get(props[prop]);
-    return origin && FIRST_GUESSES[origin.type] && { type: origin.type, options: declaredProps(library, origin) };
+    return (
+      origin && DECLARATION_EXAMPLES[origin.type] && { type: origin.type, options: declaredProps(library, origin) }
+    );
   };
-  const needs = Object.entries(FIRST_GUESSES[call.type]?.needs?.(props, madeBy) ?? {});
+  const needs = Object.entries(DECLARATION_EXAMPLES[call.type]?.extraProps?.(props, findFactory) ?? {});
   // A platform that is applied to the app has the user's zones and storage classes.
   const hasPlatform =
     Construct.isConstruct(call.args[0]) && library.exported('Platform')._appliedTo(call.args[0]) !== undefined;
@@ -73,26 +81,26 @@ export function neededProps(library: Library, call: Invocation): [string, string
     (path === 'platform' && hasPlatform) || path.split('.').reduce((value, name) => value?.[name], props) !== undefined;
   return [
     ...needs.filter(([path]) => !isGiven(path)),
-    ...Object.entries(FIRST_GUESSES[call.type]?.replaces?.(props) ?? {}),
+    ...Object.entries(DECLARATION_EXAMPLES[call.type]?.correctedProps?.(props) ?? {}),
   ];
 }
 
 function declaredProps({ shapes }: Library, { type, shape, args }: Invocation): Record<string, any> {
-  const { position, struct } = propsParameter(shapes, shape)!;
-  return isLiteral(args[position]) ? corrected(shapes, type, struct, args[position]) : {};
+  const { position, struct } = findPropsParameter(shapes, shape)!;
+  return isObjectLiteral(args[position]) ? correctPropNames(shapes, type, struct, args[position]) : {};
 }
 
-function propLines(library: Library, call: Invocation): string[] {
-  const { struct } = propsParameter(library.shapes, call.shape)!;
+function propCodeLines(library: Library, call: Invocation): string[] {
+  const { struct } = findPropsParameter(library.shapes, call.shape)!;
   const props = neededProps(library, call).reduce(
-    (declared, [path, code]) => withValue(declared, path.split('.'), new Code(code)),
+    (declared, [path, code]) => withValueAtPath(declared, path.split('.'), new Code(code)),
     declaredProps(library, call),
   );
-  return entriesOf(library, struct, props, FIRST_GUESSES[call.type]?.examples);
+  return structEntriesCode(library, struct, props, DECLARATION_EXAMPLES[call.type]?.examples);
 }
 
 /** Returns the code of each prop that is required or given, or a comment if it can't be written. */
-function entriesOf(
+function structEntriesCode(
   library: Library,
   struct: string,
   props: Record<string, any>,
@@ -103,34 +111,35 @@ function entriesOf(
   const given = Object.keys(props).filter((prop) => Object.hasOwn(types, prop) && props[prop] !== undefined);
   return [...new Set([...given, ...required])].map((prop) => {
     const value = props[prop];
-    const typed = prop === 'command' ? commandCode(value, '') : '';
-    const code = typed || codeOf(library, types[prop], value);
+    const command = prop === 'command' ? commandCode(value, '') : '';
+    const code = command || valueCode(library, types[prop], value);
     if (code !== undefined) return `${prop}: ${code}`;
     const example = examples[prop] ?? library.exported(types[prop])?._code?.();
-    // Another construct, a map or a long text is right as it is, and no example may replace it.
-    const isRight = typeof value === 'object' ? value !== null : typeof value === types[prop];
-    if (isRight) return `/* ${prop}: yours */`;
+    // Another construct, a map or a long text is valid although it can't be written as code, so no example may replace it.
+    const isValid = typeof value === 'object' ? value !== null : typeof value === types[prop];
+    if (isValid) return `/* ${prop}: yours */`;
     return example === undefined ? `/* ${prop}: ... */` : `${prop}: ${example}`;
   });
 }
 
-function codeOf(library: Library, type: string, value: any): string | undefined {
+function valueCode(library: Library, type: string, value: any): string | undefined {
   const { shapes, origins } = library;
   if (value instanceof Code) return value.text;
-  if (type.endsWith('{}') || (typeof value === 'string' && value.length > LONGEST_TEXT)) return undefined;
+  if (type.endsWith('{}') || (typeof value === 'string' && value.length > MAX_TEXT_LENGTH)) return undefined;
   if (type.endsWith('[]') && Array.isArray(value)) {
-    const items = value.map((item) => codeOf(library, type.slice(0, -2), item));
+    const items = value.map((item) => valueCode(library, type.slice(0, -2), item));
     return items.includes(undefined) ? undefined : `[${items.join(', ')}]`;
   }
-  if (Object.hasOwn(shapes.structs, type) && isLiteral(value)) return objectCode(entriesOf(library, type, value));
+  if (Object.hasOwn(shapes.structs, type) && isObjectLiteral(value))
+    return objectCode(structEntriesCode(library, type, value));
   if (origins.has(value)) return callCode(library, origins.get(value)!);
-  const code = constantCode(library, type, value) ?? typedCode(type, value) ?? convertedCode(library, type, value);
+  const code = constantCode(library, type, value) ?? codeForType(type, value) ?? tryCoerceToCode(library, type, value);
   return code?.includes('...') && type !== 'string' ? undefined : code;
 }
 
-function convertedCode(library: Library, type: string, value: unknown): string | undefined {
+function tryCoerceToCode(library: Library, type: string, value: unknown): string | undefined {
   try {
-    return codeFrom(library, type, value);
+    return coerceToCode(library, type, value);
   } catch {
     return undefined; // a version that is too old, which the error explains
   }
@@ -144,12 +153,12 @@ function constantCode(library: Library, type: string, value: unknown): string | 
 
 function callCode(library: Library, call: Invocation): string | undefined {
   const types = Object.values(call.shape.takes ?? {});
-  const props = propsParameter(library.shapes, call.shape);
+  const props = findPropsParameter(library.shapes, call.shape);
   const count = Math.min(types.length, Math.max(call.args.length, call.shape.needs ?? 0));
   const args = types
     .slice(0, count)
-    .map((type, at) =>
-      at === props?.position ? objectCode(propLines(library, call)) : codeOf(library, type, call.args[at]),
+    .map((type, index) =>
+      index === props?.position ? objectCode(propCodeLines(library, call)) : valueCode(library, type, call.args[index]),
     );
   return args.includes(undefined) ? undefined : `${call.callee}(${args.join(', ')})`;
 }
@@ -160,11 +169,11 @@ function objectCode(entries: string[]): string {
   return entries.length === 0 ? '{}' : `{ ${[props.join(', '), ...comments].join(' ').trim()} }`;
 }
 
-function importsOf(code: string): string[] {
+function importStatements(code: string): string[] {
   const withoutTextsAndComments = code.replace(/'(\\.|[^'\\])*'|\/\*.*?\*\//g, '');
   const names = [...new Set(withoutTextsAndComments.match(/(?<![.\w])[A-Z]\w+/g))].sort();
   return ['cdk8s', 'cdk8s-data', 'cdk8s-plus-27'].flatMap((from) => {
-    const imported = names.filter((name) => (PACKAGES[name] ?? 'cdk8s-data') === from);
+    const imported = names.filter((name) => (PACKAGE_BY_IMPORT[name] ?? 'cdk8s-data') === from);
     return imported.length === 0 ? [] : [`import { ${imported.join(', ')} } from '${from}';`];
   });
 }

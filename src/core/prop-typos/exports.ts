@@ -17,16 +17,17 @@ export function definedPackage(): DefinedPackage | undefined {
  * Defines the exports of the package. Each is loaded when it is first read, and its classes check the names of the props
  * that programs give them. The library's own files import each other directly, so that their calls are not checked.
  */
-export function defineExports(exports: object, load: Record<string, () => unknown>, shapes: () => Shapes): void {
+export function defineExports(exports: object, loaders: Record<string, () => unknown>, shapes: () => Shapes): void {
   defined = { exports, shapes };
   let calls: CheckedCalls | undefined;
-  const exported = (name: string) => (Object.hasOwn(load, name) ? load[name]() : undefined);
-  for (const [name, loaded] of Object.entries(load)) {
+  const exported = (name: string) => (Object.hasOwn(loaders, name) ? loaders[name]() : undefined);
+  for (const [name, load] of Object.entries(loaders)) {
     let value: unknown;
     const get = () => {
       if (value === undefined) {
-        value = loaded();
-        if (typeof value === 'function') value = (calls ??= new CheckedCalls(shapes(), exported)).ofClass(name, value);
+        value = load();
+        if (typeof value === 'function')
+          value = (calls ??= new CheckedCalls(shapes(), exported)).wrapClass(name, value);
         if (Object.getOwnPropertyDescriptor(exports, name)?.get === get) {
           Object.defineProperty(exports, name, { configurable: true, enumerable: true, value }); // reading a value is faster
         }

@@ -1,5 +1,5 @@
 import { Code } from './code';
-import { millisIn } from '../props/typed-values';
+import { parseDurationMillis } from '../props/typed-values';
 
 /** A prop of this library with an example of its value. Its path begins at the struct that contains the other name. */
 interface FamiliarName {
@@ -9,14 +9,14 @@ interface FamiliarName {
   convert?(value: any): Record<string, unknown>;
 }
 
-/** The resources of Kubernetes have the amounts inside of the bounds, and those of cdk8s-plus the other way round. */
-function bound(name: string): FamiliarName {
+/** Maps `limits` or `requests` to cdk8s-plus. Kubernetes has `limits.memory`, and cdk8s-plus has `memory.limit`. */
+function resourceBound(name: string): FamiliarName {
   const convert = (amounts: any) => ({ [`memory.${name}`]: amounts?.memory, [`cpu.${name}`]: amounts?.cpu });
   return { prop: `memory.${name}`, example: 'Size.gibibytes(8)', convert };
 }
 
-function retention(value: any): Record<string, unknown> {
-  const millis = typeof value === 'number' ? value : (value?.toMilliseconds?.() ?? millisIn(String(value)));
+function convertRetention(value: any): Record<string, unknown> {
+  const millis = typeof value === 'number' ? value : (value?.toMilliseconds?.() ?? parseDurationMillis(String(value)));
   return { config: millis === undefined ? undefined : new Code(`{ 'retention.ms': '${millis}' }`) };
 }
 
@@ -39,8 +39,8 @@ const SPARK = {
 /** Names that users know from Kubernetes, Helm charts and other tools, by the struct in which users write them. */
 export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, FamiliarName>>>> = {
   ContainerResources: {
-    limits: bound('limit'),
-    requests: bound('request'),
+    limits: resourceBound('limit'),
+    requests: resourceBound('request'),
   },
   PodPlan: {
     env: { prop: 'environment', example: "{ TZ: 'UTC' }" },
@@ -57,7 +57,7 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
   },
   KafkaTopicOptions: {
     replicas: { prop: 'replicationFactor', example: '3' },
-    retention: { prop: 'config', example: "{ 'retention.ms': '604800000' }", convert: retention },
+    retention: { prop: 'config', example: "{ 'retention.ms': '604800000' }", convert: convertRetention },
     replication: { prop: 'replicationFactor', example: '3' },
   },
   BatchJobProps: JOB,
@@ -91,7 +91,7 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
 /**
  * Returns the prop that replaces a name from another tool. The settings of a topic are keys of `config`: `retentionMs` is `retention.ms`.
  */
-export function familiarName(struct: string, name: string, value: unknown): FamiliarName | undefined {
+export function findFamiliarName(struct: string, name: string, value: unknown): FamiliarName | undefined {
   const names = FAMILIAR_NAMES[struct] ?? {};
   if (Object.hasOwn(names, name)) return names[name];
   if (struct !== 'KafkaTopicOptions' || !/[a-z][A-Z]/.test(name) || typeof value === 'object') return undefined;

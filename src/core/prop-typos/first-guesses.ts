@@ -4,21 +4,21 @@ export type PropsCode = Readonly<Record<string, string>>;
 type Props = Record<string, any>;
 
 /** The class and the options of the factory that made the value of a prop. */
-export interface Made {
+export interface FactoryResult {
   readonly type: string;
   readonly options: Props;
 }
 
 /** The values with which an error completes a declaration, so that it synthesizes. A version class suggests its own value. */
-interface FirstGuess {
+interface DeclarationExample {
   /** Examples for the required props of the class's constructor and factories. */
   readonly examples: PropsCode;
   /** The construct that takes the result of the class's factories, and its prop. */
   readonly usedBy?: { readonly construct: string; readonly prop: string };
   /** Returns the optional props without which the rules or the engine would refuse the user's props. */
-  needs?(props: Props, madeBy: (prop: string) => Made | undefined): PropsCode;
+  extraProps?(props: Props, findFactory: (prop: string) => FactoryResult | undefined): PropsCode;
   /** Returns the props whose values the system refuses, with the nearest valid ones. */
-  replaces?(props: Props): PropsCode;
+  correctedProps?(props: Props): PropsCode;
 }
 
 const STORAGE = 'DataStorage.persistent(Size.gibibytes(10))';
@@ -34,7 +34,7 @@ const FRAMEWORK = { construct: 'TrainingJob', prop: 'framework' };
 const SPARK = `SparkApplication.python({ version: SparkVersion.V4_3_0, image: ${IMAGE}, file: 'local:///app/main.py' })`;
 
 /** Returns the optional props without which `existing()` of a cluster would refuse the user's props. */
-export function existingNeeds({ plaintext, admin }: Props): PropsCode {
+export function existingClusterExtraProps({ plaintext, admin }: Props): PropsCode {
   return {
     ...(!plaintext && { ca: 'ServerCa.publicRoots()' }),
     ...(admin === undefined && { login: "{ secret: Secret.fromSecretName(chart, 'login', 'login') }" }),
@@ -42,23 +42,23 @@ export function existingNeeds({ plaintext, admin }: Props): PropsCode {
 }
 
 /** Fewer than three members have no majority after a failure. */
-function clusterNeeds({ replicas = 3 }: Props): PropsCode {
+function clusterExtraProps({ replicas = 3 }: Props): PropsCode {
   if (Number(replicas) === 1) return NO_FAILURE;
   return Number(replicas) === 2 ? { ...NO_FAILURE, 'guarantees.servesDuringMaintenance': 'false' } : {};
 }
 
-function cassandraNeeds(props: Props): PropsCode {
-  return { ...clusterNeeds(props), ...(Number(props.replicas) === 2 && { replicationFactor: '2' }) };
+function cassandraExtraProps(props: Props): PropsCode {
+  return { ...clusterExtraProps(props), ...(Number(props.replicas) === 2 && { replicationFactor: '2' }) };
 }
 
-function valkeyReplaces({ replicas }: Props): PropsCode {
+function valkeyCorrectedProps({ replicas }: Props): PropsCode {
   return replicas > 0 && replicas % 2 === 0
     ? { replicas: `${Number(replicas) + 1} /* Sentinel needs an odd number */` }
     : {};
 }
 
-function streamNeeds(_: Props, madeBy: (prop: string) => Made | undefined): PropsCode {
-  switch (madeBy('application')?.type) {
+function streamExtraProps(_: Props, findFactory: (prop: string) => FactoryResult | undefined): PropsCode {
+  switch (findFactory('application')?.type) {
     case 'KafkaStreamsApplication':
       return {}; // its state is in topics
     case 'SparkApplication':
@@ -68,7 +68,7 @@ function streamNeeds(_: Props, madeBy: (prop: string) => Made | undefined): Prop
   }
 }
 
-function postgresNeeds({ replicas = 1 }: Props): PropsCode {
+function postgresExtraProps({ replicas = 1 }: Props): PropsCode {
   if (!(Number(replicas) > 1)) return NO_FAILURE;
   return {
     operator: "CloudNativePg.existing({ version: '1.30.2' })",
@@ -77,11 +77,11 @@ function postgresNeeds({ replicas = 1 }: Props): PropsCode {
   };
 }
 
-function trainingNeeds(
+function trainingExtraProps(
   { accelerators, args, framework, operator, controller }: Props,
-  madeBy: (prop: string) => Made | undefined,
+  findFactory: (prop: string) => FactoryResult | undefined,
 ): PropsCode {
-  const { nodes, workers, parameterServers = 0 } = madeBy('framework')?.options ?? {};
+  const { nodes, workers, parameterServers = 0 } = findFactory('framework')?.options ?? {};
   const isGang = Number(nodes ?? workers ?? 1) + Number(parameterServers) > 1;
   const isSmall = accelerators === undefined && framework === undefined;
   return {
@@ -98,34 +98,34 @@ function trainingNeeds(
   };
 }
 
-/** By class. All constructs in it need a chart with a namespace. */
-export const FIRST_GUESSES: Readonly<Record<string, FirstGuess>> = {
-  CassandraCluster: { examples: CLUSTER, needs: cassandraNeeds },
-  KafkaCluster: { examples: CLUSTER, needs: clusterNeeds },
-  PostgresCluster: { examples: { ...CLUSTER, replicas: '1' }, needs: postgresNeeds },
+/** The examples by class name. All constructs in this table need a chart with a namespace. */
+export const DECLARATION_EXAMPLES: Readonly<Record<string, DeclarationExample>> = {
+  CassandraCluster: { examples: CLUSTER, extraProps: cassandraExtraProps },
+  KafkaCluster: { examples: CLUSTER, extraProps: clusterExtraProps },
+  PostgresCluster: { examples: { ...CLUSTER, replicas: '1' }, extraProps: postgresExtraProps },
   ValkeyCluster: {
     examples: CLUSTER,
-    needs: (props) => (Number(props.replicas) === 1 ? NO_FAILURE : {}),
-    replaces: valkeyReplaces,
+    extraProps: (props) => (Number(props.replicas) === 1 ? NO_FAILURE : {}),
+    correctedProps: valkeyCorrectedProps,
   },
   DataCluster: {
     examples: { ...CLUSTER, engine: 'DataEngine.kafka({ version: KafkaVersion.V4_3_1 })' },
-    needs: clusterNeeds,
+    extraProps: clusterExtraProps,
   },
   StreamProcessor: {
     examples: {
       application: `FlinkApplication.jar({ version: FlinkVersion.V2_3_0, image: ${IMAGE}, jar: 'local:///opt/flink/usrlib/job.jar' })`,
       parallelism: '1',
     },
-    needs: streamNeeds,
+    extraProps: streamExtraProps,
   },
   BatchJob: {
     examples: { application: SPARK, executors: '2' },
-    needs: ({ schedule }): PropsCode => (schedule === undefined ? { run: "'r1'" } : {}),
+    extraProps: ({ schedule }): PropsCode => (schedule === undefined ? { run: "'r1'" } : {}),
   },
   TrainingJob: {
     examples: { run: "'r1'", image: IMAGE, command: TRAINER },
-    needs: trainingNeeds,
+    extraProps: trainingExtraProps,
   },
   FlinkApplication: {
     examples: {

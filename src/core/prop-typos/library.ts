@@ -10,7 +10,7 @@ export interface Invocation {
   readonly args: readonly unknown[];
 }
 
-/** The package as the checks of calls see it. */
+/** The types and exports of the package, against which calls are checked. */
 export interface Library {
   readonly shapes: Shapes;
   /** The call of a factory that made an object, with which a message can write the object as code. */
@@ -20,7 +20,7 @@ export interface Library {
 }
 
 /** Returns the parameter with the props or options of a call, which is its last one. */
-export function propsParameter(
+export function findPropsParameter(
   shapes: Shapes,
   { takes = {} }: CallShape,
 ): { readonly position: number; readonly struct: string } | undefined {

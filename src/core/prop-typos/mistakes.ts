@@ -1,11 +1,11 @@
-import { Code, isLiteral } from './code';
-import { chartOf, neededProps, wholeDeclaration } from './declaration';
-import { FIRST_GUESSES } from './first-guesses';
-import { Invocation, Library, propsParameter } from './library';
-import { corrected, withValue } from './unknown-names';
-import { WrongValue, wrongValues } from './wrong-values';
-import { complaintOf, message, Problem } from '../guarantees/message';
-import { chartNamespace, missingNamespace } from '../props/construct';
+import { Code, isObjectLiteral } from './code';
+import { findChartOfScope, neededProps, suggestDeclaration } from './declaration';
+import { DECLARATION_EXAMPLES } from './first-guesses';
+import { Invocation, Library, findPropsParameter } from './library';
+import { correctPropNames, withValueAtPath } from './unknown-names';
+import { WrongValue, validateArgumentTypes } from './wrong-values';
+import { findErrorParts, formatMessage, Problem } from '../guarantees/message';
+import { chartNamespace, missingNamespaceError } from '../props/construct';
 
 /** A call with which a program declares something. */
 export interface Call extends Invocation {
@@ -21,37 +21,39 @@ export interface Call extends Invocation {
  * Returns one error with all mistakes of a call, so that a program needs no run for each. `misnamed` are its misspelled props, and `thrown` is the error
  * of the call, which is returned if there is nothing to add.
  */
-export function allMistakes(library: Library, call: Call, misnamed: Problem[], thrown?: unknown): unknown {
-  const wrong = wrongArguments(library, call);
+export function errorWithAllMistakes(library: Library, call: Call, misnamed: Problem[], thrown?: unknown): unknown {
+  const wrong = validateArguments(library, call);
   const missing = wrong.filter(({ isMissing }) => isMissing);
   const mistyped = wrong.filter(({ isMissing }) => !isMissing);
-  const isDeclaration = call.method === undefined && Object.hasOwn(FIRST_GUESSES, call.type);
-  const chart = isDeclaration ? chartOf(call.args[0]) : undefined;
-  const namespace = chart && chartNamespace(chart) === undefined ? [missingNamespace(call.path, chart)] : [];
+  const isDeclaration = call.method === undefined && Object.hasOwn(DECLARATION_EXAMPLES, call.type);
+  const chart = isDeclaration ? findChartOfScope(call.args[0]) : undefined;
+  const namespace = chart && chartNamespace(chart) === undefined ? [missingNamespaceError(call.path, chart)] : [];
   const hinted = withHintedValue(library, call, thrown);
   const count = misnamed.length + wrong.length + namespace.length;
   const needsMore =
-    isDeclaration && (FIRST_GUESSES[call.type].usedBy !== undefined || neededProps(library, hinted).length > 0);
+    isDeclaration && (DECLARATION_EXAMPLES[call.type].usedBy !== undefined || neededProps(library, hinted).length > 0);
   if (count === 0 && !(needsMore && hinted !== call)) return thrown;
 
   const isSingle = count === 1 && missing.length + namespace.length === 0 && !needsMore;
-  const declaration = isSingle || !isDeclaration ? undefined : wholeDeclaration(library, hinted);
-  const reported = complaintOf(thrown)?.what;
+  const declaration = isSingle || !isDeclaration ? undefined : suggestDeclaration(library, hinted);
+  const reported = findErrorParts(thrown)?.what;
   const isReported = ({ what }: { what: string }) => `.${what}`.endsWith(`.${reported}`);
-  // The call's own message knows more than the types, unless they give a hint with the user's value.
-  const ownIsBetter = mistyped.some((value) => isReported(value) && !value.keepsValue);
-  const isListed = !ownIsBetter && [...wrong, ...namespace].some(isReported);
-  const isOwnListed = thrown !== undefined && !isListed && !(thrown instanceof TypeError && wrong.length > 0);
-  const inCall = (value: WrongValue) => ({ ...value, path: call.path, what: inMethod(call, value.what) });
+  // The call's own error is more specific than the type check, unless that gives a hint with the user's value.
+  const prefersThrownError = mistyped.some((value) => isReported(value) && !value.keepsValue);
+  const isListed = !prefersThrownError && [...wrong, ...namespace].some(isReported);
+  const includesThrownError = thrown !== undefined && !isListed && !(thrown instanceof TypeError && wrong.length > 0);
+  const withCallPath = (value: WrongValue) => ({ ...value, path: call.path, what: prefixWithMethod(call, value.what) });
   const lines = [
-    ...misnamed.map(message),
-    ...(declaration === undefined ? missing.map(inCall) : missingTogether(call, missing)).map(message),
+    ...misnamed.map(formatMessage),
+    ...(declaration === undefined ? missing.map(withCallPath) : summarizeMissingProps(call, missing)).map(
+      formatMessage,
+    ),
     ...mistyped
-      .filter((value) => !(ownIsBetter && isReported(value)))
-      .map(inCall)
-      .map(message),
-    ...(isOwnListed ? [(thrown as Error).message] : []),
-    ...namespace.map(message),
+      .filter((value) => !(prefersThrownError && isReported(value)))
+      .map(withCallPath)
+      .map(formatMessage),
+    ...(includesThrownError ? [(thrown as Error).message] : []),
+    ...namespace.map(formatMessage),
   ];
   return new Error(withDeclaration(lines.join('\n'), declaration));
 }
@@ -64,11 +66,11 @@ export function withDeclaration(text: string, declaration?: string): string {
 }
 
 /** Returns a prop for messages, with the method that takes it. */
-export function inMethod({ method }: Call, what: string): string {
+export function prefixWithMethod({ method }: Call, what: string): string {
   return method === undefined ? what : `${method}: ${what}`;
 }
 
-function missingTogether({ path }: Call, missing: WrongValue[]): Problem[] {
+function summarizeMissingProps({ path }: Call, missing: WrongValue[]): Problem[] {
   if (missing.length === 0) return [];
   const what = missing.map((value) => value.what).join(', ');
   return [
@@ -78,29 +80,29 @@ function missingTogether({ path }: Call, missing: WrongValue[]): Problem[] {
   ];
 }
 
-/** Also looks into the calls that made an application, because an application is checked when its construct plans it. */
-function wrongArguments(library: Library, call: Invocation): WrongValue[] {
-  const props = propsParameter(library.shapes, call.shape);
+/** Returns the mistyped and missing values of a call. Also looks into the calls that made an application, because an application is checked when its construct plans it. */
+function validateArguments(library: Library, call: Invocation): WrongValue[] {
+  const props = findPropsParameter(library.shapes, call.shape);
   const args = [...call.args];
-  const given = props && (args[props.position] ?? (FIRST_GUESSES[call.type] && {}));
-  if (!props || !isLiteral(given)) return wrongValues(library, call);
-  args[props.position] = corrected(library.shapes, call.type, props.struct, given);
+  const given = props && (args[props.position] ?? (DECLARATION_EXAMPLES[call.type] && {}));
+  if (!props || !isObjectLiteral(given)) return validateArgumentTypes(library, call);
+  args[props.position] = correctPropNames(library.shapes, call.type, props.struct, given);
   const nested = Object.entries(args[props.position] as object).flatMap(([prop, value]) => {
     const origin = library.origins.get(value);
-    if (origin === undefined || !FIRST_GUESSES[origin.type]) return [];
-    return wrongArguments(library, origin).map((wrong) => ({ ...wrong, what: `${prop}.${wrong.what}` }));
+    if (origin === undefined || !DECLARATION_EXAMPLES[origin.type]) return [];
+    return validateArguments(library, origin).map((wrong) => ({ ...wrong, what: `${prop}.${wrong.what}` }));
   });
-  return [...wrongValues(library, { ...call, args }), ...nested];
+  return [...validateArgumentTypes(library, { ...call, args }), ...nested];
 }
 
 /** Returns the call with the text that its own error suggests for a prop, such as the address of a jar for its path. */
 function withHintedValue(library: Library, call: Call, thrown: unknown): Call {
-  const { what, change = '' } = complaintOf(thrown) ?? {};
+  const { what, change = '' } = findErrorParts(thrown) ?? {};
   const [, prop, code] = /write (\w+): ('[^']*'|\d+|\['.*'\])$/.exec(change) ?? [];
-  const props = propsParameter(library.shapes, call.shape);
+  const props = findPropsParameter(library.shapes, call.shape);
   const given = props && call.args[props.position];
-  if (prop === undefined || prop !== what || !isLiteral(given) || !(prop in given)) return call;
+  if (prop === undefined || prop !== what || !isObjectLiteral(given) || !(prop in given)) return call;
   const args = [...call.args];
-  args[props!.position] = withValue(given, [prop], /^\d/.test(code) ? Number(code) : new Code(code));
+  args[props!.position] = withValueAtPath(given, [prop], /^\d/.test(code) ? Number(code) : new Code(code));
   return { ...call, args };
 }

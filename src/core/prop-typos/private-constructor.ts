@@ -1,25 +1,27 @@
 import { Construct } from 'constructs';
-import { isLiteral } from './code';
-import { inConstruct, wholeDeclaration } from './declaration';
-import { FIRST_GUESSES } from './first-guesses';
-import { Library, propsParameter } from './library';
+import { isObjectLiteral } from './code';
+import { enclosingConstructCall, suggestDeclaration } from './declaration';
+import { DECLARATION_EXAMPLES } from './first-guesses';
+import { Library, findPropsParameter } from './library';
 import { Call, withDeclaration } from './mistakes';
-import { message } from '../guarantees/message';
+import { formatMessage } from '../guarantees/message';
 
 /** Returns the message for a call of a private constructor, which only programs without type checks can make. */
 export function privateConstructorMessage(library: Library, call: Call): string {
   const { path, type, args } = call;
-  const usedBy = FIRST_GUESSES[type]?.usedBy;
+  const usedBy = DECLARATION_EXAMPLES[type]?.usedBy;
   const problem = Construct.isConstruct(args[0])
     ? `${type} is not a construct and its constructor is private, so this call creates no Kubernetes objects`
     : 'this constructor is private, and a later release may change it';
-  const ways = waysToMake(library, type).join(' or ');
-  const change = usedBy ? `write new ${usedBy.construct}() with ${usedBy.prop}: ${ways}` : `use ${ways}`;
-  const text = message({ path, what: `new ${type}`, problem, change });
-  return withDeclaration(text, usedBy && declarationFor(library, call));
+  const alternatives = constructorAlternatives(library, type).join(' or ');
+  const change = usedBy
+    ? `write new ${usedBy.construct}() with ${usedBy.prop}: ${alternatives}`
+    : `use ${alternatives}`;
+  const text = formatMessage({ path, what: `new ${type}`, problem, change });
+  return withDeclaration(text, usedBy && suggestFactoryDeclaration(library, call));
 }
 
-function waysToMake({ shapes, exported }: Library, type: string): string[] {
+function constructorAlternatives({ shapes, exported }: Library, type: string): string[] {
   const factories = Object.keys(shapes.types[type].statics).map((factory) => `${type}.${factory}()`);
   if (factories.length > 0) return factories;
   // The classes that implement an interface have its methods too.
@@ -36,16 +38,16 @@ function waysToMake({ shapes, exported }: Library, type: string): string[] {
 }
 
 /** Divides the user's props between the factory that has most of them and the construct that takes its result. */
-function declarationFor(library: Library, { type, args }: Call): string | undefined {
+function suggestFactoryDeclaration(library: Library, { type, args }: Call): string | undefined {
   const { shapes } = library;
-  const [scope, id, typed] = Construct.isConstruct(args[0]) ? args : [undefined, undefined, args[0]];
-  const props = isLiteral(typed) ? Object.entries(typed) : [];
+  const [scope, id, givenProps] = Construct.isConstruct(args[0]) ? args : [undefined, undefined, args[0]];
+  const props = isObjectLiteral(givenProps) ? Object.entries(givenProps) : [];
   const choices = Object.entries(shapes.types[type].statics).map(([factory, shape]) => {
-    const options = shapes.structs[propsParameter(shapes, shape)!.struct];
+    const options = shapes.structs[findPropsParameter(shapes, shape)!.struct];
     return { factory, shape, own: props.filter(([prop]) => Object.hasOwn(options, prop)) };
   });
   const { factory, shape, own } = choices.reduce((best, each) => (each.own.length > best.own.length ? each : best));
   const others = Object.fromEntries(props.filter((entry) => !own.includes(entry)));
-  const made = { type, callee: `${type}.${factory}`, shape, args: [Object.fromEntries(own)] };
-  return wholeDeclaration(library, inConstruct(library, made, [scope, id, others]));
+  const factoryCall = { type, callee: `${type}.${factory}`, shape, args: [Object.fromEntries(own)] };
+  return suggestDeclaration(library, enclosingConstructCall(library, factoryCall, [scope, id, others]));
 }

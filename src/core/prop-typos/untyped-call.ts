@@ -1,6 +1,6 @@
-import { isLiteral, plain } from './code';
+import { isObjectLiteral, normalizeName } from './code';
 import { definedPackage } from './exports';
-import { propsParameter } from './library';
+import { findPropsParameter } from './library';
 import { Shapes } from './shapes';
 
 /**
@@ -20,7 +20,7 @@ export class UntypedCall {
     const shapes = defined.shapes();
     const { constructs, statics } = shapes.types[className];
     const shape = factory === undefined ? constructs : statics[factory];
-    const parameter = shape && propsParameter(shapes, shape);
+    const parameter = shape && findPropsParameter(shapes, shape);
     if (parameter?.position !== args.length) return undefined;
 
     const called = defined.exports[className];
@@ -42,10 +42,10 @@ function withDeclaredNames(shapes: Shapes, type: string, value: unknown): unknow
   if (type.endsWith('[]') && Array.isArray(value)) {
     return value.map((item) => withDeclaredNames(shapes, type.slice(0, -2), item));
   }
-  if (!Object.hasOwn(shapes.structs, type) || !isLiteral(value)) return value;
+  if (!Object.hasOwn(shapes.structs, type) || !isObjectLiteral(value)) return value;
   const types = shapes.structs[type];
   const entries = Object.entries(value).map(([name, inner]) => {
-    const declared = Object.keys(types).find((each) => plain(each) === plain(name));
+    const declared = Object.keys(types).find((each) => normalizeName(each) === normalizeName(name));
     if (declared === undefined) return [name.replace(/_([a-z])/g, (_, letter) => letter.toUpperCase()), inner];
     return [declared, withDeclaredNames(shapes, types[declared], inner)];
   });

@@ -1,9 +1,9 @@
-import { brief, Code, codeFrom, described, exampleOf, isLiteral } from './code';
+import { formatAbbreviated, Code, coerceToCode, formatWithType, exampleCode, isObjectLiteral } from './code';
 import { Invocation, Library } from './library';
 import { Shapes } from './shapes';
-import { Complaint, complaintOf } from '../guarantees/message';
+import { InvalidValue, findErrorParts } from '../guarantees/message';
 import { commandCode } from '../props/typed-values';
-import { written } from '../props/values';
+import { formatPropCode } from '../props/values';
 
 /** A value in a call that has a different type than declared, or a required value that is missing. */
 export interface WrongValue {
@@ -20,80 +20,84 @@ export interface WrongValue {
   readonly keepsValue: boolean;
 }
 
-interface Found {
+interface TypedValue {
   readonly at: readonly string[];
   readonly type: string;
   readonly value: unknown;
 }
 
 const PRIMITIVES = ['string', 'number', 'boolean'];
-const MOST_PROPS = 8;
+const MAX_LISTED_PROPS = 8;
 
 /** Compares the arguments of a call with the declared types, at any depth. */
-export function wrongValues(library: Library, { shape, args, callee }: Invocation): WrongValue[] {
+export function validateArgumentTypes(library: Library, { shape, args, callee }: Invocation): WrongValue[] {
   const { shapes } = library;
   const { takes = {}, needs = 0 } = shape;
   return Object.entries(takes).flatMap(([parameter, type], position) => {
     const value = args[position];
     if (value === undefined && position >= needs) return [];
-    return visit(shapes, { at: [], type, value }).map((found) => {
-      const before = args.slice(0, position).map((arg) => (typeof arg === 'object' ? '...' : brief(arg)));
-      const isArgument = found.at.length === 0;
-      const isGiven = found.value !== undefined && found.value !== null;
-      const write = (code: string) =>
-        isArgument ? `write ${callee}(${[...before, code].join(', ')})` : `write ${written(found.at.join('.'), code)}`;
+    return findTypeMismatches(shapes, { at: [], type, value }).map((mismatch) => {
+      const before = args.slice(0, position).map((arg) => (typeof arg === 'object' ? '...' : formatAbbreviated(arg)));
+      const isArgument = mismatch.at.length === 0;
+      const isGiven = mismatch.value !== undefined && mismatch.value !== null;
+      const formatHint = (code: string) =>
+        isArgument
+          ? `write ${callee}(${[...before, code].join(', ')})`
+          : `write ${formatPropCode(mismatch.at.join('.'), code)}`;
       return {
-        what: isArgument ? parameter : found.at.join('.'),
-        got: described(found.value),
-        ...fixOf(library, found, write),
-        ignored: isGiven && !isPrimitive(shapes, found.type) && !found.type.endsWith('[]'),
-        isMissing: found.value === undefined && !isArgument,
+        what: isArgument ? parameter : mismatch.at.join('.'),
+        got: formatWithType(mismatch.value),
+        ...suggestFix(library, mismatch, formatHint),
+        ignored: isGiven && !isPrimitive(shapes, mismatch.type) && !mismatch.type.endsWith('[]'),
+        isMissing: mismatch.value === undefined && !isArgument,
       };
     });
   });
 }
 
-function fixOf(
+function suggestFix(
   library: Library,
-  { at, type, value }: Found,
-  write: (code: string) => string,
+  { at, type, value }: TypedValue,
+  formatHint: (code: string) => string,
 ): Pick<WrongValue, 'expected' | 'change' | 'keepsValue'> {
-  const expected = inWords(library.shapes, type);
+  const expected = describeType(library.shapes, type);
   try {
-    const code = (at.at(-1) === 'command' && commandCode(value, '')) || codeFrom(library, type, value);
-    return { expected, change: write(code ?? exampleOf(library, type)), keepsValue: code !== undefined };
+    const code = (at.at(-1) === 'command' && commandCode(value, '')) || coerceToCode(library, type, value);
+    return { expected, change: formatHint(code ?? exampleCode(library, type)), keepsValue: code !== undefined };
   } catch (error) {
-    const tooOld = complaintOf(error) as Complaint | undefined;
+    const tooOld = findErrorParts(error) as InvalidValue | undefined;
     if (tooOld === undefined) throw error;
     return { expected: tooOld.expected, change: tooOld.change, keepsValue: true };
   }
 }
 
-function visit(shapes: Shapes, found: Found): Found[] {
-  const { at, type, value } = found;
+function findTypeMismatches(shapes: Shapes, candidate: TypedValue): TypedValue[] {
+  const { at, type, value } = candidate;
   if (type === 'any' || value instanceof Code) return [];
-  if (value === undefined || value === null) return [found];
+  if (value === undefined || value === null) return [candidate];
   if (type.endsWith('[]')) {
     const item = type.slice(0, -2);
-    if (!Array.isArray(value)) return [found];
+    if (!Array.isArray(value)) return [candidate];
     if (isPrimitive(shapes, item)) {
-      return value.some((each) => visit(shapes, { at, type: item, value: each }).length > 0) ? [found] : [];
+      return value.some((each) => findTypeMismatches(shapes, { at, type: item, value: each }).length > 0)
+        ? [candidate]
+        : [];
     }
     return value.flatMap((each, i) =>
-      visit(shapes, { at: [...at.slice(0, -1), `${at.at(-1) ?? ''}[${i}]`], type: item, value: each }),
+      findTypeMismatches(shapes, { at: [...at.slice(0, -1), `${at.at(-1) ?? ''}[${i}]`], type: item, value: each }),
     );
   }
-  if (type.endsWith('{}')) return typeof value === 'object' && !Array.isArray(value) ? [] : [found];
-  if (!Object.hasOwn(shapes.structs, type)) return isOfType(shapes, type, value) ? [] : [found];
+  if (type.endsWith('{}')) return typeof value === 'object' && !Array.isArray(value) ? [] : [candidate];
+  if (!Object.hasOwn(shapes.structs, type)) return isOfType(shapes, type, value) ? [] : [candidate];
 
   const props = shapes.structs[type];
-  if (!isLiteral(value)) {
-    return typeof value === 'object' && Object.keys(props).some((prop) => prop in value) ? [] : [found];
+  if (!isObjectLiteral(value)) {
+    return typeof value === 'object' && Object.keys(props).some((prop) => prop in value) ? [] : [candidate];
   }
   return Object.keys(props).flatMap((prop) => {
     const { value: given, get } = Object.getOwnPropertyDescriptor(value, prop) ?? {};
     if (get !== undefined || (given === undefined && !shapes.required[type].includes(prop))) return [];
-    return visit(shapes, { at: [...at, prop], type: props[prop], value: given });
+    return findTypeMismatches(shapes, { at: [...at, prop], type: props[prop], value: given });
   });
 }
 
@@ -111,11 +115,11 @@ function isOfType(shapes: Shapes, type: string, value: unknown): boolean {
   return typeof value === 'object' || (typeof value === 'function' && /^I[A-Z]/.test(type));
 }
 
-function inWords(shapes: Shapes, type: string): string {
+function describeType(shapes: Shapes, type: string): string {
   if (type.endsWith('[]')) return `a list of type ${type}`;
   if (type.endsWith('{}')) return 'an object with a value for each key';
   if (!Object.hasOwn(shapes.structs, type)) return PRIMITIVES.includes(type) ? `a ${type}` : `a value of type ${type}`;
   const props = Object.keys(shapes.structs[type]);
-  const more = props.length > MOST_PROPS ? ', ...' : '';
-  return `an object with the ${props.length === 1 ? 'prop' : 'props'} ${props.slice(0, MOST_PROPS).join(', ')}${more}`;
+  const more = props.length > MAX_LISTED_PROPS ? ', ...' : '';
+  return `an object with the ${props.length === 1 ? 'prop' : 'props'} ${props.slice(0, MAX_LISTED_PROPS).join(', ')}${more}`;
 }

@@ -1,19 +1,19 @@
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { IConstruct } from 'constructs';
-import { shown } from './values';
+import { formatValue } from './values';
 import { refuse } from '../guarantees/message';
 
 /**
  * Checks that a construct is a cdk8s-plus network policy peer of any version. Each version is a separate package with its own classes, so the
  * function checks a member and not the type.
  */
-export function peerOf(path: string, what: string, value: IConstruct): INetworkPolicyPeer {
+export function checkNetworkPolicyPeer(path: string, what: string, value: IConstruct): INetworkPolicyPeer {
   const isObject = typeof value === 'object' && value !== null;
   if (isObject && 'toNetworkPolicyPeerConfig' in value) return value as INetworkPolicyPeer;
   return refuse({
     path,
     what,
-    got: isObject && value.node ? `the ${value.constructor.name} ${value.node.path}` : shown(value),
+    got: isObject && value.node ? `the ${value.constructor.name} ${value.node.path}` : formatValue(value),
     expected: 'a network policy peer of cdk8s-plus',
     change: "write Namespaces.select(chart, 'finance', { names: ['finance'] })",
   });

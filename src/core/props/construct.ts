@@ -1,8 +1,8 @@
 import { basename } from 'path';
 import { App, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
-import { required } from './values';
-import { Complaint, refuse } from '../guarantees/message';
+import { checkInstance } from './values';
+import { InvalidValue, refuse } from '../guarantees/message';
 import { Risk } from '../guarantees/risk';
 import { AcceptedRiskPlan } from '../plan';
 import { isNamespaceName } from './namespace';
@@ -19,13 +19,13 @@ export function chartNamespace(chart: Chart): string | undefined {
 }
 
 /** Returns the namespace of the construct's chart. @throws if it has none */
-export function namespaceOf(construct: Construct): string {
+export function requireChartNamespace(construct: Construct): string {
   const chart = Chart.of(construct);
-  return chartNamespace(chart) ?? refuse(missingNamespace(construct.node.path, chart));
+  return chartNamespace(chart) ?? refuse(missingNamespaceError(construct.node.path, chart));
 }
 
 /** Returns the error of a construct whose chart has no namespace. */
-export function missingNamespace(path: string, { node: { id } }: Chart): Complaint {
+export function missingNamespaceError(path: string, { node: { id } }: Chart): InvalidValue {
   return {
     path,
     what: 'namespace',
@@ -41,10 +41,10 @@ export function namespaceExample(chartId: string): string {
 }
 
 /** Returns the accepted risks as plain data. */
-export function acceptedRisks(path: string, risks: Risk[] = []): AcceptedRiskPlan[] {
+export function resolveAcceptedRisks(path: string, risks: Risk[] = []): AcceptedRiskPlan[] {
   const example = "Risk.accept(Rule.STORAGE_DURABLE, 'rebuilt from the log in 5 minutes')";
   return risks.map((risk) => {
-    const { rule, reason, settings } = required(path, 'acceptedRisks', risk, 'reason', example);
-    return { rule: required(path, 'acceptedRisks', rule, 'id', example).id, reason, settings };
+    const { rule, reason, settings } = checkInstance(path, 'acceptedRisks', risk, 'reason', example);
+    return { rule: checkInstance(path, 'acceptedRisks', rule, 'id', example).id, reason, settings };
   });
 }

@@ -46,55 +46,61 @@ const MACROS = new Map([
 ]);
 
 /** The units of Go's durations. */
-const SECONDS: Readonly<Record<string, number>> = { h: 3600, m: 60, s: 1, ms: 1e-3, us: 1e-6, µs: 1e-6, ns: 1e-9 };
-const AMOUNT = /(\d+\.?\d*|\.\d+)(h|ms|m|s|us|µs|ns)/g;
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = {
+  h: 3600,
+  m: 60,
+  s: 1,
+  ms: 1e-3,
+  us: 1e-6,
+  µs: 1e-6,
+  ns: 1e-9,
+};
+const DURATION_PART = /(\d+\.?\d*|\.\d+)(h|ms|m|s|us|µs|ns)/g;
 
 /** Returns the schedule with single spaces. */
-export function tidyCron(schedule: string): string {
+export function normalizeCronSpaces(schedule: string): string {
   return schedule.trim().replace(/\s+/g, ' ');
 }
 
 /** Reads a schedule. Returns undefined if a CronJob would refuse it. */
 export function parseCron(schedule: string): CalendarCron | IntervalCron | undefined {
-  const fields = fieldsOf(schedule);
+  const fields = splitCronFields(schedule);
   if (fields[0] === '@every') return fields.length === 2 ? parseInterval(fields[1]) : undefined;
   if (fields.length !== FIELDS.length) return undefined;
-  const [minutes, hours, days, months, weekdays] = fields.map((field, at) => parseField(field, FIELDS[at]));
+  const [minutes, hours, days, months, weekdays] = fields.map((field, index) => parseField(field, FIELDS[index]));
   if (!minutes || !hours || !days || !months || !weekdays) return undefined;
   return { minutes, hours, days, months, weekdays, eitherDay: restrictsBothDays(fields) };
 }
 
 /** Whether a schedule counts from the previous start. */
-export function isInterval(schedule: string): boolean {
-  return fieldsOf(schedule)[0] === '@every';
+export function isIntervalSchedule(schedule: string): boolean {
+  return splitCronFields(schedule)[0] === '@every';
 }
 
-/**
- * Converts a valid schedule for version 1 of that parser, whose first field has seconds. That version also takes a day with an asterisk and a step
- * for unrestricted, and would start only on dates that match both fields.
- */
+/** Converts a valid schedule for version 1 of robfig/cron, whose first field has seconds. That version also treats a day field with an asterisk and a step as unrestricted, and would start only on dates that match both day fields. */
 export function cronWithSeconds(schedule: string): string {
-  if (isInterval(schedule)) return tidyCron(schedule);
-  const fields = fieldsOf(schedule);
+  if (isIntervalSchedule(schedule)) return normalizeCronSpaces(schedule);
+  const fields = splitCronFields(schedule);
   if (restrictsBothDays(fields)) {
-    for (const at of DAY_FIELDS) fields[at] = fields[at].replace(/[*?]/g, `${FIELDS[at].lowest}-${FIELDS[at].highest}`);
+    for (const index of DAY_FIELDS)
+      fields[index] = fields[index].replace(/[*?]/g, `${FIELDS[index].lowest}-${FIELDS[index].highest}`);
   }
   return ['0', ...fields].join(' ');
 }
 
-function fieldsOf(schedule: string): string[] {
-  const tidy = tidyCron(schedule);
-  return (MACROS.get(tidy) ?? tidy).split(' ');
+function splitCronFields(schedule: string): string[] {
+  const normalized = normalizeCronSpaces(schedule);
+  return (MACROS.get(normalized) ?? normalized).split(' ');
 }
 
 function restrictsBothDays(fields: string[]): boolean {
-  return DAY_FIELDS.every((at) => !/(^|,)[*?](\/\+?0*1)?(,|$)/.test(fields[at]));
+  return DAY_FIELDS.every((index) => !/(^|,)[*?](\/\+?0*1)?(,|$)/.test(fields[index]));
 }
 
 function parseInterval(duration: string): IntervalCron | undefined {
-  if (duration.replace(AMOUNT, '') !== '') return undefined;
+  if (duration.replace(DURATION_PART, '') !== '') return undefined;
   let seconds = 0;
-  for (const [, amount, unit] of duration.matchAll(AMOUNT)) seconds += Number(amount) * SECONDS[unit];
+  for (const [, amount, unit] of duration.matchAll(DURATION_PART)) seconds += Number(amount) * SECONDS_PER_UNIT[unit];
   return { everySeconds: Math.max(1, Math.floor(seconds)) };
 }
 

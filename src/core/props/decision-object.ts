@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { DataRole, DecisionOptions, OnCall } from './decision';
-import { shown, written } from './values';
+import { formatValue, formatPropCode } from './values';
 import { refuse } from '../guarantees/message';
 import type * as k8s from '../manifests/k8s';
 import { AcceptedRiskPlan, ExposedBy, IdentityPlan, ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../plan';
@@ -87,7 +87,7 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
     name: options.name ?? plan.workName ?? plan.name,
     kind,
     system: plan.system,
-    answers: answersOf(
+    answers: decisionAnswers(
       { ...options, mayInstallOperators: installed === undefined ? options.mayInstallOperators : true },
       workload,
     ),
@@ -110,12 +110,12 @@ export function declareDecision(scope: Construct, options: DecisionOptions, work
   } satisfies k8s.ConfigMap);
 }
 
-function answersOf(options: DecisionOptions, { plan, replicas, needs }: DecidedWorkload): Record<string, string> {
+function decisionAnswers(options: DecisionOptions, { plan, replicas, needs }: DecidedWorkload): Record<string, string> {
   const { promise, site, acceptedRisks, pair } = plan;
   const { data, onCall, knows, mayInstallOperators, mayBeManaged, grows } = options;
   const duration = (seconds?: number) => (seconds === undefined ? 'unlimited' : `${seconds}s`);
   const list = (items: string[] = []) => items.join(',') || 'none';
-  const all = {
+  const answers = {
     data,
     onCall,
     knows: knows && list(knows.map(({ id }) => id)),
@@ -132,14 +132,14 @@ function answersOf(options: DecisionOptions, { plan, replicas, needs }: DecidedW
     needs: list(pair ? [SECOND_SITE] : needs),
     accept: list(acceptedRisks.map(({ rule }) => rule)),
   };
-  return Object.fromEntries(Object.entries(withoutUndefined(all)).map(([name, value]) => [name, String(value)]));
+  return Object.fromEntries(Object.entries(withoutUndefined(answers)).map(([name, value]) => [name, String(value)]));
 }
 
 /** Programs without type checks can pass any value. */
 function checkOptions(path: string, options: DecisionOptions): void {
   const check = (what: string, value: unknown, valid: boolean, expected: string, example: string) => {
     if (value !== undefined && !valid) {
-      refuse({ path, what, got: shown(value), expected, change: `write ${written(what, example)}` });
+      refuse({ path, what, got: formatValue(value), expected, change: `write ${formatPropCode(what, example)}` });
     }
   };
   check(
@@ -201,7 +201,7 @@ function providerTies(plan: WorkloadPlan): string[] {
         ? ['the annotations of the load balancers']
         : []),
       ...(components.some(({ interruptible }) => interruptible) ? ['the labels and taints of spot nodes'] : []),
-      ...(backup ? [`the backups in ${storeTie(backup.store)}`] : []),
+      ...(backup ? [`the backups in ${describeStoreProvider(backup.store)}`] : []),
     ]),
   ];
 }
@@ -210,7 +210,7 @@ function identityTies(identity?: IdentityPlan): string[] {
   return Object.keys(identity?.annotations ?? {}).map((annotation) => `the cloud identity in ${annotation}`);
 }
 
-function storeTie({ kind, endpoint }: ObjectStoreRequest): string {
+function describeStoreProvider({ kind, endpoint }: ObjectStoreRequest): string {
   if (kind === ObjectStoreKind.S3) return endpoint === undefined ? 'Amazon S3' : 'a store that is compatible with S3';
   return kind === ObjectStoreKind.ABFS ? 'Azure Storage' : 'Google Cloud Storage';
 }

@@ -1,61 +1,61 @@
 import { KnownImage } from './known-images';
-import { acceptsToken, hasToken, isPending } from './tokens';
-import { respelled } from './typed-values';
-import { shown, written } from './values';
+import { registerIfToken, hasToken, hasUndeployedValue } from './tokens';
+import { suggestValidSpelling } from './typed-values';
+import { formatValue, formatPropCode } from './values';
 import { refuse, warn } from '../guarantees/message';
 
 /** Host, path, tag and digest, as defined in https://github.com/distribution/reference. */
-const IMAGE =
+const IMAGE_REFERENCE =
   /^([A-Za-z0-9][A-Za-z0-9.-]*(:[0-9]+)?\/)?[a-z0-9]+([._-]+[a-z0-9]+)*(\/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127})?(@sha256:[0-9a-f]{64})?$/;
 const REGISTRY = /^[a-z0-9.-]+(:\d+)?(\/[a-z0-9._-]+)*$/;
 
-export function checkedImage(path: string, what: string, image: string): string {
-  if (acceptsToken(image) || (typeof image === 'string' && isPending(image))) return image;
-  if (typeof image !== 'string' || !IMAGE.test(image) || image.length > 255) {
+export function checkImage(path: string, what: string, image: string): string {
+  if (registerIfToken(image) || (typeof image === 'string' && hasUndeployedValue(image))) return image;
+  if (typeof image !== 'string' || !IMAGE_REFERENCE.test(image) || image.length > 255) {
     const withLowerName = String(image).replace(/^[^@]*?(?=(:[^:/]*)?(@|$))/, (name) => name.toLowerCase());
-    const meant = respelled(
+    const suggestion = suggestValidSpelling(
       image,
-      (text) => IMAGE.test(text) && text.length <= 255 && /[/:]/.test(text),
+      (text) => IMAGE_REFERENCE.test(text) && text.length <= 255 && /[/:]/.test(text),
       'registry.example.com/shop/fraud:1.0',
       withLowerName,
     );
-    const got = typeof image === 'string' ? `the image '${image}'` : shown(image);
+    const got = typeof image === 'string' ? `the image '${image}'` : formatValue(image);
     refuse({
       path,
       what,
       got,
       expected: 'a host with an optional path, all in lower case, then name and tag',
-      change: `write ${written(what, meant)}`,
+      change: `write ${formatPropCode(what, suggestion)}`,
     });
   }
   return image;
 }
 
 /** Checks a registry with an optional path, which is added in front of image names. */
-export function registryOf(path: string, registry?: string): string | undefined {
-  const isRegistry = (text: string) => REGISTRY.test(text) && IMAGE.test(`${text}/name`);
-  if (registry !== undefined && !acceptsToken(registry) && !isRegistry(registry)) {
+export function checkImageRegistry(path: string, registry?: string): string | undefined {
+  const isRegistry = (text: string) => REGISTRY.test(text) && IMAGE_REFERENCE.test(`${text}/name`);
+  if (registry !== undefined && !registerIfToken(registry) && !isRegistry(registry)) {
     refuse({
       path,
       what: 'imageRegistry',
-      got: shown(registry),
+      got: formatValue(registry),
       expected: 'a host with an optional port and path, without a scheme or a final slash',
-      change: `write imageRegistry: ${respelled(registry, isRegistry, 'registry.example.com/mirror')}`,
+      change: `write imageRegistry: ${suggestValidSpelling(registry, isRegistry, 'registry.example.com/mirror')}`,
     });
   }
   return registry;
 }
 
 /** Checks the images that replace others. Settings and `check` follow the declared version, so another tag causes a warning. */
-export function checkedReplacements(path: string, images: Record<string, string>): Record<string, string> {
+export function checkImageReplacements(path: string, images: Record<string, string>): Record<string, string> {
   const tagOf = (image: string) => /:([^:/@]+)(@.*)?$/.exec(image.replace(/@.*/, ''))?.[1];
   for (const [image, replacement] of Object.entries(images)) {
     const what = `images['${image}']`;
-    if (!acceptsToken(replacement) && !(typeof replacement === 'string' && IMAGE.test(replacement))) {
+    if (!registerIfToken(replacement) && !(typeof replacement === 'string' && IMAGE_REFERENCE.test(replacement))) {
       refuse({
         path,
         what,
-        got: shown(replacement),
+        got: formatValue(replacement),
         expected: 'an image with its tag, and optionally a digest',
         change: `write '${image}@sha256:' and the 64 digits of the digest`,
       });
@@ -69,7 +69,7 @@ export function checkedReplacements(path: string, images: Record<string, string>
 }
 
 /** Returns the numbers at the start of the tag, such as `2.2`, if the image is the known one or a mirror with its whole path. */
-export function taggedVersion(image: string, { repository }: KnownImage): string | undefined {
+export function findVersionInTag(image: string, { repository }: KnownImage): string | undefined {
   const [, name = '', version] = /^([^@]*):v?(\d+(?:\.\d+)*)[^/:@]*(?:@.*)?$/.exec(image) ?? [];
   const onDockerHub = name.replace(/^docker\.io\//, '');
   const isKnown = `/${name}`.endsWith(`/${repository}`) || `library/${onDockerHub}` === repository;
@@ -77,8 +77,8 @@ export function taggedVersion(image: string, { repository }: KnownImage): string
 }
 
 /** Warns if an official image contains another release than `version`, as far as both have numbers. Returns whether it did. */
-export function warnOfOtherVersion(path: string, image: string, known: KnownImage, version: string): boolean {
-  const tagged = taggedVersion(image, known);
+export function warnOfImageVersionMismatch(path: string, image: string, known: KnownImage, version: string): boolean {
+  const tagged = findVersionInTag(image, known);
   if (tagged === undefined || `${version}.`.startsWith(`${tagged}.`) || tagged.startsWith(`${version}.`)) return false;
   warn({
     path,

@@ -8,11 +8,11 @@ interface ImageBuild {
   readonly base: string;
   /** `none` if all programs are static. */
   readonly libc: 'glibc' | 'musl' | 'none';
-  /** Those of Linux. */
+  /** The CPU architectures of its Linux builds. */
   readonly architectures: readonly string[];
   /** The repository on GitHub that has the Dockerfile. */
   readonly project: string;
-  /** The day on which the Dockerfile was read against the manifests. */
+  /** The date on which the Dockerfile was compared with the manifests. */
   readonly read: string;
 }
 
@@ -31,8 +31,8 @@ export interface KnownImage {
 /** The Debian release of all images with PostgreSQL. Its C library decides the order of text in indexes, so a change between images must keep it. */
 export const POSTGRES_DEBIAN = 'trixie';
 
-const COMMON = ['amd64', 'arm64'];
-const OFFICIAL = [...COMMON, 'armv7', '386', 'ppc64le', 'riscv64', 's390x'];
+const COMMON_ARCHITECTURES = ['amd64', 'arm64'];
+const OFFICIAL_ARCHITECTURES = [...COMMON_ARCHITECTURES, 'armv7', '386', 'ppc64le', 'riscv64', 's390x'];
 
 export const IMAGES = {
   kafka: {
@@ -43,7 +43,7 @@ export const IMAGES = {
     build: {
       base: 'Alpine with Temurin 21 (JRE)',
       libc: 'musl',
-      architectures: COMMON,
+      architectures: COMMON_ARCHITECTURES,
       project: 'apache/kafka',
       read: '2026-12-26',
     },
@@ -56,7 +56,7 @@ export const IMAGES = {
     build: {
       base: 'Alpine 3.22',
       libc: 'musl',
-      architectures: OFFICIAL,
+      architectures: OFFICIAL_ARCHITECTURES,
       project: 'tianon/docker-bash',
       read: '2026-12-26',
     },
@@ -69,7 +69,7 @@ export const IMAGES = {
     build: {
       base: `Debian ${POSTGRES_DEBIAN}`,
       libc: 'glibc',
-      architectures: OFFICIAL,
+      architectures: OFFICIAL_ARCHITECTURES,
       project: 'docker-library/postgres',
       read: '2026-12-26',
     },
@@ -82,7 +82,7 @@ export const IMAGES = {
     build: {
       base: `Debian ${POSTGRES_DEBIAN}`,
       libc: 'glibc',
-      architectures: COMMON,
+      architectures: COMMON_ARCHITECTURES,
       project: 'cloudnative-pg/postgres-containers',
       read: '2026-12-26',
     },
@@ -96,7 +96,7 @@ export const IMAGES = {
     build: {
       base: 'Debian trixie',
       libc: 'glibc',
-      architectures: COMMON,
+      architectures: COMMON_ARCHITECTURES,
       project: 'cloudnative-pg/pgbouncer-containers',
       read: '2026-12-26',
     },
@@ -109,7 +109,7 @@ export const IMAGES = {
     build: {
       base: 'Ubuntu',
       libc: 'glibc',
-      architectures: COMMON,
+      architectures: COMMON_ARCHITECTURES,
       project: 'deviceinsight/kafkactl',
       read: '2026-12-28',
     },
@@ -122,7 +122,7 @@ export const IMAGES = {
     build: {
       base: 'Alpine',
       libc: 'musl',
-      architectures: [...COMMON, 'armv7', '386'],
+      architectures: [...COMMON_ARCHITECTURES, 'armv7', '386'],
       project: 'rclone/rclone',
       read: '2026-12-26',
     },
@@ -135,7 +135,7 @@ export const IMAGES = {
     build: {
       base: 'Debian trixie',
       libc: 'glibc',
-      architectures: [...COMMON, 'armv7'],
+      architectures: [...COMMON_ARCHITECTURES, 'armv7'],
       project: 'valkey-io/valkey-container',
       read: '2026-12-26',
     },
@@ -148,7 +148,7 @@ export const IMAGES = {
     build: {
       base: 'Debian trixie',
       libc: 'glibc',
-      architectures: OFFICIAL,
+      architectures: OFFICIAL_ARCHITECTURES,
       project: 'docker-library/haproxy',
       read: '2026-12-26',
     },
@@ -161,7 +161,7 @@ export const IMAGES = {
     build: {
       base: 'Debian trixie with Temurin 17 (JRE)',
       libc: 'glibc',
-      architectures: [...COMMON, 'armv7', 'ppc64le', 's390x'],
+      architectures: [...COMMON_ARCHITECTURES, 'armv7', 'ppc64le', 's390x'],
       project: 'docker-library/cassandra',
       read: '2026-12-26',
     },
@@ -174,7 +174,7 @@ export const IMAGES = {
     build: {
       base: 'Red Hat UBI 9',
       libc: 'glibc',
-      architectures: COMMON,
+      architectures: COMMON_ARCHITECTURES,
       project: 'k8ssandra/management-api-for-apache-cassandra',
       read: '2026-12-26',
     },
@@ -187,7 +187,7 @@ export const IMAGES = {
     build: {
       base: 'Red Hat UBI 9',
       libc: 'glibc',
-      architectures: [...COMMON, 'ppc64le', 's390x'],
+      architectures: [...COMMON_ARCHITECTURES, 'ppc64le', 's390x'],
       project: 'strimzi/strimzi-kafka-operator',
       read: '2026-12-26',
     },
@@ -200,7 +200,7 @@ export const IMAGES = {
     build: {
       base: 'BusyBox',
       libc: 'none',
-      architectures: [...COMMON, 'armv7', 'ppc64le'],
+      architectures: [...COMMON_ARCHITECTURES, 'armv7', 'ppc64le'],
       project: 'prometheus-community/postgres_exporter',
       read: '2026-12-26',
     },
@@ -213,7 +213,7 @@ export const IMAGES = {
     build: {
       base: 'scratch',
       libc: 'none',
-      architectures: [...COMMON, 'armv7'],
+      architectures: [...COMMON_ARCHITECTURES, 'armv7'],
       project: 'oliver006/redis_exporter',
       read: '2026-12-26',
     },
@@ -226,7 +226,7 @@ export const IMAGES = {
     build: {
       base: 'Red Hat UBI 9',
       libc: 'glibc',
-      architectures: COMMON,
+      architectures: COMMON_ARCHITECTURES,
       project: 'confluentinc/kafka-images',
       read: '2026-12-26',
     },
@@ -246,7 +246,7 @@ export const IMAGES = {
     build: {
       base: `Debian ${POSTGRES_DEBIAN}`,
       libc: 'glibc',
-      architectures: COMMON,
+      architectures: COMMON_ARCHITECTURES,
       project: 'pgvector/pgvector',
       read: '2026-12-26',
     },
@@ -260,7 +260,7 @@ export const IMAGES = {
     build: {
       base: 'Debian bookworm',
       libc: 'glibc',
-      architectures: [...COMMON, 'armv7', '386', 'ppc64le'],
+      architectures: [...COMMON_ARCHITECTURES, 'armv7', '386', 'ppc64le'],
       project: 'redis/docker-library-redis',
       read: '2026-12-26',
     },
@@ -274,7 +274,7 @@ export const IMAGES = {
     build: {
       base: 'Ubuntu with Temurin 21 (JRE)',
       libc: 'glibc',
-      architectures: COMMON,
+      architectures: COMMON_ARCHITECTURES,
       project: 'apache/flink-docker',
       read: '2026-12-26',
     },
@@ -288,7 +288,7 @@ export const IMAGES = {
     build: {
       base: 'Ubuntu with Temurin (JDK)',
       libc: 'glibc',
-      architectures: COMMON,
+      architectures: COMMON_ARCHITECTURES,
       project: 'apache/spark-docker',
       read: '2026-12-26',
     },

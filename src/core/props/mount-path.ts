@@ -1,5 +1,5 @@
 import { posix } from 'path';
-import { shown } from './values';
+import { formatValue } from './values';
 import { refuse, warn } from '../guarantees/message';
 
 /** Folders with the programs of an image, and those that the container runtime fills. */
@@ -16,22 +16,22 @@ export function isWithin(path: string, folder: string): boolean {
 }
 
 /** Whether two mounts have the same path, or one lies in the other. */
-export function overlap(one: string, other: string): boolean {
+export function pathsOverlap(one: string, other: string): boolean {
   return isWithin(one, other) || isWithin(other, one);
 }
 
 /** Returns the option `mountAt` of a shared volume. @throws if no pod could use a volume there */
-export function checkedMountAt(path: string, mountAt: unknown): string | undefined {
+export function checkMountAt(path: string, mountAt: unknown): string | undefined {
   if (mountAt === undefined) return undefined;
   const what = 'mountAt';
   if (!isMountPath(mountAt)) {
-    const shortest = typeof mountAt === 'string' ? posix.resolve('/', mountAt) : undefined;
+    const normalized = typeof mountAt === 'string' ? posix.resolve('/', mountAt) : undefined;
     return refuse({
       path,
       what,
-      got: shown(mountAt),
+      got: formatValue(mountAt),
       expected: 'the absolute path of a folder, without a final slash',
-      change: `write mountAt: '${isMountPath(shortest) ? shortest : '/mnt/shared'}'`,
+      change: `write mountAt: '${isMountPath(normalized) ? normalized : '/mnt/shared'}'`,
     });
   }
   const change = `write mountAt: '/mnt/${posix.basename(mountAt)}'`;

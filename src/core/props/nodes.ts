@@ -2,7 +2,7 @@ import { refuse } from '../guarantees/message';
 import { PodPlan, SitePlan } from '../plan';
 
 /** Returns the node selector and the tolerations for interruptible nodes (spot nodes). */
-export function spotNodes(path: string, { platform, interruptible }: SitePlan): PodPlan {
+export function spotNodePlacement(path: string, { platform, interruptible }: SitePlan): PodPlan {
   if (!interruptible) {
     refuse({
       path,
@@ -19,14 +19,14 @@ export function spotNodes(path: string, { platform, interruptible }: SitePlan): 
  * Karpenter does not remove nodes with such pods when it consolidates nodes. Pods on spot nodes don't have this annotation: Karpenter would not evict
  * them before an interruption, so they would write no last checkpoint. https://karpenter.sh/docs/concepts/disruption/#pod-level-controls
  */
-export const STAYING = { 'karpenter.sh/do-not-disrupt': 'true' };
+export const DO_NOT_DISRUPT = { 'karpenter.sh/do-not-disrupt': 'true' };
 
 /** The label of Karpenter's spot nodes, on any platform. They lack the labels of the platform's own node pools. */
 export const KARPENTER_SPOT = { 'karpenter.sh/capacity-type': 'spot' };
 
-/** Returns the additions to pods with that annotation, unless the user has set it. */
-export function staying(pod: PodPlan | undefined): PodPlan {
-  return { ...pod, annotations: { ...STAYING, ...pod?.annotations } };
+/** Returns the pod options with Karpenter's `do-not-disrupt` annotation, unless the user has set it. */
+export function withDoNotDisrupt(pod: PodPlan | undefined): PodPlan {
+  return { ...pod, annotations: { ...DO_NOT_DISRUPT, ...pod?.annotations } };
 }
 
 /** Whether the node selector of pods has the labels of the platform's spot nodes, or of Karpenter's. */

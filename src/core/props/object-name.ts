@@ -1,9 +1,9 @@
-const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
-const LENGTH = 253;
+const DNS_SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
+const MAX_NAME_LENGTH = 253;
 
 /** Whether it can be an object's name: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#dns-subdomain-names */
 export function isObjectName(name: string): boolean {
-  return NAME.test(name) && name.length <= LENGTH;
+  return DNS_SUBDOMAIN.test(name) && name.length <= MAX_NAME_LENGTH;
 }
 
 /** Whether the name is a DNS label (RFC 1123), as those of namespaces, containers and volumes are. */

@@ -1,6 +1,6 @@
 import { isDnsLabel, isObjectName } from './object-name';
 import { hasToken } from './tokens';
-import { shown } from './values';
+import { formatValue } from './values';
 import { refuse } from '../guarantees/message';
 import { Fields, isMap } from '../manifests/value';
 import { PodPlan } from '../plan';
@@ -22,18 +22,18 @@ interface ListFormat {
   readonly needs?: string;
 }
 
-const NAME = 'a name of up to 63 lower case letters, digits and hyphens';
+const NAME_REQUIREMENT = 'a name of up to 63 lower case letters, digits and hyphens';
 const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never'];
 
 const isName = (name: unknown) => typeof name === 'string' && isDnsLabel(name);
 const isText = (text: unknown) => typeof text === 'string' && text !== '';
 
-const LISTS: ListFormat[] = [
+const LIST_FORMATS: ListFormat[] = [
   {
     field: 'addedInitContainers',
     key: 'name',
     isValid: ({ name, image }) => isName(name) && isText(image),
-    expected: `a list of containers, each with ${NAME}, and an image`,
+    expected: `a list of containers, each with ${NAME_REQUIREMENT}, and an image`,
     example: "{ name: 'sql-proxy', image: 'registry.example.com/sql-proxy:2', restartPolicy: 'Always' }",
   },
   {
@@ -41,7 +41,7 @@ const LISTS: ListFormat[] = [
     key: 'name',
     isValid: (volume) =>
       isName(volume.name) && volumeTypes(volume).length === 1 && isMap(volume[volumeTypes(volume)[0]]),
-    expected: `a list of volumes, each with ${NAME}, and one source`,
+    expected: `a list of volumes, each with ${NAME_REQUIREMENT}, and one source`,
     example: "{ name: 'scratch', emptyDir: {} }",
   },
   {
@@ -63,7 +63,7 @@ export function volumeTypes(volume: object): string[] {
 
 /** Checks the added containers and volumes, the pull policy and the identity. */
 export function checkPodSpecFields(path: string, pods: PodPlan): void {
-  for (const format of LISTS) checkList(path, pods[format.field] ?? [], format);
+  for (const format of LIST_FORMATS) checkList(path, pods[format.field] ?? [], format);
   checkPullPolicy(path, pods);
   checkIdentity(path, pods);
 }
@@ -72,10 +72,10 @@ function checkList(path: string, list: Fields[], format: ListFormat): void {
   const { field, key, isValid, expected, example, needs } = format;
   const what = `pods.${field}`;
   const change = `write ${field}: [${example}]${needs ? `, ${needs}` : ''}`;
-  if (!Array.isArray(list)) refuse({ path, what, got: shown(list), expected, change });
+  if (!Array.isArray(list)) refuse({ path, what, got: formatValue(list), expected, change });
   const keys = new Set<string>();
   for (const item of list) {
-    if (!isMap(item) || !isValid(item)) refuse({ path, what, got: shown(item), expected, change });
+    if (!isMap(item) || !isValid(item)) refuse({ path, what, got: formatValue(item), expected, change });
     if (keys.has(item[key])) {
       refuse({ path, what, problem: `pods declares ${item[key]} twice`, change: 'remove one of them' });
     }
@@ -85,14 +85,15 @@ function checkList(path: string, list: Fields[], format: ListFormat): void {
 
 function checkPullPolicy(path: string, { pullImages }: PodPlan): void {
   if (pullImages === undefined || PULL_POLICIES.includes(pullImages)) return;
-  const letters = (text: string) => text.replace(/[-_ ]/g, '').toLowerCase();
-  const meant = PULL_POLICIES.find((policy) => letters(policy) === letters(String(pullImages))) ?? PULL_POLICIES[0];
+  const normalize = (text: string) => text.replace(/[-_ ]/g, '').toLowerCase();
+  const suggestion =
+    PULL_POLICIES.find((policy) => normalize(policy) === normalize(String(pullImages))) ?? PULL_POLICIES[0];
   refuse({
     path,
     what: 'pods.pullImages',
-    got: shown(pullImages),
+    got: formatValue(pullImages),
     expected: `one of ${PULL_POLICIES.join(', ')}`,
-    change: `write pullImages: '${meant}'`,
+    change: `write pullImages: '${suggestion}'`,
   });
 }
 
@@ -101,7 +102,7 @@ function checkIdentity(path: string, { existingServiceAccount: account, cloudIde
     refuse({
       path,
       what: 'pods.existingServiceAccount',
-      got: shown(account),
+      got: formatValue(account),
       expected: 'the name of a ServiceAccount: lower case letters, digits, hyphens and dots',
       change: 'write the name, or the property name of its construct',
     });
@@ -112,7 +113,7 @@ function checkIdentity(path: string, { existingServiceAccount: account, cloudIde
     refuse({
       path,
       what: 'pods.cloudIdentity',
-      got: shown(cloudIdentity),
+      got: formatValue(cloudIdentity),
       expected: 'the annotations of a ServiceAccount',
       change:
         "write cloudIdentity: { annotations: { 'eks.amazonaws.com/role-arn': '...' } }, with the key of your cloud",

@@ -2,34 +2,34 @@ import { isMountPath } from './mount-path';
 import { isObjectName } from './object-name';
 import { checkPodSpecFields } from './pod-spec';
 import { hasToken } from './tokens';
-import { shown } from './values';
+import { formatValue } from './values';
 import { Problem, refuse } from '../guarantees/message';
 import { Fields } from '../manifests/value';
 import { PodMountPlan, PodPlan, TolerationPlan } from '../plan';
 import { orNone, withoutUndefined } from '../plan/absent';
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
-const KEY =
+const LABEL_KEY =
   /^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
-const VALUE = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/;
-const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
+const LABEL_VALUE = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/;
+const TAINT_EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
 function checker(path: string) {
-  return (what: string, got: unknown, right: boolean, expected: string): void => {
-    if (!right) refuse({ path, what, got: `'${got}'`, expected, change: 'use a valid value' });
+  return (what: string, got: unknown, isValid: boolean, expected: string): void => {
+    if (!isValid) refuse({ path, what, got: `'${got}'`, expected, change: 'use a valid value' });
   };
 }
 
 function checkKey(path: string, what: string, key: string): void {
   const expected = 'a key: an optional domain and a slash, then up to 63 letters, digits, and -_. between them';
-  checker(path)(what, key, KEY.test(key), expected);
+  checker(path)(what, key, LABEL_KEY.test(key), expected);
 }
 
 /** @throws if a key or a value is not valid */
 export function checkLabels(path: string, what: string, labels: Record<string, string>): void {
   for (const [key, value] of Object.entries(labels)) {
     checkKey(path, what, key);
-    const isValid = VALUE.test(String(value)) || hasToken(value);
+    const isValid = LABEL_VALUE.test(String(value)) || hasToken(value);
     checker(path)(`${what}['${key}']`, value, isValid, 'up to 63 letters, digits, and -_. between them');
   }
 }
@@ -37,15 +37,15 @@ export function checkLabels(path: string, what: string, labels: Record<string, s
 /** @throws if an effect is not valid */
 export function checkTolerations(path: string, what: string, tolerations: TolerationPlan[]): void {
   for (const { effect } of tolerations) {
-    const isValid = effect === undefined || EFFECTS.includes(effect);
-    checker(path)(what, effect, isValid, `one of ${EFFECTS.join(', ')}, or no effect for all of them`);
+    const isValid = effect === undefined || TAINT_EFFECTS.includes(effect);
+    checker(path)(what, effect, isValid, `one of ${TAINT_EFFECTS.join(', ')}, or no effect for all of them`);
   }
 }
 
 /**
  * Checks the user's additions to pods as the API server would. Custom resources of operators accept any values, and then no pods are created.
  */
-export function checkedPods(path: string, pods: PodPlan | undefined): PodPlan | undefined {
+export function checkPodsProp(path: string, pods: PodPlan | undefined): PodPlan | undefined {
   const check = checker(path);
   const {
     labels = {},
@@ -74,18 +74,18 @@ export function checkedPods(path: string, pods: PodPlan | undefined): PodPlan | 
       'the name of an object: lower case letters, digits, hyphens and dots',
     );
   }
-  checkReferences(path, pods);
+  checkPodReferences(path, pods);
   return pods;
 }
 
-const SECRET_VARIABLE = "pods: { secretVariables: [{ name: 'TOKEN', secretName: 'login', key: 'token' }] }";
-const MOUNT = "pods: { mounts: [{ path: '/mnt/settings', configMapName: 'settings' }] }";
+const SECRET_VARIABLE_EXAMPLE = "pods: { secretVariables: [{ name: 'TOKEN', secretName: 'login', key: 'token' }] }";
+const MOUNT_EXAMPLE = "pods: { mounts: [{ path: '/mnt/settings', configMapName: 'settings' }] }";
 
 const isName = (name: unknown) => typeof name === 'string' && (isObjectName(name) || hasToken(name));
 const isKey = (key: unknown) => typeof key === 'string' && /^(?!\.\.|\.$)[-._a-zA-Z0-9]{1,253}$/.test(key);
 
 /** Checks the variables, files, volumes and containers, and the identity. */
-export function checkReferences(path: string, pods: PodPlan | undefined): void {
+export function checkPodReferences(path: string, pods: PodPlan | undefined): void {
   checkPodSpecFields(path, pods ?? {});
   const { secretVariables = [], mounts = [] } = pods ?? {};
   for (const variable of Array.isArray(secretVariables) ? secretVariables : [undefined]) {
@@ -101,30 +101,36 @@ export function checkReferences(path: string, pods: PodPlan | undefined): void {
     refuse({
       path,
       what: 'pods.secretVariables',
-      got: shown(variable ?? secretVariables),
+      got: formatValue(variable ?? secretVariables),
       expected,
-      change: `write ${SECRET_VARIABLE}`,
+      change: `write ${SECRET_VARIABLE_EXAMPLE}`,
     });
   }
   for (const mount of Array.isArray(mounts) ? mounts : [undefined]) {
-    const expected = expectedOf(mount);
+    const expected = findUnmetMountRequirement(mount);
     if (expected !== undefined) {
-      refuse({ path, what: 'pods.mounts', got: shown(mount ?? mounts), expected, change: `write ${MOUNT}` });
+      refuse({
+        path,
+        what: 'pods.mounts',
+        got: formatValue(mount ?? mounts),
+        expected,
+        change: `write ${MOUNT_EXAMPLE}`,
+      });
     }
   }
   for (const [what, names] of [
     ['pods.secretVariables', variableNames(pods)],
     ['pods.mounts', mounts.map((mount) => mount.path)],
   ] as const) {
-    const twice = names.find((name, at) => names.indexOf(name) !== at);
-    if (twice !== undefined) {
-      refuse({ path, what, problem: `pods declares ${twice} twice`, change: 'remove one of them' });
+    const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+    if (duplicate !== undefined) {
+      refuse({ path, what, problem: `pods declares ${duplicate} twice`, change: 'remove one of them' });
     }
   }
 }
 
 /** Returns the requirement that a mount violates, if any. */
-function expectedOf(mount: PodMountPlan | undefined): string | undefined {
+function findUnmetMountRequirement(mount: PodMountPlan | undefined): string | undefined {
   if (mount === undefined || !isMountPath(mount?.path)) {
     return 'a list of mounts, each with an absolute path without a final slash';
   }
@@ -143,7 +149,7 @@ export function variableNames(pods: PodPlan | undefined): string[] {
 }
 
 /** Merges additions to pods. The specific ones win for each key of a map, each variable, each mounted folder and each named item. */
-export function mergedPods(general: PodPlan, specific: PodPlan = {}): PodPlan {
+export function mergePodOptions(general: PodPlan, specific: PodPlan = {}): PodPlan {
   const names = variableNames(specific);
   const paths = (specific.mounts ?? []).map(({ path }) => path);
   const inherited = Object.entries(general.environment ?? {}).filter(([name]) => !names.includes(name));
@@ -162,9 +168,9 @@ export function mergedPods(general: PodPlan, specific: PodPlan = {}): PodPlan {
     sidecars: [...(general.sidecars ?? []), ...(specific.sidecars ?? [])],
     priorityClass: specific.priorityClass ?? general.priorityClass,
     ...withoutUndefined({
-      addedInitContainers: mergedBy('name', general.addedInitContainers, specific.addedInitContainers),
-      addedVolumes: mergedBy('name', general.addedVolumes, specific.addedVolumes),
-      addedVolumeMounts: mergedBy('mountPath', general.addedVolumeMounts, specific.addedVolumeMounts),
+      addedInitContainers: mergeListsByKey('name', general.addedInitContainers, specific.addedInitContainers),
+      addedVolumes: mergeListsByKey('name', general.addedVolumes, specific.addedVolumes),
+      addedVolumeMounts: mergeListsByKey('mountPath', general.addedVolumeMounts, specific.addedVolumeMounts),
       pullImages: specific.pullImages ?? general.pullImages,
       existingServiceAccount: specific.existingServiceAccount ?? general.existingServiceAccount,
       cloudIdentity: specific.cloudIdentity ?? general.cloudIdentity,
@@ -172,7 +178,7 @@ export function mergedPods(general: PodPlan, specific: PodPlan = {}): PodPlan {
   };
 }
 
-function mergedBy(key: string, general: Fields[] = [], specific: Fields[] = []): Fields[] | undefined {
+function mergeListsByKey(key: string, general: Fields[] = [], specific: Fields[] = []): Fields[] | undefined {
   const inherited = general.filter((item) => !specific.some((other) => other[key] === item[key]));
   return orNone([...inherited, ...specific]);
 }

@@ -1,6 +1,6 @@
 import { Size } from 'cdk8s';
 import { ContainerResources, Cpu } from 'cdk8s-plus-27';
-import { required } from './values';
+import { checkInstance } from './values';
 import { refuse } from '../guarantees/message';
 
 /**
@@ -24,30 +24,30 @@ export interface ResourceRequest {
   readonly memoryBytes?: number;
 }
 
-function millis(path: string, what: string, cpu?: Cpu): number | undefined {
+function toCpuMillis(path: string, what: string, cpu?: Cpu): number | undefined {
   if (cpu === undefined) return undefined;
-  required(path, what, cpu, 'amount', 'Cpu.millis(500)');
+  checkInstance(path, what, cpu, 'amount', 'Cpu.millis(500)');
   return cpu.amount.endsWith('m') ? Number(cpu.amount.slice(0, -1)) : Number(cpu.amount) * 1000;
 }
 
-function bytes(path: string, what: string, size?: Size): number | undefined {
+function toBytes(path: string, what: string, size?: Size): number | undefined {
   if (size === undefined) return undefined;
-  return required(path, what, size, 'toKibibytes', 'Size.gibibytes(4)').toKibibytes() * 1024;
+  return checkInstance(path, what, size, 'toKibibytes', 'Size.gibibytes(4)').toKibibytes() * 1024;
 }
 
 /** Returns the CPU request. A limit also caps the default request, because Kubernetes rejects pods that request more than their limit. */
-export function requestedCpuMillis({ cpuMillis, cpuLimitMillis }: ResourceRequest, byDefault: number): number {
-  return cpuMillis ?? Math.min(byDefault, cpuLimitMillis ?? byDefault);
+export function requestedCpuMillis({ cpuMillis, cpuLimitMillis }: ResourceRequest, defaultMillis: number): number {
+  return cpuMillis ?? Math.min(defaultMillis, cpuLimitMillis ?? defaultMillis);
 }
 
 /** The disk space to request, which is also the limit. */
-export function diskBytesOf(
+export function resolveDiskBytes(
   path: string,
   { ephemeralStorage }: ContainerResources = {},
   what = 'resources',
 ): number | undefined {
-  const request = bytes(path, `${what}.ephemeralStorage.request`, ephemeralStorage?.request);
-  const limit = bytes(path, `${what}.ephemeralStorage.limit`, ephemeralStorage?.limit);
+  const request = toBytes(path, `${what}.ephemeralStorage.request`, ephemeralStorage?.request);
+  const limit = toBytes(path, `${what}.ephemeralStorage.limit`, ephemeralStorage?.limit);
   if (request !== undefined && limit !== undefined && request !== limit) {
     refuse({
       path,
@@ -60,18 +60,15 @@ export function diskBytesOf(
   return limit ?? request;
 }
 
-/**
- * Converts cdk8s-plus resources for a plan. Memory request and limit must be equal. For messages: `what` is the prop, and `disk` says how to declare disk
- * space instead of `ephemeralStorage`.
- */
-export function resourcesOf(
+/** Converts cdk8s-plus resources for a plan. Memory request and limit must be equal. For messages: `what` is the prop, and `diskHint` says how to declare disk space instead of `ephemeralStorage`. */
+export function resolveResources(
   path: string,
   resources: ContainerResources = {},
   what = 'resources',
-  disk = 'declare the storage with `storage`',
+  diskHint = 'declare the storage with `storage`',
 ): ResourceRequest {
-  const request = bytes(path, `${what}.memory.request`, resources.memory?.request);
-  const limit = bytes(path, `${what}.memory.limit`, resources.memory?.limit);
+  const request = toBytes(path, `${what}.memory.request`, resources.memory?.request);
+  const limit = toBytes(path, `${what}.memory.limit`, resources.memory?.limit);
   if (request !== undefined && limit !== undefined && request !== limit) {
     refuse({
       path,
@@ -82,10 +79,10 @@ export function resourcesOf(
     });
   }
   if (resources.ephemeralStorage) {
-    refuse({ path, what: `${what}.ephemeralStorage`, problem: 'it is not supported here', change: disk });
+    refuse({ path, what: `${what}.ephemeralStorage`, problem: 'it is not supported here', change: diskHint });
   }
-  const cpuMillis = millis(path, `${what}.cpu.request`, resources.cpu?.request);
-  const cpuLimitMillis = millis(path, `${what}.cpu.limit`, resources.cpu?.limit);
+  const cpuMillis = toCpuMillis(path, `${what}.cpu.request`, resources.cpu?.request);
+  const cpuLimitMillis = toCpuMillis(path, `${what}.cpu.limit`, resources.cpu?.limit);
   if (cpuMillis !== undefined && cpuLimitMillis !== undefined && cpuLimitMillis < cpuMillis) {
     refuse({
       path,

@@ -1,7 +1,7 @@
 import { ApiObject, App, ResolutionContext } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { warn } from '../guarantees/message';
-import { once } from '../manifests/once';
+import { memoize } from '../manifests/once';
 import { hasCustomResolvers } from '../manifests/write/resolvers';
 
 /*
@@ -15,25 +15,25 @@ import { hasCustomResolvers } from '../manifests/write/resolvers';
 const TOKEN = /\$\{(?:Tf)?Token\[[^\]\s]+\]\}/g;
 
 /** The values with tokens that the program passed as props. An output may exist for such a value, but not for its tokens. */
-const declared = new Set<string>();
+const declaredTokenValues = new Set<string>();
 
 /** The results of the resolvers of each app, because each call may send a request to a cloud. */
-const results = once<Map<string, string>, IConstruct>(() => new Map());
+const resolverCacheOf = memoize<Map<string, string>, IConstruct>(() => new Map());
 
 /** Whether a value is a text with a token. */
 export function hasToken(value: unknown): boolean {
   return typeof value === 'string' && value.includes('Token[') && value.search(TOKEN) >= 0;
 }
 
-/** Whether the value of a prop has a token, so that it can't be validated. The resolvers will get such a value as a whole. */
-export function acceptsToken(value: unknown): boolean {
+/** Returns whether the value of a prop has a token, so that it can't be validated. Such a value is recorded, so that the resolvers get it as a whole. */
+export function registerIfToken(value: unknown): boolean {
   if (!hasToken(value)) return false;
-  declared.add(value as string);
+  declaredTokenValues.add(value as string);
   return true;
 }
 
 /** Whether a text lacks a value that is not deployed yet. Both resolvers write an error in its place, so that the deployment can run. */
-export function isPending(text: string): boolean {
+export function hasUndeployedValue(text: string): boolean {
   return hasToken(text) || text.includes('Failed fetching value for output');
 }
 
@@ -44,45 +44,47 @@ export function withoutTokenNumbers(text: string): string {
 
 /** Returns plain data and object stores with the values of their tokens. Tokens for which no resolver has a value remain, for CloudFormation or Terraform. */
 export function withResolvedTokens<T>(scope: Construct, data: T): T {
-  return hasCustomResolvers(scope) ? resolvedData(scope, data) : data;
+  return hasCustomResolvers(scope) ? resolveTokensInData(scope, data) : data;
 }
 
-function resolvedData(scope: Construct, data: any): any {
-  if (typeof data === 'string') return hasToken(data) ? resolvedText(scope, data) : data;
-  if (Array.isArray(data)) return data.map((item) => resolvedData(scope, item));
-  if (typeof data?._withData === 'function') return data._withData((inner: unknown) => resolvedData(scope, inner));
+function resolveTokensInData(scope: Construct, data: any): any {
+  if (typeof data === 'string') return hasToken(data) ? resolveTokensInText(scope, data) : data;
+  if (Array.isArray(data)) return data.map((item) => resolveTokensInData(scope, item));
+  if (typeof data?._withData === 'function')
+    return data._withData((inner: unknown) => resolveTokensInData(scope, inner));
   if (data?.constructor !== Object) return data;
   return Object.fromEntries(
-    Object.entries(data).map(([key, value]) => [resolvedData(scope, key), resolvedData(scope, value)]),
+    Object.entries(data).map(([key, value]) => [resolveTokensInData(scope, key), resolveTokensInData(scope, value)]),
   );
 }
 
 /** Tries the declared values in the text, then its single tokens, and then the whole text. */
-function resolvedText(scope: Construct, original: string): string {
+function resolveTokensInText(scope: Construct, original: string): string {
   const failures = new Map<string, unknown>();
-  const valueOf = (part: string) => {
+  const tryResolve = (part: string) => {
     try {
-      return askResolvers(scope, part);
+      return resolveCached(scope, part);
     } catch (error) {
       failures.set(part, error);
       return part;
     }
   };
   let text = original;
-  for (const value of [...declared].sort((a, b) => b.length - a.length)) text = text.replaceAll(value, valueOf);
-  text = text.replace(TOKEN, valueOf);
+  for (const value of [...declaredTokenValues].sort((a, b) => b.length - a.length))
+    text = text.replaceAll(value, tryResolve);
+  text = text.replace(TOKEN, tryResolve);
   if (!hasToken(text)) return text;
-  text = valueOf(original);
-  if (hasToken(text) && failures.size > 0) warnOfMissing(scope, ...[...failures][0]);
+  text = tryResolve(original);
+  if (hasToken(text) && failures.size > 0) warnOfMissingOutput(scope, ...[...failures][0]);
   return text;
 }
 
 /** @throws the error of a resolver that has no output for the value */
-function askResolvers(scope: Construct, value: string): string {
-  const known = results(scope.node.root);
-  if (!known.has(value)) {
-    const result = firstResult(scope, value);
-    if (isPending(result) && !hasToken(result)) {
+function resolveCached(scope: Construct, value: string): string {
+  const cache = resolverCacheOf(scope.node.root);
+  if (!cache.has(value)) {
+    const result = runResolvers(scope, value);
+    if (hasUndeployedValue(result) && !hasToken(result)) {
       warn({
         path: scope.node.path,
         what: 'token',
@@ -90,12 +92,12 @@ function askResolvers(scope: Construct, value: string): string {
         change: 'deploy the stack, and synthesize again before you apply the manifests',
       });
     }
-    known.set(value, result);
+    cache.set(value, result);
   }
-  return known.get(value)!;
+  return cache.get(value)!;
 }
 
-function firstResult(scope: Construct, value: string): string {
+function runResolvers(scope: Construct, value: string): string {
   // resolvers expect the object that contains the value, and no object is rendered yet
   const object = new ApiObject(scope, 'token', { apiVersion: 'v1', kind: 'ConfigMap' });
   try {
@@ -110,14 +112,14 @@ function firstResult(scope: Construct, value: string): string {
   }
 }
 
-/** Such as `stack.region`. It refers to no construct, so the resolver of the AWS CDK finds no output for it. */
+/** A pseudo parameter of CloudFormation, such as `stack.region`. It refers to no construct, so the resolver of the AWS CDK finds no output for it. */
 const PSEUDO_PARAMETER = /^\$\{Token\[AWS\.[^\]]*\]\}$/;
 
-const reported = once<Set<string>, IConstruct>(() => new Set());
+const reportedValuesOf = memoize<Set<string>, IConstruct>(() => new Set());
 
-/** It is no error, because cdk8s asks the resolvers again at synthesis, when the output may exist. */
-function warnOfMissing(scope: Construct, value: string, error: unknown): void {
-  const values = reported(scope.node.root);
+/** Warns once of a value that no resolver has an output for. It is no error, because cdk8s calls the resolvers again at synthesis, when the output may exist. */
+function warnOfMissingOutput(scope: Construct, value: string, error: unknown): void {
+  const values = reportedValuesOf(scope.node.root);
   if (values.has(value)) return;
   values.add(value);
   const change = PSEUDO_PARAMETER.test(value)

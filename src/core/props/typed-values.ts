@@ -5,7 +5,7 @@
 
 const SIZE_UNITS = ['kibibytes', 'mebibytes', 'gibibytes', 'tebibytes', 'pebibyte'];
 /** Without a unit, a smaller number counts gibibytes, and a larger one bytes. */
-const LEAST_BYTES = 1024 * 1024;
+const MIN_UNITLESS_BYTES = 1024 * 1024;
 
 /** The units of a Duration, from the largest, with their spellings. */
 const TIME_UNITS = [
@@ -19,40 +19,41 @@ const WEEK = { millis: 7 * 86_400_000, spelled: /^w(eeks?)?$/ };
 const TIME_PART = /(\d+(?:\.\d+)?) ?([a-z]+) ?/g;
 
 /** The conversions from a text, by type. */
-const FROM_TEXT: Readonly<Record<string, (text: string) => string | undefined>> = {
+const CODE_FROM_TEXT: Readonly<Record<string, (text: string) => string | undefined>> = {
   Accelerator: (text) => (/^\d+$/.test(text) ? `Accelerator.nvidia({ perWorker: ${text} })` : undefined),
   Cpu: cpuCode,
   DataStorage: (text) => sizeCode(text) && `DataStorage.persistent(${sizeCode(text)})`,
   Duration: durationCode,
-  ISecret: (text) => `Secret.fromSecretName(chart, ${quoted(text)}, ${quoted(text)})`,
+  ISecret: (text) => `Secret.fromSecretName(chart, ${stringLiteralCode(text)}, ${stringLiteralCode(text)})`,
   IStore: bucketCode,
   ObjectStore: bucketCode,
-  SharedVolume: (text) => (text.includes('://') ? bucketCode(text) : `SharedVolume.existing(${quoted(text)})`),
+  SharedVolume: (text) =>
+    text.includes('://') ? bucketCode(text) : `SharedVolume.existing(${stringLiteralCode(text)})`,
   Size: sizeCode,
 };
 
 /** Returns the code for a value of a type, such as `Size`, from a text, a number or a quantity of another type. */
-export function typedCode(type: string, value: unknown): string | undefined {
-  const text = textOf(value);
-  return text && Object.hasOwn(FROM_TEXT, type) ? FROM_TEXT[type](text) : undefined;
+export function codeForType(type: string, value: unknown): string | undefined {
+  const text = inputAsText(value);
+  return text && Object.hasOwn(CODE_FROM_TEXT, type) ? CODE_FROM_TEXT[type](text) : undefined;
 }
 
 /** Returns the code of an example with the user's value in it, if that is possible. */
-export function exampleWith(example: string, value: unknown): string {
+export function exampleWithValue(example: string, value: unknown): string {
   const [type] = example.split('.');
-  const text = textOf(value);
-  if (Object.hasOwn(FROM_TEXT, type) || typeof value !== 'string') return typedCode(type, value) ?? example;
+  const text = inputAsText(value);
+  if (Object.hasOwn(CODE_FROM_TEXT, type) || typeof value !== 'string') return codeForType(type, value) ?? example;
   // a call that takes a name: Savepoint.to('r8')
-  return text ? example.replace(/(?<=\.\w+\()'[^']*'/, () => quoted(text)) : example;
+  return text ? example.replace(/(?<=\.\w+\()'[^']*'/, () => stringLiteralCode(text)) : example;
 }
 
-/** Returns the code of a text. */
-export function quoted(text: string): string {
+/** Returns a text as a TypeScript string literal in single quotes. */
+export function stringLiteralCode(text: string): string {
   return `'${JSON.stringify(text).slice(1, -1).replace(/\\"/g, '"').replace(/'/g, "\\'")}'`;
 }
 
 /** Returns a text, a number, a Size, a Duration or a Cpu as text. It looks for members, because two copies of a library have different classes. */
-function textOf(value: any): string | undefined {
+function inputAsText(value: any): string | undefined {
   if (typeof value === 'string' || typeof value === 'number') return String(value).trim();
   if (typeof value?.toKibibytes === 'function') return value.asString?.();
   if (typeof value?.toMilliseconds === 'function') return `${value.toMilliseconds({ integral: false })}ms`;
@@ -66,14 +67,16 @@ function parseSize(text: string): { amount: number; power: number } | undefined 
 }
 
 /** Returns the bytes of a size with a unit, such as `16Mi`. */
-export function bytesIn(text: string): number | undefined {
+export function parseSizeBytes(text: string): number | undefined {
   const size = parseSize(text.trim());
   return size && Math.round(size.amount * 1024 ** size.power);
 }
 
 function sizeCode(text: string): string | undefined {
   if (/^\d+(\.\d+)?$/.test(text)) {
-    return sizeCode(Number(text) < LEAST_BYTES ? `${text}Gi` : `${Math.ceil(Number(text) / LEAST_BYTES)}Mi`);
+    return sizeCode(
+      Number(text) < MIN_UNITLESS_BYTES ? `${text}Gi` : `${Math.ceil(Number(text) / MIN_UNITLESS_BYTES)}Mi`,
+    );
   }
   const size = parseSize(text);
   if (size === undefined) return undefined;
@@ -83,8 +86,8 @@ function sizeCode(text: string): string | undefined {
 }
 
 /** Returns the milliseconds of a time with units, such as `7d`, `1h30m` or `90 min`. */
-export function millisIn(typed: string): number | undefined {
-  const text = typed.trim().toLowerCase();
+export function parseDurationMillis(input: string): number | undefined {
+  const text = input.trim().toLowerCase();
   if (text === '' || text.replace(TIME_PART, '') !== '') return undefined;
   let millis = 0;
   for (const [, amount, name] of text.matchAll(TIME_PART)) {
@@ -95,12 +98,12 @@ export function millisIn(typed: string): number | undefined {
   return Math.round(millis);
 }
 
-function durationCode(typed: string): string | undefined {
-  const text = /^\d+(\.\d+)?$/.test(typed) ? `${typed}s` : typed;
+function durationCode(input: string): string | undefined {
+  const text = /^\d+(\.\d+)?$/.test(input) ? `${input}s` : input;
   const [, amount, name = ''] = /^(\d+) ?([a-z]+)$/.exec(text) ?? [];
   const unit = TIME_UNITS.slice(0, -1).find(({ spelled }) => spelled.test(name));
   if (unit !== undefined) return `Duration.${unit.factory}(${amount})`;
-  const millis = millisIn(text);
+  const millis = parseDurationMillis(text);
   return millis === undefined ? undefined : millisCode(millis);
 }
 
@@ -110,14 +113,14 @@ function millisCode(total: number): string {
 }
 
 /** Returns the code of the valid time in whole seconds that is nearest to the user's. Zero says nothing about the time, and gets the example. */
-export function nearestDuration(seconds: number, example: string, least = 1, most = Infinity): string {
-  return seconds > 0 ? millisCode(1000 * Math.min(most, Math.max(least, Math.ceil(seconds)))) : example;
+export function nearestDurationCode(seconds: number, example: string, min = 1, max = Infinity): string {
+  return seconds > 0 ? millisCode(1000 * Math.min(max, Math.max(min, Math.ceil(seconds)))) : example;
 }
 
-/** Returns the valid whole number that is nearest to a number or to a text with one, and `usual` for other values. */
-export function nearestWhole(typed: unknown, usual: number, least: number, most = Infinity): number {
-  const number = Number(textOf(typed) || NaN);
-  return Number.isFinite(number) && number >= least ? Math.min(most, Math.ceil(number)) : usual;
+/** Returns the valid whole number that is nearest to a number or to a text with one, and `fallback` for other values. */
+export function nearestWholeNumber(input: unknown, fallback: number, min: number, max = Infinity): number {
+  const number = Number(inputAsText(input) || NaN);
+  return Number.isFinite(number) && number >= min ? Math.min(max, Math.ceil(number)) : fallback;
 }
 
 function cpuCode(text: string): string | undefined {
@@ -132,29 +135,26 @@ function bucketCode(text: string): string | undefined {
   const [, scheme, bucket, path] = /^(?:(s3[ap]?|gs):\/\/)?([a-z0-9][a-z0-9.-]+)(?:\/+(.*?)\/*)?$/.exec(text) ?? [];
   if (bucket === undefined) return undefined;
   const factory = scheme === 'gs' ? 'gcs' : 's3';
-  return `ObjectStore.${factory}({ bucket: '${bucket}'${path ? `, path: ${quoted(path)}` : ''} })`;
+  return `ObjectStore.${factory}({ bucket: '${bucket}'${path ? `, path: ${stringLiteralCode(path)}` : ''} })`;
 }
 
 /** Returns the code of a list of texts from a list of other values, or from one text with the items between `separator`. */
-export function textsCode(typed: unknown, example: string, separator: RegExp = /\s*,\s*/): string {
-  const items = Array.isArray(typed) ? typed : textOf(typed)?.split(separator);
+export function stringListCode(input: unknown, example: string, separator: RegExp = /\s*,\s*/): string {
+  const items = Array.isArray(input) ? input : inputAsText(input)?.split(separator);
   const isUsable = items?.length && items.every((item) => ['string', 'number', 'boolean'].includes(typeof item));
-  const code = isUsable ? `[${items.map((item) => quoted(String(item))).join(', ')}]` : example;
-  const isUnchanged = Array.isArray(typed) && typed.every((item) => typeof item === 'string');
+  const code = isUsable ? `[${items.map((item) => stringLiteralCode(String(item))).join(', ')}]` : example;
+  const isUnchanged = Array.isArray(input) && input.every((item) => typeof item === 'string');
   return isUnchanged ? example : code;
 }
 
-/**
- * Returns the code of the valid spelling that keeps most of a text: `'fast-ssd'` for `Fast_SSD`. `first` are spellings that only the caller knows. The
- * result is the example if no spelling is valid.
- */
-export function respelled(
-  typed: unknown,
+/** Returns the code of the valid spelling that keeps most of a text: `'fast-ssd'` for `Fast_SSD`. The caller's `preferred` spellings are tried first. The result is the example if no spelling is valid. */
+export function suggestValidSpelling(
+  input: unknown,
   valid: RegExp | ((text: string) => boolean),
   example: string,
-  ...first: string[]
+  ...preferred: string[]
 ): string {
-  const text = textOf(typed) ?? '';
+  const text = inputAsText(input) ?? '';
   const bare = text
     .replace(/^[a-z][a-z0-9]*:\/\/|^\.\//i, '')
     .replace(/\/+/g, '/')
@@ -162,15 +162,15 @@ export function respelled(
   const joined = bare.replace(/[^\w./:@-]+/g, '-').replace(/^-+|-+$/g, '');
   const lower = joined.toLowerCase();
   const hyphenated = lower.replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, '');
-  const spellings = [...first, text, bare, `/${bare}`, joined, lower, lower.replace(/_/g, '-'), hyphenated];
-  const meant = [...spellings, hyphenated.replace(/-/g, '')].find(
+  const spellings = [...preferred, text, bare, `/${bare}`, joined, lower, lower.replace(/_/g, '-'), hyphenated];
+  const suggestion = [...spellings, hyphenated.replace(/-/g, '')].find(
     (spelling) => /[a-z0-9]/i.test(spelling) && (valid instanceof RegExp ? valid.test(spelling) : valid(spelling)),
   );
-  return quoted(text === '' ? example : (meant ?? example));
+  return stringLiteralCode(text === '' ? example : (suggestion ?? example));
 }
 
 /** Returns the code of a command from a list or from one line. A line with quotes or operators needs a shell. */
-export function commandCode(typed: unknown, example: string): string {
-  const needsShell = typeof typed === 'string' && /["'$&|;<>]/.test(typed);
-  return needsShell ? `['sh', '-c', ${quoted(typed)}]` : textsCode(typed, example, /\s+/);
+export function commandCode(input: unknown, example: string): string {
+  const needsShell = typeof input === 'string' && /["'$&|;<>]/.test(input);
+  return needsShell ? `['sh', '-c', ${stringLiteralCode(input)}]` : stringListCode(input, example, /\s+/);
 }

@@ -1,11 +1,11 @@
 import type { Duration } from 'cdk8s';
-import { exampleWith, nearestDuration, nearestWhole, respelled } from './typed-values';
+import { exampleWithValue, nearestDurationCode, nearestWholeNumber, suggestValidSpelling } from './typed-values';
 import { refuse } from '../guarantees/message';
 
-const WORD = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
+const NAME_PART = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 
 /** Formats a value for messages. */
-export function shown(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (typeof value === 'string') return `'${value}'`;
   if (typeof value === 'number' || typeof value === 'bigint') return String(value);
@@ -20,7 +20,7 @@ export function shown(value: unknown): string {
  * Checks the type of a value in programs without type checks. It looks for a member instead of the class, because two
  * copies of a library have different classes. `example` is code, or returns it for the user's value.
  */
-export function required<T extends object>(
+export function checkInstance<T extends object>(
   path: string,
   what: string,
   value: T,
@@ -28,20 +28,20 @@ export function required<T extends object>(
   example: string | ((typed: unknown) => string),
 ): T {
   if (typeof value !== 'object' || value === null || !(member in value)) {
-    const code = typeof example === 'string' ? exampleWith(example, value) : example(value);
+    const code = typeof example === 'string' ? exampleWithValue(example, value) : example(value);
     refuse({
       path,
       what,
-      got: shown(value),
+      got: formatValue(value),
       expected: `a value such as ${code}`,
-      change: `write ${written(what, code)}`,
+      change: `write ${formatPropCode(what, code)}`,
     });
   }
   return value;
 }
 
 /** Formats the text of a setting for a program. Numbers need quotes. */
-export function writtenText(value: unknown): string {
+export function formatSettingCode(value: unknown): string {
   return typeof value === 'number' || typeof value === 'boolean' ? `'${value}'` : "'...'";
 }
 
@@ -49,67 +49,73 @@ export function writtenText(value: unknown): string {
  * Formats a prop for a program. Props can be nested, in a list, or in a call: `memory: { metaspace: Size.mebibytes(256) }`,
  * `addTopic('orders', { partitions: 12 })`.
  */
-export function written(what: string, value: string): string {
+export function formatPropCode(what: string, value: string): string {
   const [, call, options] = /^(\w+\('[^']*')\)(?:\.(.+))?$/.exec(what) ?? [];
-  if (call !== undefined) return `${call}, ${options === undefined ? value : `{ ${written(options, value)} }`})`;
+  if (call !== undefined) return `${call}, ${options === undefined ? value : `{ ${formatPropCode(options, value)} }`})`;
   const [, list] = /^(\w+)\[\d+\]$/.exec(what) ?? [];
   if (list !== undefined) return `${list}: [${value}]`;
   return what
     .split('.')
     .reduceRight(
-      (inner, name, at, { length }) => (at === length - 1 ? `${name}: ${inner}` : `${name}: { ${inner} }`),
+      (inner, name, index, { length }) => (index === length - 1 ? `${name}: ${inner}` : `${name}: { ${inner} }`),
       value,
     );
 }
 
-/** Checks a whole number, such as a number of pods. `usual`: the number to suggest if the given one is no number. */
-export function wholeNumber(path: string, what: string, got: number, least: number, usual = least): number {
-  if (!Number.isSafeInteger(got) || got < least) {
-    const nearest = nearestWhole(got, usual, least);
+/** Checks a whole number, such as a number of pods. `suggested` is the number for the hint if the given one is no number. */
+export function checkWholeNumber(path: string, what: string, value: number, min: number, suggested = min): number {
+  if (!Number.isSafeInteger(value) || value < min) {
+    const nearest = nearestWholeNumber(value, suggested, min);
     refuse({
       path,
       what,
-      got: shown(got),
-      expected: `a whole number of ${least} or more`,
-      change: `write ${written(what, String(nearest))}`,
+      got: formatValue(value),
+      expected: `a whole number of ${min} or more`,
+      change: `write ${formatPropCode(what, String(nearest))}`,
     });
   }
-  return got;
+  return value;
 }
 
 /** Checks a duration, and returns its seconds. */
-export function wholeSeconds(path: string, what: string, duration: Duration, example: string): number {
-  const got = required(path, what, duration, 'toSeconds', example).toSeconds({ integral: false });
-  if (!Number.isInteger(got) || got < 1) {
-    const change = `write ${written(what, nearestDuration(got, example))}`;
-    refuse({ path, what, got: `${got} s`, expected: 'whole seconds, 1 or more', change });
+export function checkWholeSeconds(path: string, what: string, duration: Duration, example: string): number {
+  const seconds = checkInstance(path, what, duration, 'toSeconds', example).toSeconds({ integral: false });
+  if (!Number.isInteger(seconds) || seconds < 1) {
+    const change = `write ${formatPropCode(what, nearestDurationCode(seconds, example))}`;
+    refuse({ path, what, got: `${seconds} s`, expected: 'whole seconds, 1 or more', change });
   }
-  return got;
+  return seconds;
 }
 
 /** Checks a part of a name. */
-export function word(path: string, what: string, got: string, example: string): string {
-  if (typeof got !== 'string' || !WORD.test(got)) {
+export function checkNamePart(path: string, what: string, value: string, example: string): string {
+  if (typeof value !== 'string' || !NAME_PART.test(value)) {
     const expected = 'lower-case letters, digits and hyphens, with a letter or a digit at either end';
-    refuse({ path, what, got: shown(got), expected, change: `write ${what}: ${respelled(got, WORD, example)}` });
+    refuse({
+      path,
+      what,
+      got: formatValue(value),
+      expected,
+      change: `write ${what}: ${suggestValidSpelling(value, NAME_PART, example)}`,
+    });
   }
-  return got;
+  return value;
 }
 
 /** Returns the value of a prop that also has a deprecated name. @throws if both are set */
-export function renamed<Props, Name extends keyof Props & string>(
+export function resolveRenamedProp<Props, Name extends keyof Props & string>(
   path: string,
   props: Props,
   name: Name,
-  former: Name,
+  deprecatedName: Name,
 ): Props[Name] {
-  if (props[name] !== undefined && props[former] !== undefined) {
+  if (props[name] !== undefined && props[deprecatedName] !== undefined) {
     refuse({
       path,
-      what: former,
+      what: deprecatedName,
       problem: `it is the deprecated name of ${name}, which is set too`,
-      change: `remove ${former}`,
+      change: `remove ${deprecatedName}`,
     });
   }
-  return props[name] ?? props[former];
+  return props[name] ?? props[deprecatedName];
 }

@@ -1,4 +1,4 @@
-import { shown } from './values';
+import { formatValue } from './values';
 import { refuse } from '../guarantees/message';
 
 /** The versions of a system that the library accepts. */
@@ -42,7 +42,7 @@ export function compareMinors(a: string, b: string): number {
 }
 
 /** Returns a version without the `v` of a Git tag. Values of other types are returned unchanged. */
-export function withoutPrefix(version: string): string {
+export function withoutVPrefix(version: string): string {
   return typeof version === 'string' ? version.replace(/^v(?=\d)/i, '') : version;
 }
 
@@ -50,8 +50,8 @@ export function withoutPrefix(version: string): string {
  * Returns the first numbers in a text as a whole version with `length` numbers: the last of `known` that begins with them, or otherwise the numbers with
  * zeros. Returns undefined for a text without numbers.
  */
-export function completedVersion(typed: unknown, known: readonly string[], length = 3): string | undefined {
-  const text = typeof typed === 'string' || typeof typed === 'number' ? String(typed) : '';
+export function completeVersion(input: unknown, known: readonly string[], length = 3): string | undefined {
+  const text = typeof input === 'string' || typeof input === 'number' ? String(input) : '';
   const [digits] = /\d+([._]\d+)*/.exec(text) ?? [];
   if (digits === undefined) return undefined;
   const numbers = digits.split(/[._]/).map(Number).slice(0, length);
@@ -63,10 +63,10 @@ export function completedVersion(typed: unknown, known: readonly string[], lengt
  * Returns the call that declares the version that a user has typed: `KafkaVersion.of('4.3.1')` for `4.3`.
  * @throws if that version is too old
  */
-export function versionCode(typed: unknown, supported: SupportedVersions): string {
+export function versionCode(input: unknown, supported: SupportedVersions): string {
   const { factory, suggested, oldest } = supported;
-  const version = completedVersion(typed, suggested, versionNumbers(oldest).length) ?? suggested.at(-1)!;
-  checkAge(version, typed, supported);
+  const version = completeVersion(input, suggested, versionNumbers(oldest).length) ?? suggested.at(-1)!;
+  checkMinVersion(version, input, supported);
   return `${factory}('${version}')`;
 }
 
@@ -74,23 +74,29 @@ export function versionCode(typed: unknown, supported: SupportedVersions): strin
  * Reads a version for a class such as `KafkaVersion`, and returns it without a prefix.
  * @throws if it lacks a number, or is too old
  */
-export function checkedVersion(typed: string, supported: SupportedVersions): string {
+export function resolveVersion(input: string, supported: SupportedVersions): string {
   const { factory: path, oldest, form: expected = 'major.minor.patch' } = supported;
-  const version = withoutPrefix(typed);
-  const isWhole =
+  const version = withoutVPrefix(input);
+  const isComplete =
     typeof version === 'string' &&
     /^\d+(\.\d+)+$/.test(version) &&
     versionNumbers(version).length === versionNumbers(oldest).length;
-  if (!isWhole) {
-    refuse({ path, what: 'version', got: shown(typed), expected, change: `write ${versionCode(typed, supported)}` });
+  if (!isComplete) {
+    refuse({
+      path,
+      what: 'version',
+      got: formatValue(input),
+      expected,
+      change: `write ${versionCode(input, supported)}`,
+    });
   }
-  checkAge(version, typed, supported);
+  checkMinVersion(version, input, supported);
   return version;
 }
 
-function checkAge(version: string, typed: unknown, { factory: path, oldest, older }: SupportedVersions): void {
+function checkMinVersion(version: string, input: unknown, { factory: path, oldest, older }: SupportedVersions): void {
   // the patch is missing in versions with two numbers
   if (!(compareVersions(version, oldest) < 0)) return;
   const expected = `${oldest} or later, because ${older.because}`;
-  refuse({ path, what: 'version', got: shown(typed), expected, change: older.change });
+  refuse({ path, what: 'version', got: formatValue(input), expected, change: older.change });
 }

@@ -17,7 +17,7 @@ export const RELEASED_FOLDERS: Readonly<Record<string, string>> = {
   'systems/valkey/scripts': 'cluster/valkey/scripts',
 };
 
-/** Paths below `lib/` that the manifests of a release name, each with the script below `src/` that has this job under another name. */
+/** Paths below `lib/` that the manifests of a release name, each with the script below `src/` that replaces it under another name. */
 export const RENAMED_SCRIPTS: Readonly<Record<string, string>> = {
   'cluster/valkey/scripts/passwords.sh': 'systems/valkey/scripts/users.sh',
 };

@@ -1,37 +1,32 @@
 import { readFileSync } from 'fs';
 import { join, relative, sep } from 'path';
 import { RELEASED_FOLDERS } from './released-folders';
-import { foreignTemplate } from '../manifests/write/yaml-texts';
+import { markForeignTemplate } from '../manifests/write/yaml-texts';
 
 /** The folder of the compiled library (`lib`), or `src` if the program runs from the sources. */
 const ROOT = join(__dirname, '../..');
 
-/**
- * Reads the scripts of a folder, which the build copies next to the compiled code. Each file is read once.
- */
-export function scriptFolder(folder: string): (name: string) => string {
+/** Returns a function that reads the scripts of a folder, which the build copies next to the compiled code. Each file is read once. */
+export function scriptReader(folder: string): (name: string) => string {
   const texts = new Map<string, string>();
   return (name) => {
     let text = texts.get(name);
     if (text === undefined) {
-      text = foreignTemplate(readFileSync(join(folder, name), 'utf8'));
+      text = markForeignTemplate(readFileSync(join(folder, name), 'utf8'));
       texts.set(name, text);
     }
     return text;
   };
 }
 
-/**
- * Reads the scripts of a folder without their comments, because people review the manifests that contain the scripts. The first line names
- * the file with the comments.
- */
-export function plainScriptFolder(folder: string): (name: string) => string {
-  const read = scriptFolder(folder);
+/** Returns a function that reads the scripts of a folder without their comments, because people review the manifests that contain the scripts. The first line names the file with the comments. */
+export function strippedScriptReader(folder: string): (name: string) => string {
+  const read = scriptReader(folder);
   const texts = new Map<string, string>();
   return (name) => {
     let text = texts.get(name);
     if (text === undefined) {
-      text = foreignTemplate(withoutComments(read(name), `${documentedFolder(folder)}/${name}`));
+      text = markForeignTemplate(withoutComments(read(name), `${documentedFolder(folder)}/${name}`));
       texts.set(name, text);
     }
     return text;

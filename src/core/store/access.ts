@@ -1,6 +1,6 @@
 import { refuse } from '../guarantees/message';
 import { IdentityPlan, ObjectStoreRequest, SecretVariablePlan, SitePlan } from '../plan';
-import { shown } from '../props/values';
+import { formatValue } from '../props/values';
 
 /** The keys and the cloud identity with which pods access object stores. */
 interface StoreAccess {
@@ -9,26 +9,26 @@ interface StoreAccess {
 }
 
 /** Returns the access to all stores of the same pods. @throws if two stores need different keys or identities */
-export function accessTo(path: string, site: SitePlan, stores: ObjectStoreRequest[]): StoreAccess {
+export function resolveStoreCredentials(path: string, site: SitePlan, stores: ObjectStoreRequest[]): StoreAccess {
   const secretVariables = new Map<string, SecretVariablePlan>();
-  for (const variable of stores.flatMap(keysOf)) {
-    agree(path, variable.name, secretVariables.get(variable.name)?.secretName, variable.secretName);
+  for (const variable of stores.flatMap(accessKeyVariables)) {
+    checkSameInAllStores(path, variable.name, secretVariables.get(variable.name)?.secretName, variable.secretName);
     secretVariables.set(variable.name, variable);
   }
   let identity: IdentityPlan | undefined;
   for (const store of stores.filter((each) => each.identity)) {
-    agree(path, 'identity', identity && nameOf(identity), nameOf(store.identity!));
-    identity = knownTo(path, site, store.identity!);
+    checkSameInAllStores(path, 'identity', identity && identityName(identity), identityName(store.identity!));
+    identity = checkIdentitySupported(path, site, store.identity!);
   }
   return { secretVariables: [...secretVariables.values()], identity };
 }
 
 /** Returns the role, client ID or account that the user wrote. */
-function nameOf({ annotations = {} }: IdentityPlan): string {
+function identityName({ annotations = {} }: IdentityPlan): string {
   return Object.values(annotations).join(', ');
 }
 
-function keysOf({ keys }: ObjectStoreRequest): SecretVariablePlan[] {
+function accessKeyVariables({ keys }: ObjectStoreRequest): SecretVariablePlan[] {
   return keys === undefined
     ? []
     : [
@@ -38,18 +38,20 @@ function keysOf({ keys }: ObjectStoreRequest): SecretVariablePlan[] {
 }
 
 /** Checks that the platform supports the cloud identity. Otherwise the pods would have no permissions, and their first checkpoint would fail. */
-function knownTo(
+function checkIdentitySupported(
   path: string,
-  { platform, identityAnnotations: known }: SitePlan,
+  { platform, identityAnnotations: supported }: SitePlan,
   identity: IdentityPlan,
 ): IdentityPlan {
-  const strange = Object.keys(identity.annotations ?? {}).find((annotation) => known && !known.includes(annotation));
-  if (strange !== undefined) {
+  const unsupported = Object.keys(identity.annotations ?? {}).find(
+    (annotation) => supported && !supported.includes(annotation),
+  );
+  if (unsupported !== undefined) {
     refuse({
       path,
       what: 'identity of the stores',
-      got: `${strange} on ${platform}`,
-      expected: `an identity that ${platform} supports (${known!.join(', ')}), because the pods would otherwise have no access to the stores`,
+      got: `${unsupported} on ${platform}`,
+      expected: `an identity that ${platform} supports (${supported!.join(', ')}), because the pods would otherwise have no access to the stores`,
       change: `use a store in the cloud of ${platform}, or a store with access keys`,
     });
   }
@@ -57,12 +59,12 @@ function knownTo(
 }
 
 /** Refuses two different values, because pods have one ServiceAccount, and one value for each environment variable. */
-export function agree(path: string, what: string, before: string | undefined, now: string): void {
-  if (before === undefined || before === now) return;
+export function checkSameInAllStores(path: string, what: string, previous: string | undefined, next: string): void {
+  if (previous === undefined || previous === next) return;
   refuse({
     path,
     what: `${what} of the stores`,
-    got: `${shown(before)} and ${shown(now)}`,
+    got: `${formatValue(previous)} and ${formatValue(next)}`,
     expected: 'equal values, because the same pods access all stores',
     change: 'write the same in all stores, and give it access to all of them',
   });

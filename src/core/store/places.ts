@@ -3,9 +3,9 @@ import { refuse } from '../guarantees/message';
 import { ClaimPlan, SharedVolumePlan } from '../plan';
 
 /** A store that the pods use. */
-export interface Place {
+export interface StoreMount {
   readonly store: StoreRequest;
-  /** The name of the claim, if the store is a shared volume. */
+  /** The name of the PVC, if the store is a shared volume. */
   readonly claim: string;
   /** The mount path, if the store is a shared volume. */
   readonly mount: string;
@@ -13,49 +13,49 @@ export interface Place {
 }
 
 /** Returns the mount path of a shared volume in `reads` or `writes`. */
-export function dataPath(claim: string): string {
+export function dataMountPath(claim: string): string {
   return `/data/${claim}`;
 }
 
-/** Returns a place. `madeClaim`: the name of the claim if the library creates it. `mount`: returns the default path. */
-export function placeOf(
+/** Returns a store with its PVC and mount path. `newClaimName` is the name of the PVC if the library creates it. */
+export function storeMount(
   store: StoreRequest,
-  madeClaim: string,
-  mount: (claim: string) => string,
+  newClaimName: string,
+  defaultPath: (claim: string) => string,
   readOnly = false,
-): Place {
-  const claim = store.volume?.claimName ?? madeClaim;
-  return { store, claim, mount: store.volume?.mountAt ?? mount(claim), readOnly };
+): StoreMount {
+  const claim = store.volume?.claimName ?? newClaimName;
+  return { store, claim, mount: store.volume?.mountAt ?? defaultPath(claim), readOnly };
 }
 
 /**
- * Returns the mounts of shared volumes. Places with the same claim and path share one, which is writable if one of them writes.
- * @param volumeName returns the name of a mount's volume from its first place and its position
+ * Returns the mounts of shared volumes. Stores with the same PVC and path share one, which is writable if one of them is written.
+ * @param volumeName returns the name of a mount's volume from its first store and its position
  */
-export function mountsOf<P extends Place>(
-  places: P[],
-  volumeName = (_: P, at: number) => `shared-${at}`,
+export function sharedVolumePlans<P extends StoreMount>(
+  mounts: P[],
+  volumeName = (_: P, index: number) => `shared-${index}`,
 ): SharedVolumePlan[] {
-  const mounted = places.filter(({ store }) => store.volume);
-  const usesOf = ({ claim, mount }: Place) => mounted.filter((use) => use.claim === claim && use.mount === mount);
-  const firstUses = mounted.filter((place) => usesOf(place)[0] === place);
-  return firstUses.map((place, at) => ({
-    name: volumeName(place, at),
-    claim: place.claim,
-    path: place.mount,
-    ...(usesOf(place).some(({ store }) => store.volume!.mountAt !== undefined) && { pathIsChosen: true }),
-    ...(usesOf(place).every(({ readOnly }) => readOnly) && { readOnly: true }),
+  const mounted = mounts.filter(({ store }) => store.volume);
+  const usesOf = ({ claim, mount }: StoreMount) => mounted.filter((use) => use.claim === claim && use.mount === mount);
+  const firstUses = mounted.filter((entry) => usesOf(entry)[0] === entry);
+  return firstUses.map((entry, index) => ({
+    name: volumeName(entry, index),
+    claim: entry.claim,
+    path: entry.mount,
+    ...(usesOf(entry).some(({ store }) => store.volume!.mountAt !== undefined) && { pathIsChosen: true }),
+    ...(usesOf(entry).every(({ readOnly }) => readOnly) && { readOnly: true }),
   }));
 }
 
-/** Returns the claims. @throws if two different volumes would get the same claim */
-export function claimsOf(path: string, places: Place[]): ClaimPlan[] {
+/** Returns the PVCs of the shared volumes. @throws if two different volumes would get the same PVC */
+export function sharedClaimPlans(path: string, mounts: StoreMount[]): ClaimPlan[] {
   const claims = new Map<string, ClaimPlan>();
   const created = new Map<string, unknown>();
   for (const {
     store: { volume },
     claim: name,
-  } of places) {
+  } of mounts) {
     if (!volume) continue;
     const { claimName, mountAt: _, ...claim } = volume;
     if (claimName === undefined && (created.get(name) ?? volume) !== volume) {

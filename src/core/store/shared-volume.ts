@@ -5,8 +5,8 @@ import type { ISink, ISource } from '../flow/ends';
 import type { FlowClient, FlowConnection, SinkUse } from '../flow/flow-client';
 import { refuse } from '../guarantees/message';
 import { ClaimAccess } from '../plan';
-import { checkedMountAt } from '../props/mount-path';
-import { required, shown } from '../props/values';
+import { checkMountAt } from '../props/mount-path';
+import { checkInstance, formatValue } from '../props/values';
 
 /**
  * Options of an existing PVC.
@@ -51,8 +51,8 @@ export class SharedVolume implements IStore, ISource, ISink {
     checkName(path, 'claimName', claimName, "'datasets'");
     return new SharedVolume({
       claimName,
-      access: accessOf(path, options.access),
-      mountAt: checkedMountAt(path, options.mountAt),
+      access: resolveAccessMode(path, options.access),
+      mountAt: checkMountAt(path, options.mountAt),
     });
   }
 
@@ -64,7 +64,7 @@ export class SharedVolume implements IStore, ISource, ISink {
   public static create(size: Size, options: CreatedVolumeOptions = {}): SharedVolume {
     const path = 'SharedVolume.create';
     const { storageClass } = options;
-    const bytes = required(path, 'size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes() * 1024;
+    const bytes = checkInstance(path, 'size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes() * 1024;
     if (!(bytes >= 1024 * 1024)) {
       refuse({
         path,
@@ -76,10 +76,10 @@ export class SharedVolume implements IStore, ISource, ISink {
     }
     if (storageClass !== undefined) checkName(path, 'storageClass', storageClass, "'azurefile-csi-premium'");
     return new SharedVolume({
-      access: accessOf(path, options.access),
+      access: resolveAccessMode(path, options.access),
       bytes,
       storageClass,
-      mountAt: checkedMountAt(path, options.mountAt),
+      mountAt: checkMountAt(path, options.mountAt),
     });
   }
 
@@ -111,18 +111,18 @@ function checkName(path: string, what: string, name: string, example: string): v
   refuse({
     path,
     what,
-    got: shown(name),
+    got: formatValue(name),
     expected: 'lower-case letters, digits, dots and hyphens',
     change: `write ${example}`,
   });
 }
 
-function accessOf(path: string, access: ClaimAccess = ClaimAccess.MANY_NODES): ClaimAccess {
+function resolveAccessMode(path: string, access: ClaimAccess = ClaimAccess.MANY_NODES): ClaimAccess {
   if (!Object.values(ClaimAccess).includes(access)) {
     refuse({
       path,
       what: 'access',
-      got: shown(access),
+      got: formatValue(access),
       expected: 'ClaimAccess.ONE_NODE, MANY_NODES or MANY_READERS',
       change: 'use one of them',
     });

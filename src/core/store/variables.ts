@@ -3,7 +3,7 @@ import { withoutUndefined } from '../plan/absent';
 
 /* The addresses and environment variables that clients of object stores read. */
 
-const SCHEMES: Record<ObjectStoreKind, (store: ObjectStoreRequest) => string> = {
+const ROOT_URL_BY_KIND: Record<ObjectStoreKind, (store: ObjectStoreRequest) => string> = {
   [ObjectStoreKind.S3]: ({ bucket }) => `s3://${bucket}`,
   [ObjectStoreKind.GCS]: ({ bucket }) => `gs://${bucket}`,
   [ObjectStoreKind.ABFS]: ({ bucket, account, host = `${account}.dfs.core.windows.net` }) =>
@@ -12,7 +12,7 @@ const SCHEMES: Record<ObjectStoreKind, (store: ObjectStoreRequest) => string> = 
 
 /** Returns the address of a store with its path: `s3://shop-data/uploads`. */
 export function storeUrl(store: ObjectStoreRequest): string {
-  const root = SCHEMES[store.kind](store);
+  const root = ROOT_URL_BY_KIND[store.kind](store);
   return store.path === '' ? root : `${root}/${store.path}`;
 }
 

@@ -4,11 +4,11 @@ import { CertManagerProps } from './props';
 import { CERT_MANAGER } from './release';
 import { certManagerValues } from './values';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
-import { existing, ExistingOperator } from '../install/existing-operator';
+import { resolveExistingOperator, ExistingOperator } from '../install/existing-operator';
 import { checkKubernetes, checkWatches } from '../install/in-charge';
 import { Installation } from '../install/installation';
 import { ExistingOperatorOptions } from '../install/operator-props';
-import { quantities } from '../install/resources';
+import { resourceQuantities } from '../install/resources';
 
 /**
  * cert-manager, which issues and renews certificates in Secrets: https://cert-manager.io. Version 1.20.0 or later. A Kubernetes cluster can have only
@@ -25,7 +25,13 @@ export class CertManager extends Construct implements IInstalledOperator {
    */
   public static existing(options: ExistingOperatorOptions): IInstalledOperator {
     return new ExistingOperator(
-      existing('CertManager.existing', CERT_MANAGER, options.version, options.namespaceName ?? 'cert-manager', 'all'),
+      resolveExistingOperator(
+        'CertManager.existing',
+        CERT_MANAGER,
+        options.version,
+        options.namespaceName ?? 'cert-manager',
+        'all',
+      ),
     );
   }
 
@@ -45,32 +51,32 @@ export class CertManager extends Construct implements IInstalledOperator {
     super(scope, id);
     const { path } = this.node;
     const resources = {
-      controller: quantities(path, props.resources),
-      webhook: quantities(path, props.webhookResources),
-      cainjector: quantities(path, props.cainjectorResources),
+      controller: resourceQuantities(path, props.resources),
+      webhook: resourceQuantities(path, props.webhookResources),
+      cainjector: resourceQuantities(path, props.cainjectorResources),
     };
-    this.installation = new Installation(this, CERT_MANAGER, props, (asked) => ({
+    this.installation = new Installation(this, CERT_MANAGER, props, (request) => ({
       watched: 'all',
       environment: {},
       controllers: {
-        'cert-manager': { replicas: asked.replicas, resources: resources.controller },
-        'cert-manager-webhook': { replicas: asked.replicas, resources: resources.webhook },
-        'cert-manager-cainjector': { replicas: asked.replicas, resources: resources.cainjector },
+        'cert-manager': { replicas: request.replicas, resources: resources.controller },
+        'cert-manager-webhook': { replicas: request.replicas, resources: resources.webhook },
+        'cert-manager-cainjector': { replicas: request.replicas, resources: resources.cainjector },
       },
-      values: (inherited) => certManagerValues(asked, { ...props, ...inherited }, id, resources),
+      values: (inherited) => certManagerValues(request, { ...props, ...inherited }, id, resources),
     }));
-    const { inCharge, definitions } = this.installation;
-    this.version = inCharge.version;
-    this.namespaceName = inCharge.namespaceName;
+    const { instance, definitions } = this.installation;
+    this.version = instance.version;
+    this.namespaceName = instance.namespaceName;
     this.definitions = definitions;
   }
 
   public checkWatches(path: string, namespaceName: string): void {
-    checkWatches(path, namespaceName, this.installation.inCharge);
+    checkWatches(path, namespaceName, this.installation.instance);
   }
 
   public checkKubernetes(path: string, minor: number): void {
-    checkKubernetes(path, minor, this.installation.inCharge);
+    checkKubernetes(path, minor, this.installation.instance);
   }
 
   /**

@@ -12,7 +12,7 @@ export const CERT_MANAGER: CatalogueEntry = {
     {
       since: '1.20.0',
       manifests: 'https://github.com/cert-manager/cert-manager/releases/download/v{version}/cert-manager.yaml',
-      leastKubernetesMinor: 22,
+      minKubernetesMinor: 22,
     },
   ],
   chart: {

@@ -1,48 +1,48 @@
 import { CertManagerProps } from './props';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
-import { podValues, pullSecrets, variables } from '../install/helm';
-import { Asked } from '../install/installation';
-import { apart } from '../vendor/controller';
+import { podChartValues, pullSecretValues, podEnvVars } from '../install/helm';
+import { InstallRequest } from '../install/installation';
+import { softSpreadConstraints } from '../vendor/controller';
 import { Quantities } from '../vendor/controller-choice';
 
 /** The components of cert-manager, by their chart labels and their keys in the values. The controller's values are at the top level. */
-const PARTS = { controller: 'controller', webhook: 'webhook', cainjector: 'cainjector' };
+const COMPONENTS = { controller: 'controller', webhook: 'webhook', cainjector: 'cainjector' };
 
 /** Returns the values for cert-manager's chart: deploy/charts/cert-manager/values.yaml at the tag v1.21.1. */
 export function certManagerValues(
-  asked: Asked,
+  request: InstallRequest,
   { pods, imageRegistry }: CertManagerProps,
   release: string,
   resources: Record<string, Quantities | undefined>,
 ): Record<string, any> {
-  const several = asked.replicas !== undefined && asked.replicas > 1;
-  const { priorityClassName, ...placement } = podValues(asked.path, pods);
-  const part = (component: string) =>
+  const isReplicated = request.replicas !== undefined && request.replicas > 1;
+  const { priorityClassName, ...placement } = podChartValues(request.path, pods);
+  const componentValues = (component: string) =>
     withoutUndefined({
-      replicaCount: asked.replicas,
-      ...(several && {
+      replicaCount: request.replicas,
+      ...(isReplicated && {
         podDisruptionBudget: { enabled: true },
-        topologySpreadConstraints: apart(
+        topologySpreadConstraints: softSpreadConstraints(
           { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': component },
-          asked.site,
+          request.site,
         ),
       }),
       resources: resources[component],
       ...placement,
       podLabels: orNone(pods?.labels),
       podAnnotations: orNone(pods?.annotations),
-      extraEnv: orNone(variables(pods)),
+      extraEnv: orNone(podEnvVars(pods)),
     });
   return withoutUndefined({
     crds: { enabled: true, keep: true },
     global: withoutUndefined({
-      leaderElection: { namespace: asked.namespaceName },
+      leaderElection: { namespace: request.namespaceName },
       priorityClassName,
-      ...pullSecrets(pods),
+      ...pullSecretValues(pods),
     }),
     imageRegistry,
-    ...part(PARTS.controller),
-    [PARTS.webhook]: orNone(part(PARTS.webhook)),
-    [PARTS.cainjector]: orNone(part(PARTS.cainjector)),
+    ...componentValues(COMPONENTS.controller),
+    [COMPONENTS.webhook]: orNone(componentValues(COMPONENTS.webhook)),
+    [COMPONENTS.cainjector]: orNone(componentValues(COMPONENTS.cainjector)),
   });
 }

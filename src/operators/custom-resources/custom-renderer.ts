@@ -1,11 +1,11 @@
-import { customJob } from './custom-workload';
+import { customJobWorkload } from './custom-workload';
 import { SitePlan, WorkloadPlan } from '../../core/plan';
 import { Manifest } from '../../render/builtin/manifest';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { Renderer } from '../../render/renderer';
 
 /** Returns the renderer for training jobs on a version of an operator. */
-export function customRenderer(
+export function trainingOperatorRenderer(
   { operatorName, version }: IInstalledOperator,
   render: (path: string, plan: WorkloadPlan, name: string) => Manifest[],
   startsTogether = false,
@@ -15,12 +15,17 @@ export function customRenderer(
     name,
     issuesCertificates: false,
     startsTogether,
-    render: (scope, plan) => customJob(scope, plan, name, (current) => render(scope.node.path, current, name)),
+    render: (scope, plan) => customJobWorkload(scope, plan, name, (current) => render(scope.node.path, current, name)),
   };
 }
 
-/** @throws if it does not watch the namespace, or does not support the Kubernetes version */
-export function checkSees(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): void {
+/** @throws if the operator does not watch the namespace, or does not support the Kubernetes version */
+export function checkOperatorUsable(
+  operator: IInstalledOperator,
+  path: string,
+  namespaceName: string,
+  site: SitePlan,
+): void {
   operator.checkWatches(path, namespaceName);
   operator.checkKubernetes(path, site.kubernetesMinor);
 }

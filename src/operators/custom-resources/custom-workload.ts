@@ -2,21 +2,26 @@ import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { FreeFields, patchedFields } from './patched-fields';
 import { refuse } from '../../core/guarantees/message';
-import { withImages } from '../../core/manifests/image-fields';
+import { withReplacedImages } from '../../core/manifests/image-fields';
 import type * as k8s from '../../core/manifests/k8s';
 import { podSpecsIn } from '../../core/manifests/pod-specs';
 import { at } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ContentPlan, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
-import { componentConnections, Connecting, egressPolicy } from '../../render/builtin/egress/policy';
+import { componentEgressSource, EgressSource, egressPolicy } from '../../render/builtin/egress/policy';
 import { Manifest } from '../../render/builtin/manifest';
 import { RenderedObjects } from '../../render/builtin/rendered-objects';
 import { TaskJobs } from '../../render/builtin/task-jobs';
 import { Rendering } from '../../render/renderer';
-import { addedContainers, checkVolumeReferences, MountingPods, mountsOf } from '../../render/volume-references';
+import {
+  addedContainers,
+  addVolumeMountValidation,
+  PodVolumeUsage,
+  readContainersAndVolumes,
+} from '../../render/volume-references';
 
 /** An operator: its name for messages, the tasks that it does itself, and how it represents later declarations. */
-export interface Operating {
+export interface OperatorBehavior {
   readonly name: string;
   readonly duties: readonly Duty[];
   /** Whether tasks with other duties become Jobs beside the custom resources. Otherwise they are refused. */
@@ -28,7 +33,7 @@ export interface Operating {
   /** Renders a user of the system. Undefined if the operator supports none. */
   readonly principal?: (plan: WorkloadPlan, principal: PrincipalPlan) => Manifest;
   /** The operator's pods, for egress rules. Undefined if they have the labels and the permissions of the components. */
-  readonly pods?: Connecting[];
+  readonly pods?: EgressSource[];
   /** Adapts the egress policies of these pods. Undefined if they need no change. */
   readonly egress?: (policy: k8s.NetworkPolicy) => k8s.NetworkPolicy;
   /** The names of the volumes that the operator adds to its pods. */
@@ -50,15 +55,15 @@ export class CustomWorkload implements Rendering {
   constructor(
     scope: Construct,
     private readonly plan: WorkloadPlan,
-    private readonly operating: Operating,
+    private readonly behavior: OperatorBehavior,
     manifests: Manifest[],
   ) {
     this.path = scope.node.path;
     this.rendered = new RenderedObjects(scope, plan.namespaceName);
     const {
-      pods = plan.components.map((component) => componentConnections(plan, component)),
+      pods = plan.components.map((component) => componentEgressSource(plan, component)),
       egress = (policy) => policy,
-    } = operating;
+    } = behavior;
     for (const policy of pods.flatMap((group) => egressPolicy(plan, () => group))) this.rendered.add(egress(policy));
     // there is no ConfigMap of the members that could contain the scripts of Jobs
     this.jobs = new TaskJobs(
@@ -67,9 +72,9 @@ export class CustomWorkload implements Rendering {
       this.rendered,
       pods.map(({ labels }) => labels),
     );
-    this.objects = manifests.map((manifest) => this.rendered.add(withImages(plan.site.images, manifest)));
+    this.objects = manifests.map((manifest) => this.rendered.add(withReplacedImages(plan.site.images, manifest)));
     for (const task of plan.tasks) this.addTask(task.name, () => task);
-    checkVolumeReferences(scope, () => this.podsWithAddedContainers());
+    addVolumeMountValidation(scope, () => this.podsWithAddedContainers());
   }
 
   public get patchedObjects(): PlannedObject[] {
@@ -95,67 +100,67 @@ export class CustomWorkload implements Rendering {
   }
 
   public readBack(): WorkloadPlan {
-    return withPatches(this.plan, this.patchedObjects, this.operating.freeFields);
+    return withPatchConflicts(this.plan, this.patchedObjects, this.behavior.freeFields);
   }
 
   public replacePods(plan: WorkloadPlan): void {
-    this.rendered.replace(this.objects, withImages(plan.site.images, this.operating.objects!(plan)));
+    this.rendered.replace(this.objects, withReplacedImages(plan.site.images, this.behavior.objects!(plan)));
   }
 
   public addTask(name: string, produce: () => TaskPlan): void {
     const { duty } = produce();
-    if (duty !== undefined && this.operating.duties.includes(duty)) return;
-    if (this.operating.allowsJobs) {
-      const { task } = this.operating;
+    if (duty !== undefined && this.behavior.duties.includes(duty)) return;
+    if (this.behavior.allowsJobs) {
+      const { task } = this.behavior;
       this.jobs.addTask(name, task ? () => task(produce()) : produce);
       return;
     }
     refuse({
       path: this.path,
       what: `task ${name}`,
-      got: `a task that ${this.operating.name} does not support`,
-      expected: this.operating.duties.length > 0 ? `none, or one of ${this.operating.duties.join(', ')}` : 'none',
+      got: `a task that ${this.behavior.name} does not support`,
+      expected: this.behavior.duties.length > 0 ? `none, or one of ${this.behavior.duties.join(', ')}` : 'none',
       change: 'run it with a separate Job',
     });
   }
 
   public addContent(produce: () => ContentPlan): void {
-    const { content } = this.operating;
-    if (content?.(this.plan, produce())) this.addLate(() => content(this.plan, produce())!);
+    const { content } = this.behavior;
+    if (content?.(this.plan, produce())) this.addWithLazySpec(() => content(this.plan, produce())!);
   }
 
   public addPrincipal(produce: () => PrincipalPlan): void {
     this.principalsInOrder.push(produce);
-    const { principal } = this.operating;
-    if (principal) this.addLate(() => principal(this.plan, produce()));
+    const { principal } = this.behavior;
+    if (principal) this.addWithLazySpec(() => principal(this.plan, produce()));
   }
 
-  private podsWithAddedContainers(): MountingPods[] {
+  private podsWithAddedContainers(): PodVolumeUsage[] {
     if (this.plan.components.every(({ pod }) => addedContainers(pod).length === 0)) return [];
     return this.objects.flatMap((object) =>
       podSpecsIn(object.toJson().spec).map((spec) => {
-        const { containers, volumes } = mountsOf(withExtraVolumes(spec));
+        const { containers, volumes } = readContainersAndVolumes(withExtraVolumes(spec));
         const owner = `${object.kind} ${object.plainName}`;
-        return { owner, containers, volumes: [...volumes, ...(this.operating.volumes ?? [])], isComplete: false };
+        return { owner, containers, volumes: [...volumes, ...(this.behavior.volumes ?? [])], isComplete: false };
       }),
     );
   }
 
   /** The object's name is known immediately, but its content only at synthesis. */
-  private addLate(produce: () => Manifest): void {
+  private addWithLazySpec(produce: () => Manifest): void {
     this.rendered.add({ ...produce(), spec: Lazy.any({ produce: () => produce().spec }) });
   }
 }
 
 /** Renders a job or a processor, whose custom resources depend only on its plan. */
-export function customJob(
+export function customJobWorkload(
   scope: Construct,
   plan: WorkloadPlan,
   operatorName: string,
   objects: (plan: WorkloadPlan) => Manifest[],
-  operating: Pick<Operating, 'pods' | 'volumes' | 'freeFields'> = {},
+  behavior: Pick<OperatorBehavior, 'pods' | 'volumes' | 'freeFields'> = {},
 ): CustomWorkload {
-  return new CustomWorkload(scope, plan, { name: operatorName, duties: [], objects, ...operating }, objects(plan));
+  return new CustomWorkload(scope, plan, { name: operatorName, duties: [], objects, ...behavior }, objects(plan));
 }
 
 /** Some operators have the volumes of a pod in `extraVolumes`. */
@@ -164,9 +169,14 @@ function withExtraVolumes(spec: k8s.PodSpec): k8s.PodSpec {
 }
 
 /** The rules don't read custom resources, so a patch below `spec` contradicts the guarantees unless it is known to be harmless. */
-function withPatches(plan: WorkloadPlan, patched: PlannedObject[], free: FreeFields = {}): WorkloadPlan {
+function withPatchConflicts(plan: WorkloadPlan, patched: PlannedObject[], freeFields: FreeFields = {}): WorkloadPlan {
   const settings = patched.flatMap((object) => {
-    const fields = patchedFields(object.apiGroup, object.rendered().spec, object.toJson().spec, free[object.kind]);
+    const fields = patchedFields(
+      object.apiGroup,
+      object.unpatchedContent().spec,
+      object.toJson().spec,
+      freeFields[object.kind],
+    );
     return fields.map((field) => `${object.kind} ${object.plainName}: ${field}`);
   });
   const conflicts = settings.map((setting) => ({

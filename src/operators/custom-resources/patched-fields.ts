@@ -1,8 +1,8 @@
-import { at, Fields, isMap, keysOf, same } from '../../core/manifests/value';
-import { OWN_LABELS } from '../../render/builtin/names';
+import { at, Fields, isMap, unionOfKeys, isDeepEqual } from '../../core/manifests/value';
+import { RESERVED_LABELS } from '../../render/builtin/names';
 
 /** The domains of keys that configure operators, besides the domain of the resource's API group. */
-const READ_BY_OPERATORS = ['cassandra.datastax.com', 'cdk8s-data', 'kueue.x-k8s.io', 'volcano.sh'];
+const OPERATOR_KEY_DOMAINS = ['cassandra.datastax.com', 'cdk8s-data', 'kueue.x-k8s.io', 'volcano.sh'];
 
 /**
  * The fields on which no guarantee depends, by the kind of an operator's resource: `{ Cluster: ['description'] }`. Their paths begin below `spec`.
@@ -10,8 +10,8 @@ const READ_BY_OPERATORS = ['cassandra.datastax.com', 'cdk8s-data', 'kueue.x-k8s.
  */
 export type FreeFields = Readonly<Record<string, readonly string[]>>;
 
-/** Such fields of all pod templates. */
-const FREE_IN_PODS = [
+/** The fields of all pod templates on which no guarantee depends. */
+const FREE_POD_FIELDS = [
   'dnsConfig',
   'hostAliases',
   'imagePullPolicy',
@@ -23,7 +23,7 @@ const FREE_IN_PODS = [
 ];
 
 /** The lists of pod templates to which a patch may append items, with the field that identifies an item. A repeated one would replace the first. */
-const KEYS_OF_LISTS: Readonly<Record<string, string>> = {
+const ITEM_KEY_BY_LIST: Readonly<Record<string, string>> = {
   containers: 'name',
   env: 'name',
   initContainers: 'name',
@@ -32,7 +32,7 @@ const KEYS_OF_LISTS: Readonly<Record<string, string>> = {
 };
 
 /** Fields that a patch may create to reach the free fields in them. */
-const HOLDERS = /^(\w*[mM]etadata|\w*[tT]emplate|pods?|podSet|deployment|service(Account)?)$/;
+const PARENT_OF_FREE_FIELDS = /^(\w*[mM]etadata|\w*[tT]emplate|pods?|podSet|deployment|service(Account)?)$/;
 
 /**
  * Returns the paths of the fields in which two specs of a resource differ, such as `spec.instances`. Additions to free fields are omitted. So are
@@ -45,42 +45,43 @@ export function patchedFields(
   freeFields: readonly string[] = [],
 ): string[] {
   const freePaths = freeFields.map((field) => `spec.${field}`);
-  const domains = [apiGroup.split('.').slice(-2).join('.'), ...READ_BY_OPERATORS];
-  const isFree = (key: string) =>
-    !OWN_LABELS.includes(key) && !domains.some((domain) => `.${key}`.includes(`.${domain}/`));
+  const domains = [apiGroup.split('.').slice(-2).join('.'), ...OPERATOR_KEY_DOMAINS];
+  const isFreeMetadataKey = (key: string) =>
+    !RESERVED_LABELS.includes(key) && !domains.some((domain) => `.${key}`.includes(`.${domain}/`));
 
-  function compare(was: unknown, is: unknown, field: string, path: string): string[] {
-    const takesAdditions = FREE_IN_PODS.includes(field) || freePaths.includes(path);
-    if (was === undefined && (takesAdditions || isNewList(field, is))) return [];
-    if (Array.isArray(was) && Array.isArray(is)) {
-      const mayGrow = takesAdditions || hasUniqueKeys(field, is);
-      if (is.length < was.length || (is.length > was.length && !mayGrow)) return [path];
-      return was.flatMap((item, index) => compare(item, is[index], '', `${path}[${index}]`));
+  function compare(previous: unknown, next: unknown, field: string, path: string): string[] {
+    const takesAdditions = FREE_POD_FIELDS.includes(field) || freePaths.includes(path);
+    if (previous === undefined && (takesAdditions || canCreateList(field, next))) return [];
+    if (Array.isArray(previous) && Array.isArray(next)) {
+      const mayGrow = takesAdditions || hasUniqueKeys(field, next);
+      if (next.length < previous.length || (next.length > previous.length && !mayGrow)) return [path];
+      return previous.flatMap((item, index) => compare(item, next[index], '', `${path}[${index}]`));
     }
-    if (!isMap(is) || !isMap(was ?? {})) return same(was, is) ? [] : [path];
-    const rendered: Fields = was ?? {};
-    const keys = keysOf(rendered, is);
+    if (!isMap(next) || !isMap(previous ?? {})) return isDeepEqual(previous, next) ? [] : [path];
+    const rendered: Fields = previous ?? {};
+    const keys = unionOfKeys(rendered, next);
     if (field === 'labels' || field === 'annotations') {
-      const isHarmless = (key: string) => (Object.hasOwn(rendered, key) ? same(rendered[key], is[key]) : isFree(key));
+      const isHarmless = (key: string) =>
+        Object.hasOwn(rendered, key) ? isDeepEqual(rendered[key], next[key]) : isFreeMetadataKey(key);
       return keys.filter((key) => !isHarmless(key)).map((key) => childPath(path, key));
     }
     // other new maps can enable features, such as `cruiseControl: {}` of Strimzi
-    const holdsFreeFields = HOLDERS.test(field) || freePaths.some((free) => free.startsWith(`${path}.`));
-    if (was === undefined && !holdsFreeFields) return [path];
-    return keys.flatMap((key) => compare(rendered[key], is[key], key, childPath(path, key)));
+    const holdsFreeFields = PARENT_OF_FREE_FIELDS.test(field) || freePaths.some((free) => free.startsWith(`${path}.`));
+    if (previous === undefined && !holdsFreeFields) return [path];
+    return keys.flatMap((key) => compare(rendered[key], next[key], key, childPath(path, key)));
   }
 
   return compare(before, after, 'spec', 'spec');
 }
 
-/** Operators merge a new list of containers into their own containers. */
-function isNewList(field: string, list: unknown): boolean {
+/** Whether a patch may create this list. It may not create `containers`, because operators merge that list into their own containers. */
+function canCreateList(field: string, list: unknown): boolean {
   return field !== 'containers' && Array.isArray(list) && hasUniqueKeys(field, list);
 }
 
 function hasUniqueKeys(field: string, list: unknown[]): boolean {
-  if (!Object.hasOwn(KEYS_OF_LISTS, field)) return false;
-  const keys = list.map((item) => at(item, KEYS_OF_LISTS[field]));
+  if (!Object.hasOwn(ITEM_KEY_BY_LIST, field)) return false;
+  const keys = list.map((item) => at(item, ITEM_KEY_BY_LIST[field]));
   return !keys.includes(undefined) && new Set(keys).size === keys.length;
 }
 

@@ -1,7 +1,7 @@
-import { Fields, mapOf } from '../../core/manifests/value';
+import { Fields, asMap } from '../../core/manifests/value';
 import { SitePlan } from '../../core/plan';
-import { limited, withDiskLimit } from '../../render/builtin/limits';
-import { cpu, parseQuantity } from '../../render/builtin/quantity';
+import { withContainerLimits, withDiskLimit } from '../../render/builtin/limits';
+import { cpuQuantity, parseQuantity } from '../../render/builtin/quantity';
 import { ChartSource } from '../vendor/entry';
 
 /* The values with which the pods of a chart meet the demands of a platform. */
@@ -13,35 +13,41 @@ export function withChartLimits(
   values: Fields,
 ): Fields {
   if (!site.admission?.limits) return values;
-  const least = JSON.stringify(values).includes('"podAntiAffinity"') ? site.admission.leastApartCpuMillis : undefined;
-  const withBoth = resources.reduce(
-    (all, path) => changedAt(all, path, (own) => limited(site, requestingAtLeast(own, least))),
+  const minCpuMillis = JSON.stringify(values).includes('"podAntiAffinity"')
+    ? site.admission.leastApartCpuMillis
+    : undefined;
+  const withCpuAndDisk = resources.reduce(
+    (all, path) =>
+      updateAtPath(all, path, (declared) => withContainerLimits(site, withMinCpuRequest(declared, minCpuMillis))),
     values,
   );
-  return limitedResources.reduce((all, path) => changedAt(all, path, (own) => withDiskLimit(site, own)), withBoth);
+  return limitedResources.reduce(
+    (all, path) => updateAtPath(all, path, (declared) => withDiskLimit(site, declared)),
+    withCpuAndDisk,
+  );
 }
 
 /** Returns the paths of the chart's defaults that the platform would reject. */
-export function removedValues({ admission }: SitePlan, { fixedIds = [] }: ChartSource): string[] {
+export function rejectedDefaultPaths({ admission }: SitePlan, { fixedIds = [] }: ChartSource): string[] {
   return admission?.assignsUsers ? fixedIds : [];
 }
 
 /** Returns values that remove defaults of a chart: https://helm.sh/docs/chart_template_guide/values_files/#deleting-a-default-key */
 export function nullValues(paths: string[]): Fields {
-  return paths.reduce((all, path) => changedAt(all, path, () => null), {});
+  return paths.reduce((all, path) => updateAtPath(all, path, () => null), {});
 }
 
 /** A declared limit stays, so the request can't be raised above it. */
-function requestingAtLeast(resources: Fields | undefined, millis: number | undefined): Fields | undefined {
+function withMinCpuRequest(resources: Fields | undefined, millis: number | undefined): Fields | undefined {
   const requested = 1000 * (parseQuantity(resources?.requests?.cpu) ?? 0);
   if (millis === undefined || requested >= millis || resources?.limits?.cpu !== undefined) return resources;
-  return { ...resources, requests: { ...resources?.requests, cpu: cpu(millis) } };
+  return { ...resources, requests: { ...resources?.requests, cpu: cpuQuantity(millis) } };
 }
 
-function changedAt(values: Fields, path: string, change: (value: Fields | undefined) => unknown): Fields {
+function updateAtPath(values: Fields, path: string, change: (value: Fields | undefined) => unknown): Fields {
   const [key, ...rest] = path.split('.');
   return {
     ...values,
-    [key]: rest.length === 0 ? change(values[key]) : changedAt(mapOf(values[key]), rest.join('.'), change),
+    [key]: rest.length === 0 ? change(values[key]) : updateAtPath(asMap(values[key]), rest.join('.'), change),
   };
 }

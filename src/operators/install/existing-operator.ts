@@ -1,20 +1,32 @@
-import { checkedVersion, checkKubernetes, checkWatches, InCharge, namesOf, unproven } from './in-charge';
-import { checkedNamespace } from './watches';
+import {
+  resolveOperatorVersion,
+  checkKubernetes,
+  checkWatches,
+  OperatorInstance,
+  watchedNamespaceNames,
+  flagUntestedVersion,
+} from './in-charge';
+import { checkNamespaceName } from './watches';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { CatalogueEntry } from '../vendor/entry';
-import { Watched } from '../vendor/watched';
+import { WatchedNamespaces } from '../vendor/watched';
 
 /** The validated description of an operator that is installed elsewhere. */
-export function existing(
+export function resolveExistingOperator(
   path: string,
   entry: CatalogueEntry,
   version: string,
   namespaceName: string,
-  watched: Watched,
-): InCharge {
-  const known = checkedVersion(path, entry, version, true);
-  unproven(path, entry, known);
-  return { entry, version: known, namespaceName: checkedNamespace(path, 'namespaceName', namespaceName), watched };
+  watched: WatchedNamespaces,
+): OperatorInstance {
+  const resolvedVersion = resolveOperatorVersion(path, entry, version, true);
+  flagUntestedVersion(path, entry, resolvedVersion);
+  return {
+    entry,
+    version: resolvedVersion,
+    namespaceName: checkNamespaceName(path, 'namespaceName', namespaceName),
+    watched,
+  };
 }
 
 /** An operator that is installed elsewhere. */
@@ -24,18 +36,18 @@ export class ExistingOperator implements IInstalledOperator {
   public readonly namespaceName: string;
   public readonly watchedNamespaces?: string[];
 
-  constructor(private readonly inCharge: InCharge) {
-    this.operatorName = inCharge.entry.name;
-    this.version = inCharge.version;
-    this.namespaceName = inCharge.namespaceName;
-    this.watchedNamespaces = namesOf(inCharge);
+  constructor(private readonly instance: OperatorInstance) {
+    this.operatorName = instance.entry.name;
+    this.version = instance.version;
+    this.namespaceName = instance.namespaceName;
+    this.watchedNamespaces = watchedNamespaceNames(instance);
   }
 
   public checkWatches(path: string, namespaceName: string): void {
-    checkWatches(path, namespaceName, this.inCharge);
+    checkWatches(path, namespaceName, this.instance);
   }
 
   public checkKubernetes(path: string, minor: number): void {
-    checkKubernetes(path, minor, this.inCharge);
+    checkKubernetes(path, minor, this.instance);
   }
 }

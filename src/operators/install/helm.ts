@@ -6,7 +6,7 @@ import { PodPlan, SitePlan } from '../../core/plan';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { refusePodFields } from '../../core/props/pod';
 import { addedSecretVariables } from '../../render/builtin/environment';
-import { specAdditions } from '../../render/builtin/pod-additions';
+import { podSpecAdditions } from '../../render/builtin/pod-additions';
 import { ChartSource } from '../vendor/entry';
 
 /** A Helm chart that a GitOps tool installs. */
@@ -25,7 +25,7 @@ interface HelmInstallation {
 const OCI = 'oci://';
 
 /** Returns the pod settings as chart values. Empty values are omitted, because they would override the chart's defaults. */
-export function podValues(path: string, pods: PodPlan | undefined): Record<string, any> {
+export function podChartValues(path: string, pods: PodPlan | undefined): Record<string, any> {
   if (pods?.sidecars?.length) {
     refuse({
       path,
@@ -47,49 +47,49 @@ export function podValues(path: string, pods: PodPlan | undefined): Record<strin
     problem: 'the library has no value of the chart for it',
     change: 'remove it, or use OperatorInstall.vendored()',
   });
-  const { imagePullSecrets: _, ...values } = specAdditions(pods);
+  const { imagePullSecrets: _, ...values } = podSpecAdditions(pods);
   return withoutUndefined(values);
 }
 
 /** Returns the names of pull Secrets as chart values. */
-export function pullSecrets(pods: PodPlan | undefined): Record<string, any> {
-  const { imagePullSecrets } = specAdditions(pods);
+export function pullSecretValues(pods: PodPlan | undefined): Record<string, any> {
+  const { imagePullSecrets } = podSpecAdditions(pods);
   return imagePullSecrets ? { imagePullSecrets } : {};
 }
 
 /** Rejects pod settings that the chart does not support. `names`: properties of `PodPlan`; `environment` includes `secretVariables`. */
-export function notInChart(
+export function refuseUnsupportedByChart(
   path: string,
   pods: PodPlan | undefined,
   ...names: ('annotations' | 'environment' | 'labels' | 'priorityClass')[]
 ): void {
   const unsupported = [...names, ...(names.includes('environment') ? (['secretVariables'] as const) : [])];
-  const asked = unsupported.find((name) => Object.keys(pods?.[name] ?? {}).length > 0);
-  if (asked === undefined) return;
+  const declared = unsupported.find((name) => Object.keys(pods?.[name] ?? {}).length > 0);
+  if (declared === undefined) return;
   refuse({
     path,
-    what: `pods.${asked}`,
-    got: JSON.stringify(pods![asked]),
+    what: `pods.${declared}`,
+    got: JSON.stringify(pods![declared]),
     expected: 'none, because the chart does not support it',
     change: 'remove it',
   });
 }
 
 /** Replaces the registry of a chart's image. The path stays the same. */
-export function moved(imageRegistry: string | undefined, image: string): Record<string, any> {
+export function imageRepositoryValues(imageRegistry: string | undefined, image: string): Record<string, any> {
   return imageRegistry === undefined ? {} : { repository: `${imageRegistry}/${image}` };
 }
 
 /** Returns environment variables, sorted by name, and then those from Secrets. */
-export function variables(pods: PodPlan | undefined): k8s.EnvVar[] {
+export function podEnvVars(pods: PodPlan | undefined): k8s.EnvVar[] {
   const plain = Object.entries(pods?.environment ?? {})
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, value]) => ({ name, value }));
   return [...plain, ...addedSecretVariables(pods)];
 }
 
-/** Returns the same rule as `apart`, for charts that support affinities but no topology spread constraints. */
-export function apartByAffinity(
+/** Returns the same rule as `softSpreadConstraints`, for charts that support affinities but no topology spread constraints. */
+export function softAntiAffinity(
   matchLabels: Record<string, string>,
   { hostLabel, zoneLabel, zones }: SitePlan,
 ): Record<string, any> {
@@ -106,11 +106,11 @@ export function apartByAffinity(
  * CRD is deleted with the Application, or when the chart removes it. Registry URLs with a scheme need Argo CD 3.1.
  * https://argo-cd.readthedocs.io/en/stable/user-guide/oci/, https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
  */
-export function argoApplication(
+export function argoHelmApplication(
   { chart, version, name, namespaceName, values, removed = [] }: HelmInstallation,
   argo: { readonly namespaceName: string; readonly project: string },
 ): ApiObjectProps {
-  const repository = repositoryOf(chart, version);
+  const repository = chartRepositoryUrl(chart, version);
   const source = repository.startsWith(OCI)
     ? { repoURL: `${repository}/${chart.name}`, path: '.' }
     : { repoURL: repository, chart: chart.name };
@@ -119,7 +119,7 @@ export function argoApplication(
     releaseName: name,
     valuesObject: values,
   };
-  return application({ name, namespaceName }, argo, {
+  return nonPruningApplication({ name, namespaceName }, argo, {
     ...source,
     targetRevision: `${chart.versionPrefix ?? ''}${version}`,
     helm,
@@ -127,7 +127,7 @@ export function argoApplication(
 }
 
 /** Returns an Application that never deletes its objects. */
-export function application(
+export function nonPruningApplication(
   { name, namespaceName }: Pick<HelmInstallation, 'name' | 'namespaceName'>,
   argo: { readonly namespaceName: string; readonly project: string },
   source: Record<string, any>,
@@ -145,7 +145,7 @@ export function application(
   };
 }
 
-function repositoryOf({ repository }: ChartSource, version: string): string {
+function chartRepositoryUrl({ repository }: ChartSource, version: string): string {
   return repository.replaceAll('{version}', version);
 }
 
@@ -158,7 +158,7 @@ export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiOb
   const metadata = { name, namespace: namespaceName };
   const interval = `${everySeconds}s`;
   const chartVersion = `${chart.versionPrefix ?? ''}${version}`;
-  const repository = repositoryOf(chart, version);
+  const repository = chartRepositoryUrl(chart, version);
   const oci = repository.startsWith(OCI);
   const source: ApiObjectProps = oci
     ? {
@@ -178,7 +178,7 @@ export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiOb
         metadata,
         spec: { interval, url: repository },
       };
-  const removing =
+  const nullValueConfigMaps =
     removed.length === 0
       ? []
       : [
@@ -191,7 +191,7 @@ export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiOb
         ];
   return [
     source,
-    ...removing,
+    ...nullValueConfigMaps,
     {
       apiVersion: 'helm.toolkit.fluxcd.io/v2',
       kind: 'HelmRelease',
@@ -209,7 +209,7 @@ export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiOb
         releaseName: name,
         upgrade: { crds: 'CreateReplace' },
         values,
-        valuesFrom: orNone(removing.map((map) => ({ kind: map.kind, name: map.metadata.name }))),
+        valuesFrom: orNone(nullValueConfigMaps.map((map) => ({ kind: map.kind, name: map.metadata.name }))),
       },
     },
   ];

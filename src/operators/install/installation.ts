@@ -1,42 +1,42 @@
 import { ApiObject, ApiObjectProps, Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { removedValues, withChartLimits } from './chart-admission';
-import { argoApplication, fluxRelease } from './helm';
-import { checkedVersion, checkKubernetes, InCharge, unproven } from './in-charge';
+import { rejectedDefaultPaths, withChartLimits } from './chart-admission';
+import { argoHelmApplication, fluxRelease } from './helm';
+import { resolveOperatorVersion, checkKubernetes, OperatorInstance, flagUntestedVersion } from './in-charge';
 import { withSupportedDefaults } from './inherited';
-import { argoKustomization, fluxKustomization, patchesOf } from './kustomization';
+import { argoKustomization, fluxKustomization, deploymentPatches } from './kustomization';
 import { OperatorInstall } from './operator-install';
 import { InstalledOperatorProps } from './operator-props';
-import { checkedNamespace, overlap } from './watches';
-import { message, refuse, warn } from '../../core/guarantees/message';
+import { checkNamespaceName, findCommonNamespace } from './watches';
+import { formatMessage, refuse, warn } from '../../core/guarantees/message';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { PodPlan, SitePlan } from '../../core/plan';
-import { Inherited, withDefaults } from '../../core/platform/defaults';
+import { InheritedProps, withPlatformDefaults } from '../../core/platform/defaults';
 import { Platform } from '../../core/platform/platform';
 import { chartNamespace } from '../../core/props/construct';
-import { registryOf } from '../../core/props/image';
+import { checkImageRegistry } from '../../core/props/image';
 import { isNamespaceName } from '../../core/props/namespace';
-import { checkedPods, IDENTITY_FIELDS, refusePodFields, variableNames } from '../../core/props/pod';
+import { checkPodsProp, IDENTITY_FIELDS, refusePodFields, variableNames } from '../../core/props/pod';
 import { withResolvedTokens } from '../../core/props/tokens';
-import { wholeNumber } from '../../core/props/values';
+import { checkWholeNumber } from '../../core/props/values';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { checkPodOnSite } from '../../render/pod-options';
-import { watchNames } from '../../render/unique-names';
-import { ControllerChoice } from '../vendor/controller-choice';
-import { CatalogueEntry, sourceOf } from '../vendor/entry';
-import { Part, PARTS } from '../vendor/parts';
+import { addUniqueNameValidation } from '../../render/unique-names';
+import { ControllerSettings } from '../vendor/controller-choice';
+import { CatalogueEntry, findReleaseSource } from '../vendor/entry';
+import { ReleasePart, RELEASE_PARTS } from '../vendor/parts';
 import { readRelease } from '../vendor/release';
-import { keptDefinitions, renderRelease } from '../vendor/render';
-import { Watched } from '../vendor/watched';
+import { pruneProtectedCrds, renderVendoredRelease } from '../vendor/render';
+import { WatchedNamespaces } from '../vendor/watched';
 
 /** The settings that an operator's folder derives from the props. */
-export interface Choices {
-  readonly watched: Watched;
+export interface InstallSettings {
+  readonly watched: WatchedNamespaces;
   /** Environment variables of the controllers that the library sets. */
   readonly environment: Record<string, string>;
   /** Settings by the name of the Deployment. */
-  readonly controllers: Record<string, ControllerChoice>;
+  readonly controllers: Record<string, ControllerSettings>;
   /** Command-line flags of the controllers, for installations with Kustomize. */
   readonly flags?: string[];
   /**
@@ -50,26 +50,26 @@ export interface Choices {
    */
   readonly chartVersion?: string;
   /** The same settings as values of the project's Helm chart. `inherited`: the props that the platform has defaults for. Not called for operators without a chart. */
-  readonly values: (inherited: Inherited) => Record<string, any>;
+  readonly values: (inherited: InheritedProps) => Record<string, any>;
 }
 
 /** The input from which an operator's folder derives the settings. */
-export interface Asked {
+export interface InstallRequest {
   readonly path: string;
   readonly namespaceName: string;
   readonly site: SitePlan;
   readonly replicas?: number;
   readonly byHelm: boolean;
   /** The namespace of the GitOps tool, if it is known. Webhooks must not block it. */
-  readonly installer: string;
+  readonly gitOpsNamespace: string;
 }
 
 /** All operators that an app installs. An app describes one Kubernetes cluster. */
-const installed = new WeakMap<IConstruct, { readonly path: string; readonly inCharge: InCharge }[]>();
+const installedByApp = new WeakMap<IConstruct, { readonly path: string; readonly instance: OperatorInstance }[]>();
 
 /** Installs an operator from a vendored release or with a GitOps tool. */
 export class Installation {
-  public readonly inCharge: InCharge;
+  public readonly instance: OperatorInstance;
   public readonly definitions: ApiObject[];
   public readonly objects: ApiObject[];
 
@@ -78,40 +78,40 @@ export class Installation {
     scope: Construct,
     entry: CatalogueEntry,
     props: InstalledOperatorProps,
-    choose: (asked: Asked) => Choices,
+    deriveSettings: (request: InstallRequest) => InstallSettings,
     certManager?: IInstalledOperator,
   ) {
     const { path } = scope.node;
-    const version = checkedVersion(path, entry, props.version);
-    const namespaceName = namespaceOf(scope, props.namespaceName);
+    const version = resolveOperatorVersion(path, entry, props.version);
+    const namespaceName = resolveOperatorNamespace(scope, props.namespaceName);
     const site = (props.platform ?? Platform.of(scope)).toSite();
     checkKubernetes(path, site.kubernetesMinor, { entry, version });
-    registryOf(path, props.imageRegistry);
-    checkedPods(path, props.pods);
+    checkImageRegistry(path, props.imageRegistry);
+    checkPodsProp(path, props.pods);
     refusePodFields(path, props.pods, IDENTITY_FIELDS, {
       problem: "the operator's release binds its permissions to its own ServiceAccounts",
       change: 'remove it',
     });
-    const replicas = replicasOf(path, entry, props.replicas);
-    const { vendored, argoCd } = (props.install ?? OperatorInstall.vendored())._way;
-    if (vendored && sourceOf(entry, version)!.manifests === undefined) notVendored(path, entry);
-    const choices = choose({
+    const replicas = checkReplicas(path, entry, props.replicas);
+    const { vendored, argoCd } = (props.install ?? OperatorInstall.vendored())._method;
+    if (vendored && findReleaseSource(entry, version)!.manifests === undefined) refuseVendoredInstall(path, entry);
+    const settings = deriveSettings({
       path,
       namespaceName,
       site,
       replicas,
       byHelm: !vendored,
-      installer: argoCd?.namespaceName ?? 'flux-system',
+      gitOpsNamespace: argoCd?.namespaceName ?? 'flux-system',
     });
-    this.inCharge = { entry, version, namespaceName, watched: choices.watched };
-    claim(scope, this.inCharge);
-    if (choices.needsCertManager ?? entry.needsCertManager) needCertManager(scope, this.inCharge, certManager);
+    this.instance = { entry, version, namespaceName, watched: settings.watched };
+    registerSoleInstallation(scope, this.instance);
+    if (settings.needsCertManager ?? entry.needsCertManager) requireCertManager(scope, this.instance, certManager);
 
     if (vendored) {
-      const { pods, imageRegistry } = withDefaults(path, site, props);
+      const { pods, imageRegistry } = withPlatformDefaults(path, site, props);
       checkPodOnSite(path, site, pods ?? {});
       checkEnvironment(path, entry, pods);
-      const rendered = renderRelease(
+      const rendered = renderVendoredRelease(
         entry,
         readRelease(path, entry, version, vendored.folder),
         withResolvedTokens(scope, {
@@ -120,89 +120,91 @@ export class Installation {
           site,
           imageRegistry,
           pods,
-          watched: choices.watched,
-          environment: choices.environment,
-          controllers: choices.controllers,
-          collectorNamespace: collectorOf(path, props),
+          watched: settings.watched,
+          environment: settings.environment,
+          controllers: settings.controllers,
+          collectorNamespace: resolveCollectorNamespace(path, props),
         }),
       );
-      const note = unproven(path, entry, version);
-      const elsewhere = vendored.definitionsIn
+      const untestedAnnotation = flagUntestedVersion(path, entry, version);
+      const crdScope = vendored.definitionsIn
         ? new Construct(vendored.definitionsIn, `${scope.node.id}-definitions`)
         : scope;
-      this.definitions = rendered[Part.DEFINITIONS].map((object) => add(elsewhere, object));
-      this.objects = PARTS.filter((part) => part !== Part.DEFINITIONS)
+      this.definitions = rendered[ReleasePart.CRDS].map((object) => addObject(crdScope, object));
+      this.objects = RELEASE_PARTS.filter((part) => part !== ReleasePart.CRDS)
         .flatMap((part) => rendered[part])
-        .map((object) => add(scope, object.kind === 'Deployment' ? marked(object, note) : object));
-      if (vendored.definitionsIn) watchNames(elsewhere);
+        .map((object) =>
+          addObject(scope, object.kind === 'Deployment' ? withAnnotations(object, untestedAnnotation) : object),
+        );
+      if (vendored.definitionsIn) addUniqueNameValidation(crdScope);
     } else {
       checkNoPolicies(path, props);
       if (site.egress && props.networkPolicies === undefined) warnOfEgress(path);
-      const render = (given: InstalledOperatorProps) => this.asks(scope, entry, site, given, choices);
-      const asks = withResolvedTokens(scope, render(withSupportedDefaults(path, site, props, render)));
-      const note = unproven(path, entry, version);
+      const render = (given: InstalledOperatorProps) => this.gitOpsManifests(scope, entry, site, given, settings);
+      const manifests = withResolvedTokens(scope, render(withSupportedDefaults(path, site, props, render)));
+      const untestedAnnotation = flagUntestedVersion(path, entry, version);
       this.definitions = [];
-      this.objects = asks.map((object) => add(scope, marked(object, note)));
+      this.objects = manifests.map((object) => addObject(scope, withAnnotations(object, untestedAnnotation)));
     }
-    watchNames(scope);
+    addUniqueNameValidation(scope);
   }
 
   /** Returns the objects that make a GitOps tool install the operator. */
-  private asks(
+  private gitOpsManifests(
     scope: Construct,
     { chart, kustomization }: CatalogueEntry,
     site: SitePlan,
     props: InstalledOperatorProps,
-    choices: Choices,
+    settings: InstallSettings,
   ): ApiObjectProps[] {
     const { path, id: name } = scope.node;
-    const { namespaceName, version } = this.inCharge;
-    const { argoCd, flux } = props.install!._way;
+    const { namespaceName, version } = this.instance;
+    const { argoCd, flux } = props.install!._method;
     const { pods, imageRegistry } = props;
     if (chart) {
-      const values = withChartLimits(site, chart, choices.values({ pods, imageRegistry }));
+      const values = withChartLimits(site, chart, settings.values({ pods, imageRegistry }));
       const helm = {
         chart,
-        version: choices.chartVersion ?? version,
+        version: settings.chartVersion ?? version,
         name,
         namespaceName,
         values,
-        removed: removedValues(site, chart),
+        removed: rejectedDefaultPaths(site, chart),
       };
-      checkedReleaseName(path, helm.name);
-      return argoCd ? [argoApplication(helm, argoCd)] : fluxRelease(helm, flux!.everySeconds);
+      checkReleaseName(path, helm.name);
+      return argoCd ? [argoHelmApplication(helm, argoCd)] : fluxRelease(helm, flux!.everySeconds);
     }
-    checkedNamespace(path, 'id', name);
+    checkNamespaceName(path, 'id', name);
     const folder = {
       source: kustomization!,
       version,
       name,
-      patches: patchesOf(path, site, kustomization!, namespaceName, props, choices),
+      patches: deploymentPatches(path, site, kustomization!, namespaceName, props, settings),
     };
     return argoCd ? [argoKustomization(folder, argoCd)] : fluxKustomization(folder, flux!.everySeconds);
   }
 
   /** Returns an object, for patches. */
   public object(path: string, kind: string, name: string): ApiObject {
-    return objectOf(path, [this], kind, name);
+    return getInstalledObject(path, [this], kind, name);
   }
 }
 
 /** Returns an object of several installations, for patches. */
-export function objectOf(
+export function getInstalledObject(
   path: string,
   installations: Pick<Installation, 'definitions' | 'objects'>[],
   kind: string,
   name: string,
 ): ApiObject {
-  const all = installations.flatMap(({ definitions, objects }) => [...definitions, ...objects]);
+  const candidates = installations.flatMap(({ definitions, objects }) => [...definitions, ...objects]);
   return (
-    all.find((object) => object.kind === kind && object.name === name) ??
+    candidates.find((object) => object.kind === kind && object.name === name) ??
     refuse({
       path,
       what: 'object',
       got: `${kind} ${name}`,
-      expected: `one of ${all.map((object) => `${object.kind} ${object.name}`).join(', ')}`,
+      expected: `one of ${candidates.map((object) => `${object.kind} ${object.name}`).join(', ')}`,
       change: 'use an existing object',
     })
   );
@@ -212,25 +214,27 @@ export function objectOf(
  * The longest name of a Helm release, from Flux's CRD:
  * https://github.com/fluxcd/helm-controller/blob/v1.4.0/config/crd/bases/helm.toolkit.fluxcd.io_helmreleases.yaml
  */
-const RELEASE_NAME = 53;
+const MAX_RELEASE_NAME_LENGTH = 53;
 
-function checkedReleaseName(path: string, name: string): void {
-  if (isNamespaceName(name) && name.length <= RELEASE_NAME) return;
+function checkReleaseName(path: string, name: string): void {
+  if (isNamespaceName(name) && name.length <= MAX_RELEASE_NAME_LENGTH) return;
   refuse({
     path,
     what: 'id',
     got: `'${name}', which is the name of the Helm release`,
-    expected: `at most ${RELEASE_NAME} lower-case letters, digits and hyphens`,
+    expected: `at most ${MAX_RELEASE_NAME_LENGTH} lower-case letters, digits and hyphens`,
     change: 'give the construct another ID',
   });
 }
 
 /** Installs only the CRDs of a release. */
-export function definitionsOf(scope: Construct, entry: CatalogueEntry, version: string, folder: string): ApiObject[] {
-  return keptDefinitions(readRelease(scope.node.path, entry, version, folder)).map((object) => add(scope, object));
+export function installCrds(scope: Construct, entry: CatalogueEntry, version: string, folder: string): ApiObject[] {
+  return pruneProtectedCrds(readRelease(scope.node.path, entry, version, folder)).map((object) =>
+    addObject(scope, object),
+  );
 }
 
-function add(scope: Construct, object: KubeObject | ApiObjectProps): ApiObject {
+function addObject(scope: Construct, object: KubeObject | ApiObjectProps): ApiObject {
   const { name, namespace } = object.metadata!;
   return new PlannedObject(
     scope,
@@ -239,9 +243,9 @@ function add(scope: Construct, object: KubeObject | ApiObjectProps): ApiObject {
   );
 }
 
-function namespaceOf(scope: Construct, told: string | undefined): string {
+function resolveOperatorNamespace(scope: Construct, declared: string | undefined): string {
   const namespaceName =
-    told ??
+    declared ??
     chartNamespace(Chart.of(scope)) ??
     refuse({
       path: scope.node.path,
@@ -250,30 +254,30 @@ function namespaceOf(scope: Construct, told: string | undefined): string {
       expected: 'the namespace for the operator',
       change: `write namespaceName: '${scope.node.id}', or give the chart a namespace`,
     });
-  return checkedNamespace(scope.node.path, 'namespaceName', namespaceName);
+  return checkNamespaceName(scope.node.path, 'namespaceName', namespaceName);
 }
 
-function replicasOf(path: string, entry: CatalogueEntry, replicas: number | undefined): number | undefined {
+function checkReplicas(path: string, entry: CatalogueEntry, replicas: number | undefined): number | undefined {
   if (replicas === undefined) return undefined;
-  wholeNumber(path, 'replicas', replicas, 1);
-  const alone = entry.controllers.find(({ mayHaveReplicas }) => !mayHaveReplicas);
-  if (replicas > 1 && alone) {
+  checkWholeNumber(path, 'replicas', replicas, 1);
+  const singleton = entry.controllers.find(({ mayHaveReplicas }) => !mayHaveReplicas);
+  if (replicas > 1 && singleton) {
     refuse({
       path,
       what: 'replicas',
       got: String(replicas),
-      expected: `1, because the pods of ${alone.name} have no leader election and would interfere with each other`,
+      expected: `1, because the pods of ${singleton.name} have no leader election and would interfere with each other`,
       change: 'write replicas: 1',
     });
   }
   return replicas;
 }
 
-function collectorOf(
+function resolveCollectorNamespace(
   path: string,
   { networkPolicies = true, collectorNamespace = 'monitoring' }: InstalledOperatorProps,
 ): string | undefined {
-  return networkPolicies ? checkedNamespace(path, 'collectorNamespace', collectorNamespace) : undefined;
+  return networkPolicies ? checkNamespaceName(path, 'collectorNamespace', collectorNamespace) : undefined;
 }
 
 /** The pods of a chart have other selectors, so the library can't create network policies for them. */
@@ -299,7 +303,7 @@ function warnOfEgress(path: string): void {
   });
 }
 
-function notVendored(path: string, { construct }: CatalogueEntry): never {
+function refuseVendoredInstall(path: string, { construct }: CatalogueEntry): never {
   return refuse({
     path,
     what: 'install',
@@ -311,16 +315,16 @@ function notVendored(path: string, { construct }: CatalogueEntry): never {
 
 /** Rejects environment variables for which there are other props. */
 function checkEnvironment(path: string, entry: CatalogueEntry, pods: PodPlan | undefined): void {
-  const taken = variableNames(pods).find(
+  const reserved = variableNames(pods).find(
     (name) => name === entry.watch?.variable || entry.namespaceVariables?.includes(name),
   );
-  if (taken !== undefined) {
+  if (reserved !== undefined) {
     refuse({
       path,
-      what: `pods.environment.${taken}`,
-      got: `'${pods!.environment?.[taken] ?? 'a Secret'}'`,
+      what: `pods.environment.${reserved}`,
+      got: `'${pods!.environment?.[reserved] ?? 'a Secret'}'`,
       expected: 'no value, because permissions depend on it',
-      change: taken === entry.watch?.variable ? 'write watches' : 'write namespaceName',
+      change: reserved === entry.watch?.variable ? 'write watches' : 'write namespaceName',
     });
   }
 }
@@ -328,9 +332,9 @@ function checkEnvironment(path: string, entry: CatalogueEntry, pods: PodPlan | u
 const CERT_MANAGER = 'cert-manager';
 
 /** Without cert-manager, its objects are rejected or the webhook gets no certificate. It may be declared later, so this is checked at synthesis. */
-function needCertManager(
+function requireCertManager(
   scope: Construct,
-  { entry, version, namespaceName }: InCharge,
+  { entry, version, namespaceName }: OperatorInstance,
   given: IInstalledOperator | undefined,
 ): void {
   const { path, root } = scope.node;
@@ -343,10 +347,10 @@ function needCertManager(
   if (given) return;
   scope.node.addValidation({
     validate: () =>
-      (installed.get(root) ?? []).some(({ inCharge }) => inCharge.entry.name === CERT_MANAGER)
+      (installedByApp.get(root) ?? []).some(({ instance }) => instance.entry.name === CERT_MANAGER)
         ? []
         : [
-            message({
+            formatMessage({
               path,
               what: 'certManager',
               got: 'none in this app',
@@ -361,21 +365,21 @@ function needCertManager(
  * Two operators that watch the same objects would revert each other's changes forever. Even with different namespaces their CRDs and ClusterRoles
  * have the same names.
  */
-function claim(scope: Construct, inCharge: InCharge): void {
+function registerSoleInstallation(scope: Construct, instance: OperatorInstance): void {
   const { path, root } = scope.node;
-  const others = installed.get(root) ?? [];
-  for (const other of others.filter((one) => one.inCharge.entry.name === inCharge.entry.name)) {
-    const both = overlap(inCharge.watched, other.inCharge.watched);
-    if (both !== undefined) {
+  const others = installedByApp.get(root) ?? [];
+  for (const other of others.filter((one) => one.instance.entry.name === instance.entry.name)) {
+    const sharedNamespace = findCommonNamespace(instance.watched, other.instance.watched);
+    if (sharedNamespace !== undefined) {
       refuse({
         path,
         what: 'operator',
-        got: `a second ${inCharge.entry.construct} that watches ${both}`,
+        got: `a second ${instance.entry.construct} that watches ${sharedNamespace}`,
         expected: `only one, and ${other.path} exists already`,
         change: 'remove one of them',
       });
     }
-    const watches = [inCharge, other.inCharge]
+    const watches = [instance, other.instance]
       .flatMap(({ watched }) => watched)
       .sort()
       .map((name) => `'${name}'`)
@@ -383,15 +387,18 @@ function claim(scope: Construct, inCharge: InCharge): void {
     refuse({
       path,
       what: 'operator',
-      got: `a second ${inCharge.entry.construct}`,
+      got: `a second ${instance.entry.construct}`,
       expected: `only one in a Kubernetes cluster, because ${other.path} has cluster-scoped CRDs and ClusterRoles with the same names`,
       change: `remove it, and write watches: [${watches}] there`,
     });
   }
-  installed.set(root, [...others, { path, inCharge }]);
+  installedByApp.set(root, [...others, { path, instance }]);
 }
 
-function marked<T extends KubeObject | ApiObjectProps>(object: T, note: Record<string, string>): T {
-  if (Object.keys(note).length === 0) return object;
-  return { ...object, metadata: { ...object.metadata, annotations: { ...object.metadata?.annotations, ...note } } };
+function withAnnotations<T extends KubeObject | ApiObjectProps>(object: T, annotations: Record<string, string>): T {
+  if (Object.keys(annotations).length === 0) return object;
+  return {
+    ...object,
+    metadata: { ...object.metadata, annotations: { ...object.metadata?.annotations, ...annotations } },
+  };
 }

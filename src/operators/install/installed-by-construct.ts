@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { checkKubernetes, checkWatches, InCharge, namesOf } from './in-charge';
-import { Asked, Choices, Installation } from './installation';
+import { checkKubernetes, checkWatches, OperatorInstance, watchedNamespaceNames } from './in-charge';
+import { InstallRequest, InstallSettings, Installation } from './installation';
 import { InstalledOperatorProps } from './operator-props';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { CatalogueEntry } from '../vendor/entry';
@@ -14,17 +14,17 @@ export abstract class InstalledOperator extends Construct implements IInstalledO
 
   /** The operator's short name. */
   public get operatorName(): string {
-    return this._inCharge.entry.name;
+    return this._instance.entry.name;
   }
 
   /** Its version, with three numbers. */
   public get version(): string {
-    return this._inCharge.version;
+    return this._instance.version;
   }
 
   /** The namespace in which it runs. */
   public get namespaceName(): string {
-    return this._inCharge.namespaceName;
+    return this._instance.namespaceName;
   }
 
   /**
@@ -32,7 +32,7 @@ export abstract class InstalledOperator extends Construct implements IInstalledO
    * @default - all
    */
   public get watchedNamespaces(): string[] | undefined {
-    return namesOf(this._inCharge);
+    return watchedNamespaceNames(this._instance);
   }
 
   /** Its CustomResourceDefinitions. Empty if a GitOps tool installs them. */
@@ -41,11 +41,11 @@ export abstract class InstalledOperator extends Construct implements IInstalledO
   }
 
   public checkWatches(path: string, namespaceName: string): void {
-    checkWatches(path, namespaceName, this._inCharge);
+    checkWatches(path, namespaceName, this._instance);
   }
 
   public checkKubernetes(path: string, minor: number): void {
-    checkKubernetes(path, minor, this._inCharge);
+    checkKubernetes(path, minor, this._instance);
   }
 
   /**
@@ -57,8 +57,8 @@ export abstract class InstalledOperator extends Construct implements IInstalledO
   }
 
   /** @internal */
-  public get _inCharge(): InCharge {
-    return this.installation!.inCharge;
+  public get _instance(): OperatorInstance {
+    return this.installation!.instance;
   }
 
   /** @internal */
@@ -70,9 +70,9 @@ export abstract class InstalledOperator extends Construct implements IInstalledO
   protected _install(
     entry: CatalogueEntry,
     props: InstalledOperatorProps,
-    choose: (asked: Asked) => Choices,
+    deriveSettings: (request: InstallRequest) => InstallSettings,
     certManager?: IInstalledOperator,
   ): void {
-    this.installation = new Installation(this, entry, props, choose, certManager);
+    this.installation = new Installation(this, entry, props, deriveSettings, certManager);
   }
 }

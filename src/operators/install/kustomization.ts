@@ -1,12 +1,12 @@
 import { ApiObjectProps } from 'cdk8s';
-import { application, podValues, variables } from './helm';
+import { nonPruningApplication, podChartValues, podEnvVars } from './helm';
 import { InstalledOperatorProps } from './operator-props';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { SitePlan } from '../../core/plan';
 import { orNone } from '../../core/plan/absent';
-import { limited } from '../../render/builtin/limits';
-import { ControllerChoice } from '../vendor/controller-choice';
+import { withContainerLimits } from '../../render/builtin/limits';
+import { ControllerSettings } from '../vendor/controller-choice';
 import { KustomizationSource } from '../vendor/entry';
 
 /** A folder of the project's repository that a GitOps tool builds with Kustomize and applies. */
@@ -29,13 +29,13 @@ interface DeploymentPatch extends Omit<k8s.Deployment, 'spec'> {
 }
 
 /** Returns the settings as patches of the Deployments. @throws for settings that the project's folder does not support */
-export function patchesOf(
+export function deploymentPatches(
   path: string,
   site: SitePlan,
   source: KustomizationSource,
   namespaceName: string,
   { pods, imageRegistry }: InstalledOperatorProps,
-  { controllers, flags = [] }: { readonly controllers: Record<string, ControllerChoice>; readonly flags?: string[] },
+  { controllers, flags = [] }: { readonly controllers: Record<string, ControllerSettings>; readonly flags?: string[] },
 ): Patch[] {
   if (namespaceName !== source.namespaceName) {
     refuse({
@@ -57,10 +57,10 @@ export function patchesOf(
   }
   const { imagePullSecrets } = pods ?? {};
   return Object.entries(controllers).flatMap(([name, { replicas, resources: declared }]) => {
-    const resources = limited(site, declared);
-    const container = orNone<Partial<k8s.Container>>({ args: orNone(flags), resources, env: orNone(variables(pods)) });
+    const resources = withContainerLimits(site, declared);
+    const container = orNone<Partial<k8s.Container>>({ args: orNone(flags), resources, env: orNone(podEnvVars(pods)) });
     const spec = orNone<Partial<k8s.PodSpec>>({
-      ...podValues(path, pods),
+      ...podChartValues(path, pods),
       imagePullSecrets: orNone(imagePullSecrets?.map((secret) => ({ name: secret }))),
       containers: container && [{ name, ...container }],
     });
@@ -86,7 +86,7 @@ export function argoKustomization(
   { source, version, name, patches }: KustomizedInstallation,
   argo: { readonly namespaceName: string; readonly project: string },
 ): ApiObjectProps {
-  return application({ name, namespaceName: source.namespaceName }, argo, {
+  return nonPruningApplication({ name, namespaceName: source.namespaceName }, argo, {
     repoURL: source.repository,
     path: source.folder,
     targetRevision: `${source.tagPrefix}${version}`,

@@ -1,6 +1,6 @@
-import { watchedOf } from './watches';
+import { resolveWatchedNamespaces } from './watches';
 import { refuse } from '../../core/guarantees/message';
-import { Watched } from '../vendor/watched';
+import { WatchedNamespaces } from '../vendor/watched';
 
 /** The namespaces for an operator whose webhooks handle objects of other workloads. */
 interface NamespaceChoice {
@@ -9,7 +9,11 @@ interface NamespaceChoice {
 }
 
 /** Returns the declared namespaces, or all. There is no default, because nothing can be created in these namespaces while the webhooks are down. */
-export function chosenNamespaces(path: string, { watches, watchesAll }: NamespaceChoice, own: string): Watched {
+export function requireWatchedNamespaces(
+  path: string,
+  { watches, watchesAll }: NamespaceChoice,
+  operatorNamespace: string,
+): WatchedNamespaces {
   if (watches === undefined && !watchesAll) {
     refuse({
       path,
@@ -20,14 +24,14 @@ export function chosenNamespaces(path: string, { watches, watchesAll }: Namespac
       change: "write watches: ['research'], or watchesAll: true",
     });
   }
-  return watchedOf(path, watches, watchesAll, own);
+  return resolveWatchedNamespaces(path, watches, watchesAll, operatorNamespace);
 }
 
 /** Returns the terms of a namespace selector. The operator's own namespace and those of the control plane are always excluded. */
-export function namespaceTerms(watched: Watched, ...never: string[]): Record<string, any>[] {
+export function namespaceSelectorTerms(watched: WatchedNamespaces, ...excluded: string[]): Record<string, any>[] {
   return [
     watched === 'all'
-      ? { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['kube-system', ...never].sort() }
+      ? { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['kube-system', ...excluded].sort() }
       : { key: 'kubernetes.io/metadata.name', operator: 'In', values: watched },
   ];
 }

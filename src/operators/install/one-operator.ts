@@ -1,9 +1,9 @@
 import { Construct, IConstruct } from 'constructs';
-import { message } from '../../core/guarantees/message';
+import { formatMessage } from '../../core/guarantees/message';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 
 /** An operator that the app installs, or that runs one of its workloads. */
-interface Charge {
+interface OperatorUse {
   readonly path: string;
   readonly operator: IInstalledOperator;
   /** The namespace of the workload. Undefined for an installed operator. */
@@ -11,31 +11,34 @@ interface Charge {
 }
 
 /** The operators of each app, which describes one Kubernetes cluster. */
-const charges = new WeakMap<IConstruct, Charge[]>();
+const usesByApp = new WeakMap<IConstruct, OperatorUse[]>();
 
 /** Registers an operator that an app installs. */
-export function installs(scope: Construct, operator: IInstalledOperator): void {
-  add(scope, { path: scope.node.path, operator });
+export function registerInstalledOperator(scope: Construct, operator: IInstalledOperator): void {
+  registerUse(scope, { path: scope.node.path, operator });
 }
 
 /**
  * Registers the operator that manages the workloads of a namespace. No other operator of the same kind may watch it. The order of the declarations
  * does not matter.
  */
-export function isRunBy(scope: Construct, operator: IInstalledOperator, namespaceName: string): void {
+export function registerManagingOperator(scope: Construct, operator: IInstalledOperator, namespaceName: string): void {
   const { path, root } = scope.node;
-  add(scope, { path, operator, namespaceName });
+  registerUse(scope, { path, operator, namespaceName });
   scope.node.addValidation({
     validate: () => {
-      const other = charges
+      const other = usesByApp
         .get(root)!
-        .find((one) => one.path !== path && sees(one, namespaceName) && isAnother(one.operator, operator));
+        .find(
+          (one) =>
+            one.path !== path && coversNamespace(one, namespaceName) && isOtherInstallation(one.operator, operator),
+        );
       return other
         ? [
-            message({
+            formatMessage({
               path,
               what: 'operator',
-              got: `${shown(operator)}, and ${other.path} has ${shown(other.operator)}, which also watches ${namespaceName}`,
+              got: `${describeOperator(operator)}, and ${other.path} has ${describeOperator(other.operator)}, which also watches ${namespaceName}`,
               expected: "only one for each namespace, because two would revert each other's changes",
               change: 'give both the same operator, or change the namespaces that one of them watches',
             }).replace(`${path}: `, ''),
@@ -45,23 +48,25 @@ export function isRunBy(scope: Construct, operator: IInstalledOperator, namespac
   });
 }
 
-function add(scope: Construct, charge: Charge): void {
+function registerUse(scope: Construct, use: OperatorUse): void {
   const { root } = scope.node;
-  charges.set(root, [...(charges.get(root) ?? []), charge]);
+  usesByApp.set(root, [...(usesByApp.get(root) ?? []), use]);
 }
 
-function sees({ operator, namespaceName }: Charge, where: string): boolean {
-  return namespaceName === undefined ? (operator.watchedNamespaces?.includes(where) ?? true) : namespaceName === where;
+function coversNamespace({ operator, namespaceName }: OperatorUse, target: string): boolean {
+  return namespaceName === undefined
+    ? (operator.watchedNamespaces?.includes(target) ?? true)
+    : namespaceName === target;
 }
 
 /** An operator that is declared as existing may be the one that the app installs. */
-function isAnother(one: IInstalledOperator, other: IInstalledOperator): boolean {
+function isOtherInstallation(one: IInstalledOperator, other: IInstalledOperator): boolean {
   return (
     one.operatorName === other.operatorName &&
     (one.version !== other.version || one.namespaceName !== other.namespaceName)
   );
 }
 
-function shown({ operatorName, version, namespaceName }: IInstalledOperator): string {
+function describeOperator({ operatorName, version, namespaceName }: IInstalledOperator): string {
   return `${operatorName} ${version} in ${namespaceName}`;
 }

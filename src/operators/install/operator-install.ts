@@ -1,7 +1,7 @@
 import { Chart, Duration } from 'cdk8s';
-import { checkedNamespace } from './watches';
+import { checkNamespaceName } from './watches';
 import { refuse } from '../../core/guarantees/message';
-import { nearestDuration } from '../../core/props/typed-values';
+import { nearestDurationCode } from '../../core/props/typed-values';
 import { VENDOR_FOLDER } from '../vendor/release';
 
 /**
@@ -48,7 +48,7 @@ export interface FluxInstallOptions {
 }
 
 /** @internal */
-interface InstallWay {
+interface InstallMethod {
   readonly vendored?: { readonly folder: string; readonly definitionsIn?: Chart };
   readonly argoCd?: { readonly namespaceName: string; readonly project: string };
   readonly flux?: { readonly everySeconds: number };
@@ -85,7 +85,7 @@ export class OperatorInstall {
   public static argoCd(options: ArgoCdInstallOptions = {}): OperatorInstall {
     const path = 'OperatorInstall.argoCd';
     const { namespaceName = 'argocd', project = 'default' } = options;
-    checkedNamespace(path, 'namespaceName', namespaceName);
+    checkNamespaceName(path, 'namespaceName', namespaceName);
     if (typeof project !== 'string' || !/^\S+$/.test(project)) {
       refuse({
         path,
@@ -112,7 +112,7 @@ export class OperatorInstall {
         what: 'every',
         got: `${everySeconds} seconds`,
         expected: 'a whole number of seconds, at least 60',
-        change: `write every: ${nearestDuration(everySeconds, 'Duration.minutes(10)', 60)}`,
+        change: `write every: ${nearestDurationCode(everySeconds, 'Duration.minutes(10)', 60)}`,
       });
     }
     return new OperatorInstall({ flux: { everySeconds } });
@@ -120,6 +120,6 @@ export class OperatorInstall {
 
   private constructor(
     /** @internal */
-    public readonly _way: InstallWay,
+    public readonly _method: InstallMethod,
   ) {}
 }

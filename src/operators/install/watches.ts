@@ -1,8 +1,8 @@
 import { refuse } from '../../core/guarantees/message';
 import { isNamespaceName } from '../../core/props/namespace';
-import { Watched } from '../vendor/watched';
+import { WatchedNamespaces } from '../vendor/watched';
 
-export function checkedNamespace(path: string, what: string, namespaceName: string): string {
+export function checkNamespaceName(path: string, what: string, namespaceName: string): string {
   if (typeof namespaceName !== 'string' || !isNamespaceName(namespaceName)) {
     refuse({
       path,
@@ -16,12 +16,12 @@ export function checkedNamespace(path: string, what: string, namespaceName: stri
 }
 
 /** Checks the namespaces to watch, and returns them sorted. */
-export function watchedOf(
+export function resolveWatchedNamespaces(
   path: string,
   watches: string[] | undefined,
   watchesAll: boolean | undefined,
-  own: string,
-): Watched {
+  operatorNamespace: string,
+): WatchedNamespaces {
   if (watchesAll) {
     if (watches !== undefined) {
       refuse({
@@ -34,31 +34,31 @@ export function watchedOf(
     }
     return 'all';
   }
-  const named = watches ?? [own];
-  if (named.length === 0) {
+  const namespaces = watches ?? [operatorNamespace];
+  if (namespaces.length === 0) {
     refuse({
       path,
       what: 'watches',
       got: 'no namespace',
       expected: 'at least one',
-      change: `write watches: ['${own}'], or watchesAll: true`,
+      change: `write watches: ['${operatorNamespace}'], or watchesAll: true`,
     });
   }
-  const twice = named.find((name, i) => named.indexOf(name) !== i);
-  if (twice !== undefined) {
+  const duplicate = namespaces.find((name, i) => namespaces.indexOf(name) !== i);
+  if (duplicate !== undefined) {
     refuse({
       path,
       what: 'watches',
-      got: `'${twice}' twice`,
+      got: `'${duplicate}' twice`,
       expected: 'each namespace once',
       change: 'remove one of them',
     });
   }
-  return named.map((name) => checkedNamespace(path, 'watches', name)).sort();
+  return namespaces.map((name) => checkNamespaceName(path, 'watches', name)).sort();
 }
 
 /** Returns a namespace that both operators watch, if there is one. */
-export function overlap(a: Watched, b: Watched): string | undefined {
+export function findCommonNamespace(a: WatchedNamespaces, b: WatchedNamespaces): string | undefined {
   if (a === 'all' && b === 'all') return 'all namespaces';
   if (a === 'all' || b === 'all') return (a === 'all' ? b : a)[0];
   return a.find((name) => b.includes(name));

@@ -1,6 +1,6 @@
 import { refuse } from '../../core/guarantees/message';
 import { compareVersions } from '../../core/props/version';
-import { SPARK_WORK } from '../queues';
+import { SPARK_QUEUE_KIND } from '../queues';
 
 /** A kind of work that Kueue can suspend. */
 interface Integration {
@@ -14,7 +14,7 @@ interface Integration {
   readonly note?: string;
 }
 
-const LEAVING =
+const DEPRECATION_NOTE =
   '[deprecated](https://github.com/kubernetes-sigs/kueue/blob/v0.19.2/site/content/en/docs/tasks/run/kubeflow/_index.md), and may be removed in 0.20';
 
 /**
@@ -25,34 +25,34 @@ export const INTEGRATIONS: Integration[] = [
   { name: 'batch/job' },
   { name: 'jobset.x-k8s.io/jobset' },
   { name: 'trainer.kubeflow.org/trainjob' },
-  { name: 'kubeflow.org/tfjob', onUntil: '0.19.0', note: LEAVING },
-  { name: 'kubeflow.org/pytorchjob', onUntil: '0.19.0', note: LEAVING },
-  { name: SPARK_WORK, gate: 'SparkApplicationIntegration' },
+  { name: 'kubeflow.org/tfjob', onUntil: '0.19.0', note: DEPRECATION_NOTE },
+  { name: 'kubeflow.org/pytorchjob', onUntil: '0.19.0', note: DEPRECATION_NOTE },
+  { name: SPARK_QUEUE_KIND, gate: 'SparkApplicationIntegration' },
 ];
 
 /** Returns the kinds that a version of Kueue enables by default. */
-export function onByItself(version: string): string[] {
+export function defaultFrameworks(version: string): string[] {
   return INTEGRATIONS.filter(
     ({ gate, onUntil }) => gate === undefined && (onUntil === undefined || compareVersions(version, onUntil) < 0),
   ).map(({ name }) => name);
 }
 
 /** Returns the feature gates that these kinds need, as the chart expects them. */
-export function gatesOf(frameworks: string[]): { name: string; enabled: boolean }[] {
+export function requiredFeatureGates(frameworks: string[]): { name: string; enabled: boolean }[] {
   return INTEGRATIONS.flatMap(({ name, gate }) =>
     gate !== undefined && frameworks.includes(name) ? [{ name: gate, enabled: true }] : [],
   );
 }
 
 /** Checks the kinds to enable. @throws for an unknown kind */
-export function chosenFrameworks(path: string, frameworks: string[] | undefined, otherwise: string[]): string[] {
+export function resolveFrameworks(path: string, frameworks: string[] | undefined, defaults: string[]): string[] {
   const known = INTEGRATIONS.map(({ name }) => name);
-  const strange = frameworks?.find((name) => !known.includes(name));
-  if (strange !== undefined) {
+  const unknownName = frameworks?.find((name) => !known.includes(name));
+  if (unknownName !== undefined) {
     refuse({
       path,
       what: 'frameworks',
-      got: `'${strange}'`,
+      got: `'${unknownName}'`,
       expected: `some of ${known.join(', ')}`,
       change: 'remove it, because this library does not render work of that kind',
     });
@@ -66,5 +66,5 @@ export function chosenFrameworks(path: string, frameworks: string[] | undefined,
       change: "write frameworks: ['batch/job']",
     });
   }
-  return known.filter((name) => (frameworks ?? otherwise).includes(name));
+  return known.filter((name) => (frameworks ?? defaults).includes(name));
 }

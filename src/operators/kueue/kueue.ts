@@ -1,5 +1,5 @@
 import { Construct } from 'constructs';
-import { chosenFrameworks, onByItself } from './frameworks';
+import { resolveFrameworks, defaultFrameworks } from './frameworks';
 import { ExistingKueueOptions, KueueProps, KueueQueueOptions } from './props';
 import { KueueQueue } from './queue';
 import { KUEUE } from './release';
@@ -7,12 +7,12 @@ import { kueueValues } from './values';
 import { refuse } from '../../core/guarantees/message';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
-import { existing, ExistingOperator } from '../install/existing-operator';
-import { InCharge } from '../install/in-charge';
+import { resolveExistingOperator, ExistingOperator } from '../install/existing-operator';
+import { OperatorInstance } from '../install/in-charge';
 import { InstalledOperator } from '../install/installed-by-construct';
-import { chosenNamespaces } from '../install/namespace-choice';
-import { quantities } from '../install/resources';
-import { checkedNamespace, watchedOf } from '../install/watches';
+import { requireWatchedNamespaces } from '../install/namespace-choice';
+import { resourceQuantities } from '../install/resources';
+import { checkNamespaceName, resolveWatchedNamespaces } from '../install/watches';
 
 /**
  * A Kueue in a Kubernetes cluster, whether this app installs it or not.
@@ -48,8 +48,14 @@ export class Kueue extends InstalledOperator implements IKueue {
       watchesAll = watches === undefined,
       frameworks,
     } = options;
-    const inCharge = existing(path, KUEUE, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName));
-    return new ExistingKueue(inCharge, chosenFrameworks(path, frameworks, onByItself(inCharge.version)));
+    const instance = resolveExistingOperator(
+      path,
+      KUEUE,
+      version,
+      namespaceName,
+      resolveWatchedNamespaces(path, watches, watchesAll, namespaceName),
+    );
+    return new ExistingKueue(instance, resolveFrameworks(path, frameworks, defaultFrameworks(instance.version)));
   }
 
   /** The kinds of work that it suspends. */
@@ -60,16 +66,16 @@ export class Kueue extends InstalledOperator implements IKueue {
    */
   constructor(scope: Construct, id: string, props: KueueProps) {
     super(scope, id);
-    const resources = quantities(this.node.path, props.resources);
-    const frameworks = chosenFrameworks(this.node.path, props.frameworks, [
+    const resources = resourceQuantities(this.node.path, props.resources);
+    const frameworks = resolveFrameworks(this.node.path, props.frameworks, [
       'batch/job',
       'jobset.x-k8s.io/jobset',
       'trainer.kubeflow.org/trainjob',
     ]);
     this.frameworks = frameworks;
-    this._install(KUEUE, props, (asked) => {
-      const { path } = asked;
-      const watched = chosenNamespaces(path, props, asked.namespaceName);
+    this._install(KUEUE, props, (request) => {
+      const { path } = request;
+      const watched = requireWatchedNamespaces(path, props, request.namespaceName);
       if (props.excludes !== undefined && watched !== 'all') {
         refuse({
           path,
@@ -79,15 +85,15 @@ export class Kueue extends InstalledOperator implements IKueue {
           change: 'remove excludes',
         });
       }
-      const excluded = props.excludes?.map((name) => checkedNamespace(path, 'excludes', name));
+      const excluded = props.excludes?.map((name) => checkNamespaceName(path, 'excludes', name));
       return {
         watched,
         environment: {},
         controllers: {},
         values: (inherited) =>
-          kueueValues(asked, { ...props, ...inherited }, id, resources, {
+          kueueValues(request, { ...props, ...inherited }, id, resources, {
             watched,
-            never: excluded ?? [asked.installer],
+            excluded: excluded ?? [request.gitOpsNamespace],
             frameworks,
           }),
       };
@@ -100,10 +106,10 @@ export class Kueue extends InstalledOperator implements IKueue {
 
 class ExistingKueue extends ExistingOperator implements IKueue {
   constructor(
-    inCharge: InCharge,
+    instance: OperatorInstance,
     public readonly frameworks: string[],
   ) {
-    super(inCharge);
+    super(instance);
   }
 
   public queue(name: string, options: KueueQueueOptions = {}): IWorkQueue {

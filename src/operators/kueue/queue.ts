@@ -8,15 +8,15 @@ import { withoutUndefined } from '../../core/plan/absent';
 import { checkLabels, checkTolerations } from '../../core/props/pod';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
-import { replacedTolerations } from '../../render/queue-flavors';
-import { checkSees } from '../custom-resources/custom-renderer';
-import { checkedQueue } from '../queues';
+import { lostTolerationKeys } from '../../render/queue-flavors';
+import { checkOperatorUsable } from '../custom-resources/custom-renderer';
+import { checkQueueName } from '../queues';
 
 /** https://kueue.sigs.k8s.io/docs/reference/labels-and-annotations/ */
-const QUEUE = 'kueue.x-k8s.io/queue-name';
-const PRIORITY = 'kueue.x-k8s.io/priority-class';
+const QUEUE_LABEL = 'kueue.x-k8s.io/queue-name';
+const PRIORITY_LABEL = 'kueue.x-k8s.io/priority-class';
 /** With the value IfNotPresent, Flux only creates an object: https://fluxcd.io/flux/components/kustomize/kustomizations/#controlling-the-apply-behavior-of-resources */
-const FLUX_APPLY = 'kustomize.toolkit.fluxcd.io/ssa';
+const FLUX_APPLY_ANNOTATION = 'kustomize.toolkit.fluxcd.io/ssa';
 
 /** A LocalQueue. A label of the work selects it, and Kueue suspends the work until there is quota for all of its pods. */
 export class KueueQueue implements IWorkQueue {
@@ -26,8 +26,8 @@ export class KueueQueue implements IWorkQueue {
     private readonly name: string,
     private readonly options: KueueQueueOptions,
   ) {
-    checkedQueue('Kueue.queue', name);
-    if (options.priorityClass !== undefined) checkedQueue('Kueue.queue', options.priorityClass);
+    checkQueueName('Kueue.queue', name);
+    if (options.priorityClass !== undefined) checkQueueName('Kueue.queue', options.priorityClass);
     for (const { nodeLabels = {}, tolerations = [] } of options.flavors ?? []) {
       checkLabels('Kueue.queue', 'flavors.nodeLabels', nodeLabels);
       checkTolerations('Kueue.queue', 'flavors.tolerations', tolerations);
@@ -35,34 +35,35 @@ export class KueueQueue implements IWorkQueue {
   }
 
   public _queue(path: string, namespaceName: string, site: SitePlan): QueuePlan {
-    checkSees(this.kueue, path, namespaceName, site);
+    checkOperatorUsable(this.kueue, path, namespaceName, site);
     const { flavors, priorityClass } = this.options;
     return {
       name: this.name,
       keptBy: this.kueue.operatorName,
       startsTogether: true,
       kinds: this.frameworks,
-      addedBy: toldOf(this.frameworks),
+      addedBy: enableFrameworkHints(this.frameworks),
       // webhooks of Kueue suspend the work, and Kueue resumes it: https://kueue.sigs.k8s.io/docs/tasks/run/jobs/; the queue can be stopped, and the
       // work deactivated: https://kueue.sigs.k8s.io/docs/reference/kueue.v1beta1/ (LocalQueueSpec.stopPolicy, WorkloadSpec.active)
       heldBackBy: `stopPolicy: Hold in the LocalQueue ${this.name}, or active: false in the Workload that Kueue creates`,
-      labels: withoutUndefined({ [QUEUE]: this.name, [PRIORITY]: priorityClass }),
+      labels: withoutUndefined({ [QUEUE_LABEL]: this.name, [PRIORITY_LABEL]: priorityClass }),
       // a rejected apply of one object would keep Flux from applying all others
-      ...(flavors ? { flavors } : { annotationsIfOverwritten: { [FLUX_APPLY]: 'IfNotPresent' } }),
+      ...(flavors ? { flavors } : { annotationsIfOverwritten: { [FLUX_APPLY_ANNOTATION]: 'IfNotPresent' } }),
     };
   }
 
   public _attach(scope: Construct): void {
     const objects = scope.node.children.filter((child): child is PlannedObject => 'renderedAnnotations' in child);
     const { path } = scope.node;
-    if (objects.some(({ renderedAnnotations }) => FLUX_APPLY in renderedAnnotations)) this.warnOfUnknownFlavors(path);
+    if (objects.some(({ renderedAnnotations }) => FLUX_APPLY_ANNOTATION in renderedAnnotations))
+      this.warnOfUnknownFlavors(path);
     const runtime = objects.find(({ kind }) => kind === 'TrainingRuntime');
     if (runtime) this.warnOfReplacedTolerations(path, runtime);
   }
 
   /** Kueue patches a TrainJob with the tolerations of the flavor alone. JobSet keeps the others only until it creates the Jobs again. */
   private warnOfReplacedTolerations(path: string, runtime: PlannedObject): void {
-    const lost = replacedTolerations(this.options.flavors ?? [], runtime.content());
+    const lost = lostTolerationKeys(this.options.flavors ?? [], runtime.content());
     if (lost.length === 0) return;
     warn({
       path,
@@ -83,8 +84,8 @@ export class KueueQueue implements IWorkQueue {
   }
 }
 
-/** Returns how to declare the current frameworks plus one more. */
-function toldOf(frameworks: string[]): Record<string, string> {
+/** Returns, for each framework that is not enabled, the code that enables it beside the current ones. */
+function enableFrameworkHints(frameworks: string[]): Record<string, string> {
   const others = INTEGRATIONS.map(({ name }) => name).filter((name) => !frameworks.includes(name));
   return Object.fromEntries(
     others.map((name) => [name, `frameworks: [${[...frameworks, name].map((each) => `'${each}'`).join(', ')}]`]),

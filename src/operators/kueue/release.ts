@@ -7,7 +7,7 @@ import { CatalogueEntry } from '../vendor/entry';
 export const KUEUE: CatalogueEntry = {
   name: 'kueue',
   construct: 'Kueue',
-  sources: [{ since: '0.17.0', leastKubernetesMinor: 29 }],
+  sources: [{ since: '0.17.0', minKubernetesMinor: 29 }],
   chart: {
     repository: 'oci://registry.k8s.io/kueue/charts',
     name: 'kueue',

@@ -1,50 +1,52 @@
-import { gatesOf } from './frameworks';
+import { requiredFeatureGates } from './frameworks';
 import { KueueProps } from './props';
 import { embeddedYaml } from '../../core/manifests/write/yaml-texts';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
-import { moved, notInChart, podValues, pullSecrets } from '../install/helm';
-import { Asked } from '../install/installation';
-import { namespaceTerms } from '../install/namespace-choice';
-import { apart } from '../vendor/controller';
+import { imageRepositoryValues, refuseUnsupportedByChart, podChartValues, pullSecretValues } from '../install/helm';
+import { InstallRequest } from '../install/installation';
+import { namespaceSelectorTerms } from '../install/namespace-choice';
+import { softSpreadConstraints } from '../vendor/controller';
 import { Quantities } from '../vendor/controller-choice';
-import { Watched } from '../vendor/watched';
+import { WatchedNamespaces } from '../vendor/watched';
 
 /** Returns the values for the chart: charts/kueue/values.yaml at the tag v0.19.2. */
 export function kueueValues(
-  asked: Asked,
+  request: InstallRequest,
   { pods, imageRegistry }: KueueProps,
   release: string,
   resources: Quantities | undefined,
   {
     watched,
-    never,
+    excluded,
     frameworks,
-  }: { readonly watched: Watched; readonly never: string[]; readonly frameworks: string[] },
+  }: { readonly watched: WatchedNamespaces; readonly excluded: string[]; readonly frameworks: string[] },
 ): Record<string, any> {
-  notInChart(asked.path, pods, 'labels', 'environment');
-  const { priorityClassName, ...placement } = podValues(asked.path, pods);
-  const several = asked.replicas !== undefined && asked.replicas > 1;
+  refuseUnsupportedByChart(request.path, pods, 'labels', 'environment');
+  const { priorityClassName, ...placement } = podChartValues(request.path, pods);
+  const isReplicated = request.replicas !== undefined && request.replicas > 1;
   return {
     controllerManager: withoutUndefined({
-      replicas: asked.replicas,
-      ...(several && {
+      replicas: request.replicas,
+      ...(isReplicated && {
         podDisruptionBudget: { enabled: true },
-        topologySpreadConstraints: apart(
+        topologySpreadConstraints: softSpreadConstraints(
           { 'app.kubernetes.io/instance': release, 'control-plane': 'controller-manager' },
-          asked.site,
+          request.site,
         ),
       }),
-      featureGates: orNone(gatesOf(frameworks)),
-      ...pullSecrets(pods),
+      featureGates: orNone(requiredFeatureGates(frameworks)),
+      ...pullSecretValues(pods),
       ...placement,
       manager: orNone({
-        image: orNone(moved(imageRegistry, 'kueue/kueue')),
+        image: orNone(imageRepositoryValues(imageRegistry, 'kueue/kueue')),
         podAnnotations: orNone(pods?.annotations),
         priorityClassName,
         resources,
       }),
     }),
-    managerConfig: { controllerManagerConfigYaml: configuration(asked.namespaceName, never, frameworks, watched) },
+    managerConfig: {
+      controllerManagerConfigYaml: managerConfigYaml(request.namespaceName, excluded, frameworks, watched),
+    },
   };
 }
 
@@ -52,7 +54,12 @@ export function kueueValues(
  * Returns the whole configuration, because the chart expects it as a single text: the default of that version with the managed namespaces and kinds
  * of work.
  */
-function configuration(own: string, never: string[], frameworks: string[], watched: Watched): string {
+function managerConfigYaml(
+  operatorNamespace: string,
+  excluded: string[],
+  frameworks: string[],
+  watched: WatchedNamespaces,
+): string {
   return embeddedYaml({
     apiVersion: 'config.kueue.x-k8s.io/v1beta2',
     kind: 'Configuration',
@@ -70,7 +77,7 @@ function configuration(own: string, never: string[], frameworks: string[], watch
     health: { healthProbeBindAddress: ':8081' },
     integrations: { frameworks },
     leaderElection: { leaderElect: true, resourceName: 'c1f6bfd2.kueue.x-k8s.io' },
-    managedJobsNamespaceSelector: { matchExpressions: namespaceTerms(watched, own, ...never) },
+    managedJobsNamespaceSelector: { matchExpressions: namespaceSelectorTerms(watched, operatorNamespace, ...excluded) },
     metrics: { bindAddress: ':8443' },
     webhook: { port: 9443 },
   });

@@ -1,9 +1,9 @@
-import { Resource } from './definition';
+import { ResolvedResource } from './definition';
 import { grantWarnings } from './grants';
 import { OperatorController, OperatorWebhook } from './operator-props';
-import { permissionsOf } from './rights';
+import { controllerPermissions } from './rights';
 import { refuse, warn } from '../../core/guarantees/message';
-import { nearest } from '../../core/guarantees/nearest';
+import { nearestWord } from '../../core/guarantees/nearest';
 import { Scrape } from '../../core/metrics';
 import {
   Audience,
@@ -25,29 +25,29 @@ import {
   UpdateOrder,
   WorkloadPlan,
 } from '../../core/plan';
-import { checkedImage } from '../../core/props/image';
+import { checkImage } from '../../core/props/image';
 import { isNamespaceName } from '../../core/props/namespace';
 import { isObjectName } from '../../core/props/object-name';
-import { resourcesOf } from '../../core/props/resources';
-import { wholeNumber } from '../../core/props/values';
-import { MANAGER } from '../../render/builtin/names';
+import { resolveResources } from '../../core/props/resources';
+import { checkWholeNumber } from '../../core/props/values';
+import { MANAGED_BY_VALUE } from '../../render/builtin/names';
 
 const COMPONENT = 'controller';
 const WEBHOOK = 'webhook';
 const MEBIBYTE = 1024 * 1024;
 /** The user in the image that kubebuilder generates: github.com/kubernetes-sigs/kubebuilder v4.15.0, testdata/project-v4/Dockerfile. */
-const USER = 65532;
+const DEFAULT_USER_ID = 65532;
 /** The settings of the probes that kubebuilder generates. Source: config/manager/manager.yaml in the same project. */
-const ALIVE = { everySeconds: 20, timeoutSeconds: 1 };
-const READY = { everySeconds: 10, timeoutSeconds: 1 };
-const CERTIFICATE_PATH = '/tmp/k8s-webhook-server/serving-certs';
+const LIVENESS_TIMING = { everySeconds: 20, timeoutSeconds: 1 };
+const READINESS_TIMING = { everySeconds: 10, timeoutSeconds: 1 };
+const DEFAULT_CERTIFICATE_PATH = '/tmp/k8s-webhook-server/serving-certs';
 /** The inputs for the plan of a controller. */
 interface ControllerRequest {
   readonly path: string;
   readonly name: string;
   readonly namespaceName: string;
   readonly site: SitePlan;
-  readonly resources: Resource[];
+  readonly resources: ResolvedResource[];
   readonly controller: OperatorController;
   /** The name of the Secret with the webhook's certificate; undefined without a webhook. */
   readonly webhookSecret?: string;
@@ -56,9 +56,9 @@ interface ControllerRequest {
 /** Returns the plan of a controller: interchangeable pods, of which only the leader works. */
 export function controllerPlan(request: ControllerRequest): WorkloadPlan {
   const { path, name, namespaceName, site, controller } = request;
-  const leads = controller.leaderElection ?? true;
-  const replicas = wholeNumber(path, 'controller.replicas', controller.replicas ?? 1, 1);
-  if (!leads && replicas > 1) {
+  const electsLeader = controller.leaderElection ?? true;
+  const replicas = checkWholeNumber(path, 'controller.replicas', controller.replicas ?? 1, 1);
+  if (!electsLeader && replicas > 1) {
     refuse({
       path,
       what: 'controller.replicas',
@@ -68,19 +68,19 @@ export function controllerPlan(request: ControllerRequest): WorkloadPlan {
     });
   }
   for (const warning of grantWarnings(path, controller)) warn(warning);
-  const several = replicas > 1;
+  const hasStandby = replicas > 1;
   return {
     name,
     namespaceName,
     system: name,
-    version: versionOf(controller.image),
+    version: imageTagOrDigest(controller.image),
     promise: {
-      survives: several ? Failure.NODE : Failure.NONE,
+      survives: hasStandby ? Failure.NODE : Failure.NONE,
       keepsAcknowledgedWrites: false,
-      servesDuringMaintenance: several,
+      servesDuringMaintenance: hasStandby,
     },
     site,
-    components: [component(request, leads, replicas)],
+    components: [controllerComponent(request, electsLeader, replicas)],
     groups: [
       {
         name: 'leader',
@@ -88,18 +88,18 @@ export function controllerPlan(request: ControllerRequest): WorkloadPlan {
         copies: replicas,
         servesWith: 1,
         holdsState: false,
-        takeover: several ? Takeover.SYSTEM : Takeover.SAME_POD,
-        lossOfOne: several ? LossEffect.NOTHING : LossEffect.PAUSE,
+        takeover: hasStandby ? Takeover.SYSTEM : Takeover.SAME_POD,
+        lossOfOne: hasStandby ? LossEffect.NOTHING : LossEffect.PAUSE,
       },
     ],
-    budgets: several ? [{ components: [COMPONENT], maxUnavailable: 1, evictsUnready: true }] : [],
+    budgets: hasStandby ? [{ components: [COMPONENT], maxUnavailable: 1, evictsUnready: true }] : [],
     endpoints: controller.webhook ? [webhookEndpoint()] : [],
     certificates:
       request.webhookSecret === undefined ? [] : [webhookCertificate(name, namespaceName, request.webhookSecret)],
     tasks: [],
     monitoring: {
       port: 'metrics',
-      collectorNamespace: collector(path, controller.metrics?.collectorNamespace ?? 'monitoring'),
+      collectorNamespace: checkCollectorNamespace(path, controller.metrics?.collectorNamespace ?? 'monitoring'),
       scrape: (controller.metrics?.scrape ?? Scrape.annotations()).toPlan(),
       alerts: [],
     },
@@ -115,21 +115,21 @@ const WEBHOOK_RISK = {
     'the API server proves who it is to webhooks only where it is configured to; what the webhook answers is made of what it is asked',
 };
 
-function component(request: ControllerRequest, leads: boolean, replicas: number): ComponentPlan {
+function controllerComponent(request: ControllerRequest, electsLeader: boolean, replicas: number): ComponentPlan {
   const { path, name, controller, webhookSecret } = request;
-  const { cpuMillis = 10, cpuLimitMillis, memoryBytes = 128 * MEBIBYTE } = resourcesOf(path, controller.resources);
+  const { cpuMillis = 10, cpuLimitMillis, memoryBytes = 128 * MEBIBYTE } = resolveResources(path, controller.resources);
   const { alivePath = '/healthz', readyPath = '/readyz' } = controller;
-  const check = (httpPath: string) => ({ command: [], http: { port: 'health', path: httpPath } });
+  const httpProbe = (httpPath: string) => ({ command: [], http: { port: 'health', path: httpPath } });
   return {
     name: COMPONENT,
     life: ComponentLife.STATELESS,
     replicas,
-    image: checkedImage(path, 'controller.image', controller.image),
+    image: checkImage(path, 'controller.image', controller.image),
     command: controller.command,
-    user: controller.user ?? USER,
+    user: controller.user ?? DEFAULT_USER_ID,
     resources: { cpuMillis, cpuLimitMillis, memoryBytes },
-    ports: ports(path, controller),
-    environment: environment(request, leads),
+    ports: resolvePorts(path, controller),
+    environment: controllerEnvironment(request, electsLeader),
     secrets:
       webhookSecret === undefined
         ? []
@@ -137,27 +137,27 @@ function component(request: ControllerRequest, leads: boolean, replicas: number)
             {
               name: 'webhook-certificate',
               secretName: webhookSecret,
-              path: certificatePath(path, controller.webhook!),
+              path: resolveCertificatePath(path, controller.webhook!),
             },
           ],
     permissions: [
-      ...permissionsOf({
+      ...controllerPermissions({
         resources: request.resources,
         owns: controller.owns ?? [],
         watches: controller.watches ?? [],
-        finalizes: finalized(request),
+        finalizes: resolveFinalizedKinds(request),
         emitsEvents: controller.emitsEvents ?? true,
-        watchedNamespaces: watchedNamespaces(path, controller.watchedNamespaces),
-        lease: leads ? leaseName(path, name, controller) : undefined,
-        home: request.namespaceName,
+        watchedNamespaces: checkWatchedNamespaces(path, controller.watchedNamespaces),
+        lease: electsLeader ? resolveLeaseName(path, name, controller) : undefined,
+        controllerNamespace: request.namespaceName,
       }),
-      ...permissions(path, 'permissions', controller.permissions),
-      ...granted(path, controller),
+      ...checkPermissions(path, 'permissions', controller.permissions),
+      ...resolveGrants(path, controller),
     ],
-    alive: { ...check(alivePath), ...ALIVE },
-    gate: { ...check(readyPath), ...READY },
-    placement: replicas > 1 ? placement(request.site) : undefined,
-    update: { order: leads ? UpdateOrder.SURGE : UpdateOrder.ALL_AT_ONCE },
+    alive: { ...httpProbe(alivePath), ...LIVENESS_TIMING },
+    gate: { ...httpProbe(readyPath), ...READINESS_TIMING },
+    placement: replicas > 1 ? placementRules(request.site) : undefined,
+    update: { order: electsLeader ? UpdateOrder.SURGE : UpdateOrder.ALL_AT_ONCE },
     pod: { ...controller.pods, environment: { ...controller.pods?.environment, ...controller.environment } },
   };
 }
@@ -165,21 +165,21 @@ function component(request: ControllerRequest, leads: boolean, replicas: number)
 /**
  * Never two pods on one node. Different zones are only preferred, because a standby pod in the same zone is better than one that can't be scheduled.
  */
-function placement(site: SitePlan): PlacementPlan[] {
+function placementRules(site: SitePlan): PlacementPlan[] {
   return [
     { over: Domain.HOST, atMost: 1, hard: true },
     ...(site.zones.length > 1 ? [{ over: Domain.ZONE, atMost: 1, hard: false }] : []),
   ];
 }
 
-function ports(path: string, { healthPort = 8081, metrics, webhook }: OperatorController): PortPlan[] {
-  const all: PortPlan[] = [
+function resolvePorts(path: string, { healthPort = 8081, metrics, webhook }: OperatorController): PortPlan[] {
+  const ports: PortPlan[] = [
     // probes come from the pod's node, from which network policies always allow connections
     { name: 'health', number: healthPort, audience: Audience.PEERS },
     { name: 'metrics', number: metrics?.port ?? 8080, audience: Audience.MONITORING },
     ...(webhook ? [{ name: WEBHOOK, number: webhook.port ?? 9443, audience: Audience.OUTSIDE }] : []),
   ];
-  for (const { name, number } of all) {
+  for (const { name, number } of ports) {
     if (!Number.isInteger(number) || number < 1 || number > 65535) {
       refuse({
         path,
@@ -190,9 +190,9 @@ function ports(path: string, { healthPort = 8081, metrics, webhook }: OperatorCo
       });
     }
   }
-  const clash = all.find(({ number }, at) => all.findIndex((other) => other.number === number) !== at);
+  const clash = ports.find(({ number }, at) => ports.findIndex((other) => other.number === number) !== at);
   if (clash) {
-    const first = all.find(({ number }) => number === clash.number)!;
+    const first = ports.find(({ number }) => number === clash.number)!;
     refuse({
       path,
       what: `port ${clash.name} of the controller`,
@@ -201,12 +201,12 @@ function ports(path: string, { healthPort = 8081, metrics, webhook }: OperatorCo
       change: 'choose another port',
     });
   }
-  return all;
+  return ports;
 }
 
-function environment(
+function controllerEnvironment(
   { path, name, namespaceName, controller }: ControllerRequest,
-  leads: boolean,
+  electsLeader: boolean,
 ): Record<string, string> {
   const { healthPort = 8081, metrics, webhook, watchedNamespaces: watched } = controller;
   if (
@@ -222,32 +222,32 @@ function environment(
   }
   return {
     HEALTH_PORT: String(healthPort),
-    LEADER_ELECTION: String(leads),
-    ...(leads && { LEADER_ELECTION_LEASE: leaseName(path, name, controller) }),
+    LEADER_ELECTION: String(electsLeader),
+    ...(electsLeader && { LEADER_ELECTION_LEASE: resolveLeaseName(path, name, controller) }),
     METRICS_PORT: String(metrics?.port ?? 8080),
     OPERATOR_NAMESPACE: namespaceName,
     ...(watched && { WATCH_NAMESPACE: watched.join() }), // the API server drops empty values
     ...(webhook && {
-      WEBHOOK_CERTIFICATES: certificatePath(path, webhook),
+      WEBHOOK_CERTIFICATES: resolveCertificatePath(path, webhook),
       WEBHOOK_PORT: String(webhook.port ?? 9443),
     }),
   };
 }
 
-function leaseName(path: string, name: string, { leaseName: told }: OperatorController): string {
-  if (told === undefined) return name;
-  return isObjectName(told)
-    ? told
+function resolveLeaseName(path: string, name: string, { leaseName: configured }: OperatorController): string {
+  if (configured === undefined) return name;
+  return isObjectName(configured)
+    ? configured
     : refuse({
         path,
         what: 'controller.leaseName',
-        got: `'${told}'`,
+        got: `'${configured}'`,
         expected: 'an object name with lower case letters, digits, hyphens and dots',
         change: "write it like 'da1d9c86.example.com'",
       });
 }
 
-function collector(path: string, name: string): string {
+function checkCollectorNamespace(path: string, name: string): string {
   return isNamespaceName(name)
     ? name
     : refuse({
@@ -260,61 +260,64 @@ function collector(path: string, name: string): string {
 }
 
 /** The path must be absolute: Kubernetes resolves a relative path from the root, but the program resolves it from its working directory. */
-function certificatePath(path: string, { certificatePath: told = CERTIFICATE_PATH }: OperatorWebhook): string {
-  return /^\/[^:]+$/.test(told)
-    ? told
+function resolveCertificatePath(
+  path: string,
+  { certificatePath: configured = DEFAULT_CERTIFICATE_PATH }: OperatorWebhook,
+): string {
+  return /^\/[^:]+$/.test(configured)
+    ? configured
     : refuse({
         path,
         what: 'controller.webhook.certificatePath',
-        got: `'${told}'`,
+        got: `'${configured}'`,
         expected: 'the absolute path of a folder',
-        change: `write it like '${CERTIFICATE_PATH}'`,
+        change: `write it like '${DEFAULT_CERTIFICATE_PATH}'`,
       });
 }
 
-function permissions(path: string, prop: string, given: PermissionPlan[] = []): PermissionPlan[] {
-  const empty = given.find(({ verbs }) => verbs.length === 0);
-  if (empty) {
+function checkPermissions(path: string, prop: string, permissions: PermissionPlan[] = []): PermissionPlan[] {
+  const withoutVerbs = permissions.find(({ verbs }) => verbs.length === 0);
+  if (withoutVerbs) {
     refuse({
       path,
-      what: `controller.${prop} on ${empty.resource}`,
+      what: `controller.${prop} on ${withoutVerbs.resource}`,
       got: 'no verb',
       expected: 'one or more',
       change: "write verbs: ['get'], or remove it",
     });
   }
-  return given;
+  return permissions;
 }
 
-/** By default, granted rights apply to the watched namespaces, because the controller creates its Roles there. */
-function granted(path: string, { grants, watchedNamespaces: namespaces }: OperatorController): PermissionPlan[] {
-  const served = namespaces ? { namespaces } : { clusterWide: true };
-  return permissions(path, 'grants', grants).map((right) =>
-    right.namespaces || right.clusterWide ? right : { ...right, ...served },
+/** By default, granted permissions apply to the watched namespaces, because the controller creates its Roles there. */
+function resolveGrants(path: string, { grants, watchedNamespaces: namespaces }: OperatorController): PermissionPlan[] {
+  const defaultScope = namespaces ? { namespaces } : { clusterWide: true };
+  return checkPermissions(path, 'grants', grants).map((permission) =>
+    permission.namespaces || permission.clusterWide ? permission : { ...permission, ...defaultScope },
   );
 }
 
-function watchedNamespaces(path: string, names: string[] | undefined): string[] | undefined {
+function checkWatchedNamespaces(path: string, names: string[] | undefined): string[] | undefined {
   if (names === undefined) return undefined;
   const what = 'controller.watchedNamespaces';
   if (names.length === 0) {
     refuse({ path, what, got: 'none', expected: 'names of namespaces', change: 'remove it to watch all namespaces' });
   }
-  const wrong = names.find((name, at) => !isNamespaceName(name) || names.indexOf(name) !== at);
-  if (wrong !== undefined) {
-    const twice = isNamespaceName(wrong);
+  const invalid = names.find((name, at) => !isNamespaceName(name) || names.indexOf(name) !== at);
+  if (invalid !== undefined) {
+    const isDuplicate = isNamespaceName(invalid);
     refuse({
       path,
       what,
-      got: `'${wrong}'${twice ? ' twice' : ''}`,
+      got: `'${invalid}'${isDuplicate ? ' twice' : ''}`,
       expected: 'names of namespaces, each once',
-      change: twice ? 'remove one' : "write it like 'shop'",
+      change: isDuplicate ? 'remove one' : "write it like 'shop'",
     });
   }
   return names;
 }
 
-function finalized({ path, resources, controller }: ControllerRequest): string[] {
+function resolveFinalizedKinds({ path, resources, controller }: ControllerRequest): string[] {
   const kinds = resources.map(({ kind }) => kind);
   for (const kind of controller.finalizes ?? []) {
     if (!kinds.includes(kind)) {
@@ -323,7 +326,7 @@ function finalized({ path, resources, controller }: ControllerRequest): string[]
         what: 'controller.finalizes',
         got: `'${kind}'`,
         expected: `one of ${kinds.join(', ')}`,
-        change: `did you mean ${nearest(kind, kinds).word}?`,
+        change: `did you mean ${nearestWord(kind, kinds).word}?`,
       });
     }
   }
@@ -348,22 +351,22 @@ function webhookEndpoint(): EndpointPlan {
  * https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#service-reference
  */
 function webhookCertificate(name: string, namespaceName: string, secretName: string): CertificatePlan {
-  const service = webhookService(name);
+  const service = webhookServiceName(name);
   return {
     name: WEBHOOK,
     secretName,
     commonName: service,
-    organization: MANAGER,
+    organization: MANAGED_BY_VALUE,
     dnsNames: [`${service}.${namespaceName}.svc`, `${service}.${namespaceName}`],
   };
 }
 
 /** Returns the name of the webhook's Service and certificate. */
-export function webhookService(name: string): string {
+export function webhookServiceName(name: string): string {
   return `${name}-${WEBHOOK}`;
 }
 
 /** Returns the tag or digest of the image. */
-function versionOf(image: string): string {
+function imageTagOrDigest(image: string): string {
   return /[:@]([^:@/]+)$/.exec(image)?.[1] ?? 'latest';
 }

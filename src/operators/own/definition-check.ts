@@ -1,12 +1,12 @@
 import { PrinterColumn, PrinterColumnType, ResourceScope } from './custom-resource';
-import { Resource, ResourceVersion, seenByRules } from './definition';
-import { shown } from './fit';
-import { sharedName } from './names';
+import { ResolvedResource, ResourceVersion, schemaVisibleToRules } from './definition';
+import { formatSchemaValue } from './fit';
+import { findNameConflict } from './names';
 import { Schema, SchemaKind } from './schema';
-import { schemaFindings } from './schema-check';
-import { follow, PathEnd } from './schema-path';
-import { places } from './walk';
-import { message } from '../../core/guarantees/message';
+import { validateSchema } from './schema-check';
+import { findPathTarget, PathTarget } from './schema-path';
+import { walkSchema } from './walk';
+import { formatMessage } from '../../core/guarantees/message';
 import { isObjectName } from '../../core/props/object-name';
 
 /*
@@ -16,14 +16,14 @@ import { isObjectName } from '../../core/props/object-name';
  */
 
 /** A label of RFC 1035. Source: k8s.io/apimachinery, pkg/util/validation. */
-const LABEL = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/;
-const NAME_LENGTH = 253;
-const WARNING_LENGTH = 256;
-const MOST_SELECTABLE = 8;
+const DNS_LABEL = /^[a-z]([-a-z0-9]{0,61}[a-z0-9])?$/;
+const MAX_NAME_LENGTH = 253;
+const MAX_WARNING_BYTES = 256;
+const MAX_SELECTABLE_FIELDS = 8;
 /**
  * The first minor version of Kubernetes in which the feature is enabled: k8s.io/apiextensions-apiserver, pkg/features, CustomResourceFieldSelectors.
  */
-const SELECTABLE_MINOR = 31;
+const MINOR_WITH_SELECTABLE_FIELDS = 31;
 
 interface Finding {
   readonly what: string;
@@ -33,34 +33,34 @@ interface Finding {
 }
 
 /** Returns a message for each mistake in a group and its custom resources. */
-export function definitionFindings(
+export function validateDefinitions(
   path: string,
   group: string | undefined,
   approval: string | undefined,
-  all: Resource[],
+  allResources: ResolvedResource[],
   kubernetesMinor: number,
 ): string[] {
   // only the API server checks definitions that another program generated
-  const resources = all.filter(({ given }) => !given);
-  const plain = [
-    ...(resources.length > 0 || group !== undefined ? groupFindings(group ?? '', approval) : []),
-    ...collisions(all),
-    ...resources.flatMap((resource) => resourceFindings(resource, kubernetesMinor)),
+  const resources = allResources.filter(({ importedCrd }) => !importedCrd);
+  const findings = [
+    ...(resources.length > 0 || group !== undefined ? validateGroup(group ?? '', approval) : []),
+    ...validateUniqueNames(allResources),
+    ...resources.flatMap((resource) => validateResource(resource, kubernetesMinor)),
   ];
   return [
-    ...plain.map((finding) => message({ path, ...finding })),
+    ...findings.map((finding) => formatMessage({ path, ...finding })),
     ...resources.flatMap(({ kind, versions }) =>
-      versions.flatMap((version) => schemaFindings(seenByRules(version), `${path}: ${kind} ${version.name}`)),
+      versions.flatMap((version) => validateSchema(schemaVisibleToRules(version), `${path}: ${kind} ${version.name}`)),
     ),
   ];
 }
 
-function groupFindings(group: string, approval: string | undefined): Finding[] {
-  if (!isObjectName(group) || !group.includes('.') || group.length > NAME_LENGTH) {
+function validateGroup(group: string, approval: string | undefined): Finding[] {
+  if (!isObjectName(group) || !group.includes('.') || group.length > MAX_NAME_LENGTH) {
     return [
       {
         what: 'group',
-        got: shown(group),
+        got: formatSchemaValue(group),
         expected: 'a domain that you own, in lower case and with a dot',
         change: "write it like 'cache.example.com'",
       },
@@ -71,7 +71,7 @@ function groupFindings(group: string, approval: string | undefined): Finding[] {
   return [
     {
       what: 'group',
-      got: `${shown(group)}, which belongs to the Kubernetes project, ${approval === undefined ? 'without an approval' : `approved by ${shown(approval)}`}`,
+      got: `${formatSchemaValue(group)}, which belongs to the Kubernetes project, ${approval === undefined ? 'without an approval' : `approved by ${formatSchemaValue(approval)}`}`,
       expected:
         "a domain that you own, or an apiApproval with the URL of the approval or a reason that begins with 'unapproved'",
       change: 'use a domain that you own',
@@ -80,13 +80,13 @@ function groupFindings(group: string, approval: string | undefined): Finding[] {
 }
 
 /** Reports kinds that are declared twice, and names that two kinds have. */
-function collisions(resources: Resource[]): Finding[] {
-  const twice = resources.find(({ kind }, at) => resources.findIndex((other) => other.kind === kind) !== at);
-  if (twice) {
+function validateUniqueNames(resources: ResolvedResource[]): Finding[] {
+  const duplicate = resources.find(({ kind }, at) => resources.findIndex((other) => other.kind === kind) !== at);
+  if (duplicate) {
     return [
       {
         what: 'resources',
-        got: `${twice.kind} twice`,
+        got: `${duplicate.kind} twice`,
         expected: 'each kind once',
         change: 'declare two versions of it, or rename one kind',
       },
@@ -94,7 +94,7 @@ function collisions(resources: Resource[]): Finding[] {
   }
   return resources.flatMap((resource, at) =>
     resources.slice(0, at).flatMap((first) => {
-      const name = sharedName(resource, first);
+      const name = findNameConflict(resource, first);
       return name === undefined
         ? []
         : [
@@ -109,59 +109,59 @@ function collisions(resources: Resource[]): Finding[] {
   );
 }
 
-function resourceFindings(resource: Resource, kubernetesMinor: number): Finding[] {
+function validateResource(resource: ResolvedResource, kubernetesMinor: number): Finding[] {
   const { group, kind, plural, singular, shortNames, categories, scope, versions } = resource;
-  const found: Finding[] = [];
-  const label = (what: string, name: string) => {
-    if (LABEL.test(name)) return;
-    found.push({
+  const findings: Finding[] = [];
+  const requireDnsLabel = (what: string, name: string) => {
+    if (DNS_LABEL.test(name)) return;
+    findings.push({
       what: `${what} of ${kind}`,
-      got: shown(name),
+      got: formatSchemaValue(name),
       expected: 'at most 63 lower case letters, digits and hyphens, beginning with a letter',
       change: 'rename it',
     });
   };
   if (!/^[A-Z][A-Za-z0-9]{0,58}$/.test(kind)) {
-    found.push({
+    findings.push({
       what: 'kind',
-      got: shown(kind),
+      got: formatSchemaValue(kind),
       expected: 'at most 59 letters and digits, the first in upper case',
       change: "write it like 'Cache'",
     });
   }
-  label('plural', plural);
-  label('singular', singular);
-  shortNames.forEach((name) => label('short name', name));
-  categories.forEach((name) => label('category', name));
-  if (`${plural}.${group}`.length > NAME_LENGTH) {
-    found.push({
+  requireDnsLabel('plural', plural);
+  requireDnsLabel('singular', singular);
+  shortNames.forEach((name) => requireDnsLabel('short name', name));
+  categories.forEach((name) => requireDnsLabel('category', name));
+  if (`${plural}.${group}`.length > MAX_NAME_LENGTH) {
+    findings.push({
       what: `name of ${kind}`,
       got: `${plural.length + group.length + 1} characters`,
-      expected: `at most ${NAME_LENGTH}`,
+      expected: `at most ${MAX_NAME_LENGTH}`,
       change: 'shorten the group',
     });
   }
   if (!Object.values(ResourceScope).includes(scope)) {
-    found.push({
+    findings.push({
       what: `scope of ${kind}`,
-      got: shown(scope),
+      got: formatSchemaValue(scope),
       expected: 'Namespaced or Cluster',
       change: 'write ResourceScope.NAMESPACED',
     });
   }
-  versions.forEach(({ name }) => label('version', name));
-  const twice = versions.find(({ name }, at) => versions.findIndex((other) => other.name === name) !== at);
-  if (twice) {
-    found.push({
+  versions.forEach(({ name }) => requireDnsLabel('version', name));
+  const duplicate = versions.find(({ name }, at) => versions.findIndex((other) => other.name === name) !== at);
+  if (duplicate) {
+    findings.push({
       what: `versions of ${kind}`,
-      got: `${twice.name} twice`,
+      got: `${duplicate.name} twice`,
       expected: 'each name once',
       change: 'rename one',
     });
   }
   if (versions.length === 0) {
     return [
-      ...found,
+      ...findings,
       {
         what: `versions of ${kind}`,
         got: 'none',
@@ -172,7 +172,7 @@ function resourceFindings(resource: Resource, kubernetesMinor: number): Finding[
   }
   const stored = versions.filter(({ storage }) => storage).map(({ name }) => name);
   if (stored.length !== 1) {
-    found.push({
+    findings.push({
       what: `versions of ${kind}`,
       got: stored.length === 0 ? 'none with storage: true' : `storage: true in ${stored.join(' and ')}`,
       expected: 'exactly one storage version',
@@ -181,24 +181,24 @@ function resourceFindings(resource: Resource, kubernetesMinor: number): Finding[
     });
   }
   if (!versions.some(({ served }) => served)) {
-    found.push({
+    findings.push({
       what: `versions of ${kind}`,
       got: 'none that is served',
       expected: 'one or more',
       change: `serve ${versions.at(-1)!.name}`,
     });
   }
-  return [...found, ...versions.flatMap((version) => versionFindings(resource, version, kubernetesMinor))];
+  return [...findings, ...versions.flatMap((version) => validateVersion(resource, version, kubernetesMinor))];
 }
 
-function versionFindings({ kind }: Resource, version: ResourceVersion, kubernetesMinor: number): Finding[] {
-  const of = `of ${kind} ${version.name}`;
+function validateVersion({ kind }: ResolvedResource, version: ResourceVersion, kubernetesMinor: number): Finding[] {
+  const ofVersion = `of ${kind} ${version.name}`;
   const { deprecationWarning: warning, scale, selectableFields = [] } = version.declared;
   const root = Schema.object({ spec: version.spec, status: version.status });
-  const found: Finding[] = [];
+  const findings: Finding[] = [];
   if (version.spec._shape.kind !== 'object') {
-    found.push({
-      what: `spec ${of}`,
+    findings.push({
+      what: `spec ${ofVersion}`,
       got: version.spec._shape.kind,
       expected: 'an object',
       change: 'write spec: Schema.object({ ... })',
@@ -207,47 +207,60 @@ function versionFindings({ kind }: Resource, version: ResourceVersion, kubernete
   // control and format characters are not printable: unicode.IsPrint in Go
   if (
     warning !== undefined &&
-    (warning.length === 0 || Buffer.byteLength(warning) > WARNING_LENGTH || /[\p{C}\p{Zl}\p{Zp}]/u.test(warning))
+    (warning.length === 0 || Buffer.byteLength(warning) > MAX_WARNING_BYTES || /[\p{C}\p{Zl}\p{Zp}]/u.test(warning))
   ) {
-    found.push({
-      what: `deprecationWarning ${of}`,
+    findings.push({
+      what: `deprecationWarning ${ofVersion}`,
       got: warning.length === 0 ? 'an empty one' : `${Buffer.byteLength(warning)} bytes`,
-      expected: `one line of 1 to ${WARNING_LENGTH} bytes with printable characters`,
+      expected: `one line of 1 to ${MAX_WARNING_BYTES} bytes with printable characters`,
       change: 'shorten or remove it',
     });
   }
-  found.push(...version.columns.flatMap((column) => columnFindings(root, column, of)));
-  found.push(...selectableFields.flatMap((path) => selectableFindings(root, path, of)));
-  const double = selectableFields.find((path, at) => selectableFields.indexOf(path) !== at);
-  if (double !== undefined) {
-    found.push({ what: `selectableFields ${of}`, got: `${double} twice`, expected: 'each once', change: 'remove one' });
+  findings.push(...version.columns.flatMap((column) => validateColumn(root, column, ofVersion)));
+  findings.push(...selectableFields.flatMap((path) => validateSelectableField(root, path, ofVersion)));
+  const duplicate = selectableFields.find((path, at) => selectableFields.indexOf(path) !== at);
+  if (duplicate !== undefined) {
+    findings.push({
+      what: `selectableFields ${ofVersion}`,
+      got: `${duplicate} twice`,
+      expected: 'each once',
+      change: 'remove one',
+    });
   }
-  if (selectableFields.length > MOST_SELECTABLE) {
-    found.push({
-      what: `selectableFields ${of}`,
+  if (selectableFields.length > MAX_SELECTABLE_FIELDS) {
+    findings.push({
+      what: `selectableFields ${ofVersion}`,
       got: String(selectableFields.length),
-      expected: `at most ${MOST_SELECTABLE}`,
+      expected: `at most ${MAX_SELECTABLE_FIELDS}`,
       change: 'remove some, and use labels instead',
     });
   }
-  if (selectableFields.length > 0 && kubernetesMinor < SELECTABLE_MINOR) {
-    found.push({
-      what: `selectableFields ${of}`,
+  if (selectableFields.length > 0 && kubernetesMinor < MINOR_WITH_SELECTABLE_FIELDS) {
+    findings.push({
+      what: `selectableFields ${ofVersion}`,
       got: `Kubernetes 1.${kubernetesMinor}`,
-      expected: `1.${SELECTABLE_MINOR} or later, because older API servers drop these fields`,
+      expected: `1.${MINOR_WITH_SELECTABLE_FIELDS} or later, because older API servers drop these fields`,
       change: 'correct the kubernetesVersion of the platform, or remove selectableFields',
     });
   }
   if (scale) {
-    found.push(...scaleFindings(root, `scale.specReplicasPath ${of}`, scale.specReplicasPath, ['.spec.'], 'integer'));
-    found.push(
-      ...scaleFindings(root, `scale.statusReplicasPath ${of}`, scale.statusReplicasPath, ['.status.'], 'integer'),
+    findings.push(
+      ...validateScalePath(root, `scale.specReplicasPath ${ofVersion}`, scale.specReplicasPath, ['.spec.'], 'integer'),
+    );
+    findings.push(
+      ...validateScalePath(
+        root,
+        `scale.statusReplicasPath ${ofVersion}`,
+        scale.statusReplicasPath,
+        ['.status.'],
+        'integer',
+      ),
     );
     if (scale.labelSelectorPath !== undefined) {
-      found.push(
-        ...scaleFindings(
+      findings.push(
+        ...validateScalePath(
           root,
-          `scale.labelSelectorPath ${of}`,
+          `scale.labelSelectorPath ${ofVersion}`,
           scale.labelSelectorPath,
           ['.spec.', '.status.'],
           'string',
@@ -255,7 +268,7 @@ function versionFindings({ kind }: Resource, version: ResourceVersion, kubernete
       );
     }
   }
-  return found;
+  return findings;
 }
 
 const COLUMN_KINDS: Record<PrinterColumnType, SchemaKind[] | undefined> = {
@@ -267,17 +280,17 @@ const COLUMN_KINDS: Record<PrinterColumnType, SchemaKind[] | undefined> = {
   [PrinterColumnType.STRING]: undefined,
 };
 
-function columnFindings(root: Schema, { name, type, jsonPath }: PrinterColumn, of: string): Finding[] {
-  const what = `printer column ${shown(name)} ${of}`;
+function validateColumn(root: Schema, { name, type, jsonPath }: PrinterColumn, ofVersion: string): Finding[] {
+  const what = `printer column ${formatSchemaValue(name)} ${ofVersion}`;
   if (name === '') return [{ what, got: 'no name', expected: 'a heading for the column', change: 'set name' }];
-  const end = follow(root, jsonPath);
-  if (!end) return [nothing(root, what, jsonPath, '.spec.replicas')];
-  return columnFits(type, end)
+  const target = findPathTarget(root, jsonPath);
+  if (!target) return [invalidPathFinding(root, what, jsonPath, '.spec.replicas')];
+  return matchesColumnType(type, target)
     ? []
     : [
         {
           what,
-          got: `${end.metadata ?? end.schema!._shape.kind} at ${jsonPath}, shown as ${type}`,
+          got: `${target.metadata ?? target.schema!._shape.kind} at ${jsonPath}, shown as ${type}`,
           expected:
             type === PrinterColumnType.DATE
               ? 'text with the format date-time'
@@ -287,7 +300,7 @@ function columnFindings(root: Schema, { name, type, jsonPath }: PrinterColumn, o
       ];
 }
 
-function columnFits(type: PrinterColumnType, { schema, metadata }: PathEnd): boolean {
+function matchesColumnType(type: PrinterColumnType, { schema, metadata }: PathTarget): boolean {
   if (metadata) {
     return (
       type === PrinterColumnType.STRING ||
@@ -300,10 +313,10 @@ function columnFits(type: PrinterColumnType, { schema, metadata }: PathEnd): boo
   return COLUMN_KINDS[type]?.includes(kind) ?? true;
 }
 
-function selectableFindings(root: Schema, path: string, of: string): Finding[] {
-  const what = `selectable field ${shown(path)} ${of}`;
-  const end = follow(root, path);
-  if (end?.metadata || path.startsWith('.metadata')) {
+function validateSelectableField(root: Schema, path: string, ofVersion: string): Finding[] {
+  const what = `selectable field ${formatSchemaValue(path)} ${ofVersion}`;
+  const target = findPathTarget(root, path);
+  if (target?.metadata || path.startsWith('.metadata')) {
     return [
       {
         what,
@@ -314,22 +327,32 @@ function selectableFindings(root: Schema, path: string, of: string): Finding[] {
       },
     ];
   }
-  if (!end || path.includes('[')) return [nothing(root, what, path, '.spec.color')];
-  const { kind } = end.schema!._shape;
+  if (!target || path.includes('[')) return [invalidPathFinding(root, what, path, '.spec.color')];
+  const { kind } = target.schema!._shape;
   return ['string', 'integer', 'boolean'].includes(kind)
     ? []
     : [{ what, got: kind, expected: 'string, integer or boolean', change: 'choose another field' }];
 }
 
-function scaleFindings(root: Schema, what: string, path: string, under: string[], kind: SchemaKind): Finding[] {
-  const end = under.some((prefix) => path.startsWith(prefix)) && !path.includes('[') ? follow(root, path) : undefined;
-  if (!end) return [nothing(root, what, path, `${under.at(-1)}${kind === 'string' ? 'selector' : 'replicas'}`, under)];
-  return end.schema!._shape.kind === kind
+function validateScalePath(root: Schema, what: string, path: string, prefixes: string[], kind: SchemaKind): Finding[] {
+  const target =
+    prefixes.some((prefix) => path.startsWith(prefix)) && !path.includes('[') ? findPathTarget(root, path) : undefined;
+  if (!target)
+    return [
+      invalidPathFinding(
+        root,
+        what,
+        path,
+        `${prefixes.at(-1)}${kind === 'string' ? 'selector' : 'replicas'}`,
+        prefixes,
+      ),
+    ];
+  return target.schema!._shape.kind === kind
     ? []
     : [
         {
           what,
-          got: end.schema!._shape.kind,
+          got: target.schema!._shape.kind,
           expected: kind === 'string' ? 'text with a label selector, as kubectl writes it' : 'a whole number',
           change: 'choose another field',
         },
@@ -337,15 +360,21 @@ function scaleFindings(root: Schema, what: string, path: string, under: string[]
 }
 
 /** Reports a path without a suitable field, and suggests a field with the same name if there is one. */
-function nothing(root: Schema, what: string, path: string, example: string, under: string[] = ['.']): Finding {
-  const there = places(root, '')
+function invalidPathFinding(
+  root: Schema,
+  what: string,
+  path: string,
+  example: string,
+  prefixes: string[] = ['.'],
+): Finding {
+  const validPaths = walkSchema(root, '')
     .map((place) => `.${place.path}`)
-    .filter((each) => under.some((prefix) => each.startsWith(prefix)) && !/[[{]/.test(each) && each !== '.');
-  const close = there.filter((each) => each.split('.').at(-1) === path.split('.').at(-1));
+    .filter((each) => prefixes.some((prefix) => each.startsWith(prefix)) && !/[[{]/.test(each) && each !== '.');
+  const similarPaths = validPaths.filter((each) => each.split('.').at(-1) === path.split('.').at(-1));
   return {
     what,
-    got: `${shown(path)}, which is not a valid path in the schema`,
-    expected: `a path such as ${shown(example)}`,
-    change: close.length > 0 ? `did you mean ${close[0]}?` : 'use the path of an existing field',
+    got: `${formatSchemaValue(path)}, which is not a valid path in the schema`,
+    expected: `a path such as ${formatSchemaValue(example)}`,
+    change: similarPaths.length > 0 ? `did you mean ${similarPaths[0]}?` : 'use the path of an existing field',
   };
 }

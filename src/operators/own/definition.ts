@@ -5,12 +5,12 @@ import {
   PrinterColumnType,
   ResourceScope,
 } from './custom-resource';
-import { openApi } from './open-api';
+import { toOpenApi } from './open-api';
 import { Schema } from './schema';
-import { statusOf } from './status';
+import { resolveStatusSchema } from './status';
 import type * as k8s from '../../core/manifests/k8s';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { KEPT } from '../vendor/keep';
+import { NO_PRUNE_ANNOTATIONS } from '../vendor/keep';
 
 /** A version with every default filled in. */
 export interface ResourceVersion {
@@ -24,7 +24,7 @@ export interface ResourceVersion {
 }
 
 /** A custom resource with every default filled in. */
-export interface Resource {
+export interface ResolvedResource {
   readonly group: string;
   readonly kind: string;
   readonly listKind: string;
@@ -36,15 +36,15 @@ export interface Resource {
   readonly versions: ResourceVersion[];
   readonly converts: boolean;
   /** The definition, if another program generated it. */
-  readonly given?: KubeObject;
+  readonly importedCrd?: KubeObject;
 }
 
-const COLUMNS: PrinterColumn[] = [
+const DEFAULT_COLUMNS: PrinterColumn[] = [
   { name: 'Ready', type: PrinterColumnType.STRING, jsonPath: '.status.conditions[?(@.type=="Ready")].status' },
   { name: 'Age', type: PrinterColumnType.DATE, jsonPath: '.metadata.creationTimestamp' },
 ];
 
-export function resourceOf(path: string, group: string, declared: CustomResource): Resource {
+export function resolveCustomResource(path: string, group: string, declared: CustomResource): ResolvedResource {
   const singular = declared.singular ?? declared.kind.toLowerCase();
   return {
     group,
@@ -62,20 +62,20 @@ export function resourceOf(path: string, group: string, declared: CustomResource
       served: version.served ?? true,
       storage: version.storage ?? declared.versions.length === 1,
       spec: version.spec,
-      status: statusOf(`${path}: ${declared.kind} ${version.name}`, version.status),
-      columns: version.printerColumns ?? COLUMNS,
+      status: resolveStatusSchema(`${path}: ${declared.kind} ${version.name}`, version.status),
+      columns: version.printerColumns ?? DEFAULT_COLUMNS,
     })),
   };
 }
 
 /** Returns the version in which objects are written: the storage version if it is served, otherwise the last version that is served. */
-export function newestServed({ versions }: Resource): ResourceVersion {
+export function preferredServedVersion({ versions }: ResolvedResource): ResourceVersion {
   const served = versions.filter((each) => each.served);
   return served.find(({ storage }) => storage) ?? served.at(-1)!;
 }
 
 /** Returns the schema of an object as rules see it. They can read only two fields of `metadata`. */
-export function seenByRules({ declared, spec, status }: ResourceVersion): Schema {
+export function schemaVisibleToRules({ declared, spec, status }: ResourceVersion): Schema {
   const text = Schema.string({ optional: true });
   return Schema.object(
     {
@@ -102,24 +102,24 @@ export interface WebhookTarget {
 }
 
 /** Returns the CustomResourceDefinition. */
-export function definition(
-  resource: Resource,
+export function crdManifest(
+  resource: ResolvedResource,
   labels: Record<string, string>,
   annotations: Record<string, string>,
   target: WebhookTarget | undefined,
 ): KubeObject {
-  const { group, kind, listKind, plural, singular, shortNames, categories, scope, versions, converts, given } =
+  const { group, kind, listKind, plural, singular, shortNames, categories, scope, versions, converts, importedCrd } =
     resource;
-  const conversion = converts && target ? conversionBy(target) : undefined;
-  if (given) {
-    const { metadata, spec } = given;
+  const conversion = converts && target ? webhookConversion(target) : undefined;
+  if (importedCrd) {
+    const { metadata, spec } = importedCrd;
     return {
-      ...given,
+      ...importedCrd,
       metadata: {
         ...metadata,
         name: metadata.name,
         labels: { ...metadata.labels, ...labels },
-        annotations: { ...metadata.annotations, ...KEPT, ...annotations },
+        annotations: { ...metadata.annotations, ...NO_PRUNE_ANNOTATIONS, ...annotations },
       },
       spec: { ...spec, ...(conversion && { conversion }) },
     };
@@ -127,10 +127,17 @@ export function definition(
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
-    metadata: { name: `${plural}.${group}`, labels, annotations: { ...KEPT, ...annotations } },
+    metadata: { name: `${plural}.${group}`, labels, annotations: { ...NO_PRUNE_ANNOTATIONS, ...annotations } },
     spec: {
       group,
-      names: { kind, listKind, plural, singular, shortNames: list(shortNames), categories: list(categories) },
+      names: {
+        kind,
+        listKind,
+        plural,
+        singular,
+        shortNames: undefinedIfEmpty(shortNames),
+        categories: undefinedIfEmpty(categories),
+      },
       scope,
       versions: versions.map(versionManifest),
       conversion,
@@ -138,7 +145,7 @@ export function definition(
   } satisfies k8s.CustomResourceDefinition;
 }
 
-function conversionBy({ service, namespaceName, port, caBundle }: WebhookTarget): k8s.CustomResourceConversion {
+function webhookConversion({ service, namespaceName, port, caBundle }: WebhookTarget): k8s.CustomResourceConversion {
   return {
     strategy: 'Webhook',
     webhook: {
@@ -159,7 +166,7 @@ function versionManifest({
 }: ResourceVersion): k8s.CustomResourceDefinitionVersion {
   const { deprecationWarning, rules = [], scale, selectableFields = [] } = declared;
   const root = Schema.object({ spec, status }, { rules });
-  const { properties, ...schema } = openApi(root);
+  const { properties, ...schema } = toOpenApi(root);
   return {
     name,
     served,
@@ -180,13 +187,13 @@ function versionManifest({
       status: {},
       scale: scale && { ...scale },
     },
-    additionalPrinterColumns: list(
+    additionalPrinterColumns: undefinedIfEmpty(
       columns.map(({ wide, description, ...column }) => ({ ...column, description, priority: wide ? 1 : undefined })),
     ),
-    selectableFields: list(selectableFields.map((jsonPath) => ({ jsonPath }))),
+    selectableFields: undefinedIfEmpty(selectableFields.map((jsonPath) => ({ jsonPath }))),
   };
 }
 
-function list<T>(items: T[]): T[] | undefined {
+function undefinedIfEmpty<T>(items: T[]): T[] | undefined {
   return items.length > 0 ? items : undefined;
 }

@@ -1,9 +1,9 @@
-import { QUANTITY, Schema, SchemaShape } from './schema';
-import { Fields, isMap, mapOf, mapsOf } from '../../core/manifests/value';
+import { QUANTITY_PATTERN, Schema, SchemaShape } from './schema';
+import { Fields, isMap, asMap, asMaps } from '../../core/manifests/value';
 import { withoutUndefined } from '../../core/plan/absent';
 
 /** The keywords against which synth validates custom resources. The API server checks the others. */
-const LIMITS = [
+const LIMIT_KEYWORDS = [
   'enum',
   'format',
   'maxItems',
@@ -21,59 +21,62 @@ const LIMITS = [
  * Converts an OpenAPI schema from a CustomResourceDefinition. The result does not contain CEL rules and other keywords without a counterpart in
  * `Schema`; the definition itself keeps them.
  */
-export function fromOpenApi(given: unknown, optional = false): Schema {
-  const words = mapOf(given);
-  const { default: standard, description, nullable } = words;
+export function fromOpenApi(openApiSchema: unknown, optional = false): Schema {
+  const keywords = asMap(openApiSchema);
+  const { default: defaultValue, description, nullable } = keywords;
   const options = withoutUndefined({
     ...(typeof description === 'string' && { description }),
-    default: standard,
+    default: defaultValue,
     ...(nullable === true && { nullable: true }),
     ...(optional && { optional: true }),
   });
   return Schema._of({
     options,
-    limits: Object.fromEntries(Object.entries(words).filter(([word]) => LIMITS.includes(word))),
-    ...typeOf(words),
+    limits: Object.fromEntries(Object.entries(keywords).filter(([word]) => LIMIT_KEYWORDS.includes(word))),
+    ...readShape(keywords),
   });
 }
 
-function typeOf(words: Fields): Omit<SchemaShape, 'options' | 'limits'> & { readonly limits?: Fields } {
-  if (words['x-kubernetes-int-or-string'] === true) {
-    return { kind: words.pattern === QUANTITY ? 'quantity' : 'intOrString' };
+function readShape(keywords: Fields): Omit<SchemaShape, 'options' | 'limits'> & { readonly limits?: Fields } {
+  if (keywords['x-kubernetes-int-or-string'] === true) {
+    return { kind: keywords.pattern === QUANTITY_PATTERN ? 'quantity' : 'intOrString' };
   }
-  switch (words.type) {
+  switch (keywords.type) {
     case 'string':
     case 'integer':
     case 'number':
     case 'boolean':
-      return { kind: words.type };
+      return { kind: keywords.type };
     case 'array': {
-      const keys = words['x-kubernetes-list-map-keys'];
-      const items = fromOpenApi(words.items);
-      return words['x-kubernetes-list-type'] === 'map'
+      const keys = keywords['x-kubernetes-list-map-keys'];
+      const items = fromOpenApi(keywords.items);
+      return keywords['x-kubernetes-list-type'] === 'map'
         ? { kind: 'mapList', items, keys }
-        : { kind: words['x-kubernetes-list-type'] === 'set' ? 'set' : 'list', items };
+        : { kind: keywords['x-kubernetes-list-type'] === 'set' ? 'set' : 'list', items };
     }
     case 'object':
       // in both cases the object may have fields that the schema does not list
-      if (words['x-kubernetes-preserve-unknown-fields'] === true || words['x-kubernetes-embedded-resource'] === true) {
+      if (
+        keywords['x-kubernetes-preserve-unknown-fields'] === true ||
+        keywords['x-kubernetes-embedded-resource'] === true
+      ) {
         return { kind: 'anything', limits: {} };
       }
-      return isMap(words.additionalProperties) || words.additionalProperties === true
-        ? { kind: 'map', items: fromOpenApi(words.additionalProperties) }
-        : objectOf(words);
+      return isMap(keywords.additionalProperties) || keywords.additionalProperties === true
+        ? { kind: 'map', items: fromOpenApi(keywords.additionalProperties) }
+        : readObjectShape(keywords);
     default:
       return { kind: 'anything', limits: {} };
   }
 }
 
-function objectOf(words: Fields): Omit<SchemaShape, 'options' | 'limits'> {
-  const required = Array.isArray(words.required) ? words.required : [];
-  const properties = Object.entries(mapOf(words.properties)).map(([name, schema]) => [
+function readObjectShape(keywords: Fields): Omit<SchemaShape, 'options' | 'limits'> {
+  const required = Array.isArray(keywords.required) ? keywords.required : [];
+  const properties = Object.entries(asMap(keywords.properties)).map(([name, schema]) => [
     name,
     fromOpenApi(schema, !required.includes(name)),
   ]);
-  const choices = mapsOf(words.oneOf).map((each) =>
+  const choices = asMaps(keywords.oneOf).map((each) =>
     Object.keys(each).join() === 'required' && each.required.length === 1 ? String(each.required[0]) : undefined,
   );
   const exactlyOneOf =
@@ -82,6 +85,6 @@ function objectOf(words: Fields): Omit<SchemaShape, 'options' | 'limits'> {
     kind: 'object',
     properties: Object.fromEntries(properties),
     exactlyOneOf,
-    atomic: words['x-kubernetes-map-type'] === 'atomic' || undefined,
+    atomic: keywords['x-kubernetes-map-type'] === 'atomic' || undefined,
   };
 }

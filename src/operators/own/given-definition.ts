@@ -1,25 +1,25 @@
 import { ResourceScope } from './custom-resource';
-import { Resource } from './definition';
+import { ResolvedResource } from './definition';
 import { fromOpenApi } from './from-open-api';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { readFolder } from '../../core/manifests/read/folder';
 import { readManifests } from '../../core/manifests/read/manifests';
-import { wrong } from '../../core/manifests/read/usage-error';
-import { at, mapOf, mapsOf } from '../../core/manifests/value';
-import { normalized } from '../vendor/normalize';
+import { throwUsageError } from '../../core/manifests/read/usage-error';
+import { at, asMap, asMaps } from '../../core/manifests/value';
+import { normalizeReleaseObject } from '../vendor/normalize';
 
 /**
  * Reads custom resources from files with CustomResourceDefinitions. Other objects in the files are ignored.
  * @param use the prop or argument that contains the paths, for error messages
  */
-export function readDefinitions(places: string[], use: string): Resource[] {
-  const found = readManifests(places.flatMap((place) => readFolder(place, use))).objects.filter(
+export function readDefinitions(paths: string[], use: string): ResolvedResource[] {
+  const crds = readManifests(paths.flatMap((place) => readFolder(place, use))).objects.filter(
     ({ apiVersion, kind }) => kind === 'CustomResourceDefinition' && apiVersion === 'apiextensions.k8s.io/v1',
   );
-  return found.length > 0
-    ? found.map(resourceFrom)
-    : wrong(
-        places.join(', ') || 'cdk8s-data',
+  return crds.length > 0
+    ? crds.map(resourceFromCrd)
+    : throwUsageError(
+        paths.join(', ') || 'cdk8s-data',
         use,
         'no CustomResourceDefinition',
         'one or more of apiextensions.k8s.io/v1',
@@ -27,8 +27,8 @@ export function readDefinitions(places: string[], use: string): Resource[] {
       );
 }
 
-function resourceFrom(definition: KubeObject): Resource {
-  const { group, names, scope, versions } = mapOf(definition.spec);
+function resourceFromCrd(definition: KubeObject): ResolvedResource {
+  const { group, names, scope, versions } = asMap(definition.spec);
   const {
     kind,
     listKind = `${kind}List`,
@@ -36,7 +36,7 @@ function resourceFrom(definition: KubeObject): Resource {
     singular = String(kind).toLowerCase(),
     shortNames = [],
     categories = [],
-  } = mapOf(names);
+  } = asMap(names);
   return {
     group,
     kind,
@@ -47,17 +47,17 @@ function resourceFrom(definition: KubeObject): Resource {
     categories,
     scope: scope === ResourceScope.CLUSTER ? ResourceScope.CLUSTER : ResourceScope.NAMESPACED,
     converts: at(definition, 'spec', 'conversion', 'strategy') === 'Webhook',
-    given: normalized(definition),
-    versions: mapsOf(versions).map((version) => {
-      const { properties, required = [] } = mapOf(at(version, 'schema', 'openAPIV3Schema'));
-      const spec = fromOpenApi(mapOf(properties).spec, !required.includes('spec'));
+    importedCrd: normalizeReleaseObject(definition),
+    versions: asMaps(versions).map((version) => {
+      const { properties, required = [] } = asMap(at(version, 'schema', 'openAPIV3Schema'));
+      const spec = fromOpenApi(asMap(properties).spec, !required.includes('spec'));
       return {
         declared: { name: version.name, spec, scale: at(version, 'subresources', 'scale') },
         name: version.name,
         served: version.served === true,
         storage: version.storage === true,
         spec,
-        status: fromOpenApi(mapOf(properties).status, true),
+        status: fromOpenApi(asMap(properties).status, true),
         columns: [],
       };
     }),

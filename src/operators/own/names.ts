@@ -1,6 +1,6 @@
 import { IConstruct } from 'constructs';
-import { Resource } from './definition';
-import { shown } from './fit';
+import { ResolvedResource } from './definition';
+import { formatSchemaValue } from './fit';
 import { refuse } from '../../core/guarantees/message';
 
 /*
@@ -10,45 +10,48 @@ import { refuse } from '../../core/guarantees/message';
  */
 
 /** Returns a name that both kinds have, formatted for a message. */
-export function sharedName(one: Resource, other: Resource): string | undefined {
-  const words = ({ plural, singular, shortNames }: Resource) => [plural, singular, ...shortNames];
-  const kinds = ({ kind, listKind }: Resource) => [kind, listKind];
-  const group =
-    one.group === other.group ? (common(words(one), words(other)) ?? common(kinds(one), kinds(other))) : undefined;
-  if (group !== undefined) return shown(group);
-  const short =
-    common(one.shortNames, [...other.shortNames, ...other.categories]) ?? common(one.categories, other.shortNames);
-  return short === undefined ? undefined : `the short name ${shown(short)}`;
+export function findNameConflict(one: ResolvedResource, other: ResolvedResource): string | undefined {
+  const resourceNames = ({ plural, singular, shortNames }: ResolvedResource) => [plural, singular, ...shortNames];
+  const kinds = ({ kind, listKind }: ResolvedResource) => [kind, listKind];
+  const conflictInGroup =
+    one.group === other.group
+      ? (findCommon(resourceNames(one), resourceNames(other)) ?? findCommon(kinds(one), kinds(other)))
+      : undefined;
+  if (conflictInGroup !== undefined) return formatSchemaValue(conflictInGroup);
+  const shortName =
+    findCommon(one.shortNames, [...other.shortNames, ...other.categories]) ??
+    findCommon(one.categories, other.shortNames);
+  return shortName === undefined ? undefined : `the short name ${formatSchemaValue(shortName)}`;
 }
 
-function common(some: string[], others: string[]): string | undefined {
-  return some.find((name) => others.includes(name));
+function findCommon(names: string[], others: string[]): string | undefined {
+  return names.find((name) => others.includes(name));
 }
 
 /** The custom resources of all operators in an app, which stands for one Kubernetes cluster. */
-const defined = new WeakMap<IConstruct, { readonly path: string; readonly resource: Resource }[]>();
+const resourcesByApp = new WeakMap<IConstruct, { readonly path: string; readonly resource: ResolvedResource }[]>();
 
 /**
  * Registers the names of an operator's custom resources.
  * @throws if another operator in the app already uses one of the names
  */
-export function claimNames(scope: IConstruct, resources: Resource[]): void {
+export function registerResourceNames(scope: IConstruct, resources: ResolvedResource[]): void {
   const { path, root } = scope.node;
-  const others = defined.get(root) ?? [];
+  const others = resourcesByApp.get(root) ?? [];
   for (const resource of resources) {
     for (const other of others) {
-      const name = sharedName(resource, other.resource);
+      const name = findNameConflict(resource, other.resource);
       if (name !== undefined) {
-        const [mine, its] = [resource, other.resource].map(({ kind, group }) => `${kind}.${group}`);
+        const [ownKind, otherKind] = [resource, other.resource].map(({ kind, group }) => `${kind}.${group}`);
         refuse({
           path,
-          what: `names of ${mine}`,
-          got: `${name}, which ${its} of ${other.path} has`,
+          what: `names of ${ownKind}`,
+          got: `${name}, which ${otherKind} of ${other.path} has`,
           expected: 'unique names',
           change: 'rename it in one of them',
         });
       }
     }
   }
-  defined.set(root, [...others, ...resources.map((resource) => ({ path, resource }))]);
+  resourcesByApp.set(root, [...others, ...resources.map((resource) => ({ path, resource }))]);
 }

@@ -1,11 +1,11 @@
-import { rulesOf } from './rules';
+import { effectiveCelRules } from './rules';
 import { isRequired, Schema, SchemaKind } from './schema';
 import { SchemaRule } from './schema-options';
 import type * as k8s from '../../core/manifests/k8s';
 import { withoutUndefined } from '../../core/plan/absent';
 
 /** The OpenAPI keywords for each kind. Atomic is the default type of lists, but is written so that readers of the definition see it. */
-const WORDS: Record<SchemaKind, k8s.JSONSchemaProps> = {
+const KEYWORDS_BY_KIND: Record<SchemaKind, k8s.JSONSchemaProps> = {
   object: { type: 'object' },
   string: { type: 'string' },
   integer: { type: 'integer' },
@@ -21,30 +21,30 @@ const WORDS: Record<SchemaKind, k8s.JSONSchemaProps> = {
 };
 
 /** Returns the structural schema without fields that the API server would drop, such as empty maps and lists and `nullable: false`. */
-export function openApi(schema: Schema): k8s.JSONSchemaProps {
+export function toOpenApi(schema: Schema): k8s.JSONSchemaProps {
   const { kind, options, properties, items, keys, limits, exactlyOneOf, atomic } = schema._shape;
   const names = Object.keys(properties ?? {});
   const required = names.filter((name) => isRequired(properties![name])).sort();
-  const rules = rulesOf(schema);
+  const rules = effectiveCelRules(schema);
   return {
-    ...WORDS[kind],
+    ...KEYWORDS_BY_KIND[kind],
     ...limits,
     ...withoutUndefined({ description: options.description, default: options.default }),
     ...(options.nullable && { nullable: true }),
     ...(names.length > 0 && {
-      properties: Object.fromEntries(names.map((name) => [name, openApi(properties![name])])),
+      properties: Object.fromEntries(names.map((name) => [name, toOpenApi(properties![name])])),
     }),
     ...(required.length > 0 && { required }),
     ...(exactlyOneOf && { oneOf: exactlyOneOf.map((name) => ({ required: [name] })) }),
-    ...(items && kind === 'map' && { additionalProperties: openApi(items) }),
-    ...(items && kind !== 'map' && { items: openApi(items) }),
+    ...(items && kind === 'map' && { additionalProperties: toOpenApi(items) }),
+    ...(items && kind !== 'map' && { items: toOpenApi(items) }),
     ...withoutUndefined({ 'x-kubernetes-list-map-keys': keys }),
     ...(atomic && { 'x-kubernetes-map-type': 'atomic' }),
-    ...(rules.length > 0 && { 'x-kubernetes-validations': rules.map(validation) }),
+    ...(rules.length > 0 && { 'x-kubernetes-validations': rules.map(validationRule) }),
   };
 }
 
-function validation({ rule, message, messageExpression, reason, fieldPath }: SchemaRule): k8s.ValidationRule {
+function validationRule({ rule, message, messageExpression, reason, fieldPath }: SchemaRule): k8s.ValidationRule {
   return withoutUndefined({
     rule,
     message,

@@ -1,12 +1,12 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { ResourceScope } from './custom-resource';
-import { newestServed, Resource, ResourceVersion } from './definition';
-import { fit, Misfit } from './fit';
+import { preferredServedVersion, ResolvedResource, ResourceVersion } from './definition';
+import { validateValue, ValueError } from './fit';
 import { Schema } from './schema';
-import { typescriptOf } from './typescript';
-import { message, refuse, sentences } from '../../core/guarantees/message';
-import { nearest } from '../../core/guarantees/nearest';
+import { typescriptModule } from './typescript';
+import { formatMessage, refuse, formatProblemAndFix } from '../../core/guarantees/message';
+import { nearestWord } from '../../core/guarantees/nearest';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { chartNamespace } from '../../core/props/construct';
 import { isObjectName } from '../../core/props/object-name';
@@ -44,12 +44,12 @@ export interface CustomObjectOptions {
  */
 export class OperatorResource {
   /** @internal */
-  public static _of(resource: Resource, path: string, watched?: string[]): OperatorResource {
+  public static _of(resource: ResolvedResource, path: string, watched?: string[]): OperatorResource {
     return new OperatorResource(resource, path, watched);
   }
 
   private constructor(
-    private readonly resource: Resource,
+    private readonly resource: ResolvedResource,
     private readonly path: string,
     private readonly watched?: string[],
   ) {}
@@ -72,8 +72,8 @@ export class OperatorResource {
    */
   public create(scope: Construct, id: string, options: CustomObjectOptions): ApiObject {
     const path = scope.node.path === '' ? id : `${scope.node.path}/${id}`;
-    const { kind, group, scope: where } = this.resource;
-    const version = this.versionOf(path, options.version);
+    const { kind, group, scope: resourceScope } = this.resource;
+    const version = this.resolveVersion(path, options.version);
     const name = options.objectName ?? id;
     if (!isObjectName(name)) {
       refuse({
@@ -84,11 +84,11 @@ export class OperatorResource {
         change: 'set objectName',
       });
     }
-    const namespace = where === ResourceScope.CLUSTER ? undefined : this.namespaceOf(path, scope);
-    const { value, misfits } = fit(version.spec, options.spec, 'spec');
-    const wrong = misfits.length > 0 ? misfits : lostNulls(version.spec, value, 'spec');
-    if (wrong.length > 0) {
-      throw new Error(wrong.map(({ path: what, ...rest }) => message({ path, what, ...rest })).join('\n'));
+    const namespace = resourceScope === ResourceScope.CLUSTER ? undefined : this.resolveNamespace(path, scope);
+    const { value, errors } = validateValue(version.spec, options.spec, 'spec');
+    const problems = errors.length > 0 ? errors : validateNulls(version.spec, value, 'spec');
+    if (problems.length > 0) {
+      throw new Error(problems.map(({ path: what, ...rest }) => formatMessage({ path, what, ...rest })).join('\n'));
     }
     const object = new PlannedObject(scope, id, {
       apiVersion: `${group}/${version.name}`,
@@ -96,7 +96,9 @@ export class OperatorResource {
       metadata: { name, namespace, labels: options.labels, annotations: options.annotations },
       spec: value,
     });
-    object.node.addValidation({ validate: () => (object.patchCount === 0 ? [] : patched(object, version)) });
+    object.node.addValidation({
+      validate: () => (object.patchCount === 0 ? [] : validatePatchedSpec(object, version)),
+    });
     return object;
   }
 
@@ -105,16 +107,16 @@ export class OperatorResource {
    * @param version the version; by default the storage version
    */
   public typescript(version?: string): string {
-    const found = version === undefined ? this.stored : this.versionOf(this.path, version);
-    return typescriptOf([{ resource: this.resource, version: found }]);
+    const found = version === undefined ? this.storageVersion : this.resolveVersion(this.path, version);
+    return typescriptModule([{ resource: this.resource, version: found }]);
   }
 
-  private get stored(): ResourceVersion {
+  private get storageVersion(): ResourceVersion {
     return this.resource.versions.find(({ storage }) => storage)!;
   }
 
-  private versionOf(path: string, name: string | undefined): ResourceVersion {
-    if (name === undefined) return newestServed(this.resource);
+  private resolveVersion(path: string, name: string | undefined): ResourceVersion {
+    if (name === undefined) return preferredServedVersion(this.resource);
     const served = this.resource.versions.filter((each) => each.served);
     const names = served.map((each) => each.name);
     return (
@@ -124,12 +126,12 @@ export class OperatorResource {
         what: 'version',
         got: `'${name}'`,
         expected: `one that is served: ${names.join(', ')}`,
-        change: `did you mean ${nearest(name, names).word}?`,
+        change: `did you mean ${nearestWord(name, names).word}?`,
       })
     );
   }
 
-  private namespaceOf(path: string, scope: Construct): string | undefined {
+  private resolveNamespace(path: string, scope: Construct): string | undefined {
     const namespace = chartNamespace(Chart.of(scope));
     if (this.watched && (namespace === undefined || !this.watched.includes(namespace))) {
       refuse({
@@ -144,9 +146,9 @@ export class OperatorResource {
   }
 }
 
-function patched(object: PlannedObject, version: ResourceVersion): string[] {
-  return fit(version.spec, object.toJson().spec, 'spec').misfits.map(
-    (misfit) => `${misfit.path}: ${sentences(misfit)} (after a patch)`,
+function validatePatchedSpec(object: PlannedObject, version: ResourceVersion): string[] {
+  return validateValue(version.spec, object.toJson().spec, 'spec').errors.map(
+    (error) => `${error.path}: ${formatProblemAndFix(error)} (after a patch)`,
   );
 }
 
@@ -154,35 +156,37 @@ function patched(object: PlannedObject, version: ResourceVersion): string[] {
  * Finds nulls that would change the meaning of the value because cdk8s omits them: a field would get its default, and a list would lose an item. All
  * other valid nulls have the same meaning as a missing field.
  */
-function lostNulls(schema: Schema, value: any, path: string): Misfit[] {
+function validateNulls(schema: Schema, value: any, path: string): ValueError[] {
   const { kind, properties = {}, items, options } = schema._shape;
   if (value === null) {
     return options.default === undefined || options.default === null
       ? []
-      : [lost(path, JSON.stringify(options.default))];
+      : [omittedNullError(path, JSON.stringify(options.default))];
   }
   switch (kind) {
     case 'object':
       return Object.entries(properties).flatMap(([name, field]) =>
-        name in value ? lostNulls(field, value[name], `${path}.${name}`) : [],
+        name in value ? validateNulls(field, value[name], `${path}.${name}`) : [],
       );
     case 'map':
-      return Object.entries(value).flatMap(([name, each]) => lostNulls(items!, each, `${path}['${name}']`));
+      return Object.entries(value).flatMap(([name, each]) => validateNulls(items!, each, `${path}['${name}']`));
     case 'list':
     case 'set':
     case 'mapList':
       return value.flatMap((each: any, at: number) =>
-        each === null ? [lost(`${path}[${at}]`, 'one item fewer')] : lostNulls(items!, each, `${path}[${at}]`),
+        each === null
+          ? [omittedNullError(`${path}[${at}]`, 'one item fewer')]
+          : validateNulls(items!, each, `${path}[${at}]`),
       );
     default:
       return [];
   }
 }
 
-function lost(path: string, instead: string): Misfit {
+function omittedNullError(path: string, effectiveValue: string): ValueError {
   return {
     path,
-    got: `null, which cdk8s omits, so the API server would see ${instead}`,
+    got: `null, which cdk8s omits, so the API server would see ${effectiveValue}`,
     expected: 'a value',
     change: 'write one, or remove the null',
   };

@@ -1,44 +1,44 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { admissionManifests } from './admission';
-import { controllerPlan, webhookService } from './controller-plan';
-import { definition, Resource, resourceOf, WebhookTarget } from './definition';
-import { definitionFindings } from './definition-check';
+import { controllerPlan, webhookServiceName } from './controller-plan';
+import { crdManifest, ResolvedResource, resolveCustomResource, WebhookTarget } from './definition';
+import { validateDefinitions } from './definition-check';
 import { readDefinitions } from './given-definition';
-import { claimNames } from './names';
+import { registerResourceNames } from './names';
 import { OperatorProps, OperatorWebhook } from './operator-props';
 import { OperatorResource } from './operator-resource';
 import { userRoles } from './user-roles';
-import { Certificates, secretNameOf } from '../../core/certificates/certificates';
+import { Certificates, secretNameForCertificate } from '../../core/certificates/certificates';
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
-import { refuse, warningOnce } from '../../core/guarantees/message';
-import { nearest } from '../../core/guarantees/nearest';
-import { verify } from '../../core/guarantees/verify';
+import { refuse, createWarnOnce } from '../../core/guarantees/message';
+import { nearestWord } from '../../core/guarantees/nearest';
+import { verifyPlan } from '../../core/guarantees/verify';
 import { UsageError } from '../../core/manifests/read/usage-error';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
-import { withDefaults } from '../../core/platform/defaults';
+import { withPlatformDefaults } from '../../core/platform/defaults';
 import { Platform } from '../../core/platform/platform';
 import { chartNamespace } from '../../core/props/construct';
 import { withResolvedTokens } from '../../core/props/tokens';
-import { required } from '../../core/props/values';
+import { checkInstance } from '../../core/props/values';
 import { BuiltinWorkload } from '../../render/builtin/builtin-workload';
 import { workloadLabels } from '../../render/builtin/names';
 import { withPodOptions } from '../../render/pod-options';
-import { checkSizes } from '../../render/size-limits';
-import { watchNames } from '../../render/unique-names';
+import { validateObjectSizes } from '../../render/size-limits';
+import { addUniqueNameValidation } from '../../render/unique-names';
 
 /** k8s.io/api, apiextensions/v1, KubeAPIApprovedAnnotation. */
-const APPROVED = 'api-approved.kubernetes.io';
+const API_APPROVED_ANNOTATION = 'api-approved.kubernetes.io';
 /** https://cert-manager.io/docs/concepts/ca-injector/ */
 const INJECT_FROM_CERTIFICATE = 'cert-manager.io/inject-ca-from';
 const INJECT_FROM_SECRET = 'cert-manager.io/inject-ca-from-secret';
 
 /** Reads the definitions that other programs generated. Error messages begin with the construct's path. */
-function generated(path: string, places: string[]): Resource[] {
+function readGeneratedCrds(path: string, files: string[]): ResolvedResource[] {
   try {
-    return readDefinitions(places, 'definitions');
+    return readDefinitions(files, 'definitions');
   } catch (error) {
     throw error instanceof UsageError ? new Error(`${path}: ${error.message}`) : error;
   }
@@ -53,12 +53,12 @@ export class Operator extends Construct {
   public readonly operatorName: string;
   /** The Kubernetes namespace of the controller. */
   public readonly namespaceName: string;
-  private readonly base: WorkloadPlan;
-  private readonly resources: Resource[];
-  private readonly watched?: string[];
+  private readonly workloadPlan: WorkloadPlan;
+  private readonly resources: ResolvedResource[];
+  private readonly watchedNamespaces?: string[];
   private readonly workload: BuiltinWorkload;
-  private readonly warnOnce = warningOnce();
-  private readonly others: PlannedObject[] = [];
+  private readonly warnOnce = createWarnOnce();
+  private readonly clusterObjects: PlannedObject[] = [];
   private readonly certificates?: WorkloadCertificates;
 
   /**
@@ -82,18 +82,18 @@ export class Operator extends Construct {
       });
     const site = Platform.of(this).toSite();
     this.resources = [
-      ...(props.resources ?? []).map((resource) => resourceOf(path, group ?? '', resource)),
-      ...(props.definitions === undefined ? [] : generated(path, props.definitions)),
+      ...(props.resources ?? []).map((resource) => resolveCustomResource(path, group ?? '', resource)),
+      ...(props.definitions === undefined ? [] : readGeneratedCrds(path, props.definitions)),
     ].map((resource) => ({
       ...resource,
       converts: resource.converts || (webhook?.converting?.includes(resource.kind) ?? false),
     }));
-    this.watched = controller.watchedNamespaces;
+    this.watchedNamespaces = controller.watchedNamespaces;
     this.checkResources(props, site.kubernetesMinor);
 
     const certificates =
       webhook &&
-      required(
+      checkInstance(
         path,
         'controller.webhook.certificates',
         webhook.certificates ?? Certificates.selfSigned(),
@@ -108,20 +108,25 @@ export class Operator extends Construct {
         namespaceName: this.namespaceName,
         site,
         resources: this.resources,
-        controller: withDefaults(path, site, controller),
-        webhookSecret: certificates && secretNameOf(certificates, this.operatorName, 'webhook'),
+        controller: withPlatformDefaults(path, site, controller),
+        webhookSecret: certificates && secretNameForCertificate(certificates, this.operatorName, 'webhook'),
       }),
     );
-    this.base = withPodOptions(path, planned);
-    const labels = workloadLabels(this.base);
+    this.workloadPlan = withPodOptions(path, planned);
+    const labels = workloadLabels(this.workloadPlan);
     const annotations = withoutUndefined({
-      [APPROVED]: props.apiApproval,
+      [API_APPROVED_ANNOTATION]: props.apiApproval,
     });
     const target = webhook && this.webhookTarget(webhook);
-    const injected = webhook && certificates ? this.injection(webhook, certificates) : {};
+    const caAnnotations = webhook && certificates ? this.caInjectionAnnotations(webhook, certificates) : {};
     for (const resource of this.resources) {
-      const manifest = definition(resource, labels, { ...annotations, ...(resource.converts && injected) }, target);
-      this.others.push(
+      const manifest = crdManifest(
+        resource,
+        labels,
+        { ...annotations, ...(resource.converts && caAnnotations) },
+        target,
+      );
+      this.clusterObjects.push(
         new PlannedObject(props.definitionsIn ?? this, `${this.operatorName}-definition-${resource.plural}`, manifest),
       );
     }
@@ -130,39 +135,39 @@ export class Operator extends Construct {
         workload: this.operatorName,
         namespaceName: this.namespaceName,
         certificates,
-        plans: this.base.certificates,
+        plans: this.workloadPlan.certificates,
         labels,
       });
     }
-    this.workload = new BuiltinWorkload(this, this.base);
+    this.workload = new BuiltinWorkload(this, this.workloadPlan);
     if (props.userRoles ?? true) {
       for (const manifest of userRoles(`${this.namespaceName}:${this.operatorName}`, labels, this.resources)) {
-        this.others.push(new PlannedObject(this, `${manifest.kind}-${manifest.metadata!.name}`, manifest));
+        this.clusterObjects.push(new PlannedObject(this, `${manifest.kind}-${manifest.metadata!.name}`, manifest));
       }
     }
     if (webhook && target) {
       const name = `${this.namespaceName}.${this.operatorName}`;
-      const asked = {
+      const request = {
         path,
         resources: this.resources,
         webhook,
         target,
-        watched: this.watched,
+        watched: this.watchedNamespaces,
         name,
         labels,
-        annotations: injected,
+        annotations: caAnnotations,
       };
-      for (const manifest of admissionManifests(asked)) {
-        this.others.push(new PlannedObject(this, `${manifest.kind}-${name}`, manifest));
+      for (const manifest of admissionManifests(request)) {
+        this.clusterObjects.push(new PlannedObject(this, `${manifest.kind}-${name}`, manifest));
       }
     }
-    watchNames(this);
-    this.node.addValidation({ validate: () => this.findings() });
+    addUniqueNameValidation(this);
+    this.node.addValidation({ validate: () => this.validateObjects() });
   }
 
   /** The plan of the controller, as plain data. */
   public get plan(): WorkloadPlan {
-    return this.base;
+    return this.workloadPlan;
   }
 
   /**
@@ -178,9 +183,9 @@ export class Operator extends Construct {
         what: 'resource',
         got: `'${kind}'`,
         expected: `one of ${kinds.join(', ')}`,
-        change: `did you mean ${nearest(kind, kinds).word}?`,
+        change: `did you mean ${nearestWord(kind, kinds).word}?`,
       });
-    return OperatorResource._of(found, this.node.path, this.watched);
+    return OperatorResource._of(found, this.node.path, this.watchedNamespaces);
   }
 
   /**
@@ -192,7 +197,7 @@ export class Operator extends Construct {
       .findAll()
       .find((each) => ApiObject.isApiObject(each) && each.kind === kind && each.name === name);
     return (
-      this.others.find((each) => each.kind === kind && each.name === name) ??
+      this.clusterObjects.find((each) => each.kind === kind && each.name === name) ??
       (certificate as ApiObject) ??
       this.workload.object(kind, name)
     );
@@ -204,19 +209,19 @@ export class Operator extends Construct {
       refuse({ path, what: 'resources', got: 'none', expected: 'one custom resource or more', change: 'declare one' });
     }
     const kinds = this.resources.map(({ kind }) => kind);
-    const stranger = controller.webhook?.converting?.find((kind) => !kinds.includes(kind));
-    if (stranger !== undefined) {
+    const unknownKind = controller.webhook?.converting?.find((kind) => !kinds.includes(kind));
+    if (unknownKind !== undefined) {
       refuse({
         path,
         what: 'controller.webhook.converting',
-        got: `'${stranger}'`,
+        got: `'${unknownKind}'`,
         expected: `one of ${kinds.join(', ')}`,
-        change: `did you mean ${nearest(stranger, kinds).word}?`,
+        change: `did you mean ${nearestWord(unknownKind, kinds).word}?`,
       });
     }
-    const findings = definitionFindings(path, group, apiApproval, this.resources, kubernetesMinor);
+    const findings = validateDefinitions(path, group, apiApproval, this.resources, kubernetesMinor);
     if (findings.length > 0) throw new Error(findings.join('\n'));
-    claimNames(this, this.resources);
+    registerResourceNames(this, this.resources);
     const converting = this.resources.find(({ converts }) => converts);
     if (converting && !controller.webhook) {
       refuse({
@@ -239,23 +244,23 @@ export class Operator extends Construct {
         change: 'encode the file: base64 -w0 ca.crt',
       });
     }
-    return { service: webhookService(this.operatorName), namespaceName: this.namespaceName, port, caBundle };
+    return { service: webhookServiceName(this.operatorName), namespaceName: this.namespaceName, port, caBundle };
   }
 
   /** Returns the annotation with which cert-manager writes the certificate authority of the webhook. */
-  private injection({ caBundle }: OperatorWebhook, certificates: Certificates): Record<string, string> {
+  private caInjectionAnnotations({ caBundle }: OperatorWebhook, certificates: Certificates): Record<string, string> {
     if (caBundle !== undefined) return {};
     return certificates._secrets
       ? { [INJECT_FROM_SECRET]: `${this.namespaceName}/${certificates._secrets.webhook}` }
-      : { [INJECT_FROM_CERTIFICATE]: `${this.namespaceName}/${webhookService(this.operatorName)}` };
+      : { [INJECT_FROM_CERTIFICATE]: `${this.namespaceName}/${webhookServiceName(this.operatorName)}` };
   }
 
   /** Checks the rendered objects against the rules, including patches. */
-  private findings(): string[] {
+  private validateObjects(): string[] {
     const { path } = this.node;
-    const sizes = checkSizes(this);
+    const sizes = validateObjectSizes(this);
     for (const warning of sizes.warnings) this.warnOnce(warning);
-    const errors = [...verify(this.workload.readBack(), path).errors, ...sizes.errors];
+    const errors = [...verifyPlan(this.workload.readBack(), path).errors, ...sizes.errors];
     return errors.map((error) => error.replace(`${path}: `, ''));
   }
 }

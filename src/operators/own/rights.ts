@@ -1,30 +1,28 @@
 import { ApiResource } from 'cdk8s-plus-27';
 import { ResourceScope } from './custom-resource';
-import { Resource } from './definition';
+import { ResolvedResource } from './definition';
 import { PermissionPlan } from '../../core/plan';
 
-/*
- * The minimum rights for the kinds that a controller declares, with the reason for the verbs.
- */
+/* The minimum RBAC permissions for the kinds that a controller declares, with the reason for the verbs. */
 
 /** The controller's cache lists the objects and then watches them. `get` reads an object without the cache. */
-const READ = ['get', 'list', 'watch'];
+const READ_VERBS = ['get', 'list', 'watch'];
 /** The controller creates missing objects, changes different ones (with a patch or an update), and deletes those that are no longer needed. */
-const OWN = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'];
+const OWNED_OBJECT_VERBS = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'];
 /** The status is written through its subresource, and read with the object. */
-const STATUS = ['patch', 'update'];
+const STATUS_VERBS = ['patch', 'update'];
 /** Finalizers are in the metadata of the object. */
-const FINALIZE = ['patch', 'update'];
+const FINALIZER_VERBS = ['patch', 'update'];
 /**
  * An owned object refers to its owner with `blockOwnerDeletion`. If the admission plugin OwnerReferencesPermissionEnforcement is enabled, this
  * requires the right to update finalizers:
  * https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#ownerreferencespermissionenforcement
  */
-const OWNER = ['update'];
+const OWNER_REFERENCE_VERBS = ['update'];
 /** A new Event is created; for a repeated one, a patch increases the count. */
-const EVENT = ['create', 'patch'];
+const EVENT_VERBS = ['create', 'patch'];
 /** k8s.io/client-go v0.36.3, tools/leaderelection/resourcelock/leaselock.go. `create` can't be restricted to a name. */
-const LEASE = ['get', 'update'];
+const LEASE_VERBS = ['get', 'update'];
 
 /** The cluster-scoped kinds of Kubernetes itself. Source: `kubectl api-resources --namespaced=false`. */
 const CLUSTER_SCOPED: Record<string, string[]> = {
@@ -46,76 +44,92 @@ const CLUSTER_SCOPED: Record<string, string[]> = {
   'storage.k8s.io': ['csidrivers', 'csinodes', 'storageclasses', 'volumeattachments'],
 };
 
-/** The declarations of a controller from which its rights are derived. */
-export interface Reach {
-  readonly resources: Resource[];
+/** The declarations of a controller from which its RBAC permissions are derived. */
+export interface ControllerAccess {
+  readonly resources: ResolvedResource[];
   readonly owns: ApiResource[];
   readonly watches: ApiResource[];
   readonly finalizes: string[];
   readonly emitsEvents: boolean;
-  /** undefined: all namespaces. */
+  /** The watched namespaces, or undefined for all namespaces. */
   readonly watchedNamespaces?: string[];
   /** The name of the Lease; undefined without leader election. */
   readonly lease?: string;
   /** The namespace of the controller. */
-  readonly home: string;
+  readonly controllerNamespace: string;
 }
 
-export function permissionsOf(reach: Reach): PermissionPlan[] {
-  const { resources, owns, watches, finalizes, emitsEvents, watchedNamespaces: namespaces, lease, home } = reach;
-  const place = (everywhere: boolean) => (everywhere || !namespaces ? { clusterWide: true } : { namespaces });
+export function controllerPermissions(access: ControllerAccess): PermissionPlan[] {
+  const {
+    resources,
+    owns,
+    watches,
+    finalizes,
+    emitsEvents,
+    watchedNamespaces: namespaces,
+    lease,
+    controllerNamespace,
+  } = access;
+  const scopeFor = (isClusterScoped: boolean) =>
+    isClusterScoped || !namespaces ? { clusterWide: true } : { namespaces };
   // Events of cluster-scoped objects are in the namespace default; those of the leader election are in the namespace of the Lease
-  const events = namespaces
+  const eventScope = namespaces
     ? {
         namespaces: [
           ...new Set([
             ...namespaces,
-            ...(lease === undefined ? [] : [home]),
+            ...(lease === undefined ? [] : [controllerNamespace]),
             ...(resources.some(({ scope }) => scope === ResourceScope.CLUSTER) ? ['default'] : []),
           ]),
         ],
       }
-    : place(false);
-  const own = resources.flatMap(({ group: apiGroup, kind, plural, scope }): PermissionPlan[] => {
-    const where = place(scope === ResourceScope.CLUSTER);
+    : scopeFor(false);
+  const onCustomResources = resources.flatMap(({ group: apiGroup, kind, plural, scope }): PermissionPlan[] => {
+    const permissionScope = scopeFor(scope === ResourceScope.CLUSTER);
     return [
-      { apiGroup, resource: plural, verbs: finalizes.includes(kind) ? [...READ, ...FINALIZE].sort() : READ, ...where },
-      { apiGroup, resource: `${plural}/status`, verbs: STATUS, ...where },
-      ...(owns.length > 0 ? [{ apiGroup, resource: `${plural}/finalizers`, verbs: OWNER, ...where }] : []),
+      {
+        apiGroup,
+        resource: plural,
+        verbs: finalizes.includes(kind) ? [...READ_VERBS, ...FINALIZER_VERBS].sort() : READ_VERBS,
+        ...permissionScope,
+      },
+      { apiGroup, resource: `${plural}/status`, verbs: STATUS_VERBS, ...permissionScope },
+      ...(owns.length > 0
+        ? [{ apiGroup, resource: `${plural}/finalizers`, verbs: OWNER_REFERENCE_VERBS, ...permissionScope }]
+        : []),
     ];
   });
-  const owned = new Set(owns.map(addressOf));
-  const others = [
-    ...each(owns).map((resource) => ({ resource, verbs: OWN })),
-    ...each(watches)
-      .filter((resource) => !owned.has(addressOf(resource)))
-      .map((resource) => ({ resource, verbs: READ })),
+  const owned = new Set(owns.map(resourceKey));
+  const onOtherResources = [
+    ...distinctResources(owns).map((resource) => ({ resource, verbs: OWNED_OBJECT_VERBS })),
+    ...distinctResources(watches)
+      .filter((resource) => !owned.has(resourceKey(resource)))
+      .map((resource) => ({ resource, verbs: READ_VERBS })),
   ].map(({ resource: { apiGroup, resourceType }, verbs }): PermissionPlan => ({
     apiGroup,
     resource: resourceType,
     verbs,
-    ...place(CLUSTER_SCOPED[apiGroup]?.includes(resourceType) ?? false),
+    ...scopeFor(CLUSTER_SCOPED[apiGroup]?.includes(resourceType) ?? false),
   }));
   return [
-    ...own,
-    ...others,
+    ...onCustomResources,
+    ...onOtherResources,
     ...(emitsEvents
-      ? ['', 'events.k8s.io'].map((apiGroup) => ({ apiGroup, resource: 'events', verbs: EVENT, ...events }))
+      ? ['', 'events.k8s.io'].map((apiGroup) => ({ apiGroup, resource: 'events', verbs: EVENT_VERBS, ...eventScope }))
       : []),
     ...(lease === undefined
       ? []
       : [
           { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: ['create'] },
-          { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: LEASE, resourceNames: [lease] },
+          { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: LEASE_VERBS, resourceNames: [lease] },
         ]),
   ];
 }
 
-/** Removes duplicates. */
-function each(resources: ApiResource[]): ApiResource[] {
-  return [...new Map(resources.map((resource) => [addressOf(resource), resource])).values()];
+function distinctResources(resources: ApiResource[]): ApiResource[] {
+  return [...new Map(resources.map((resource) => [resourceKey(resource), resource])).values()];
 }
 
-function addressOf({ apiGroup, resourceType }: ApiResource): string {
+function resourceKey({ apiGroup, resourceType }: ApiResource): string {
   return `${apiGroup}/${resourceType}`;
 }

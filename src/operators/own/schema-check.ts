@@ -1,9 +1,9 @@
-import { fit, regularExpression, shown } from './fit';
-import { escaped, seesBefore } from './rules';
+import { validateValue, re2ToRegExp, formatSchemaValue } from './fit';
+import { celFieldName, isTransitionRule } from './rules';
 import { isRequired, Schema, SchemaKind } from './schema';
-import { places, Place } from './walk';
-import { message } from '../../core/guarantees/message';
-import { nearest } from '../../core/guarantees/nearest';
+import { walkSchema, SchemaNode } from './walk';
+import { formatMessage } from '../../core/guarantees/message';
+import { nearestWord } from '../../core/guarantees/nearest';
 
 /** A mistake at one position in a schema. */
 interface Finding {
@@ -13,12 +13,12 @@ interface Finding {
   readonly change: string;
 }
 
-type Check = (place: Place) => Finding[];
+type SchemaValidator = (node: SchemaNode) => Finding[];
 
-const SCALARS: SchemaKind[] = ['string', 'integer', 'number', 'boolean'];
-const KEYS: SchemaKind[] = ['string', 'integer', 'boolean'];
+const SCALAR_KINDS: SchemaKind[] = ['string', 'integer', 'number', 'boolean'];
+const KEY_KINDS: SchemaKind[] = ['string', 'integer', 'boolean'];
 /** The limit of RE2: https://github.com/google/re2/wiki/Syntax */
-const MOST_REPETITIONS = 1000;
+const MAX_REPETITIONS = 1000;
 const BOUNDS = [
   ['minLength', 'maxLength'],
   ['minItems', 'maxItems'],
@@ -32,118 +32,123 @@ const BOUNDS = [
  * @param root the schema with the fields that rules can read in every resource: `apiVersion`, `kind`, `metadata`
  * @param path the path of the construct, followed by the kind and the version
  */
-export function schemaFindings(root: Schema, path: string): string[] {
-  return places(root, '').flatMap((place) =>
-    CHECKS.flatMap((check) => check(place)).map((finding) =>
-      message({
+export function validateSchema(root: Schema, path: string): string[] {
+  return walkSchema(root, '').flatMap((node) =>
+    VALIDATORS.flatMap((check) => check(node)).map((finding) =>
+      formatMessage({
         ...finding,
         path,
-        what: `${place.path || 'schema'}: ${finding.what}`,
+        what: `${node.path || 'schema'}: ${finding.what}`,
       }),
     ),
   );
 }
 
-const CHECKS: Check[] = [
-  limits,
-  pattern,
-  oneOf,
-  defaults,
-  exactlyOneOf,
-  sets,
-  mapLists,
-  immutable,
-  nullable,
-  rules,
-  before,
-  names,
+const VALIDATORS: SchemaValidator[] = [
+  validateLimits,
+  validatePattern,
+  validateOneOf,
+  validateDefault,
+  validateExactlyOneOf,
+  validateSet,
+  validateMapList,
+  validateImmutable,
+  validateNullable,
+  validateRules,
+  validateTransitionRules,
+  validateFieldNames,
 ];
 
-function limits({
+function validateLimits({
   schema: {
-    _shape: { limits: given },
+    _shape: { limits },
   },
-}: Place): Finding[] {
-  const counts = BOUNDS.flat()
-    .filter((word) => given[word] !== undefined && (!Number.isInteger(given[word]) || given[word] < 0))
-    .map((word) => ({
-      what: word,
-      got: shown(given[word]),
+}: SchemaNode): Finding[] {
+  const invalidCounts = BOUNDS.flat()
+    .filter((keyword) => limits[keyword] !== undefined && (!Number.isInteger(limits[keyword]) || limits[keyword] < 0))
+    .map((keyword) => ({
+      what: keyword,
+      got: formatSchemaValue(limits[keyword]),
       expected: 'a whole number of 0 or more',
-      change: `write ${word}: 1`,
+      change: `write ${keyword}: 1`,
     }));
-  const endless = ['minimum', 'maximum']
-    .filter((word) => given[word] !== undefined && !Number.isFinite(given[word]))
-    .map((word) => ({ what: word, got: String(given[word]), expected: 'a number', change: 'remove it' }));
-  const ends = [...BOUNDS, ['minimum', 'maximum']]
-    .filter(([least, most]) => given[least] !== undefined && given[most] !== undefined && given[least] > given[most])
-    .map(([least, most]) => ({
-      what: most,
-      got: String(given[most]),
-      expected: `at least ${given[least]}, the value of ${least}`,
-      change: `raise ${most}, or lower ${least}`,
+  const notFinite = ['minimum', 'maximum']
+    .filter((keyword) => limits[keyword] !== undefined && !Number.isFinite(limits[keyword]))
+    .map((keyword) => ({ what: keyword, got: String(limits[keyword]), expected: 'a number', change: 'remove it' }));
+  const reversedBounds = [...BOUNDS, ['minimum', 'maximum']]
+    .filter(
+      ([minKeyword, maxKeyword]) =>
+        limits[minKeyword] !== undefined && limits[maxKeyword] !== undefined && limits[minKeyword] > limits[maxKeyword],
+    )
+    .map(([minKeyword, maxKeyword]) => ({
+      what: maxKeyword,
+      got: String(limits[maxKeyword]),
+      expected: `at least ${limits[minKeyword]}, the value of ${minKeyword}`,
+      change: `raise ${maxKeyword}, or lower ${minKeyword}`,
     }));
-  return [...counts, ...endless, ...ends];
+  return [...invalidCounts, ...notFinite, ...reversedBounds];
 }
 
-function pattern({
+function validatePattern({
   schema: {
     _shape: {
-      limits: { pattern: given },
+      limits: { pattern },
     },
   },
-}: Place): Finding[] {
-  if (given === undefined) return [];
-  const plain = given.replace(/\\\\/g, '');
-  const alien = /\(\?<?[=!]/.exec(plain)?.[0] ?? /\\[1-9]/.exec(plain)?.[0];
-  if (alien !== undefined) {
+}: SchemaNode): Finding[] {
+  if (pattern === undefined) return [];
+  const plain = pattern.replace(/\\\\/g, '');
+  const unsupported = /\(\?<?[=!]/.exec(plain)?.[0] ?? /\\[1-9]/.exec(plain)?.[0];
+  if (unsupported !== undefined) {
     return [
       {
         what: 'pattern',
-        got: `'${alien}'`,
+        got: `'${unsupported}'`,
         expected: 'an RE2 expression, which has no lookaround and no backreferences',
         change: 'remove it, or use a rule',
       },
     ];
   }
-  if (given.includes('\\Q')) return []; // quotes the text until \E
-  const bare = given
+  if (pattern.includes('\\Q')) return []; // quotes the text until \E
+  const skeleton = pattern
     .replace(/\\./g, 'x')
     .replace(/\[\^?\]?(?:\[:\w+:\]|[^\]])*\]/g, 'x')
     .replace(/\(\?(?:P?<\w+>|[a-zA-Z-]*:)/g, '(')
     .replace(/\(\?[a-zA-Z-]*\)/g, 'x');
-  const many = bare
+  const excessiveRepetition = skeleton
     .match(/\{\d+(?:,\d*)?\}/g)
-    ?.find((each: string) => each.match(/\d+/g)!.some((count) => Number(count) > MOST_REPETITIONS));
-  if (many !== undefined) {
+    ?.find((each: string) => each.match(/\d+/g)!.some((count) => Number(count) > MAX_REPETITIONS));
+  if (excessiveRepetition !== undefined) {
     return [
       {
         what: 'pattern',
-        got: `'${many}'`,
-        expected: `at most ${MOST_REPETITIONS} repetitions`,
+        got: `'${excessiveRepetition}'`,
+        expected: `at most ${MAX_REPETITIONS} repetitions`,
         change: 'use minLength and maxLength',
       },
     ];
   }
   // RE2 may accept an expression that JavaScript refuses, but neither accepts open brackets or a repetition of nothing
-  if (regularExpression(given)) return [];
-  const change = suggestPatternFix(bare);
-  return change === undefined ? [] : [{ what: 'pattern', got: shown(given), expected: 'a regular expression', change }];
+  if (re2ToRegExp(pattern)) return [];
+  const change = suggestPatternFix(skeleton);
+  return change === undefined
+    ? []
+    : [{ what: 'pattern', got: formatSchemaValue(pattern), expected: 'a regular expression', change }];
 }
 
-function suggestPatternFix(bare: string): string | undefined {
-  if (!balanced(bare)) return 'close all brackets';
-  if (REPEATS_NOTHING.test(bare)) return 'write an expression before the repetition';
-  return REPEATS_TWICE.test(bare) ? 'remove one of the two repetitions' : undefined;
+function suggestPatternFix(skeleton: string): string | undefined {
+  if (!hasBalancedBrackets(skeleton)) return 'close all brackets';
+  if (REPEATS_NOTHING.test(skeleton)) return 'write an expression before the repetition';
+  return REPEATS_TWICE.test(skeleton) ? 'remove one of the two repetitions' : undefined;
 }
 
 const REPEATS_NOTHING = /(?:^|[(|])(?:[*+?]|\{\d+(?:,\d*)?\})/;
 /** A question mark after a repetition does not count as a second one: it only makes the first one lazy. */
 const REPEATS_TWICE = /(?=((?:[*+?]|\{\d+(?:,\d*)?\})\??))\1(?:[*+?]|\{\d+(?:,\d*)?\})/;
 
-function balanced(bare: string): boolean {
+function hasBalancedBrackets(skeleton: string): boolean {
   let open = 0;
-  for (const character of bare) {
+  for (const character of skeleton) {
     if (character === '(') open++;
     if (character === ')') open--;
     if (open < 0 || character === '[') return false;
@@ -151,22 +156,22 @@ function balanced(bare: string): boolean {
   return open === 0;
 }
 
-function oneOf({
+function validateOneOf({
   schema: {
     _shape: {
       limits: { enum: values },
     },
   },
-}: Place): Finding[] {
+}: SchemaNode): Finding[] {
   if (values === undefined) return [];
-  const twice = values.find((value: string, at: number) => values.indexOf(value) !== at);
+  const duplicate = values.find((value: string, at: number) => values.indexOf(value) !== at);
   if (values.length === 0) return [{ what: 'oneOf', got: 'no value', expected: 'one or more', change: 'remove it' }];
-  return twice === undefined
+  return duplicate === undefined
     ? []
-    : [{ what: 'oneOf', got: `'${twice}' twice`, expected: 'each value once', change: 'remove one' }];
+    : [{ what: 'oneOf', got: `'${duplicate}' twice`, expected: 'each value once', change: 'remove one' }];
 }
 
-function defaults({ schema, above }: Place): Finding[] {
+function validateDefault({ schema, above }: SchemaNode): Finding[] {
   const { options } = schema._shape;
   if (options.default === undefined) return [];
   const parent = above.at(-1)?.schema._shape;
@@ -174,35 +179,35 @@ function defaults({ schema, above }: Place): Finding[] {
     return [
       {
         what: 'default',
-        got: shown(options.default),
+        got: formatSchemaValue(options.default),
         expected: 'none, because missing items and map values get no default',
         change: 'remove it',
       },
     ];
   }
-  return fit(schema, options.default, 'default').misfits.map(({ path, ...rest }) => ({ what: path, ...rest }));
+  return validateValue(schema, options.default, 'default').errors.map(({ path, ...rest }) => ({ what: path, ...rest }));
 }
 
-function exactlyOneOf({
+function validateExactlyOneOf({
   schema: {
-    _shape: { exactlyOneOf: given, properties },
+    _shape: { exactlyOneOf: alternatives, properties },
   },
-}: Place): Finding[] {
-  if (given === undefined) return [];
+}: SchemaNode): Finding[] {
+  if (alternatives === undefined) return [];
   const known = Object.keys(properties!);
-  if (given.length < 2) {
+  if (alternatives.length < 2) {
     return [
       {
         what: 'exactlyOneOf',
-        got: shown(given),
+        got: formatSchemaValue(alternatives),
         expected: 'two names or more',
         change: 'remove it, or require the field',
       },
     ];
   }
-  return given.flatMap((name): Finding[] => {
+  return alternatives.flatMap((name): Finding[] => {
     if (!known.includes(name)) {
-      const change = known.length > 0 ? `did you mean ${nearest(name, known).word}?` : 'remove it';
+      const change = known.length > 0 ? `did you mean ${nearestWord(name, known).word}?` : 'remove it';
       return [
         {
           what: 'exactlyOneOf',
@@ -212,13 +217,13 @@ function exactlyOneOf({
         },
       ];
     }
-    const always = whyAlwaysSet(properties![name]);
-    return always === undefined
+    const alwaysSetReason = whyAlwaysSet(properties![name]);
+    return alwaysSetReason === undefined
       ? []
       : [
           {
             what: 'exactlyOneOf',
-            got: `${name}, ${always}`,
+            got: `${name}, ${alwaysSetReason}`,
             expected: 'optional fields without defaults, because this one is always set',
             change: `make ${name} optional, without a default`,
           },
@@ -231,17 +236,17 @@ function whyAlwaysSet(field: Schema): string | undefined {
   return field._shape.options.default === undefined ? undefined : 'a field with a default';
 }
 
-function sets({
+function validateSet({
   schema: {
     _shape: { kind, items },
   },
-}: Place): Finding[] {
-  if (kind !== 'set' || SCALARS.includes(items!._shape.kind)) return [];
+}: SchemaNode): Finding[] {
+  if (kind !== 'set' || SCALAR_KINDS.includes(items!._shape.kind)) return [];
   return [
     {
       what: 'items of a set',
       got: items!._shape.kind,
-      expected: `one of ${SCALARS.join(', ')}`,
+      expected: `one of ${SCALAR_KINDS.join(', ')}`,
       change:
         items!._shape.kind === 'object'
           ? 'use Schema.mapList, with the fields that identify an item'
@@ -250,11 +255,11 @@ function sets({
   ];
 }
 
-function mapLists({
+function validateMapList({
   schema: {
     _shape: { kind, items, keys },
   },
-}: Place): Finding[] {
+}: SchemaNode): Finding[] {
   if (kind !== 'mapList') return [];
   const { kind: itemKind, properties = {} } = items!._shape;
   if (itemKind !== 'object') {
@@ -265,16 +270,16 @@ function mapLists({
   if (keys!.length === 0) {
     return [{ what: 'keys', got: 'none', expected: 'the fields that identify an item', change: 'name one' }];
   }
-  const twice = keys!
+  const duplicates = keys!
     .filter((key, at) => keys!.indexOf(key) !== at)
     .map((key) => ({ what: 'keys', got: `'${key}' twice`, expected: 'each once', change: 'remove one' }));
   return [
-    ...twice,
+    ...duplicates,
     ...keys!.flatMap((key): Finding[] => {
       const field = properties[key];
       if (!field) {
         const known = Object.keys(properties);
-        const change = known.length > 0 ? `did you mean ${nearest(key, known).word}?` : 'add fields to the items';
+        const change = known.length > 0 ? `did you mean ${nearestWord(key, known).word}?` : 'add fields to the items';
         return [
           {
             what: 'keys',
@@ -284,12 +289,12 @@ function mapLists({
           },
         ];
       }
-      if (!KEYS.includes(field._shape.kind)) {
+      if (!KEY_KINDS.includes(field._shape.kind)) {
         return [
           {
             what: `key ${key}`,
             got: field._shape.kind,
-            expected: `one of ${KEYS.join(', ')}`,
+            expected: `one of ${KEY_KINDS.join(', ')}`,
             change: 'choose another field',
           },
         ];
@@ -318,7 +323,7 @@ function mapLists({
   ];
 }
 
-function immutable({ schema, above }: Place): Finding[] {
+function validateImmutable({ schema, above }: SchemaNode): Finding[] {
   const { options } = schema._shape;
   if (!options.immutable) return [];
   if (options.nullable) {
@@ -332,19 +337,19 @@ function immutable({ schema, above }: Place): Finding[] {
     ];
   }
   const name = Object.entries(above.at(-1)?.schema._shape.properties ?? {}).find(([, field]) => field === schema)?.[0];
-  return name === undefined || escaped(name) !== undefined
+  return name === undefined || celFieldName(name) !== undefined
     ? []
     : [
         {
           what: 'immutable',
-          got: `the field ${shown(name)}`,
+          got: `the field ${formatSchemaValue(name)}`,
           expected: 'a name that rules can refer to, with letters, digits and ._-/',
           change: 'rename it',
         },
       ];
 }
 
-function nullable({ schema, above }: Place): Finding[] {
+function validateNullable({ schema, above }: SchemaNode): Finding[] {
   const list = above.at(-1)?.schema._shape;
   if (!schema._shape.options.nullable || !list || !['set', 'mapList'].includes(list.kind)) return [];
   return [
@@ -358,15 +363,15 @@ function nullable({ schema, above }: Place): Finding[] {
 }
 
 /** Whether rules can read the value. They can't read free JSON, because it has no type, nor lists and maps of free JSON. */
-function isVisible({ _shape: { kind, items } }: Schema): boolean {
-  return kind !== 'anything' && (items === undefined || isVisible(items));
+function isVisibleToRules({ _shape: { kind, items } }: Schema): boolean {
+  return kind !== 'anything' && (items === undefined || isVisibleToRules(items));
 }
 
-/** Only the API server compiles the expressions of rules. */
-function rules({ schema }: Place): Finding[] {
+/** Validates the rules of a schema, apart from their CEL expressions, which only the API server compiles. */
+function validateRules({ schema }: SchemaNode): Finding[] {
   return (schema._shape.options.rules ?? []).flatMap(
     ({ rule, message: text, messageExpression, fieldPath }): Finding[] => {
-      const what = `rule ${shown(rule)}`;
+      const what = `rule ${formatSchemaValue(rule)}`;
       if (rule.trim() === '') {
         return [{ what: 'rule', got: 'an empty one', expected: 'an expression', change: 'remove it' }];
       }
@@ -374,7 +379,7 @@ function rules({ schema }: Place): Finding[] {
         return [
           {
             what: `${what}: message`,
-            got: shown(text),
+            got: formatSchemaValue(text),
             expected: 'one line that describes the expected value',
             change: 'write one line',
           },
@@ -385,7 +390,7 @@ function rules({ schema }: Place): Finding[] {
           { what: `${what}: messageExpression`, got: 'an empty one', expected: 'an expression', change: 'remove it' },
         ];
       }
-      if (!isVisible(schema)) {
+      if (!isVisibleToRules(schema)) {
         return [
           {
             what,
@@ -395,11 +400,11 @@ function rules({ schema }: Place): Finding[] {
           },
         ];
       }
-      if (fieldPath !== undefined && !leads(schema, fieldPath)) {
+      if (fieldPath !== undefined && !hasFieldAtPath(schema, fieldPath)) {
         return [
           {
             what: `${what}: fieldPath`,
-            got: shown(fieldPath),
+            got: formatSchemaValue(fieldPath),
             expected: 'the relative path of a field',
             change: "write it like '.replicas'",
           },
@@ -411,14 +416,14 @@ function rules({ schema }: Place): Finding[] {
 }
 
 /** Whether a path such as `.spec.replicas` or `['a.b']` leads to a field. */
-function leads(schema: Schema, path: string): boolean {
+function hasFieldAtPath(schema: Schema, path: string): boolean {
   const steps = path.match(/\.[^.[\]]+|\['(?:[^'\\]|\\.)+'\]/g) ?? [];
   if (steps.length === 0 || steps.join('') !== path) return false;
-  let at: Schema | undefined = schema;
+  let current: Schema | undefined = schema;
   for (const step of steps) {
     const name = step.startsWith('.') ? step.slice(1) : step.slice(2, -2);
-    at = at._shape.properties?.[name] ?? (at._shape.kind === 'map' ? at._shape.items : undefined);
-    if (!at) return false;
+    current = current._shape.properties?.[name] ?? (current._shape.kind === 'map' ? current._shape.items : undefined);
+    if (!current) return false;
   }
   return true;
 }
@@ -427,32 +432,34 @@ function leads(schema: Schema, path: string): boolean {
  * Refuses comparisons with the old value in lists without keys and in atomic objects, because the API server can't match their parts with the old
  * ones.
  */
-function before({ schema, above }: Place): Finding[] {
-  const blind = above.find(
+function validateTransitionRules({ schema, above }: SchemaNode): Finding[] {
+  const unkeyedAncestor = above.find(
     ({
       schema: {
         _shape: { kind, atomic },
       },
     }) => kind === 'list' || kind === 'set' || atomic,
   );
-  const { immutable: stays, rules: own = [] } = schema._shape.options;
-  const comparing = stays ? 'immutable' : own.filter(seesBefore).map(({ rule }) => `rule ${shown(rule)}`)[0];
-  if (!blind || comparing === undefined) return [];
+  const { immutable: isImmutable, rules: ownRules = [] } = schema._shape.options;
+  const comparison = isImmutable
+    ? 'immutable'
+    : ownRules.filter(isTransitionRule).map(({ rule }) => `rule ${formatSchemaValue(rule)}`)[0];
+  if (!unkeyedAncestor || comparison === undefined) return [];
   return [
     {
-      what: comparing,
-      got: `a comparison with the old value, in ${blind.path}`,
+      what: comparison,
+      got: `a comparison with the old value, in ${unkeyedAncestor.path}`,
       expected: 'none in lists without keys and in atomic objects, because their parts have no known old value',
-      change: `put it on ${blind.path} as a whole, or use Schema.mapList`,
+      change: `put it on ${unkeyedAncestor.path} as a whole, or use Schema.mapList`,
     },
   ];
 }
 
-function names({
+function validateFieldNames({
   schema: {
     _shape: { properties },
   },
-}: Place): Finding[] {
+}: SchemaNode): Finding[] {
   return Object.keys(properties ?? {})
     .filter((name) => name === '')
     .map(() => ({

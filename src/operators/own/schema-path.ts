@@ -1,7 +1,7 @@
 import { Schema } from './schema';
 
 /** The target of a path. */
-export interface PathEnd {
+export interface PathTarget {
   /** The schema; undefined for fields of `metadata`. */
   readonly schema?: Schema;
   /** The type of a field of `metadata`, as in a printer column. */
@@ -9,7 +9,7 @@ export interface PathEnd {
 }
 
 /** The fields of `metadata` that a column may show. Source: k8s.io/apimachinery, pkg/apis/meta/v1, ObjectMeta. */
-const METADATA: Record<string, 'string' | 'integer' | 'date'> = {
+const METADATA_FIELD_TYPES: Record<string, 'string' | 'integer' | 'date'> = {
   name: 'string',
   namespace: 'string',
   uid: 'string',
@@ -25,33 +25,35 @@ const METADATA: Record<string, 'string' | 'integer' | 'date'> = {
   ownerReferences: 'string',
 };
 
-const STEP = /\.[^.[\]]+|\[[^\]]*\]/g;
+const PATH_STEP = /\.[^.[\]]+|\[[^\]]*\]/g;
 
 /**
  * Returns the target of a JSON path such as `.status.conditions[?(@.type=="Ready")].status` in a schema, or undefined if the schema has no such
  * field.
  */
-export function follow(root: Schema, path: string): PathEnd | undefined {
-  const steps = path.match(STEP) ?? [];
+export function findPathTarget(root: Schema, path: string): PathTarget | undefined {
+  const steps = path.match(PATH_STEP) ?? [];
   if (steps.length === 0 || steps.join('') !== path) return undefined;
-  if (steps[0] === '.metadata') return metadata(steps);
-  let at: Schema = root;
+  if (steps[0] === '.metadata') return findMetadataTarget(steps);
+  let current: Schema = root;
   for (const step of steps) {
-    const next = inside(at, step);
+    const next = findChildSchema(current, step);
     if (!next) return undefined;
     if (next._shape.kind === 'anything') return { schema: next };
-    at = next;
+    current = next;
   }
-  return { schema: at };
+  return { schema: current };
 }
 
-function metadata(steps: string[]): PathEnd | undefined {
+function findMetadataTarget(steps: string[]): PathTarget | undefined {
   const name = steps[1]?.slice(1);
-  const deeper = ['labels', 'annotations'].includes(name);
-  return name in METADATA && (steps.length === 2 || deeper) ? { metadata: METADATA[name] } : undefined;
+  const hasKeys = ['labels', 'annotations'].includes(name);
+  return name in METADATA_FIELD_TYPES && (steps.length === 2 || hasKeys)
+    ? { metadata: METADATA_FIELD_TYPES[name] }
+    : undefined;
 }
 
-function inside({ _shape: { kind, properties, items } }: Schema, step: string): Schema | undefined {
+function findChildSchema({ _shape: { kind, properties, items } }: Schema, step: string): Schema | undefined {
   const quoted = /^\['(.+)'\]$/.exec(step)?.[1];
   const name = quoted ?? (step.startsWith('.') ? step.slice(1).replace(/\\(.)/g, '$1') : undefined);
   if (name !== undefined) return properties?.[name] ?? (kind === 'map' ? items : undefined);

@@ -44,8 +44,8 @@ export interface SchemaShape {
 }
 
 /** The maximum length of an object's name: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#dns-subdomain-names */
-const NAME_LENGTH = 253;
-const NAMESPACE_LENGTH = 63;
+const MAX_NAME_LENGTH = 253;
+const MAX_NAMESPACE_LENGTH = 63;
 
 /**
  * The schema of a field in a custom resource. It is rendered as a structural schema in the CustomResourceDefinition, and synth validates custom
@@ -99,7 +99,7 @@ export class Schema {
    * A Kubernetes quantity, such as `500m`, `4Gi`, `1.5` or `2`. Synth writes it in canonical form, as controllers do.
    */
   public static quantity(options: SchemaOptions = {}): Schema {
-    return new Schema({ kind: 'quantity', options, limits: { pattern: QUANTITY } });
+    return new Schema({ kind: 'quantity', options, limits: { pattern: QUANTITY_PATTERN } });
   }
 
   /**
@@ -162,17 +162,17 @@ export class Schema {
       atomic: true,
       limits: {},
       properties: {
-        name: Schema.string({ description: `Name of the ${kind}.`, minLength: 1, maxLength: NAME_LENGTH }),
+        name: Schema.string({ description: `Name of the ${kind}.`, minLength: 1, maxLength: MAX_NAME_LENGTH }),
         ...(options.namespaced && {
           namespace: Schema.string({
             description: `Namespace of the ${kind}. Default: that of this object.`,
             minLength: 1,
-            maxLength: NAMESPACE_LENGTH,
+            maxLength: MAX_NAMESPACE_LENGTH,
             optional: true,
           }),
         }),
         ...(options.key && {
-          key: Schema.string({ description: `Key in the ${kind}.`, minLength: 1, maxLength: NAME_LENGTH }),
+          key: Schema.string({ description: `Key in the ${kind}.`, minLength: 1, maxLength: MAX_NAME_LENGTH }),
         }),
       },
     });
@@ -198,7 +198,7 @@ export class Schema {
 }
 
 /** The pattern that controller-gen writes for quantities: sigs.k8s.io/controller-tools, pkg/crd/known_types.go. */
-export const QUANTITY =
+export const QUANTITY_PATTERN =
   '^(\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\\+|-)?(([0-9]+(\\.[0-9]*)?)|(\\.[0-9]+))))?$';
 
 function listLimits({ maxItems, minItems }: ListSchemaOptions): Record<string, any> {

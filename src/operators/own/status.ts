@@ -9,7 +9,7 @@ import { refuse } from '../../core/guarantees/message';
 const GENERATION = 'observedGeneration';
 const CONDITIONS = 'conditions';
 
-const CONDITION = Schema.object({
+const CONDITION_SCHEMA = Schema.object({
   type: Schema.string({ maxLength: 316, minLength: 1, description: 'What it is about, such as Ready.' }),
   status: Schema.string({ oneOf: ['True', 'False', 'Unknown'], description: 'Whether it holds.' }),
   observedGeneration: Schema.integer({
@@ -28,7 +28,7 @@ const CONDITION = Schema.object({
 });
 
 /** Returns the declared status with the fields that every status has. */
-export function statusOf(path: string, declared: Schema | undefined): Schema {
+export function resolveStatusSchema(path: string, declared: Schema | undefined): Schema {
   const shape: SchemaShape = declared?._shape ?? { kind: 'object', options: {}, properties: {}, limits: {} };
   if (shape.kind !== 'object') {
     refuse({
@@ -39,11 +39,11 @@ export function statusOf(path: string, declared: Schema | undefined): Schema {
       change: 'write status: Schema.object({ ... })',
     });
   }
-  const taken = [GENERATION, CONDITIONS].find((name) => name in shape.properties!);
-  if (taken !== undefined) {
+  const reservedField = [GENERATION, CONDITIONS].find((name) => name in shape.properties!);
+  if (reservedField !== undefined) {
     refuse({
       path,
-      what: `status.${taken}`,
+      what: `status.${reservedField}`,
       got: 'a schema of your own',
       expected: 'none, because every status already has this field',
       change: 'remove it',
@@ -57,7 +57,10 @@ export function statusOf(path: string, declared: Schema | undefined): Schema {
         optional: true,
         description: 'The generation of the object that the controller saw last.',
       }),
-      [CONDITIONS]: Schema.mapList(['type'], CONDITION, { optional: true, description: 'How the object is, by type.' }),
+      [CONDITIONS]: Schema.mapList(['type'], CONDITION_SCHEMA, {
+        optional: true,
+        description: 'How the object is, by type.',
+      }),
     },
     { ...shape.options, optional: true, exactlyOneOf: shape.exactlyOneOf },
   );

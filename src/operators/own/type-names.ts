@@ -3,18 +3,18 @@
  */
 
 /** Returns the name, with a number if another type already has it, and adds the result to `names`. */
-export function free(wanted: string, names: Set<string>): string {
-  let name = wanted;
-  for (let count = 2; names.has(name); count++) name = `${wanted}${count}`;
+export function reserveTypeName(preferred: string, names: Set<string>): string {
+  let name = preferred;
+  for (let count = 2; names.has(name); count++) name = `${preferred}${count}`;
   names.add(name);
   return name;
 }
 
-export function singular(name: string): string {
+export function itemTypeName(name: string): string {
   return name.endsWith('s') && !name.endsWith('ss') && !name.endsWith('Status') ? name.slice(0, -1) : `${name}Item`;
 }
 
-export function pascal(name: string): string {
+export function toPascalCase(name: string): string {
   return (
     name
       .split(/[^A-Za-z0-9]+/)

@@ -1,7 +1,7 @@
-import { Resource, ResourceVersion } from './definition';
+import { ResolvedResource, ResourceVersion } from './definition';
 
 /** A custom resource in the version that types are generated for. */
 export interface TypedKind {
-  readonly resource: Resource;
+  readonly resource: ResolvedResource;
   readonly version: ResourceVersion;
 }

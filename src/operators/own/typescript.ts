@@ -1,19 +1,19 @@
 import { isRequired, Schema } from './schema';
-import { free, pascal, singular } from './type-names';
+import { reserveTypeName, toPascalCase, itemTypeName } from './type-names';
 import { TypedKind } from './typed-kind';
 
 /*
  * The types describe objects that a controller reads from the API server, so fields with a default are never missing.
  */
 
-interface Interfaces {
-  readonly done: string[];
+interface GeneratedTypes {
+  readonly declarations: string[];
   /** The type names that are already used. */
   readonly names: Set<string>;
 }
 
 /** The fields of `metadata` that controllers read. Source: k8s.io/apimachinery, pkg/apis/meta/v1, ObjectMeta. */
-const METADATA = `/** The metadata of an object, as the API server gives it. */
+const METADATA_INTERFACE = `/** The metadata of an object, as the API server gives it. */
 export interface ObjectMetadata {
   name?: string;
   namespace?: string;
@@ -30,20 +30,20 @@ export interface ObjectMetadata {
 `;
 
 /** Returns the text of a module without imports. */
-export function typescriptOf(kinds: TypedKind[]): string {
-  const taken = kinds.flatMap(({ resource: { kind, listKind } }) => [kind, listKind]);
-  const found: Interfaces = { done: [], names: new Set([...taken, 'ObjectMetadata']) };
-  const roots = kinds.flatMap((kind) => root(kind, found));
-  return [METADATA, ...roots, ...found.done].join('\n');
+export function typescriptModule(kinds: TypedKind[]): string {
+  const reservedNames = kinds.flatMap(({ resource: { kind, listKind } }) => [kind, listKind]);
+  const types: GeneratedTypes = { declarations: [], names: new Set([...reservedNames, 'ObjectMetadata']) };
+  const roots = kinds.flatMap((kind) => kindDeclarations(kind, types));
+  return [METADATA_INTERFACE, ...roots, ...types.declarations].join('\n');
 }
 
-function root(
+function kindDeclarations(
   { resource: { group, kind, listKind, plural }, version: { name, spec, status } }: TypedKind,
-  found: Interfaces,
+  types: GeneratedTypes,
 ): string[] {
-  const specType = typeOf(spec, `${kind}Spec`, found);
-  const statusType = typeOf(status, `${kind}Status`, found);
-  const one = `/** ${oneLine(spec._shape.options.description ?? `A ${kind}.`)} */
+  const specType = typeExpression(spec, `${kind}Spec`, types);
+  const statusType = typeExpression(status, `${kind}Status`, types);
+  const objectInterface = `/** ${formatCommentText(spec._shape.options.description ?? `A ${kind}.`)} */
 export interface ${kind} {
   apiVersion: '${group}/${name}';
   kind: '${kind}';
@@ -52,7 +52,7 @@ export interface ${kind} {
   status?: ${statusType};
 }
 `;
-  const list = `/** Several of them. */
+  const listInterface = `/** Several of them. */
 export interface ${listKind} {
   apiVersion: '${group}/${name}';
   kind: '${listKind}';
@@ -60,33 +60,33 @@ export interface ${listKind} {
   items: ${kind}[];
 }
 `;
-  const address = `/** Where they are found. */
-export const ${constant(kind)} = { group: '${group}', version: '${name}', plural: '${plural}', kind: '${kind}' } as const;
+  const apiConstant = `/** Where they are found. */
+export const ${toConstantCase(kind)} = { group: '${group}', version: '${name}', plural: '${plural}', kind: '${kind}' } as const;
 `;
-  return [one, list, address];
+  return [objectInterface, listInterface, apiConstant];
 }
 
-function typeOf(schema: Schema, name: string, found: Interfaces): string {
-  const type = plainType(schema, name, found);
+function typeExpression(schema: Schema, name: string, types: GeneratedTypes): string {
+  const type = nonNullTypeExpression(schema, name, types);
   return schema._shape.options.nullable ? `${type} | null` : type;
 }
 
-function plainType(
+function nonNullTypeExpression(
   { _shape: { kind, properties, items, limits, options } }: Schema,
   name: string,
-  found: Interfaces,
+  types: GeneratedTypes,
 ): string {
   switch (kind) {
     case 'object':
-      return interfaceOf(properties!, name, options.description, found);
+      return declareInterface(properties!, name, options.description, types);
     case 'map':
-      return `{ [key: string]: ${typeOf(items!, `${name}Value`, found)} }`;
+      return `{ [key: string]: ${typeExpression(items!, `${name}Value`, types)} }`;
     case 'list':
     case 'set':
     case 'mapList':
-      return arrayOf(typeOf(items!, singular(name), found));
+      return arrayType(typeExpression(items!, itemTypeName(name), types));
     case 'string':
-      return limits.enum ? limits.enum.map((value: string) => literal(value)).join(' | ') : 'string';
+      return limits.enum ? limits.enum.map((value: string) => stringLiteral(value)).join(' | ') : 'string';
     case 'integer':
     case 'number':
       return 'number';
@@ -100,43 +100,44 @@ function plainType(
   }
 }
 
-function interfaceOf(
+/** Adds an interface for an object to `types`, and returns its name. */
+function declareInterface(
   properties: Record<string, Schema>,
-  wanted: string,
+  preferredName: string,
   description: string | undefined,
-  found: Interfaces,
+  types: GeneratedTypes,
 ): string {
-  const name = free(wanted, found.names);
+  const name = reserveTypeName(preferredName, types.names);
   // reserves the place before the interfaces of its fields
-  const at = found.done.push('') - 1;
+  const index = types.declarations.push('') - 1;
   const fields = Object.entries(properties).map(([field, schema]) => {
-    const { description: text, default: standard } = schema._shape.options;
-    const always = isRequired(schema) || standard !== undefined;
-    const type = typeOf(schema, `${name}${pascal(field)}`, found);
-    return `${text === undefined ? '' : `  /** ${oneLine(text)} */\n`}  ${key(field)}${always ? '' : '?'}: ${type};\n`;
+    const { description: text, default: defaultValue } = schema._shape.options;
+    const isAlwaysSet = isRequired(schema) || defaultValue !== undefined;
+    const type = typeExpression(schema, `${name}${toPascalCase(field)}`, types);
+    return `${text === undefined ? '' : `  /** ${formatCommentText(text)} */\n`}  ${propertyKey(field)}${isAlwaysSet ? '' : '?'}: ${type};\n`;
   });
-  found.done[at] =
-    `${description === undefined ? '' : `/** ${oneLine(description)} */\n`}export interface ${name} {\n${fields.join('')}}\n`;
+  types.declarations[index] =
+    `${description === undefined ? '' : `/** ${formatCommentText(description)} */\n`}export interface ${name} {\n${fields.join('')}}\n`;
   return name;
 }
 
-function arrayOf(type: string): string {
+function arrayType(type: string): string {
   return /^[A-Za-z0-9_]+$/.test(type) ? `${type}[]` : `(${type})[]`;
 }
 
-function constant(kind: string): string {
+function toConstantCase(kind: string): string {
   return kind.replace(/([a-z0-9])([A-Z])/g, '$1_$2').toUpperCase();
 }
 
-function key(name: string): string {
-  return /^[A-Za-z_$][A-Za-z0-9_$]*$/.test(name) ? name : literal(name);
+function propertyKey(name: string): string {
+  return /^[A-Za-z_$][A-Za-z0-9_$]*$/.test(name) ? name : stringLiteral(name);
 }
 
-function literal(text: string): string {
+function stringLiteral(text: string): string {
   return `'${text.replace(/[\\']/g, '\\$&').replace(/\n/g, '\\n').replace(/\r/g, '\\r')}'`;
 }
 
 /** Formats a description as one line that can't end the comment around it. */
-function oneLine(text: string): string {
+function formatCommentText(text: string): string {
   return text.replace(/\s+/g, ' ').trim().replace(/\*\//g, '* /');
 }

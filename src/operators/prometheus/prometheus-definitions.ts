@@ -2,9 +2,9 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { PROMETHEUS_OPERATOR } from './release';
 import { Platform } from '../../core/platform/platform';
-import { watchNames } from '../../render/unique-names';
-import { checkedVersion, checkKubernetes } from '../install/in-charge';
-import { definitionsOf } from '../install/installation';
+import { addUniqueNameValidation } from '../../render/unique-names';
+import { resolveOperatorVersion, checkKubernetes } from '../install/in-charge';
+import { installCrds } from '../install/installation';
 import { VENDOR_FOLDER } from '../vendor/release';
 
 /**
@@ -39,12 +39,12 @@ export class PrometheusDefinitions extends Construct {
   constructor(scope: Construct, id: string, props: PrometheusDefinitionsProps) {
     super(scope, id);
     const { path } = this.node;
-    const version = checkedVersion(path, PROMETHEUS_OPERATOR, props.version);
+    const version = resolveOperatorVersion(path, PROMETHEUS_OPERATOR, props.version);
     checkKubernetes(path, (props.platform ?? Platform.of(this)).toSite().kubernetesMinor, {
       entry: PROMETHEUS_OPERATOR,
       version,
     });
-    this.definitions = definitionsOf(this, PROMETHEUS_OPERATOR, version, props.folder ?? VENDOR_FOLDER);
-    watchNames(this);
+    this.definitions = installCrds(this, PROMETHEUS_OPERATOR, version, props.folder ?? VENDOR_FOLDER);
+    addUniqueNameValidation(this);
   }
 }

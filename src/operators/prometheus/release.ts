@@ -13,7 +13,7 @@ export const PROMETHEUS_OPERATOR: CatalogueEntry = {
       since: '0.93.0',
       manifests:
         'https://github.com/prometheus-operator/prometheus-operator/releases/download/v{version}/stripped-down-crds.yaml',
-      leastKubernetesMinor: 25,
+      minKubernetesMinor: 25,
     },
   ],
   definitions: [

@@ -12,7 +12,7 @@ export const UNPROVEN_ANNOTATION = 'cdk8s-data/unproven';
 const SUMMARY_ANNOTATION = 'cdk8s-data/summary';
 
 /** Returns the annotations that tell a reviewer what can go wrong. */
-export function acceptedRisks(plan: WorkloadPlan): Record<string, string> | undefined {
+export function riskAnnotations(plan: WorkloadPlan): Record<string, string> | undefined {
   const sorted = [...plan.acceptedRisks].sort((a, b) => (a.rule < b.rule ? -1 : 1));
   const annotations = withoutUndefined({
     ...(sorted.length > 0 && {

@@ -1,6 +1,6 @@
-import { literal } from './command';
+import { escapeDollars } from './command';
 import { containerSecurity } from './pod-security';
-import { smallResources } from './prepare-container';
+import { initContainerResources } from './prepare-container';
 import { memoryVolume } from './volumes';
 import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, SitePlan } from '../../core/plan';
@@ -13,18 +13,18 @@ import { ComponentPlan, SitePlan } from '../../core/plan';
 const ACCOUNT = 'account';
 const FOLDER = '/run/account';
 
-/** The parts of a pod that name its user. */
-interface Account {
+/** The additions to a pod that give its user an entry in /etc/passwd. */
+interface PasswdEntry {
   readonly volumes: k8s.Volume[];
   readonly mounts: k8s.VolumeMount[];
   readonly containers: k8s.Container[];
 }
 
 /** Renders the entry, if the component's programs look up their user and the platform assigns the id. */
-export function account(
+export function passwdEntry(
   { admission }: SitePlan,
   { userName, image, resources }: Pick<ComponentPlan, 'userName' | 'image' | 'resources'>,
-): Account {
+): PasswdEntry {
   if (userName === undefined || !admission?.assignsUsers) return { volumes: [], mounts: [], containers: [] };
   // The first entry with an id or a name wins. After a restart of the node, the container writes the file again.
   const script = `echo "${userName}:x:$UID:0::/tmp:/bin/false" | cat - /etc/passwd > ${FOLDER}/passwd`;
@@ -35,8 +35,8 @@ export function account(
       {
         name: ACCOUNT,
         image,
-        command: ['bash', '-c', literal(script)],
-        resources: smallResources(resources),
+        command: ['bash', '-c', escapeDollars(script)],
+        resources: initContainerResources(resources),
         securityContext: containerSecurity(),
         volumeMounts: [{ name: ACCOUNT, mountPath: FOLDER }],
       },

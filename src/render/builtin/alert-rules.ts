@@ -1,12 +1,12 @@
-import { Manifest, metadata } from './manifest';
+import { Manifest, objectMetadata } from './manifest';
 import { partName } from './names';
-import { OPERATOR_API, operatorMetadata } from './pod-monitor';
+import { PROMETHEUS_OPERATOR_API, prometheusMetadata } from './pod-monitor';
 import type * as k8s from '../../core/manifests/k8s';
-import { embeddedYaml, foreignTemplate } from '../../core/manifests/write/yaml-texts';
+import { embeddedYaml, markForeignTemplate } from '../../core/manifests/write/yaml-texts';
 import { AlertPlan, MonitoringPlan, ScrapeWay, WorkloadPlan } from '../../core/plan';
 
 /** Formats seconds as Prometheus does: `15m`, `90s`. */
-function duration(seconds: number): string {
+function formatPrometheusDuration(seconds: number): string {
   return seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`;
 }
 
@@ -14,14 +14,14 @@ function alertRule(plan: WorkloadPlan, alert: AlertPlan): object {
   return {
     alert: alert.name,
     expr: alert.expression,
-    ...(alert.forSeconds > 0 && { for: duration(alert.forSeconds) }),
+    ...(alert.forSeconds > 0 && { for: formatPrometheusDuration(alert.forSeconds) }),
     // aggregating expressions drop all labels, so the labels that identify the workload are added again
     labels: { namespace: plan.namespaceName, severity: alert.severity, workload: plan.name },
-    annotations: { rule: alert.rule, runbook_url: alert.runbook, summary: foreignTemplate(alert.summary) },
+    annotations: { rule: alert.rule, runbook_url: alert.runbook, summary: markForeignTemplate(alert.summary) },
   };
 }
 
-function groups(plan: WorkloadPlan, { alerts }: MonitoringPlan): object[] {
+function ruleGroups(plan: WorkloadPlan, { alerts }: MonitoringPlan): object[] {
   return [{ name: `${plan.namespaceName}/${plan.name}`, rules: alerts.map((alert) => alertRule(plan, alert)) }];
 }
 
@@ -36,16 +36,18 @@ export function alertRules(plan: WorkloadPlan, monitoring: MonitoringPlan, part?
     return {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: metadata(plan, name),
+      metadata: objectMetadata(plan, name),
       data: {
-        [`${plan.namespaceName}-${name}.yaml`]: foreignTemplate(embeddedYaml({ groups: groups(plan, monitoring) })),
+        [`${plan.namespaceName}-${name}.yaml`]: markForeignTemplate(
+          embeddedYaml({ groups: ruleGroups(plan, monitoring) }),
+        ),
       },
     } satisfies k8s.ConfigMap;
   }
   return {
-    apiVersion: OPERATOR_API,
+    apiVersion: PROMETHEUS_OPERATOR_API,
     kind: 'PrometheusRule',
-    metadata: { ...operatorMetadata(plan, monitoring.scrape), name: owner },
-    spec: { groups: groups(plan, monitoring) },
+    metadata: { ...prometheusMetadata(plan, monitoring.scrape), name: owner },
+    spec: { groups: ruleGroups(plan, monitoring) },
   };
 }

@@ -10,16 +10,13 @@ import { dnsName } from '../../core/platform/network';
 const VOLUME = 'api';
 const DIRECTORY = '/var/run/secrets/kubernetes.io/serviceaccount';
 
-/**
- * The volume, mounted at the default path of client libraries. `namespace`: whether it also contains the file with the namespace, as the volume of
- * Kubernetes itself does.
- */
-export function apiAccessVolume(namespace = true): k8s.Volume {
+/** The volume, mounted at the default path of client libraries. `includesNamespace`: whether it also contains the file with the namespace, like the token volume that Kubernetes adds. */
+export function apiAccessVolume(includesNamespace = true): k8s.Volume {
   const sources: k8s.VolumeProjection[] = [
     { serviceAccountToken: { expirationSeconds: 3607, path: 'token' } },
     { configMap: { name: 'kube-root-ca.crt', items: [{ key: 'ca.crt', path: 'ca.crt' }] } },
   ];
-  if (namespace) {
+  if (includesNamespace) {
     sources.push({
       downwardAPI: {
         items: [{ path: 'namespace', fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.namespace' } }],
@@ -44,19 +41,16 @@ export function apiAccessMount(): k8s.VolumeMount {
  * Makes the cluster's CA the only one that OpenSSL and Alpine's wget trust. Used in containers that run the library's own
  * scripts, which only connect to the API server.
  */
-export function apiAuthorityMount(): k8s.VolumeMount {
+export function apiCaMount(): k8s.VolumeMount {
   return { name: VOLUME, mountPath: '/etc/ssl/cert.pem', subPath: 'ca.crt', readOnly: true };
 }
 
 /** The variable with the address of the API server for the library's scripts, if their default may not resolve. */
-export function apiAddress(site: SitePlan): Record<string, string> {
+export function apiAddressVariable(site: SitePlan): Record<string, string> {
   return site.fullDnsNames ? { KUBE_API: `https://${dnsName(site, 'kubernetes.default.svc')}` } : {};
 }
 
-/**
- * The variables for scripts that fail without the API server. An enforcer of egress rules refuses a new pod until it has learned its address, so
- * kube-api.sh then tries for a minute or more, like the other clients.
- */
+/** The variables for scripts that fail without the API server. With egress rules, the network plugin blocks a new pod until it has registered the pod's address, so kube-api.sh retries for a minute or more, like the other clients. */
 export function apiVariables(site: SitePlan): Record<string, string> {
-  return { ...apiAddress(site), ...(site.egress && { KUBE_API_TRIES: '30' }) };
+  return { ...apiAddressVariable(site), ...(site.egress && { KUBE_API_TRIES: '30' }) };
 }

@@ -1,8 +1,8 @@
 import { dirname } from 'path';
-import { literal } from './command';
+import { escapeDollars } from './command';
 import { containerSecurity } from './pod-security';
-import { smallResources } from './prepare-container';
-import { bytes } from './quantity';
+import { initContainerResources } from './prepare-container';
+import { byteQuantity } from './quantity';
 import type * as k8s from '../../core/manifests/k8s';
 import { BorrowedFilePlan, ResourcePlan } from '../../core/plan';
 
@@ -12,10 +12,10 @@ import { BorrowedFilePlan, ResourcePlan } from '../../core/plan';
  */
 
 /** Larger than any agent, and small for a node. */
-const MOST_BYTES = 64 * 1024 * 1024;
+const DEFAULT_SIZE_LIMIT_BYTES = 64 * 1024 * 1024;
 
-export function borrowedVolume({ name, bytes: most = MOST_BYTES }: BorrowedFilePlan): k8s.Volume {
-  return { name, emptyDir: { sizeLimit: bytes(most) } };
+export function borrowedVolume({ name, bytes: maxBytes = DEFAULT_SIZE_LIMIT_BYTES }: BorrowedFilePlan): k8s.Volume {
+  return { name, emptyDir: { sizeLimit: byteQuantity(maxBytes) } };
 }
 
 export function borrowedMount({ name, path }: BorrowedFilePlan): k8s.VolumeMount {
@@ -23,12 +23,15 @@ export function borrowedMount({ name, path }: BorrowedFilePlan): k8s.VolumeMount
 }
 
 /** Copies the file with an init container of that image. After a node restart the container runs again and finds a copy that may be write-protected, hence `-f`. */
-export function borrowingContainer(main: ResourcePlan, { name, image, source, path }: BorrowedFilePlan): k8s.Container {
+export function copyFileContainer(
+  mainResources: ResourcePlan,
+  { name, image, source, path }: BorrowedFilePlan,
+): k8s.Container {
   return {
     name,
     image,
-    command: ['cp', '-f', source, path].map(literal),
-    resources: smallResources(main),
+    command: ['cp', '-f', source, path].map(escapeDollars),
+    resources: initContainerResources(mainResources),
     securityContext: containerSecurity(),
     volumeMounts: [{ name, mountPath: dirname(path) }],
   };

@@ -1,40 +1,45 @@
 import { Construct } from 'constructs';
 import { sharedClaims } from './claim';
 import { configMap, hasConfigMap } from './config-map';
-import { jobOf, scheduledJob } from './cron-job';
+import { unwrapCronJob, wrapInCronJob } from './cron-job';
 import { deployment } from './deployment';
 import { checkBudgets, disruptionBudget } from './disruption-budget';
 import { drainGuard } from './drain-guard';
 import { exposedServices } from './exposed-service';
-import { workJob } from './job';
-import { launchedTemplate, withLaunchedPods } from './launched';
+import { componentJob } from './job';
+import { launchedPodTemplate, withLaunchedPods } from './launched';
 import { Manifest } from './manifest';
 import { monitoringObjects } from './monitoring';
-import { checkNames, partName, zoneReaderName } from './names';
+import { checkPlanNames, partName, zoneReaderName } from './names';
 import { networkPolicy } from './network-policy';
 import { hasPermissions } from './pod';
-import { founds, hasFiles, readsNode } from './prepare-container';
-import { readBack } from './read-back';
+import { needsBootstrapDecision, hasFiles, readsZoneFromNode } from './prepare-container';
+import { readPlanFromObjects } from './read-back';
 import { RenderedObjects } from './rendered-objects';
-import { componentRoles, foundingRole, zoneReader } from './role';
+import { componentRoles, bootstrapRole, zoneReaderRole } from './role';
 import { rolloutGuard } from './rollout-guard';
 import { scaleInGuard } from './scale-in-guard';
 import { clientServices, headlessService, memberServices, needsHeadlessService } from './service';
-import { componentAccounts } from './service-account';
-import { waitingJob } from './starter';
+import { componentServiceAccounts } from './service-account';
+import { jobWithStarter } from './starter';
 import { statefulSet } from './stateful-set';
 import { TaskJobs } from './task-jobs';
 import { withUniqueSelectors } from './unique-selectors';
-import { unreadPatches } from './unread';
+import { unverifiablePatchConflicts } from './unread';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { itemsOf } from '../../core/manifests/value';
+import { asItems } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ComponentLife, ComponentPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { withFlavors } from '../queue-flavors';
 import { Rendering } from '../renderer';
-import { addedContainers, checkVolumeReferences, MountingPods, mountsOf } from '../volume-references';
-import { componentConnections, egressPolicy } from './egress/policy';
+import {
+  addedContainers,
+  addVolumeMountValidation,
+  PodVolumeUsage,
+  readContainersAndVolumes,
+} from '../volume-references';
+import { componentEgressSource, egressPolicy } from './egress/policy';
 
 /**
  * Renders a plan as built-in Kubernetes objects, in the order in which they are needed.
@@ -56,10 +61,10 @@ export class BuiltinWorkload implements Rendering {
     this.podsPlan = plan;
     this.path = scope.node.path;
     this.jobs = new TaskJobs(this.path, plan, this.rendered);
-    checkNames(this.path, plan);
+    checkPlanNames(this.path, plan);
     checkBudgets(this.path, plan);
     this.addAll(sharedClaims(plan));
-    // the pods of all components mount it
+    // first, because the pods of all components mount the common ConfigMap
     for (const component of plan.components.filter(({ name }) => name === plan.commonFiles)) {
       this.addConfigMap(component);
     }
@@ -73,7 +78,7 @@ export class BuiltinWorkload implements Rendering {
     );
     this.addAll(monitoringObjects(plan));
     for (const task of plan.tasks) this.addTask(task.name, () => task);
-    checkVolumeReferences(scope, () => [...this.ownedPods(), ...this.launchedPods()]);
+    addVolumeMountValidation(scope, () => [...this.ownedPods(), ...this.launchedPods()]);
   }
 
   /** All objects in the order in which they were created. */
@@ -121,7 +126,7 @@ export class BuiltinWorkload implements Rendering {
   public readBack(): WorkloadPlan {
     const { patches } = this;
     if (this.lastRead?.patches !== patches) {
-      const read = readBack(
+      const patchedPlan = readPlanFromObjects(
         this.plan,
         this.objects.map((object) => object.content()),
       );
@@ -130,19 +135,22 @@ export class BuiltinWorkload implements Rendering {
         .map(({ name }) => name);
       this.lastRead = {
         patches,
-        plan: { ...read, conflicts: [...read.conflicts, ...unreadPatches(this.objects, scheduled)] },
+        plan: {
+          ...patchedPlan,
+          conflicts: [...patchedPlan.conflicts, ...unverifiablePatchConflicts(this.objects, scheduled)],
+        },
       };
     }
     return this.lastRead!.plan;
   }
 
-  /** Older API servers don't check the template of a StatefulSet. */
-  private ownedPods(): MountingPods[] {
+  /** Returns the mounts and volumes of each pod template. Older API servers don't check those of a StatefulSet. */
+  private ownedPods(): PodVolumeUsage[] {
     return this.owners.flatMap((owner) => {
-      const { spec } = jobOf(owner.content());
+      const { spec } = unwrapCronJob(owner.content());
       if (spec?.template === undefined) return [];
-      const { containers, volumes } = mountsOf(spec.template.spec);
-      const claims = itemsOf<k8s.PersistentVolumeClaim>(spec.volumeClaimTemplates);
+      const { containers, volumes } = readContainersAndVolumes(spec.template.spec);
+      const claims = asItems<k8s.PersistentVolumeClaim>(spec.volumeClaimTemplates);
       return {
         owner: `${owner.kind} ${owner.plainName}`,
         containers,
@@ -152,12 +160,12 @@ export class BuiltinWorkload implements Rendering {
     });
   }
 
-  private launchedPods(): MountingPods[] {
+  private launchedPods(): PodVolumeUsage[] {
     return this.podsPlan.components
       .filter(({ launchedBy, pod }) => launchedBy && addedContainers(pod).length > 0)
       .map((component) => ({
         owner: `the ${component.name} pods`,
-        ...mountsOf(launchedTemplate(this.path, this.podsPlan, component).spec),
+        ...readContainersAndVolumes(launchedPodTemplate(this.path, this.podsPlan, component).spec),
         isComplete: false,
       }));
   }
@@ -173,17 +181,17 @@ export class BuiltinWorkload implements Rendering {
         change: 'set replicas',
       });
     }
-    this.addAll(componentAccounts(plan, component));
+    this.addAll(componentServiceAccounts(plan, component));
     if (hasPermissions(component)) this.addAll(componentRoles(plan, component));
-    if (founds(component)) this.addAll(foundingRole(plan, component));
-    const readers = plan.components.filter((one) => readsNode(plan, one));
-    if (component === readers[0]) this.addZoneReader(readers);
+    if (needsBootstrapDecision(component)) this.addAll(bootstrapRole(plan, component));
+    const zoneReaders = plan.components.filter((one) => readsZoneFromNode(plan, one));
+    if (component === zoneReaders[0]) this.addZoneReader(zoneReaders);
     if (hasFiles(component) && plan.commonFiles === undefined) this.addConfigMap(component);
     if (needsHeadlessService(component)) this.add(headlessService(plan, component));
     if (component.ports.length > 0) {
       this.add(networkPolicy(path, plan, component, () => this.jobs.all));
     }
-    this.addAll(egressPolicy(plan, () => componentConnections(plan, component)));
+    this.addAll(egressPolicy(plan, () => componentEgressSource(plan, component)));
     for (const manifest of podOwners(path, plan, component)) this.owners.push(this.add(manifest));
   }
 
@@ -193,7 +201,7 @@ export class BuiltinWorkload implements Rendering {
     const object = this.add(configMap(path, plan, component, () => this.jobs.all));
     for (const other of plan.components.filter((one) => hasFiles(one) && !hasConfigMap(plan, one))) {
       const renamed = (other.files ?? []).filter(({ formerName }) => formerName !== undefined);
-      this.rendered.alias(
+      this.rendered.addAlias(
         partName(plan, other.name),
         object,
         Object.fromEntries(renamed.map(({ name, formerName }) => [`/data/${formerName}`, `/data/${name}`])),
@@ -201,11 +209,11 @@ export class BuiltinWorkload implements Rendering {
     }
   }
 
-  /** Users' programs refer to the permissions of each component by this name. */
+  /** Adds one ClusterRole and binding for all components that read their zone. Each component gets an alias, because users' programs look the objects up by its name. */
   private addZoneReader(readers: ComponentPlan[]): void {
-    for (const manifest of zoneReader(this.plan, readers)) {
+    for (const manifest of zoneReaderRole(this.plan, readers)) {
       const object = this.add(manifest);
-      for (const reader of readers) this.rendered.alias(zoneReaderName(this.plan, reader), object);
+      for (const reader of readers) this.rendered.addAlias(zoneReaderName(this.plan, reader), object);
     }
   }
 
@@ -218,7 +226,7 @@ export class BuiltinWorkload implements Rendering {
   }
 }
 
-/** Renders the object that creates the pods of a component, with those that only it needs. */
+/** Renders the object that creates the pods of a component, and the objects that only this one needs. */
 function podOwners(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
   if (component.launchedBy) return [];
   switch (component.life) {
@@ -230,13 +238,13 @@ function podOwners(path: string, plan: WorkloadPlan, component: ComponentPlan): 
     case ComponentLife.STATELESS:
       return [deployment(path, plan, component)];
     case ComponentLife.RUN_TO_COMPLETION:
-      return work(path, plan, component);
+      return jobManifests(path, plan, component);
   }
 }
 
-function work(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
+function jobManifests(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
   const { schedule, after } = component.finish ?? {};
-  const job = workJob(path, plan, component);
-  if (after) return waitingJob(path, plan, component, job);
-  return [schedule ? scheduledJob(job, schedule) : withFlavors(path, plan, job)];
+  const job = componentJob(path, plan, component);
+  if (after) return jobWithStarter(path, plan, component, job);
+  return [schedule ? wrapInCronJob(job, schedule) : withFlavors(path, plan, job)];
 }

@@ -1,9 +1,9 @@
-import { lastingMetadata } from './manifest';
-import { bytes } from './quantity';
+import { crossRunMetadata } from './manifest';
+import { byteQuantity } from './quantity';
 import type * as k8s from '../../core/manifests/k8s';
 import { ClaimAccess, WorkloadPlan } from '../../core/plan';
 
-const MODES = {
+const ACCESS_MODES = {
   [ClaimAccess.ONE_NODE]: 'ReadWriteOnce',
   [ClaimAccess.MANY_NODES]: 'ReadWriteMany',
   [ClaimAccess.MANY_READERS]: 'ReadOnlyMany',
@@ -16,10 +16,10 @@ export function sharedClaims(plan: WorkloadPlan): k8s.PersistentVolumeClaim[] {
     .map((claim): k8s.PersistentVolumeClaim => ({
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
-      metadata: lastingMetadata(plan, claim.name),
+      metadata: crossRunMetadata(plan, claim.name),
       spec: {
-        accessModes: [MODES[claim.access]],
-        resources: { requests: { storage: bytes(claim.bytes!) } },
+        accessModes: [ACCESS_MODES[claim.access]],
+        resources: { requests: { storage: byteQuantity(claim.bytes!) } },
         storageClassName: claim.storageClass ?? plan.site.storageClass,
         volumeMode: 'Filesystem',
       },

@@ -4,11 +4,11 @@
  * Commands of lifecycle hooks are not expanded.
  * Source: Kubernetes, third_party/forked/golang/expansion/expand.go; pkg/kubelet/prober/prober.go.
  */
-export function literal(text: string): string {
+export function escapeDollars(text: string): string {
   return text.replace(/\$(?=[$(])/g, '$$$$');
 }
 
 /** Returns the text after Kubernetes has expanded it, without replacing references. */
-export function fromLiteral(text: string): string {
+export function unescapeDollars(text: string): string {
   return text.replace(/\$\$/g, '$$');
 }

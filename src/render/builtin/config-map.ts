@@ -1,6 +1,6 @@
-import { askingMark } from './change-marks';
-import { metadata } from './manifest';
-import { ownerName, partName } from './names';
+import { changeHintAnnotation } from './change-marks';
+import { objectMetadata } from './manifest';
+import { podOwnerName, partName } from './names';
 import { prepareScripts } from './prepare-container';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
@@ -11,8 +11,8 @@ import { ComponentLife, ComponentPlan, FilePlan, TaskPlan, WorkloadPlan } from '
 type Files = Record<string, string>;
 
 /** Renders files as the data of a ConfigMap. */
-export function fileData(path: string, part: string, files: FilePlan[], besides: Files = {}): Files {
-  const data: Files = { ...besides };
+export function configMapData(path: string, part: string, files: FilePlan[], baseData: Files = {}): Files {
+  const data: Files = { ...baseData };
   for (const file of files) {
     if (!/^[-._a-zA-Z0-9]{1,253}$/.test(file.name) || file.name.startsWith('..') || file.name === '.') {
       refuse({
@@ -39,29 +39,31 @@ export function fileData(path: string, part: string, files: FilePlan[], besides:
   return sorted;
 }
 
-const gathered = new WeakMap<ComponentPlan, Files>();
+const filesByComponent = new WeakMap<ComponentPlan, Files>();
 
 /** Returns the files that the pods of a component start with: its own files and the scripts of the init container. */
-function configData(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
-  let data = gathered.get(component);
+function componentFiles(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
+  let data = filesByComponent.get(component);
   if (!data) {
-    data = fileData(
+    data = configMapData(
       path,
       component.name,
       component.files ?? [],
       component.filesPath === undefined ? prepareScripts(plan, component) : {},
     );
-    gathered.set(component, data);
+    filesByComponent.set(component, data);
   }
   return data;
 }
 
 /** Returns the files that restart the pods when they change. */
-export function rollingData(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
-  const quiet = new Set(
+export function filesThatRestartPods(path: string, plan: WorkloadPlan, component: ComponentPlan): Files {
+  const exemptNames = new Set(
     (component.files ?? []).filter((file) => file.live || file.rolls === false).map((file) => file.name),
   );
-  return Object.fromEntries(Object.entries(configData(path, plan, component)).filter(([name]) => !quiet.has(name)));
+  return Object.fromEntries(
+    Object.entries(componentFiles(path, plan, component)).filter(([name]) => !exemptNames.has(name)),
+  );
 }
 
 /** Whether a component has its own ConfigMap. Others use the ConfigMap of the component with the common files. */
@@ -71,7 +73,7 @@ export function hasConfigMap({ commonFiles }: WorkloadPlan, { name }: ComponentP
 
 /** Returns the name of the ConfigMap with the files of a component. */
 export function configMapName(plan: WorkloadPlan, component: ComponentPlan): string {
-  return hasConfigMap(plan, component) ? ownerName(plan, component) : partName(plan, plan.commonFiles!);
+  return hasConfigMap(plan, component) ? podOwnerName(plan, component) : partName(plan, plan.commonFiles!);
 }
 
 /** Renders the ConfigMap of a component. `tasks`: all tasks of the workload, at synthesis. */
@@ -81,11 +83,11 @@ export function configMap(
   component: ComponentPlan,
   tasks: () => TaskPlan[],
 ): k8s.ConfigMap {
-  const data = configData(path, plan, component);
+  const data = componentFiles(path, plan, component);
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
-    metadata: metadata(plan, ownerName(plan, component), component.name, askingMark(component)),
+    metadata: objectMetadata(plan, podOwnerName(plan, component), component.name, changeHintAnnotation(component)),
     // a Job can't be changed, and pods that it creates later must find the files that it was created with
     immutable: component.life === ComponentLife.RUN_TO_COMPLETION && !component.finish?.schedule ? true : undefined,
     data: plan.commonFiles === undefined ? data : lazy(() => commonData(path, plan, data, tasks())),
@@ -94,10 +96,11 @@ export function configMap(
 
 /** Returns the files of all components and the scripts of all tasks. Several of them may share a file. */
 function commonData(path: string, plan: WorkloadPlan, data: Files, tasks: TaskPlan[]): Files {
-  const more = new Map<string, FilePlan>();
+  const addedFiles = new Map<string, FilePlan>();
   for (const file of [...plan.components, ...tasks].flatMap(({ files = [] }) => files)) {
-    const same = data[file.name] ?? more.get(file.name)?.content;
-    if (same !== file.content) more.set(same === undefined ? file.name : `${file.name} again`, file);
+    const existingContent = data[file.name] ?? addedFiles.get(file.name)?.content;
+    if (existingContent !== file.content)
+      addedFiles.set(existingContent === undefined ? file.name : `${file.name} again`, file);
   }
-  return fileData(path, 'all components and tasks', [...more.values()], data);
+  return configMapData(path, 'all components and tasks', [...addedFiles.values()], data);
 }

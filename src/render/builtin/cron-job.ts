@@ -1,5 +1,5 @@
-import { Manifest, metadata } from './manifest';
-import { labels, OWN_LABELS, partName } from './names';
+import { Manifest, objectMetadata } from './manifest';
+import { componentLabels, RESERVED_LABELS, partName } from './names';
 import type * as k8s from '../../core/manifests/k8s';
 import { SchedulePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
@@ -14,10 +14,10 @@ export function cronJob(
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
-    metadata: metadata(plan, partName(plan, task), task),
+    metadata: objectMetadata(plan, partName(plan, task), task),
     spec: {
       concurrencyPolicy: concurrent ? 'Allow' : 'Forbid',
-      jobTemplate: { metadata: { labels: labels(plan, task) }, spec: jobSpec },
+      jobTemplate: { metadata: { labels: componentLabels(plan, task) }, spec: jobSpec },
       schedule,
       timeZone,
     },
@@ -25,24 +25,24 @@ export function cronJob(
 }
 
 /** The number of successful runs of a schedule that are kept, and of failed ones. By default each failure would delete the logs of the previous one. */
-export const KEPT_RUNS = 3;
+export const JOB_HISTORY_LIMIT = 3;
 
 /** Returns the CronJob that creates a Job on a schedule, or the Job if there is no schedule. The label of a queue is only on the Jobs. */
-export function scheduledJob(job: k8s.Job, schedule?: SchedulePlan): k8s.Job | k8s.CronJob {
+export function wrapInCronJob(job: k8s.Job, schedule?: SchedulePlan): k8s.Job | k8s.CronJob {
   if (!schedule) return job;
   const { suspend, ...spec } = job.spec;
-  const all = job.metadata?.labels ?? {};
+  const jobLabels = job.metadata?.labels ?? {};
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
     metadata: {
       ...job.metadata,
-      labels: Object.fromEntries(Object.entries(all).filter(([key]) => OWN_LABELS.includes(key))),
+      labels: Object.fromEntries(Object.entries(jobLabels).filter(([key]) => RESERVED_LABELS.includes(key))),
     },
     spec: {
       concurrencyPolicy: schedule.concurrent ? 'Allow' : 'Forbid',
-      failedJobsHistoryLimit: KEPT_RUNS,
-      jobTemplate: { metadata: { labels: all }, spec },
+      failedJobsHistoryLimit: JOB_HISTORY_LIMIT,
+      jobTemplate: { metadata: { labels: jobLabels }, spec },
       schedule: schedule.cron,
       startingDeadlineSeconds: schedule.lateSeconds,
       suspend,
@@ -52,6 +52,6 @@ export function scheduledJob(job: k8s.Job, schedule?: SchedulePlan): k8s.Job | k
 }
 
 /** Returns the Job that a CronJob creates, under the name of the CronJob. Other objects are returned unchanged. */
-export function jobOf(object: Manifest): Manifest {
+export function unwrapCronJob(object: Manifest): Manifest {
   return object.kind === 'CronJob' ? { ...object, kind: 'Job', spec: object.spec?.jobTemplate?.spec } : object;
 }

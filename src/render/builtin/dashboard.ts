@@ -1,8 +1,8 @@
 import { contentHash } from './content-hash';
-import { metadata } from './manifest';
+import { objectMetadata } from './manifest';
 import { partName } from './names';
 import type * as k8s from '../../core/manifests/k8s';
-import { foreignTemplate } from '../../core/manifests/write/yaml-texts';
+import { markForeignTemplate } from '../../core/manifests/write/yaml-texts';
 import { DashboardPlan, PanelKind, PanelPlan, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -23,7 +23,7 @@ const DATA_SOURCE = { type: 'prometheus', uid: '${datasource}' };
 type GridPosition = Record<'h' | 'w' | 'x' | 'y', number>;
 
 /** Places the panels side by side, in display order. A panel starts a new row if it does not fit or has another height. */
-function places(panels: PanelPlan[]): GridPosition[] {
+function layOutPanels(panels: PanelPlan[]): GridPosition[] {
   let x = 0;
   let y = 0;
   let height = 0;
@@ -34,9 +34,9 @@ function places(panels: PanelPlan[]): GridPosition[] {
       x = 0;
     }
     height = h;
-    const place = { h, w, x, y };
+    const position = { h, w, x, y };
     x += w;
-    return place;
+    return position;
   });
 }
 
@@ -52,11 +52,11 @@ function thresholds({ goodFrom, badFrom }: PanelPlan): object {
 }
 
 function panelModel(panel: PanelPlan, gridPos: GridPosition, id: number): object {
-  const stat = panel.kind === PanelKind.STAT;
-  const thresholdsMode = limited(panel) ? 'line' : 'off';
+  const isStat = panel.kind === PanelKind.STAT;
+  const thresholdsMode = hasThresholds(panel) ? 'line' : 'off';
   return {
     id,
-    type: stat ? 'stat' : 'timeseries',
+    type: isStat ? 'stat' : 'timeseries',
     title: panel.title,
     description: panel.description,
     datasource: DATA_SOURCE,
@@ -65,7 +65,7 @@ function panelModel(panel: PanelPlan, gridPos: GridPosition, id: number): object
       defaults: {
         unit: panel.unit,
         thresholds: thresholds(panel),
-        ...(stat
+        ...(isStat
           ? { color: { mode: 'thresholds' } }
           : {
               color: { mode: 'palette-classic' },
@@ -74,7 +74,7 @@ function panelModel(panel: PanelPlan, gridPos: GridPosition, id: number): object
       },
       overrides: [],
     },
-    options: stat
+    options: isStat
       ? {
           colorMode: 'background',
           graphMode: 'none',
@@ -93,13 +93,13 @@ function panelModel(panel: PanelPlan, gridPos: GridPosition, id: number): object
   };
 }
 
-function limited({ goodFrom, badFrom }: PanelPlan): boolean {
+function hasThresholds({ goodFrom, badFrom }: PanelPlan): boolean {
   return goodFrom !== undefined || badFrom !== undefined;
 }
 
 /** The JSON model for Grafana. */
 function dashboardModel(plan: WorkloadPlan, dashboard: DashboardPlan): object {
-  const at = places(dashboard.panels);
+  const positions = layOutPanels(dashboard.panels);
   return {
     // identifies the dashboard after changes of its panels or title
     uid: contentHash([plan.system, plan.namespaceName, plan.name], 20),
@@ -110,19 +110,19 @@ function dashboardModel(plan: WorkloadPlan, dashboard: DashboardPlan): object {
     refresh: '1m',
     time: { from: 'now-6h', to: 'now' },
     templating: { list: [{ name: 'datasource', type: 'datasource', query: 'prometheus', label: 'Data source' }] },
-    panels: dashboard.panels.map((panel, i) => panelModel(panel, at[i], i + 1)),
+    panels: dashboard.panels.map((panel, i) => panelModel(panel, positions[i], i + 1)),
   };
 }
 
 /** Renders a ConfigMap, which the sidecar of Grafana's Helm chart finds by its label. */
-export function dashboardMap(plan: WorkloadPlan, dashboard: DashboardPlan): k8s.ConfigMap {
-  const own = metadata(plan, partName(plan, 'dashboard'));
+export function dashboardConfigMap(plan: WorkloadPlan, dashboard: DashboardPlan): k8s.ConfigMap {
+  const baseMetadata = objectMetadata(plan, partName(plan, 'dashboard'));
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
-    metadata: { ...own, labels: { ...own.labels, grafana_dashboard: '1' } },
+    metadata: { ...baseMetadata, labels: { ...baseMetadata.labels, grafana_dashboard: '1' } },
     data: {
-      [`${plan.namespaceName}-${plan.name}.json`]: foreignTemplate(
+      [`${plan.namespaceName}-${plan.name}.json`]: markForeignTemplate(
         `${JSON.stringify(dashboardModel(plan, dashboard), undefined, 1)}\n`,
       ),
     },

@@ -15,7 +15,7 @@ export interface DeclaredGuarantees extends Pick<
 }
 
 /** Returns the annotation for an object that defines members, if there is such a guarantee. It is in no pod template, so it restarts nothing. */
-export function declaredGuarantees({ promise, site }: WorkloadPlan): Record<string, string> {
+export function guaranteesAnnotation({ promise, site }: WorkloadPlan): Record<string, string> {
   const { survives, servesDuringMaintenance, recoveryPointSeconds } = promise;
   if (survives === Failure.NONE && !servesDuringMaintenance && recoveryPointSeconds === undefined) return {};
   const zoneLabel = site.zoneLabel === ZONE_LABEL ? undefined : site.zoneLabel;

@@ -1,6 +1,6 @@
-import { acceptedRisks } from './accepted-risks';
-import { metadata } from './manifest';
-import { partName, selector } from './names';
+import { riskAnnotations } from './accepted-risks';
+import { objectMetadata } from './manifest';
+import { partName, selectorLabels } from './names';
 import { podTemplate } from './pod';
 import { durableVolumes } from './volumes';
 import { refuse } from '../../core/guarantees/message';
@@ -8,7 +8,7 @@ import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, UpdateOrder, WorkloadPlan } from '../../core/plan';
 
 /** Seconds without progress after which a Deployment counts as failed. It must be longer than minReadySeconds. */
-const PROGRESS_SECONDS = 600;
+const PROGRESS_DEADLINE_SECONDS = 600;
 
 function strategy(path: string, component: ComponentPlan): k8s.DeploymentStrategy {
   switch (component.update.order) {
@@ -41,16 +41,17 @@ export function deployment(path: string, plan: WorkloadPlan, component: Componen
       change: 'use ComponentLife.MEMBER for the component, or set durable: false for the volume',
     });
   }
-  const settle = component.update.settleSeconds ?? 0;
+  const minReadySeconds = component.update.settleSeconds ?? 0;
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
-    metadata: metadata(plan, partName(plan, component.name), component.name, acceptedRisks(plan)),
+    metadata: objectMetadata(plan, partName(plan, component.name), component.name, riskAnnotations(plan)),
     spec: {
-      minReadySeconds: settle || undefined,
-      progressDeadlineSeconds: settle >= PROGRESS_SECONDS ? settle + PROGRESS_SECONDS : undefined,
+      minReadySeconds: minReadySeconds || undefined,
+      progressDeadlineSeconds:
+        minReadySeconds >= PROGRESS_DEADLINE_SECONDS ? minReadySeconds + PROGRESS_DEADLINE_SECONDS : undefined,
       replicas: component.suspended ? 0 : component.replicas,
-      selector: { matchLabels: selector(plan, component.name) },
+      selector: { matchLabels: selectorLabels(plan, component.name) },
       strategy: strategy(path, component),
       template: podTemplate(path, plan, component),
     },

@@ -1,11 +1,11 @@
-import { metadata } from './manifest';
-import { partName, selectorOf } from './names';
+import { objectMetadata } from './manifest';
+import { partName, componentsSelector } from './names';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { BudgetPlan, ComponentLife, ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /** Whether the owner of a component's pods has a number of replicas that the eviction API can read. A Job has none. */
-export function isScaled({ life }: ComponentPlan): boolean {
+export function hasScalableOwner({ life }: ComponentPlan): boolean {
   return life !== ComponentLife.RUN_TO_COMPLETION;
 }
 
@@ -14,7 +14,7 @@ export function disruptionBudget(
   path: string,
   plan: WorkloadPlan,
   budget: BudgetPlan,
-  scaled = isScaled,
+  isScalable = hasScalableOwner,
 ): k8s.PodDisruptionBudget {
   const what = `PDB of ${budget.components.join(', ') || 'nothing'}`;
   const components = budget.components.map(
@@ -39,11 +39,11 @@ export function disruptionBudget(
     });
   }
   // Kubernetes supports maxUnavailable only if it can read the number of replicas from the owner.
-  const scalable = components.every(scaled);
+  const scalable = components.every(isScalable);
   return {
     apiVersion: 'policy/v1',
     kind: 'PodDisruptionBudget',
-    metadata: metadata(
+    metadata: objectMetadata(
       plan,
       partName(plan, budget.components[0]),
       budget.components.length === 1 ? budget.components[0] : undefined,
@@ -51,21 +51,21 @@ export function disruptionBudget(
     spec: {
       maxUnavailable: scalable ? budget.maxUnavailable : undefined,
       minAvailable: scalable ? undefined : Math.max(0, pods - budget.maxUnavailable),
-      selector: selectorOf(plan, budget.components),
+      selector: componentsSelector(plan, budget.components),
       unhealthyPodEvictionPolicy: budget.evictsUnready ? 'AlwaysAllow' : undefined,
     },
   };
 }
 
-/** Pods in two budgets can't be evicted. */
+/** @throws if a component is in two PDBs, because its pods could not be evicted */
 export function checkBudgets(path: string, plan: WorkloadPlan): void {
-  const counted = plan.budgets.flatMap((budget) => budget.components);
-  const twice = counted.find((name, at) => counted.indexOf(name) !== at);
-  if (twice !== undefined) {
+  const componentNames = plan.budgets.flatMap((budget) => budget.components);
+  const duplicate = componentNames.find((name, at) => componentNames.indexOf(name) !== at);
+  if (duplicate !== undefined) {
     refuse({
       path,
       what: 'budgets',
-      got: `component ${twice} in two PDBs`,
+      got: `component ${duplicate} in two PDBs`,
       expected: 'each component in at most one',
       change: 'remove it from one of them',
     });

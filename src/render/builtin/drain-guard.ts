@@ -1,22 +1,20 @@
-import { declaredReplicas, PolicyOrBinding } from './admission-policy';
-import { scaleInGuardName, selector } from './names';
-import { updatePolicy } from './update-policy';
+import { celReplicas, PolicyOrBinding } from './admission-policy';
+import { scaleInGuardName, selectorLabels } from './names';
+import { statefulSetUpdatePolicy } from './update-policy';
 import type * as k8s from '../../core/manifests/k8s';
 import { Duty, WorkloadPlan } from '../../core/plan';
 
 /*
- * The policy of scale-in-guard.ts only knows that members were declared as draining. With this one the API server also refuses to remove them until the
- * Job that moves their data is complete. Each of these Jobs is a parameter of the policy, and all must be complete.
+ * The policy of scale-in-guard.ts only checks that members were declared as draining. With this one the API server also refuses to remove them until the Job that moves their data is complete. Each of these Jobs is a parameter of the policy, and all must be complete.
  *
- * The change that lowers the number has a new Job, which tools apply after the StatefulSet. After a refusal that Job replaces the one that drains. It
- * can't complete while undeclared members run, so the next attempt is refused too.
+ * The change that lowers the replicas has a new Job, which tools apply after the StatefulSet. After a refusal that Job replaces the one that drains. It can't complete while undeclared members run, so the next attempt is refused too.
  */
 
 const IS_COMPLETE =
   "has(params.status.conditions) && params.status.conditions.exists(c, c.type == 'Complete' && c.status == 'True')";
 
 const VALIDATION: k8s.Validation = {
-  expression: `${declaredReplicas('object')} >= ${declaredReplicas('oldObject')} || ${IS_COMPLETE}`,
+  expression: `${celReplicas('object')} >= ${celReplicas('oldObject')} || ${IS_COMPLETE}`,
   messageExpression:
     "'the Job ' + params.metadata.name + ' is not complete, so the members to remove may still hold data: " +
     "keep the former replicas and draining, apply, and lower replicas when the Job of that change is complete'",
@@ -27,7 +25,7 @@ export function drainGuard(plan: WorkloadPlan): PolicyOrBinding[] {
   const guarded = plan.components.filter((component) => component.drainsFirst);
   const task = plan.tasks.find(({ duty }) => duty === Duty.SPREAD);
   if (guarded.length === 0 || !task) return [];
-  return updatePolicy(plan, {
+  return statefulSetUpdatePolicy(plan, {
     name: `${scaleInGuardName(plan)}-drained`,
     components: guarded,
     checks: { paramKind: { apiVersion: 'batch/v1', kind: 'Job' }, validations: [VALIDATION] },
@@ -35,7 +33,7 @@ export function drainGuard(plan: WorkloadPlan): PolicyOrBinding[] {
     paramRef: {
       namespace: plan.namespaceName,
       parameterNotFoundAction: 'Allow',
-      selector: { matchLabels: selector(plan, task.job ?? task.name) },
+      selector: { matchLabels: selectorLabels(plan, task.job ?? task.name) },
     },
   });
 }

@@ -1,8 +1,8 @@
-import { literal } from './command';
+import { escapeDollars } from './command';
 import { hasIndexes } from './indexes';
-import { JOB_VARIABLE, needsJobName, withJobName } from './job-name';
-import { POD_NAME, withOwnName } from './own-name';
-import { needsIndex, toldNames, toldRanks } from './ranks';
+import { JOB_NAME_VARIABLE, needsJobName, withJobNameReference } from './job-name';
+import { POD_NAME_ENV_VAR, withPodNameReference } from './own-name';
+import { needsIndex, rankVariableNames, rankVariables } from './ranks';
 import { runScriptVariables } from './run-script';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
@@ -15,13 +15,13 @@ import {
   SecretVariablePlan,
   WorkloadPlan,
 } from '../../core/plan';
-import { withoutShadowed } from '../../core/platform/defaults';
+import { withoutShadowedVariables } from '../../core/platform/defaults';
 
 /** Renders environment variables with plain values, sorted by name. An empty variable gets no value, because the API server drops it. */
-export function environment(variables: Record<string, string> | undefined): k8s.EnvVar[] {
+export function envVars(variables: Record<string, string> | undefined): k8s.EnvVar[] {
   return Object.entries(variables ?? {})
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([name, value]): k8s.EnvVar => ({ name, value: literal(value) || undefined }));
+    .map(([name, value]): k8s.EnvVar => ({ name, value: escapeDollars(value) || undefined }));
 }
 
 export function secretVariable({ name, secretName, key }: SecretVariablePlan): k8s.EnvVar {
@@ -35,17 +35,17 @@ export function addedSecretVariables(pod: PodPlan | undefined): k8s.EnvVar[] {
 
 /** Renders all of the user's variables, for containers in which the library sets none. */
 export function addedVariables(pod: PodPlan | undefined): k8s.EnvVar[] {
-  return [...environment(pod?.environment), ...addedSecretVariables(pod)];
+  return [...envVars(pod?.environment), ...addedSecretVariables(pod)];
 }
 
 /** Merges the user's variables with those of the system, which can't be overridden. */
-export function mergedEnvironment(
+export function mergeEnvVars(
   path: string,
   part: string,
-  ours: Record<string, string> | undefined,
-  users: Record<string, string> | undefined,
+  systemVariables: Record<string, string> | undefined,
+  userVariables: Record<string, string> | undefined,
 ): k8s.EnvVar[] {
-  for (const [name, value] of Object.entries({ ...ours, ...users })) {
+  for (const [name, value] of Object.entries({ ...systemVariables, ...userVariables })) {
     if (typeof value === 'string') continue;
     refuse({
       path,
@@ -55,29 +55,29 @@ export function mergedEnvironment(
       change: `write ${name}: '${String(value ?? '')}'`,
     });
   }
-  for (const name of Object.keys(users ?? {})) {
-    if (ours?.[name] !== undefined && ours[name] !== users![name]) {
+  for (const name of Object.keys(userVariables ?? {})) {
+    if (systemVariables?.[name] !== undefined && systemVariables[name] !== userVariables![name]) {
       refuse({
         path,
         what: `environment variable ${name} of ${part}`,
-        got: `"${users![name]}"`,
-        expected: `"${ours[name]}", which the system needs`,
+        got: `"${userVariables![name]}"`,
+        expected: `"${systemVariables[name]}", which the system needs`,
         change: `remove ${name}`,
       });
     }
   }
-  return environment({ ...ours, ...users });
+  return envVars({ ...systemVariables, ...userVariables });
 }
 
-/** The field with the pod's index, as the Job controller sets it. The controller would add this variable itself, but after all others. */
-const INDEX: k8s.EnvVar = {
+/** The variable with the pod's index. The Job controller would add it itself, but after all others, which then could not refer to it. */
+const INDEX_ENV_VAR: k8s.EnvVar = {
   name: 'JOB_COMPLETION_INDEX',
   valueFrom: {
     fieldRef: { apiVersion: 'v1', fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']" },
   },
 };
 
-const FIELDS: Record<PodFact, string> = {
+const POD_FIELD_PATHS: Record<PodFact, string> = {
   [PodFact.NAME]: 'metadata.name',
   [PodFact.ADDRESS]: 'status.podIP',
   [PodFact.JOB]: "metadata.labels['batch.kubernetes.io/job-name']",
@@ -90,9 +90,9 @@ export function fieldVariable(name: string, fieldPath: string): k8s.EnvVar {
 
 /** Returns all variables of a component's main container, sorted by name. Values can only refer to earlier variables, so index and name come first. */
 export function containerEnvironment(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.EnvVar[] {
-  const { name: part, secretVariables: ownSecrets = [] } = component;
-  const told = toldRanks(plan, component);
-  const indexed = Object.entries({ ...component.indexedEnvironment, ...told.indexed });
+  const { name: part, secretVariables: systemSecrets = [] } = component;
+  const rankEnvironment = rankVariables(plan, component);
+  const indexed = Object.entries({ ...component.indexedEnvironment, ...rankEnvironment.indexed });
   if (indexed.length > 0 && !hasIndexes(component)) {
     refuse({
       path,
@@ -102,47 +102,65 @@ export function containerEnvironment(path: string, plan: WorkloadPlan, component
       change: 'calculate the value in a script of the component',
     });
   }
-  const ours = { ...component.environment, ...told.plain, ...runScriptVariables(plan, component) };
-  const taken = [...Object.keys({ ...ours, ...component.podVariables }), ...ownSecrets.map(({ name }) => name)];
-  const pod = withoutShadowed(plan.site, component.pod, taken);
-  const secretVariables = [...ownSecrets, ...(pod?.secretVariables ?? [])];
-  const named = [
-    ...mergedEnvironment(path, part, ours, pod?.environment).map(({ name, value }): k8s.EnvVar => ({
+  const systemVariables = {
+    ...component.environment,
+    ...rankEnvironment.plain,
+    ...runScriptVariables(plan, component),
+  };
+  const reservedNames = [
+    ...Object.keys({ ...systemVariables, ...component.podVariables }),
+    ...systemSecrets.map(({ name }) => name),
+  ];
+  const pod = withoutShadowedVariables(plan.site, component.pod, reservedNames);
+  const secretVariables = [...systemSecrets, ...(pod?.secretVariables ?? [])];
+  const sortedVariables = [
+    ...mergeEnvVars(path, part, systemVariables, pod?.environment).map(({ name, value }): k8s.EnvVar => ({
       name,
-      value: value && Object.hasOwn(ours, name) ? withJobName(component, withOwnName(component, ours[name])) : value,
+      value:
+        value && Object.hasOwn(systemVariables, name)
+          ? withJobNameReference(component, withPodNameReference(component, systemVariables[name]))
+          : value,
     })),
     ...indexed.map(([name, value]): k8s.EnvVar => ({
       name,
-      value: withJobName(component, value.split('{index}').map(literal).join(`$(${INDEX.name})`)),
+      value: withJobNameReference(
+        component,
+        value.split('{index}').map(escapeDollars).join(`$(${INDEX_ENV_VAR.name})`),
+      ),
     })),
     ...secretVariables.map(secretVariable),
-    ...Object.entries(component.podVariables ?? {}).map(([name, fact]) => fieldVariable(name, FIELDS[fact])),
+    ...Object.entries(component.podVariables ?? {}).map(([name, fact]) => fieldVariable(name, POD_FIELD_PATHS[fact])),
   ].sort((a, b) => (a.name < b.name ? -1 : 1));
-  const job = needsJobName(component) ? [fieldVariable(JOB_VARIABLE, FIELDS[PodFact.JOB])] : [];
-  const all = [
-    ...(needsIndex(component) ? [INDEX] : []),
-    ...(component.namePlaceholder ? [POD_NAME] : []),
-    ...job,
-    ...named,
+  const jobNameVariables = needsJobName(component)
+    ? [fieldVariable(JOB_NAME_VARIABLE, POD_FIELD_PATHS[PodFact.JOB])]
+    : [];
+  const variables = [
+    ...(needsIndex(component) ? [INDEX_ENV_VAR] : []),
+    ...(component.namePlaceholder ? [POD_NAME_ENV_VAR] : []),
+    ...jobNameVariables,
+    ...sortedVariables,
   ];
-  const names = [...all.map(({ name }) => name), ...toldNames(component).filter((name) => !told.indexed[name])];
-  const twice = names.find((name, at) => names.indexOf(name) !== at);
-  if (twice) {
-    const what = `environment variable ${twice} of ${part}`;
-    if (secretVariables.some(({ name }) => name === twice)) {
+  const names = [
+    ...variables.map(({ name }) => name),
+    ...rankVariableNames(component).filter((name) => !rankEnvironment.indexed[name]),
+  ];
+  const duplicate = names.find((name, at) => names.indexOf(name) !== at);
+  if (duplicate) {
+    const what = `environment variable ${duplicate} of ${part}`;
+    if (secretVariables.some(({ name }) => name === duplicate)) {
       refuse({
         path,
         what,
         problem: 'it is set twice, at least once from a Secret',
-        change: `remove or rename a declaration of ${twice} in your program`,
+        change: `remove or rename a declaration of ${duplicate} in your program`,
       });
     }
     refuse({
       path,
       what,
       problem: 'the library already sets this variable in each pod',
-      change: `remove ${twice} from environment`,
+      change: `remove ${duplicate} from environment`,
     });
   }
-  return all;
+  return variables;
 }

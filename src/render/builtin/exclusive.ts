@@ -11,30 +11,32 @@ import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 const EXCLUSIVE_LABEL = 'cdk8s-data/exclusive';
 const HASH_LENGTH = 16;
 
-/** Workloads of all namespaces compete for the nodes, and both names together can be too long for a label. */
-function ownerOf({ namespaceName, name }: WorkloadPlan): string {
+/** Returns a hash of the workload's namespace and name. Workloads of all namespaces compete for the nodes, and both names together can be too long for a label. */
+function exclusiveLabelValue({ namespaceName, name }: WorkloadPlan): string {
   return contentHash([namespaceName, name], HASH_LENGTH);
 }
 
 /** Returns the label of the pods that the terms select. */
 export function exclusiveLabels(plan: WorkloadPlan, { exclusiveBy }: ComponentPlan): Record<string, string> {
-  return exclusiveBy === undefined ? {} : { [EXCLUSIVE_LABEL]: ownerOf(plan) };
+  return exclusiveBy === undefined ? {} : { [EXCLUSIVE_LABEL]: exclusiveLabelValue(plan) };
 }
 
 /** `topologyKey`: the node label that names the group. */
 export function exclusiveAffinity(plan: WorkloadPlan, topologyKey: string): k8s.Affinity {
-  const own: k8s.LabelSelector = { matchLabels: { [EXCLUSIVE_LABEL]: ownerOf(plan) } };
-  const others: k8s.LabelSelector = {
+  const thisWorkload: k8s.LabelSelector = { matchLabels: { [EXCLUSIVE_LABEL]: exclusiveLabelValue(plan) } };
+  const otherWorkloads: k8s.LabelSelector = {
     matchExpressions: [
       { key: EXCLUSIVE_LABEL, operator: 'Exists' },
-      { key: EXCLUSIVE_LABEL, operator: 'NotIn', values: [ownerOf(plan)] },
+      { key: EXCLUSIVE_LABEL, operator: 'NotIn', values: [exclusiveLabelValue(plan)] },
     ],
   };
   return {
-    podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: own, topologyKey }] },
+    podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: thisWorkload, topologyKey }] },
     // an empty selector selects all namespaces
     podAntiAffinity: {
-      requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector: others, namespaceSelector: {}, topologyKey }],
+      requiredDuringSchedulingIgnoredDuringExecution: [
+        { labelSelector: otherWorkloads, namespaceSelector: {}, topologyKey },
+      ],
     },
   };
 }

@@ -1,6 +1,6 @@
-import { metadata } from './manifest';
-import { endpointName, memberEndpointName } from './names';
-import { answering, endpointSelector, servicePort } from './service';
+import { objectMetadata } from './manifest';
+import { endpointServiceName, memberEndpointName } from './names';
+import { resolveEndpointTarget, endpointSelector, servicePort } from './service';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { Audience, EndpointPlan, EndpointRole, ExposedBy, ExposurePlan, WorkloadPlan } from '../../core/plan';
@@ -16,7 +16,7 @@ const HOST_ANNOTATIONS = ['external-dns.alpha.kubernetes.io/hostname', 'external
 export function exposedServices(path: string, plan: WorkloadPlan): k8s.Service[] {
   return plan.endpoints.flatMap((endpoint) => {
     if (!endpoint.exposure) return [];
-    const { component } = answering(path, plan, endpoint);
+    const { component } = resolveEndpointTarget(path, plan, endpoint);
     return endpoint.role === EndpointRole.EACH
       ? Array.from({ length: component.replicas }, (_, ordinal) =>
           exposedService(path, plan, endpoint, endpoint.exposure!, ordinal),
@@ -32,7 +32,7 @@ function exposedService(
   exposure: ExposurePlan,
   ordinal?: number,
 ): k8s.Service {
-  const { component, port } = answering(path, plan, endpoint);
+  const { component, port } = resolveEndpointTarget(path, plan, endpoint);
   if (port.audience !== Audience.OUTSIDE) {
     refuse({
       path,
@@ -43,12 +43,14 @@ function exposedService(
     });
   }
   const name =
-    ordinal === undefined ? endpointName(plan, endpoint) : memberEndpointName(plan, component, endpoint, ordinal);
+    ordinal === undefined
+      ? endpointServiceName(plan, endpoint)
+      : memberEndpointName(plan, component, endpoint, ordinal);
   const byLoadBalancer = exposure.by === ExposedBy.LOAD_BALANCER;
   return {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: metadata(plan, name, component.name, exposureAnnotations(path, plan, endpoint, exposure, ordinal)),
+    metadata: objectMetadata(plan, name, component.name, exposureAnnotations(path, plan, endpoint, exposure, ordinal)),
     spec: {
       // A load balancer checks which nodes run the pod, so traffic needs no second hop and keeps the client's address.
       // Without a load balancer, all nodes must accept connections.
@@ -82,32 +84,32 @@ export function exposureAnnotations(
   ordinal?: number,
 ): Record<string, string> {
   const host = exposure.host.replace('{ordinal}', String(ordinal));
-  const ours: Record<string, string> = {
-    ...(exposure.by === ExposedBy.LOAD_BALANCER && ofThePlatform(path, plan, endpoint, exposure)),
+  const derived: Record<string, string> = {
+    ...(exposure.by === ExposedBy.LOAD_BALANCER && loadBalancerAnnotations(path, plan, endpoint, exposure)),
     ...(exposure.publishHost && Object.fromEntries(HOST_ANNOTATIONS.map((key) => [key, host]))),
   };
   for (const [key, value] of Object.entries(exposure.annotations ?? {})) {
-    if (ours[key] !== undefined && ours[key] !== value) {
+    if (derived[key] !== undefined && derived[key] !== value) {
       refuse({
         path,
         what: `annotation ${key} of endpoint ${endpoint.name}`,
         got: `"${value}"`,
-        expected: `"${ours[key]}", which the library derives from the declaration`,
+        expected: `"${derived[key]}", which the library derives from the declaration`,
         change: `remove ${key}`,
       });
     }
   }
-  return { ...exposure.annotations, ...ours };
+  return { ...exposure.annotations, ...derived };
 }
 
-function ofThePlatform(
+function loadBalancerAnnotations(
   path: string,
   plan: WorkloadPlan,
   endpoint: EndpointPlan,
   exposure: ExposurePlan,
 ): Record<string, string> {
-  const asked = plan.site.loadBalancers;
-  if (!asked) {
+  const loadBalancers = plan.site.loadBalancers;
+  if (!loadBalancers) {
     return refuse({
       path,
       what: `endpoint ${endpoint.name}`,
@@ -116,6 +118,6 @@ function ofThePlatform(
       change: 'apply Platform.aks(), Platform.eks(), Platform.gke() or Platform.onPrem() first',
     });
   }
-  if (exposure.internet) return { ...asked.internetAnnotations };
-  return { ...asked.internalAnnotations, ...(exposure.sourceRanges && asked.internalRangeAnnotations) };
+  if (exposure.internet) return { ...loadBalancers.internetAnnotations };
+  return { ...loadBalancers.internalAnnotations, ...(exposure.sourceRanges && loadBalancers.internalRangeAnnotations) };
 }

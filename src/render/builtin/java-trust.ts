@@ -1,6 +1,6 @@
-import { literal } from './command';
+import { escapeDollars } from './command';
 import { containerSecurity } from './pod-security';
-import { smallResources } from './prepare-container';
+import { initContainerResources } from './prepare-container';
 import { plainScriptText } from './script-text';
 import { memoryVolume, secretMount, secretVolume } from './volumes';
 import type * as k8s from '../../core/manifests/k8s';
@@ -44,8 +44,8 @@ export function javaTrust({ javaAuthorities = [], image, resources }: ComponentP
       JAVA_TRUST,
       TRUST_STORE,
       ...javaAuthorities.map(caFile),
-    ].map(literal),
-    resources: smallResources(resources, MEMORY_BYTES, 1000),
+    ].map(escapeDollars),
+    resources: initContainerResources(resources, MEMORY_BYTES, 1000),
     securityContext: containerSecurity(),
     volumeMounts: [mount, ...javaAuthorities.map(secretMount)],
   };

@@ -1,11 +1,11 @@
-import { ownerName } from './names';
+import { podOwnerName } from './names';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /** The placeholder for the name of the Job in the variables of indexed work on a schedule. Each start is a Job with another name. */
 export const JOB_PLACEHOLDER = '{job-name}';
 
 /** The variable with that name. */
-export const JOB_VARIABLE = 'RUN_ID';
+export const JOB_NAME_VARIABLE = 'RUN_ID';
 
 /** Whether the component's variables may contain the placeholder. */
 export function needsJobName({ finish, ranks, sweep }: ComponentPlan): boolean {
@@ -14,10 +14,10 @@ export function needsJobName({ finish, ranks, sweep }: ComponentPlan): boolean {
 
 /** Returns the name of the component's Job, which is the first part of its pods' host names, or the placeholder. */
 export function jobName(plan: WorkloadPlan, component: ComponentPlan): string {
-  return needsJobName(component) ? JOB_PLACEHOLDER : ownerName(plan, component);
+  return needsJobName(component) ? JOB_PLACEHOLDER : podOwnerName(plan, component);
 }
 
 /** Turns each placeholder in the value of a variable into a reference to the Job's name. */
-export function withJobName(component: ComponentPlan, value: string): string {
-  return needsJobName(component) ? value.split(JOB_PLACEHOLDER).join(`$(${JOB_VARIABLE})`) : value;
+export function withJobNameReference(component: ComponentPlan, value: string): string {
+  return needsJobName(component) ? value.split(JOB_PLACEHOLDER).join(`$(${JOB_NAME_VARIABLE})`) : value;
 }

@@ -1,8 +1,8 @@
-import { acceptedRisks } from './accepted-risks';
-import { askingMark, waitingMark } from './change-marks';
+import { riskAnnotations } from './accepted-risks';
+import { changeHintAnnotation, waitsForAnnotation } from './change-marks';
 import { hasIndexes } from './indexes';
-import { metadata } from './manifest';
-import { ownerName, partName } from './names';
+import { objectMetadata } from './manifest';
+import { podOwnerName, partName } from './names';
 import { podTemplate } from './pod';
 import { checkRanks } from './ranks';
 import { failingExitCodes } from './run-script';
@@ -16,44 +16,60 @@ import { queueLabels } from '../queued';
 /** Since this version, the success of chosen indexes can end a Job (KEP-3998, beta and enabled by default in 1.31). */
 export const MINOR_WITH_SUCCESS_POLICY = 31;
 /** The default of Kubernetes for `backoffLimit`. */
-const ATTEMPTS = 6;
+const DEFAULT_BACKOFF_LIMIT = 6;
 
 /** How the failures of pods count. */
-interface Counting extends Pick<FinishPlan, 'attempts' | 'fatalExitCodes' | 'uncountedExitCodes' | 'countsEvictions'> {
+interface FailureRules extends Pick<
+  FinishPlan,
+  'attempts' | 'fatalExitCodes' | 'uncountedExitCodes' | 'countsEvictions'
+> {
   /** Exit codes that count even if the pod was evicted. */
   readonly counted?: number[];
 }
 
 /** Returns how the failures of a component's pods count, including the exit codes of the scripts that start its command. */
-export function countingOf(component: ComponentPlan): Counting {
+export function componentFailureRules(component: ComponentPlan): FailureRules {
   const { fatal, counted } = failingExitCodes(component);
   return { ...component.finish, fatalExitCodes: fatal, counted };
 }
 
 /** Renders how failures count. By default, an eviction is not a failure of the work. */
-export function failurePolicy(path: string, part: string, container: string, counting: Counting): FailureFields {
-  const { attempts, fatalExitCodes = [], uncountedExitCodes: uncounted = [], counted = [], countsEvictions } = counting;
-  const wrong = [...fatalExitCodes, ...uncounted].find((code) => !Number.isInteger(code) || code < 1 || code > 255);
-  if (wrong !== undefined) {
+export function failurePolicy(
+  path: string,
+  part: string,
+  container: string,
+  failureRules: FailureRules,
+): FailureFields {
+  const {
+    attempts,
+    fatalExitCodes = [],
+    uncountedExitCodes: uncounted = [],
+    counted = [],
+    countsEvictions,
+  } = failureRules;
+  const invalidCode = [...fatalExitCodes, ...uncounted].find(
+    (code) => !Number.isInteger(code) || code < 1 || code > 255,
+  );
+  if (invalidCode !== undefined) {
     refuse({
       path,
       what: `fatalExitCodes of ${part}`,
-      got: String(wrong),
+      got: String(invalidCode),
       expected: 'whole numbers from 1 to 255',
       change: 'remove it',
     });
   }
-  const both = fatalExitCodes.find((code) => uncounted.includes(code));
-  if (both !== undefined) {
+  const ambiguousCode = fatalExitCodes.find((code) => uncounted.includes(code));
+  if (ambiguousCode !== undefined) {
     refuse({
       path,
       what: `fatalExitCodes of ${part}`,
-      got: `${both}, which is also the exit code of pods that were stopped`,
+      got: `${ambiguousCode}, which is also the exit code of pods that were stopped`,
       expected: 'other exit codes',
       change: 'remove it',
     });
   }
-  const onExit = (action: k8s.PodFailurePolicyRule['action'], codes: number[]): k8s.PodFailurePolicyRule[] =>
+  const exitCodeRules = (action: k8s.PodFailurePolicyRule['action'], codes: number[]): k8s.PodFailurePolicyRule[] =>
     codes.length === 0
       ? []
       : [
@@ -67,16 +83,16 @@ export function failurePolicy(path: string, part: string, container: string, cou
           },
         ];
   return {
-    backoffLimit: attempts ?? ATTEMPTS,
+    backoffLimit: attempts ?? DEFAULT_BACKOFF_LIMIT,
     podFailurePolicy: {
       rules: [
-        ...onExit('Count', counted),
+        ...exitCodeRules('Count', counted),
         {
           action: countsEvictions ? 'Count' : 'Ignore',
           onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }],
         },
-        ...onExit('Ignore', uncounted),
-        ...onExit('FailJob', fatalExitCodes),
+        ...exitCodeRules('Ignore', uncounted),
+        ...exitCodeRules('FailJob', fatalExitCodes),
       ],
     },
   };
@@ -97,7 +113,7 @@ function successPolicy(path: string, plan: WorkloadPlan, component: ComponentPla
 }
 
 /** Renders the number of pods, and which of them must succeed. With indexes, each pod has a stable host name. */
-function completion(path: string, plan: WorkloadPlan, component: ComponentPlan): Partial<k8s.JobSpec> {
+function completionFields(path: string, plan: WorkloadPlan, component: ComponentPlan): Partial<k8s.JobSpec> {
   if (!hasIndexes(component)) return { parallelism: component.replicas };
   return {
     completionMode: 'Indexed',
@@ -108,11 +124,11 @@ function completion(path: string, plan: WorkloadPlan, component: ComponentPlan):
 }
 
 /** Renders the failure policy. The API server accepts rules for exit codes only with `restartPolicy: Never`, so not with inPlace. */
-function failures(path: string, component: ComponentPlan): FailureFields {
+function failureFields(path: string, component: ComponentPlan): FailureFields {
   const { name, finish } = component;
-  const counting = countingOf(component);
-  if (!finish?.inPlace) return failurePolicy(path, name, name, counting);
-  const { fatalExitCodes = [], uncountedExitCodes = [], attempts } = counting;
+  const failureRules = componentFailureRules(component);
+  if (!finish?.inPlace) return failurePolicy(path, name, name, failureRules);
+  const { fatalExitCodes = [], uncountedExitCodes = [], attempts } = failureRules;
   const codes = [...fatalExitCodes, ...uncountedExitCodes];
   if (codes.length > 0) {
     refuse({
@@ -123,11 +139,11 @@ function failures(path: string, component: ComponentPlan): FailureFields {
       change: 'remove inPlace or the exit codes',
     });
   }
-  return { backoffLimit: attempts ?? ATTEMPTS };
+  return { backoffLimit: attempts ?? DEFAULT_BACKOFF_LIMIT };
 }
 
 /** Renders a component whose pods end when their work is done. */
-export function workJob(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Job {
+export function componentJob(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Job {
   const { finish, update } = component;
   if (update.order !== UpdateOrder.REPLACE) {
     refuse({
@@ -150,18 +166,22 @@ export function workJob(path: string, plan: WorkloadPlan, component: ComponentPl
   }
   checkRanks(path, component);
   const template = podTemplate(path, plan, component);
-  const marks = { ...acceptedRisks(plan), ...askingMark(component), ...waitingMark(component) };
-  const described = metadata(plan, ownerName(plan, component), component.name, marks);
-  const counted = failures(path, component);
+  const annotations = {
+    ...riskAnnotations(plan),
+    ...changeHintAnnotation(component),
+    ...waitsForAnnotation(component),
+  };
+  const jobMetadata = objectMetadata(plan, podOwnerName(plan, component), component.name, annotations);
+  const failureSpec = failureFields(path, component);
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',
-    metadata: { ...described, labels: { ...queueLabels(path, plan, 'batch/job'), ...described.labels } },
+    metadata: { ...jobMetadata, labels: { ...queueLabels(path, plan, 'batch/job'), ...jobMetadata.labels } },
     spec: {
-      ...counted,
+      ...failureSpec,
       activeDeadlineSeconds: finish?.deadlineSeconds,
-      ...completion(path, plan, component),
-      ...(component.sweep && sweepFields(path, plan, component.sweep, counted)),
+      ...completionFields(path, plan, component),
+      ...(component.sweep && sweepFields(path, plan, component.sweep, failureSpec)),
       suspend: finish?.suspended || undefined,
       template: {
         ...template,

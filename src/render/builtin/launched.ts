@@ -8,10 +8,10 @@ import { ComponentPlan, WorkloadPlan } from '../../core/plan';
  * Returns the template of pods that another component creates. The launcher sets the image, the ports, the memory and the CPU. Persistent volumes
  * are generic ephemeral volumes, so the launcher needs no permission for claims.
  */
-export function launchedTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
+export function launchedPodTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
   const { metadata, spec } = podTemplate(path, plan, { ...component, ports: [] });
   const [{ image: _, resources, ...main }, ...sidecars] = spec.containers;
-  const disk = (quantities: k8s.ResourceRequirements['limits']) =>
+  const onlyEphemeralStorage = (quantities: k8s.ResourceRequirements['limits']) =>
     quantities?.['ephemeral-storage'] ? { 'ephemeral-storage': quantities['ephemeral-storage'] } : undefined;
   const claims = durableVolumes(component).map((volume): k8s.Volume => ({
     name: volume.name,
@@ -19,7 +19,10 @@ export function launchedTemplate(path: string, plan: WorkloadPlan, component: Co
   }));
   const container: k8s.Container = {
     ...main,
-    resources: disk(resources?.requests) && { limits: disk(resources?.limits), requests: disk(resources?.requests) },
+    resources: onlyEphemeralStorage(resources?.requests) && {
+      limits: onlyEphemeralStorage(resources?.limits),
+      requests: onlyEphemeralStorage(resources?.requests),
+    },
   };
   return {
     metadata,
@@ -35,7 +38,7 @@ export function withLaunchedPods(path: string, plan: WorkloadPlan, component: Co
   const manifests = plan.components
     .filter(({ launchedBy }) => launchedBy?.component === component.name)
     .map((launched) => {
-      const pod: k8s.Pod = { apiVersion: 'v1', kind: 'Pod', ...launchedTemplate(path, plan, launched) };
+      const pod: k8s.Pod = { apiVersion: 'v1', kind: 'Pod', ...launchedPodTemplate(path, plan, launched) };
       // JSON drops undefined fields and shared references
       return [launched.launchedBy!.variable, embeddedYaml(JSON.parse(JSON.stringify(pod)))];
     });

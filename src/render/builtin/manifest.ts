@@ -1,5 +1,5 @@
 import { ApiObjectProps } from 'cdk8s';
-import { labels, lastingLabels, workloadLabels } from './names';
+import { componentLabels, crossRunLabels, workloadLabels } from './names';
 import type * as k8s from '../../core/manifests/k8s';
 import { ServiceMesh, WorkloadPlan } from '../../core/plan';
 import { orNone } from '../../core/plan/absent';
@@ -9,7 +9,7 @@ import { NO_WAYPOINT } from '../../core/platform/network';
 export type Manifest = ApiObjectProps;
 
 /** Returns the metadata of an object in the workload's namespace. `part`: the component or task to which it belongs. */
-export function metadata(
+export function objectMetadata(
   plan: WorkloadPlan,
   name: string,
   part?: string,
@@ -18,7 +18,7 @@ export function metadata(
   return {
     name,
     namespace: plan.namespaceName,
-    labels: part === undefined ? workloadLabels(plan) : labels(plan, part),
+    labels: part === undefined ? workloadLabels(plan) : componentLabels(plan, part),
     annotations: orNone(annotations),
   };
 }
@@ -26,17 +26,17 @@ export function metadata(
 /** Returns the metadata of a Service for pods. */
 export function serviceMetadata(plan: WorkloadPlan, name: string, part: string): k8s.ObjectMeta {
   return {
-    ...metadata(plan, name, part),
-    labels: { ...labels(plan, part), ...(plan.site.serviceMesh === ServiceMesh.ISTIO && NO_WAYPOINT) },
+    ...objectMetadata(plan, name, part),
+    labels: { ...componentLabels(plan, part), ...(plan.site.serviceMesh === ServiceMesh.ISTIO && NO_WAYPOINT) },
   };
 }
 
 /** Returns the metadata of an object that outlives a run. */
-export function lastingMetadata(
+export function crossRunMetadata(
   plan: WorkloadPlan,
   name: string,
   part?: string,
   annotations?: Record<string, string>,
 ): k8s.ObjectMeta {
-  return { ...metadata(plan, name, part, annotations), labels: lastingLabels(plan, part) };
+  return { ...objectMetadata(plan, name, part, annotations), labels: crossRunLabels(plan, part) };
 }

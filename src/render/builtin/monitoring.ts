@@ -1,5 +1,5 @@
 import { alertRules } from './alert-rules';
-import { dashboardMap } from './dashboard';
+import { dashboardConfigMap } from './dashboard';
 import { Manifest } from './manifest';
 import { podMonitor } from './pod-monitor';
 import { ScrapeWay, WorkloadPlan } from '../../core/plan';
@@ -11,6 +11,6 @@ export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   const objects: Manifest[] = [];
   if (monitoring.scrape.way === ScrapeWay.POD_MONITOR) objects.push(podMonitor(plan, monitoring));
   if (monitoring.alerts.length > 0) objects.push(alertRules(plan, monitoring));
-  if (monitoring.dashboard) objects.push(dashboardMap(plan, monitoring.dashboard));
+  if (monitoring.dashboard) objects.push(dashboardConfigMap(plan, monitoring.dashboard));
   return objects;
 }

@@ -8,20 +8,20 @@ export const INSTANCE_LABEL = 'app.kubernetes.io/instance';
 export const COMPONENT_LABEL = 'app.kubernetes.io/component';
 export const MANAGED_BY_LABEL = 'app.kubernetes.io/managed-by';
 /** The value of the label app.kubernetes.io/managed-by. */
-export const MANAGER = 'cdk8s-data';
+export const MANAGED_BY_VALUE = 'cdk8s-data';
 
 /** The labels that are reserved for the library. */
-export const OWN_LABELS = [NAME_LABEL, INSTANCE_LABEL, COMPONENT_LABEL, MANAGED_BY_LABEL];
+export const RESERVED_LABELS = [NAME_LABEL, INSTANCE_LABEL, COMPONENT_LABEL, MANAGED_BY_LABEL];
 
 /** Returns the selector of a component's pods. It must never change, because the selector of a StatefulSet can't be changed. */
-export function selector(plan: WorkloadPlan, component: string): Record<string, string> {
+export function selectorLabels(plan: WorkloadPlan, component: string): Record<string, string> {
   return { [NAME_LABEL]: plan.system, [INSTANCE_LABEL]: plan.name, [COMPONENT_LABEL]: component };
 }
 
 /** Returns the selector for the pods of several components. */
-export function selectorOf(plan: WorkloadPlan, components: string[]): k8s.LabelSelector {
+export function componentsSelector(plan: WorkloadPlan, components: string[]): k8s.LabelSelector {
   return components.length === 1
-    ? { matchLabels: selector(plan, components[0]) }
+    ? { matchLabels: selectorLabels(plan, components[0]) }
     : {
         matchLabels: { [NAME_LABEL]: plan.system, [INSTANCE_LABEL]: plan.name },
         matchExpressions: [{ key: COMPONENT_LABEL, operator: 'In', values: [...components].sort() }],
@@ -29,19 +29,19 @@ export function selectorOf(plan: WorkloadPlan, components: string[]): k8s.LabelS
 }
 
 /** Returns the labels of a component's objects and pods. */
-export function labels(plan: WorkloadPlan, component: string): Record<string, string> {
-  return { ...selector(plan, component), [MANAGED_BY_LABEL]: MANAGER };
+export function componentLabels(plan: WorkloadPlan, component: string): Record<string, string> {
+  return { ...selectorLabels(plan, component), [MANAGED_BY_LABEL]: MANAGED_BY_VALUE };
 }
 
 /** Returns the labels of objects that belong to the whole workload. */
 export function workloadLabels(plan: WorkloadPlan): Record<string, string> {
-  return { [NAME_LABEL]: plan.system, [INSTANCE_LABEL]: plan.name, [MANAGED_BY_LABEL]: MANAGER };
+  return { [NAME_LABEL]: plan.system, [INSTANCE_LABEL]: plan.name, [MANAGED_BY_LABEL]: MANAGED_BY_VALUE };
 }
 
-/** Returns the labels of objects that all runs of a work share. `part`: the component or task, if the object belongs to one. */
-export function lastingLabels(plan: WorkloadPlan, part?: string): Record<string, string> {
-  const lasting = { ...plan, name: workName(plan) };
-  return part === undefined ? workloadLabels(lasting) : labels(lasting, part);
+/** Returns the labels of objects that all runs of a job share. `part`: the component or task, if the object belongs to one. */
+export function crossRunLabels(plan: WorkloadPlan, part?: string): Record<string, string> {
+  const planWithoutRun = { ...plan, name: nameWithoutRun(plan) };
+  return part === undefined ? workloadLabels(planWithoutRun) : componentLabels(planWithoutRun, part);
 }
 
 /** Returns the name of a component's or task's objects. */
@@ -49,25 +49,25 @@ export function partName(plan: Pick<WorkloadPlan, 'name'>, part: string): string
   return `${plan.name}-${part}`;
 }
 
-/** Returns the name of a component's or task's ServiceAccount. All runs of a work share it, because platforms and registries grant permissions to its name. */
+/** Returns the name of a component's or task's ServiceAccount. All runs of a job share it, because platforms and registries grant permissions to its name. */
 export function serviceAccountName(plan: WorkloadPlan, part: string): string {
   const existing = plan.components.find(({ name }) => name === part)?.pod?.existingServiceAccount;
-  return existing ?? `${workName(plan)}-${part}`;
+  return existing ?? `${nameWithoutRun(plan)}-${part}`;
 }
 
-/** Returns the name of the work of which the workload may be a run. */
-function workName({ workName: name, name: run }: WorkloadPlan): string {
+/** Returns the workload's name without the suffix of its run, if it has one. */
+function nameWithoutRun({ workName: name, name: run }: WorkloadPlan): string {
   return name ?? run;
 }
 
 /** Returns the name of the object that owns a component's pods, and of its ConfigMap. It includes the run if each run has separate objects. */
-export function ownerName(plan: WorkloadPlan, component: ComponentPlan): string {
+export function podOwnerName(plan: WorkloadPlan, component: ComponentPlan): string {
   const name = partName(plan, component.name);
   return component.run === undefined ? name : `${name}-${component.run}`;
 }
 
 /** Returns the name of an endpoint's Service. */
-export function endpointName(plan: WorkloadPlan, endpoint: EndpointPlan): string {
+export function endpointServiceName(plan: WorkloadPlan, endpoint: EndpointPlan): string {
   return endpoint.suffix === undefined ? plan.name : `${plan.name}-${endpoint.suffix}`;
 }
 
@@ -75,7 +75,7 @@ export function endpointName(plan: WorkloadPlan, endpoint: EndpointPlan): string
  * Returns the DNS names of a Service for certificates: `events.orders.svc`, with and without the cluster domain. Clients use both forms, and TLS
  * compares the name that the client used.
  */
-export function fullNames(service: string, { clusterDomain = 'cluster.local' }: SitePlan): string[] {
+export function serviceDnsNames(service: string, { clusterDomain = 'cluster.local' }: SitePlan): string[] {
   return [service, `${service}.${clusterDomain}`];
 }
 
@@ -91,7 +91,7 @@ export function memberEndpointName(
 }
 
 /** Returns the name of the ConfigMap that records that the component was bootstrapped. */
-export function foundingMarker(plan: WorkloadPlan, component: ComponentPlan): string {
+export function bootstrapMarkerName(plan: WorkloadPlan, component: ComponentPlan): string {
   return `${partName(plan, component.name)}-founded`;
 }
 
@@ -124,11 +124,11 @@ export function rolloutGuardName(plan: WorkloadPlan, component?: ComponentPlan):
  */
 
 /** Label values, host names and names of Services. */
-const LABEL_LENGTH = 63;
+const MAX_LABEL_LENGTH = 63;
 /** Kubernetes adds the pod label controller-revision-hash: `<name>-<10 characters>` (kubernetes#64023). */
-const STATEFUL_SET_LENGTH = LABEL_LENGTH - 11;
+const MAX_STATEFUL_SET_NAME_LENGTH = MAX_LABEL_LENGTH - 11;
 /** A CronJob creates Jobs with the name `<name>-<10 digits>`. The API server checks the length. */
-const CRON_JOB_LENGTH = LABEL_LENGTH - 11;
+const MAX_CRON_JOB_NAME_LENGTH = MAX_LABEL_LENGTH - 11;
 /** The length of the hash at the end of a task's Job name. */
 export const TASK_HASH_LENGTH = 10;
 
@@ -137,9 +137,9 @@ const DNS_LABEL = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;
 const SERVICE_NAME = /^[a-z]([-a-z0-9]*[a-z0-9])?$/;
 const PORT_NAME = /^(?=.*[a-z])[a-z0-9]+(-[a-z0-9]+)*$/;
 
-function checkPart(path: string, what: string, name: string, pattern: RegExp, begins: string): void {
+function checkNameSyntax(path: string, what: string, name: string, pattern: RegExp, allowedStart: string): void {
   if (!pattern.test(name)) {
-    const mended = name
+    const suggestion = name
       .toLowerCase()
       .replace(/[^a-z0-9]+/g, '-')
       .replace(/^[^a-z]+|-+$/g, '');
@@ -147,69 +147,75 @@ function checkPart(path: string, what: string, name: string, pattern: RegExp, be
       path,
       what,
       got: `"${name}"`,
-      expected: `lower case letters, digits and hyphens, beginning with ${begins} and ending with a letter or a digit`,
-      change: mended ? `write "${mended}"` : 'use another name',
+      expected: `lower case letters, digits and hyphens, beginning with ${allowedStart} and ending with a letter or a digit`,
+      change: suggestion ? `write "${suggestion}"` : 'use another name',
     });
   }
 }
 
 /** Reports by how much the plan's name must be shortened. `name` is `<plan><rest>`. */
-function checkLength(path: string, plan: WorkloadPlan, kind: string, name: string, limit: number): void {
+function checkNameLength(path: string, plan: WorkloadPlan, kind: string, name: string, limit: number): void {
   if (name.length <= limit) return;
   refuse({
     path,
     what: `name of the ${kind}`,
     got: `"${name}" with ${name.length} characters`,
     expected: `at most ${limit}`,
-    change: shorten(plan, name.length - limit),
+    change: shortenNameRemedy(plan, name.length - limit),
   });
 }
 
-/** Returns a hint how to shorten the plan's name. If the plan is a run, the name of the work must be shortened and not that of the run. */
-export function shorten(plan: WorkloadPlan, by: number): string {
-  const name = workName(plan);
-  const room = name.length - by;
+/** Returns a hint how to shorten the plan's name. If the plan is a run of a job, the job's name must be shortened and not that of the run. */
+export function shortenNameRemedy(plan: WorkloadPlan, excessLength: number): string {
+  const name = nameWithoutRun(plan);
+  const maxLength = name.length - excessLength;
   const run = plan.name.startsWith(`${name}-`) ? ` beside its run "${plan.name.slice(name.length + 1)}"` : '';
-  if (room < 1) return run ? 'shorten its run' : 'shorten the names of its parts';
-  return `shorten "${name}" to ${room} characters or fewer${run}, such as "${name.slice(0, room).replace(/-+$/, '')}"`;
+  if (maxLength < 1) return run ? 'shorten its run' : 'shorten the names of its parts';
+  return `shorten "${name}" to ${maxLength} characters or fewer${run}, such as "${name.slice(0, maxLength).replace(/-+$/, '')}"`;
 }
 
 /** Checks the workload's own name, which is also the name of a Service. */
 export function checkWorkloadName(path: string, plan: WorkloadPlan): void {
-  checkPart(path, 'name', workName(plan), SERVICE_NAME, 'a letter');
-  checkPart(path, 'name', plan.name, SERVICE_NAME, 'a letter');
+  checkNameSyntax(path, 'name', nameWithoutRun(plan), SERVICE_NAME, 'a letter');
+  checkNameSyntax(path, 'name', plan.name, SERVICE_NAME, 'a letter');
 }
 
 function checkJobNames(path: string, plan: WorkloadPlan, component: ComponentPlan): void {
   const { finish: { schedule, after } = {}, sweep, replicas } = component;
-  const name = ownerName(plan, component);
-  if (schedule || after) checkLength(path, plan, 'CronJob', name, CRON_JOB_LENGTH);
+  const name = podOwnerName(plan, component);
+  if (schedule || after) checkNameLength(path, plan, 'CronJob', name, MAX_CRON_JOB_NAME_LENGTH);
   // a CronJob appends the minutes since 1970
   const job = schedule ? `${name}-00000000` : name;
-  checkLength(path, plan, 'last pod of the Job', `${job}-${(sweep?.trials.length ?? replicas) - 1}`, LABEL_LENGTH);
+  checkNameLength(
+    path,
+    plan,
+    'last pod of the Job',
+    `${job}-${(sweep?.trials.length ?? replicas) - 1}`,
+    MAX_LABEL_LENGTH,
+  );
 }
 
 /** Checks all names that follow from the plan. */
-export function checkNames(path: string, plan: WorkloadPlan): void {
+export function checkPlanNames(path: string, plan: WorkloadPlan): void {
   checkWorkloadName(path, plan);
-  checkPart(path, 'namespace', plan.namespaceName, DNS_LABEL, 'a letter or a digit');
-  if (plan.namespaceName.length > LABEL_LENGTH) {
+  checkNameSyntax(path, 'namespace', plan.namespaceName, DNS_LABEL, 'a letter or a digit');
+  if (plan.namespaceName.length > MAX_LABEL_LENGTH) {
     refuse({
       path,
       what: 'namespace',
       got: `"${plan.namespaceName}" with ${plan.namespaceName.length} characters`,
-      expected: `at most ${LABEL_LENGTH}`,
+      expected: `at most ${MAX_LABEL_LENGTH}`,
       change: 'shorten it',
     });
   }
-  checkPart(path, 'system', plan.system, DNS_LABEL, 'a letter or a digit');
-  const ends = plan.components.every(({ life }) => life === ComponentLife.RUN_TO_COMPLETION);
+  checkNameSyntax(path, 'system', plan.system, DNS_LABEL, 'a letter or a digit');
+  const hasOnlyJobs = plan.components.every(({ life }) => life === ComponentLife.RUN_TO_COMPLETION);
   // the checks for pod names are stricter and report by how much a name must be shortened
-  if (!ends) checkLength(path, plan, 'Service', plan.name, LABEL_LENGTH);
+  if (!hasOnlyJobs) checkNameLength(path, plan, 'Service', plan.name, MAX_LABEL_LENGTH);
   const seen = new Set<string>();
   for (const component of plan.components) {
     const what = `component ${component.name}`;
-    checkPart(path, what, component.name, DNS_LABEL, 'a letter or a digit');
+    checkNameSyntax(path, what, component.name, DNS_LABEL, 'a letter or a digit');
     if (seen.has(component.name)) {
       refuse({ path, what, got: 'the same name twice', expected: 'a unique name', change: 'rename one of them' });
     }
@@ -217,17 +223,17 @@ export function checkNames(path: string, plan: WorkloadPlan): void {
     const name = partName(plan, component.name);
     switch (component.life) {
       case ComponentLife.MEMBER:
-        checkLength(path, plan, 'StatefulSet', name, STATEFUL_SET_LENGTH);
+        checkNameLength(path, plan, 'StatefulSet', name, MAX_STATEFUL_SET_NAME_LENGTH);
         // the pod's name is also its host name and a label
-        checkLength(path, plan, 'last pod', `${name}-${component.replicas - 1}`, LABEL_LENGTH);
+        checkNameLength(path, plan, 'last pod', `${name}-${component.replicas - 1}`, MAX_LABEL_LENGTH);
         break;
       case ComponentLife.STATELESS:
-        checkLength(path, plan, 'Deployment', name, LABEL_LENGTH);
+        checkNameLength(path, plan, 'Deployment', name, MAX_LABEL_LENGTH);
         break;
       case ComponentLife.RUN_TO_COMPLETION:
         // the host name of the pod with the last index; the API server checks it
         if (component.run !== undefined) {
-          checkPart(path, `run of component ${component.name}`, component.run, DNS_LABEL, 'a letter or a digit');
+          checkNameSyntax(path, `run of component ${component.name}`, component.run, DNS_LABEL, 'a letter or a digit');
         }
         checkJobNames(path, plan, component);
         break;
@@ -246,29 +252,29 @@ export function checkNames(path: string, plan: WorkloadPlan): void {
   }
   for (const endpoint of plan.endpoints) {
     if (endpoint.suffix !== undefined) {
-      checkPart(path, `suffix of endpoint ${endpoint.name}`, endpoint.suffix, DNS_LABEL, 'a letter or a digit');
+      checkNameSyntax(path, `suffix of endpoint ${endpoint.name}`, endpoint.suffix, DNS_LABEL, 'a letter or a digit');
     }
     const component = plan.components.find((candidate) => candidate.name === endpoint.component);
     const longest =
       component && endpoint.role === EndpointRole.EACH
         ? memberEndpointName(plan, component, endpoint, component.replicas - 1)
-        : endpointName(plan, endpoint);
-    checkLength(path, plan, 'Service', longest, LABEL_LENGTH);
+        : endpointServiceName(plan, endpoint);
+    checkNameLength(path, plan, 'Service', longest, MAX_LABEL_LENGTH);
   }
 }
 
 /** Checks the name of a task and of its object. */
 export function checkTaskName(path: string, plan: WorkloadPlan, task: string, scheduled: boolean): void {
-  checkPart(path, `task ${task}`, task, DNS_LABEL, 'a letter or a digit');
+  checkNameSyntax(path, `task ${task}`, task, DNS_LABEL, 'a letter or a digit');
   const name = partName(plan, task);
   if (scheduled) {
-    checkLength(path, plan, 'CronJob', name, CRON_JOB_LENGTH);
+    checkNameLength(path, plan, 'CronJob', name, MAX_CRON_JOB_NAME_LENGTH);
   } else {
-    checkLength(path, plan, 'Job', `${name}-${'0'.repeat(TASK_HASH_LENGTH)}`, LABEL_LENGTH);
+    checkNameLength(path, plan, 'Job', `${name}-${'0'.repeat(TASK_HASH_LENGTH)}`, MAX_LABEL_LENGTH);
   }
 }
 
 /** Returns the name of the ConfigMap that contains the name of the newest Job of an exclusive task. */
-export function currentName(plan: WorkloadPlan, task: string): string {
+export function currentJobConfigMapName(plan: WorkloadPlan, task: string): string {
   return `${partName(plan, task)}-current`;
 }

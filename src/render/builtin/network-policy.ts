@@ -1,13 +1,13 @@
-import { metadata } from './manifest';
-import { partName, selector } from './names';
+import { objectMetadata } from './manifest';
+import { partName, selectorLabels } from './names';
 import { exclusiveTasks } from './task';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { lazy } from '../../core/manifests/write/lazy';
 import { Audience, ComponentPlan, PortPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
-function podsOf(plan: WorkloadPlan, part: string): k8s.NetworkPolicyPeer {
-  return { podSelector: { matchLabels: selector(plan, part) } };
+function podPeer(plan: WorkloadPlan, part: string): k8s.NetworkPolicyPeer {
+  return { podSelector: { matchLabels: selectorLabels(plan, part) } };
 }
 
 /** Selects all pods of a namespace by the label that the API server adds to namespaces. */
@@ -15,18 +15,18 @@ export function namespacePeer(name: string): k8s.NetworkPolicyPeer {
   return { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } };
 }
 
-/** Selects Jobs of an earlier release, which ran exclusive tasks separately. They need access to exit in order when a newer Job exists. */
-function namesOf(task: TaskPlan): string[] {
+/** Returns the component labels of a task's Jobs, including those of an earlier release, which ran exclusive tasks separately. These need access to exit cleanly when a newer Job exists. */
+function taskComponentNames(task: TaskPlan): string[] {
   return [...new Set([task.name, ...exclusiveTasks(task)])];
 }
 
 /** Selects the Prometheus server. A system may serve its metrics on a port that has another purpose. */
-function collectors({ monitoring }: WorkloadPlan, port: PortPlan): k8s.NetworkPolicyPeer[] {
-  const collects =
+function prometheusPeers({ monitoring }: WorkloadPlan, port: PortPlan): k8s.NetworkPolicyPeer[] {
+  const collectorNamespace =
     port.audience === Audience.MONITORING || port.name === monitoring?.port
       ? monitoring?.collectorNamespace
       : undefined;
-  return collects === undefined ? [] : [namespacePeer(collects)];
+  return collectorNamespace === undefined ? [] : [namespacePeer(collectorNamespace)];
 }
 
 /**
@@ -35,7 +35,7 @@ function collectors({ monitoring }: WorkloadPlan, port: PortPlan): k8s.NetworkPo
  * address if a load balancer or a node translates it.
  * https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors (ipBlock)
  */
-function ingress(
+function ingressRules(
   plan: WorkloadPlan,
   component: ComponentPlan,
   tasks: TaskPlan[],
@@ -46,28 +46,28 @@ function ingress(
       ...[...new Set(port.peers ?? [])]
         .filter((peer) => !component.anyPortPeers?.includes(peer))
         .sort()
-        .map((peer) => podsOf(plan, peer)),
+        .map((peer) => podPeer(plan, peer)),
       ...tasks
         .filter((task) => task.uses?.includes(port.name))
-        .flatMap(namesOf)
+        .flatMap(taskComponentNames)
         .sort()
-        .map((task) => podsOf(plan, task)),
-      ...collectors(plan, port),
+        .map((task) => podPeer(plan, task)),
+      ...prometheusPeers(plan, port),
     ];
     return peers.length > 0 ? [{ from: peers, ports: [{ port: port.number, protocol: 'TCP' }] }] : [];
   });
-  const anyPort = [...new Set(component.anyPortPeers ?? [])].sort().map((peer) => podsOf(plan, peer));
-  const all: k8s.NetworkPolicyIngressRule[] = anyPort.length > 0 ? [...rules, { from: anyPort }] : rules;
-  return all.length > 0 ? all : undefined;
+  const anyPort = [...new Set(component.anyPortPeers ?? [])].sort().map((peer) => podPeer(plan, peer));
+  const allRules: k8s.NetworkPolicyIngressRule[] = anyPort.length > 0 ? [...rules, { from: anyPort }] : rules;
+  return allRules.length > 0 ? allRules : undefined;
 }
 
 /** Refuses all connections to the pods of a task. */
-export function closedPolicy(plan: WorkloadPlan, task: string): k8s.NetworkPolicy {
+export function denyIngressPolicy(plan: WorkloadPlan, task: string): k8s.NetworkPolicy {
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
-    metadata: metadata(plan, partName(plan, task), task),
-    spec: { podSelector: { matchLabels: selector(plan, task) }, policyTypes: ['Ingress'] },
+    metadata: objectMetadata(plan, partName(plan, task), task),
+    spec: { podSelector: { matchLabels: selectorLabels(plan, task) }, policyTypes: ['Ingress'] },
   };
 }
 
@@ -79,12 +79,14 @@ export function networkPolicy(
   tasks: () => TaskPlan[],
 ): k8s.NetworkPolicy {
   for (const port of component.ports) {
-    const stranger = (port.peers ?? []).find((peer) => !plan.components.some((candidate) => candidate.name === peer));
-    if (stranger !== undefined) {
+    const unknownPeer = (port.peers ?? []).find(
+      (peer) => !plan.components.some((candidate) => candidate.name === peer),
+    );
+    if (unknownPeer !== undefined) {
       refuse({
         path,
         what: `peers of port ${port.name} of ${component.name}`,
-        got: `"${stranger}"`,
+        got: `"${unknownPeer}"`,
         expected: `one of ${plan.components.map((candidate) => candidate.name).join(', ')}`,
         change: 'use an existing component',
       });
@@ -93,10 +95,10 @@ export function networkPolicy(
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
-    metadata: metadata(plan, partName(plan, component.name), component.name),
+    metadata: objectMetadata(plan, partName(plan, component.name), component.name),
     spec: {
-      ingress: lazy(() => ingress(plan, component, tasks())),
-      podSelector: { matchLabels: selector(plan, component.name) },
+      ingress: lazy(() => ingressRules(plan, component, tasks())),
+      podSelector: { matchLabels: selectorLabels(plan, component.name) },
       policyTypes: ['Ingress'],
     },
   };

@@ -6,7 +6,7 @@ import { Duty, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
  */
 export function passwordsTask(plan: WorkloadPlan, secretNames: string[]): TaskPlan {
   const { image, user } = plan.components[0];
-  const task = passwordCreation(plan.namespaceName, plan.scriptImage ?? image, user);
+  const task = basePasswordsTask(plan.namespaceName, plan.scriptImage ?? image, user);
   return {
     ...task,
     createdSecrets: secretNames,
@@ -15,7 +15,7 @@ export function passwordsTask(plan: WorkloadPlan, secretNames: string[]): TaskPl
 }
 
 /** The same task without the names of Secrets. A system that calculates passwords adds a script that sources passwords.sh. */
-export function passwordCreation(namespaceName: string, image: string, user: number): TaskPlan {
+export function basePasswordsTask(namespaceName: string, image: string, user: number): TaskPlan {
   return {
     name: 'passwords',
     when: TaskWhen.ONCE,

@@ -1,5 +1,5 @@
 import { exclusiveAffinity } from './exclusive';
-import { selector, selectorOf } from './names';
+import { selectorLabels, componentsSelector } from './names';
 import type * as k8s from '../../core/manifests/k8s';
 import {
   ComponentLife,
@@ -20,29 +20,26 @@ import { KARPENTER_SPOT } from '../../core/props/nodes';
  * Source: Kubernetes, Pod Topology Spread Constraints, minDomains (on by default since 1.27).
  */
 
-/** A number of domains that is never reached. */
-export function unreachableDomains(plan: WorkloadPlan, over: Domain, replicas: number): number {
+/** Returns a `minDomains` that is larger than the number of domains that the pods can use. */
+export function unreachableMinDomains(plan: WorkloadPlan, over: Domain, replicas: number): number {
   return over === Domain.ZONE && plan.site.zones.length > 0 ? plan.site.zones.length + 1 : replicas + 1;
 }
 
 function minDomains(plan: WorkloadPlan, { even, over }: PlacementPlan, replicas: number): number {
-  return even ? plan.site.zones.length : unreachableDomains(plan, over, replicas);
+  return even ? plan.site.zones.length : unreachableMinDomains(plan, over, replicas);
 }
 
 export function topologyKey(plan: WorkloadPlan, over: Domain): string {
   return over === Domain.ZONE ? plan.site.zoneLabel : plan.site.hostLabel;
 }
 
-/**
- * Old and new pods of a Deployment exist at the same time during a rolling update. If they were counted together, a hard limit would leave
- * no place for new pods and block the update. This label separates them.
- */
+/** Whether old and new pods of a Deployment exist at the same time during a rolling update. If they were counted together, a hard limit would leave no place for new pods and block the update, so the label `pod-template-hash` separates them. */
 function rollsBySurge(component: ComponentPlan): boolean {
   return component.life === ComponentLife.STATELESS && component.update.order === UpdateOrder.SURGE;
 }
 
 /** A limit of one pod per node is rendered as anti-affinity, which more tools support. */
-function isApart(component: ComponentPlan, placement: PlacementPlan): boolean {
+function rendersAsAntiAffinity(component: ComponentPlan, placement: PlacementPlan): boolean {
   return placement.over === Domain.HOST && placement.atMost === 1 && !rollsBySurge(component);
 }
 
@@ -50,7 +47,7 @@ function isApart(component: ComponentPlan, placement: PlacementPlan): boolean {
 export function hasAntiAffinity(component: ComponentPlan): boolean {
   return (
     component.exclusiveBy !== undefined ||
-    (component.placement ?? []).some((placement) => isApart(component, placement))
+    (component.placement ?? []).some((placement) => rendersAsAntiAffinity(component, placement))
   );
 }
 
@@ -70,10 +67,10 @@ function podAntiAffinity(
   component: ComponentPlan,
   labels: Record<string, string>,
 ): k8s.PodAntiAffinity | undefined {
-  const apart = (component.placement ?? []).filter((placement) => isApart(component, placement));
-  const hard = apart.filter((placement) => placement.hard);
-  const soft = apart.filter((placement) => !placement.hard);
-  if (apart.length === 0) return undefined;
+  const onePerNode = (component.placement ?? []).filter((placement) => rendersAsAntiAffinity(component, placement));
+  const hard = onePerNode.filter((placement) => placement.hard);
+  const soft = onePerNode.filter((placement) => !placement.hard);
+  if (onePerNode.length === 0) return undefined;
   return {
     preferredDuringSchedulingIgnoredDuringExecution:
       soft.length === 0
@@ -93,7 +90,10 @@ function podAffinity(
   const terms: k8s.PodAffinityTerm[] = [];
   if (togetherBy !== undefined) terms.push({ labelSelector: { matchLabels: labels }, topologyKey: togetherBy });
   if (plan.onOneNode?.includes(name)) {
-    terms.push({ labelSelector: selectorOf(plan, plan.onOneNode), topologyKey: topologyKey(plan, Domain.HOST) });
+    terms.push({
+      labelSelector: componentsSelector(plan, plan.onOneNode),
+      topologyKey: topologyKey(plan, Domain.HOST),
+    });
   }
   return terms.length === 0 ? undefined : { requiredDuringSchedulingIgnoredDuringExecution: terms };
 }
@@ -106,33 +106,35 @@ function nodeAffinity({ site }: WorkloadPlan, component: ComponentPlan): k8s.Nod
   const zones: k8s.NodeSelectorRequirement[] = byZone
     ? [{ key: site.zoneLabel, operator: 'In', values: [...site.zones].sort() }]
     : [];
-  const steady = component.steady && !site.interruptible?.onRequest;
-  const terms = (steady ? steadyTerms(site) : [[]]).map((term) => ({ matchExpressions: [...zones, ...term] }));
-  return byZone || steady
+  const avoidsSpotNodes = component.steady && !site.interruptible?.onRequest;
+  const terms = (avoidsSpotNodes ? nonSpotNodeTerms(site) : [[]]).map((term) => ({
+    matchExpressions: [...zones, ...term],
+  }));
+  return byZone || avoidsSpotNodes
     ? { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms } }
     : undefined;
 }
 
-/** Returns the terms of which a node that is not interruptible matches one: it lacks Karpenter's label, and one of the platform's labels. */
-function steadyTerms({ interruptible }: SitePlan): k8s.NodeSelectorRequirement[][] {
-  const lacking = (labels: Record<string, string> = {}) =>
+/** Returns the node selector terms that exclude spot nodes. A node matches if it lacks Karpenter's spot label and at least one of the platform's. */
+function nonSpotNodeTerms({ interruptible }: SitePlan): k8s.NodeSelectorRequirement[][] {
+  const notInRequirements = (labels: Record<string, string> = {}) =>
     Object.entries(labels).map(([key, value]): k8s.NodeSelectorRequirement => ({
       key,
       operator: 'NotIn',
       values: [value],
     }));
-  const [karpenter] = lacking(KARPENTER_SPOT);
-  const own = lacking(interruptible?.labels);
-  return own.length === 0 || own.some(({ key }) => key === karpenter.key)
+  const [karpenter] = notInRequirements(KARPENTER_SPOT);
+  const platformRequirements = notInRequirements(interruptible?.labels);
+  return platformRequirements.length === 0 || platformRequirements.some(({ key }) => key === karpenter.key)
     ? [[karpenter]]
-    : own.map((label) => [label, karpenter]);
+    : platformRequirements.map((label) => [label, karpenter]);
 }
 
 /** `labels`: the selector of the pods, if they are not labelled by this library. */
 export function affinity(
   plan: WorkloadPlan,
   component: ComponentPlan,
-  labels = selector(plan, component.name),
+  labels = selectorLabels(plan, component.name),
 ): k8s.Affinity | undefined {
   const nodes = nodeAffinity(plan, component);
   if (component.exclusiveBy !== undefined) {
@@ -146,10 +148,10 @@ export function affinity(
 export function topologySpread(
   plan: WorkloadPlan,
   component: ComponentPlan,
-  labels = selector(plan, component.name),
+  labels = selectorLabels(plan, component.name),
 ): k8s.TopologySpreadConstraint[] | undefined {
   const constraints = (component.placement ?? [])
-    .filter((placement) => !isApart(component, placement))
+    .filter((placement) => !rendersAsAntiAffinity(component, placement))
     .map((placement): k8s.TopologySpreadConstraint => ({
       labelSelector: { matchLabels: labels },
       matchLabelKeys: rollsBySurge(component) ? ['pod-template-hash'] : undefined,

@@ -1,4 +1,4 @@
-import { OWN_LABELS } from './names';
+import { RESERVED_LABELS } from './names';
 import { restrictedSecurity } from './pod-security';
 import { Problem, refuse, warn } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
@@ -14,15 +14,15 @@ export function toleration({ key, value, effect }: TolerationPlan): k8s.Tolerati
 }
 
 /** Returns the user's additions to the spec of a pod. */
-export function specAdditions(
+export function podSpecAdditions(
   pod: PodPlan | undefined,
 ): Pick<k8s.PodSpec, 'imagePullSecrets' | 'nodeSelector' | 'priorityClassName' | 'tolerations'> {
-  const list = <T>(items: T[] | undefined) => (items && items.length > 0 ? items : undefined);
+  const nonEmpty = <T>(items: T[] | undefined) => (items && items.length > 0 ? items : undefined);
   return {
-    imagePullSecrets: list(pod?.imagePullSecrets?.map((name) => ({ name }))),
+    imagePullSecrets: nonEmpty(pod?.imagePullSecrets?.map((name) => ({ name }))),
     nodeSelector: pod?.nodeSelector && Object.keys(pod.nodeSelector).length > 0 ? { ...pod.nodeSelector } : undefined,
     priorityClassName: pod?.priorityClass,
-    tolerations: list(pod?.tolerations?.map(toleration)),
+    tolerations: nonEmpty(pod?.tolerations?.map(toleration)),
   };
 }
 
@@ -38,16 +38,19 @@ export function addedInitContainers(pod: PodPlan | undefined): k8s.Container[] {
 export function withPullPolicy(pod: PodPlan | undefined, spec: k8s.PodSpec): k8s.PodSpec {
   const policy = pullPolicy(pod);
   if (policy === undefined) return spec;
-  const pulled = (container: k8s.Container) => ({ ...container, imagePullPolicy: container.imagePullPolicy ?? policy });
-  return { ...spec, containers: spec.containers.map(pulled), initContainers: spec.initContainers?.map(pulled) };
+  const withPolicy = (container: k8s.Container) => ({
+    ...container,
+    imagePullPolicy: container.imagePullPolicy ?? policy,
+  });
+  return { ...spec, containers: spec.containers.map(withPolicy), initContainers: spec.initContainers?.map(withPolicy) };
 }
 
-/** Returns the user's pull policy, which `checkedPods()` has checked. */
+/** Returns the user's pull policy, which was checked with the prop `pods`. */
 export function pullPolicy(pod: PodPlan | undefined): k8s.Container['imagePullPolicy'] {
   return pod?.pullImages as k8s.Container['imagePullPolicy'];
 }
 
-/** Reports a pull policy that an operator can't apply. One of the platform only causes a warning, because it is meant for other pods too. */
+/** Refuses a pull policy that an operator can't apply. The platform's default policy only causes a warning, because it is meant for other pods too. */
 export function checkNoPullPolicy(
   path: string,
   site: SitePlan,
@@ -60,42 +63,42 @@ export function checkNoPullPolicy(
 }
 
 /** Merges the user's labels with the library's labels, which selectors use. */
-export function podLabels(
+export function mergePodLabels(
   path: string,
   part: string,
-  ours: Record<string, string>,
+  libraryLabels: Record<string, string>,
   pod: PodPlan | undefined,
 ): Record<string, string> {
-  const taken = Object.keys(pod?.labels ?? {}).find((key) => OWN_LABELS.includes(key));
-  if (taken !== undefined) {
+  const reservedKey = Object.keys(pod?.labels ?? {}).find((key) => RESERVED_LABELS.includes(key));
+  if (reservedKey !== undefined) {
     refuse({
       path,
-      what: `label ${taken} of ${part}`,
-      got: `"${pod!.labels![taken]}"`,
+      what: `label ${reservedKey} of ${part}`,
+      got: `"${pod!.labels![reservedKey]}"`,
       expected: 'a label that the library does not use in selectors',
       change: 'remove it, or use another key',
     });
   }
-  return { ...pod?.labels, ...ours };
+  return { ...pod?.labels, ...libraryLabels };
 }
 
 /** Merges the user's annotations with those of the library. */
-export function podAnnotations(
+export function mergePodAnnotations(
   path: string,
   part: string,
-  ours: Record<string, string>,
+  libraryAnnotations: Record<string, string>,
   pod: PodPlan | undefined,
 ): Record<string, string> | undefined {
-  const taken = Object.keys(pod?.annotations ?? {}).find((key) => key.startsWith('cdk8s-data/'));
-  if (taken !== undefined) {
+  const reservedKey = Object.keys(pod?.annotations ?? {}).find((key) => key.startsWith('cdk8s-data/'));
+  if (reservedKey !== undefined) {
     refuse({
       path,
-      what: `annotation ${taken} of ${part}`,
-      got: `"${pod!.annotations![taken]}"`,
+      what: `annotation ${reservedKey} of ${part}`,
+      got: `"${pod!.annotations![reservedKey]}"`,
       expected: 'a key outside of cdk8s-data/',
       change: 'use another key',
     });
   }
-  const all = { ...pod?.annotations, ...ours };
-  return Object.keys(all).length > 0 ? all : undefined;
+  const merged = { ...pod?.annotations, ...libraryAnnotations };
+  return Object.keys(merged).length > 0 ? merged : undefined;
 }

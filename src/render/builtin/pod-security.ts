@@ -6,7 +6,7 @@ import { SitePlan } from '../../core/plan';
  * The "restricted" profile of the Pod Security Standards, with a read-only root file system.
  */
 
-const ASSIGNED = ['fsGroup', 'runAsGroup', 'runAsUser', 'seLinuxOptions'];
+const PLATFORM_ASSIGNED_FIELDS = ['fsGroup', 'runAsGroup', 'runAsUser', 'seLinuxOptions'];
 
 /** Returns the security context of a pod: all processes run as this user, and volumes belong to its group, unless the platform assigns the ids. */
 export function podSecurity(path: string, site: SitePlan, part: string, user: number): k8s.PodSecurityContext {
@@ -19,7 +19,7 @@ export function podSecurity(path: string, site: SitePlan, part: string, user: nu
       change: 'use the user of the image, which must not be root',
     });
   }
-  return withoutIds(site, {
+  return withoutAssignedIds(site, {
     fsGroup: user,
     // by default the kubelet changes the owner of every file at each start
     fsGroupChangePolicy: 'OnRootMismatch',
@@ -31,9 +31,9 @@ export function podSecurity(path: string, site: SitePlan, part: string, user: nu
 }
 
 /** Returns the security context of a pod or container without the ids that the platform assigns itself. */
-export function withoutIds({ admission }: SitePlan, context: k8s.PodSecurityContext): k8s.PodSecurityContext {
+export function withoutAssignedIds({ admission }: SitePlan, context: k8s.PodSecurityContext): k8s.PodSecurityContext {
   return admission?.assignsUsers
-    ? Object.fromEntries(Object.entries(context).filter(([field]) => !ASSIGNED.includes(field)))
+    ? Object.fromEntries(Object.entries(context).filter(([field]) => !PLATFORM_ASSIGNED_FIELDS.includes(field)))
     : context;
 }
 

@@ -1,30 +1,30 @@
-import { account } from './account';
+import { passwdEntry } from './account';
 import { apiAccessMount, apiAccessVolume } from './api-access';
-import { borrowedMount, borrowedVolume, borrowingContainer } from './borrowed';
+import { borrowedMount, borrowedVolume, copyFileContainer } from './borrowed';
 import { withCaBundle } from './ca-bundle';
-import { literal } from './command';
-import { configMapName, rollingData } from './config-map';
+import { escapeDollars } from './command';
+import { configMapName, filesThatRestartPods } from './config-map';
 import { contentHash } from './content-hash';
 import { containerEnvironment, secretVariable } from './environment';
 import { exclusiveLabels } from './exclusive';
 import { javaTrust, javaTrustVariables } from './java-trust';
-import { labels, serviceAccountName } from './names';
-import { withOwnName } from './own-name';
+import { componentLabels, serviceAccountName } from './names';
+import { withPodNameReference } from './own-name';
 import { affinity, topologySpread } from './placement';
-import { addedInitContainers, podAnnotations, podLabels, specAdditions } from './pod-additions';
+import { addedInitContainers, mergePodAnnotations, mergePodLabels, podSpecAdditions } from './pod-additions';
 import { scrapeAnnotations } from './pod-monitor';
 import { addedMounts, addedVolumes } from './pod-mounts';
 import { containerSecurity, podSecurity } from './pod-security';
-import { asksApi, hasFiles, isPrepared, prepareContainer } from './prepare-container';
-import { bytes, cpu } from './quantity';
-import { rankedCommand } from './ranks';
-import { onSite } from './site-pod';
-import { stallCheck } from './stall';
-import { volumeCheck } from './volume-check';
+import { prepareNeedsApiServer, hasFiles, hasPrepareContainer, prepareContainer } from './prepare-container';
+import { byteQuantity, cpuQuantity } from './quantity';
+import { podCommand } from './ranks';
+import { withPlatformSettings } from './site-pod';
+import { stallProbe } from './stall';
+import { volumeCheckContainers } from './volume-check';
 import {
-  checkChosenPaths,
-  checkMounts,
-  checkShared,
+  checkMountPathOverlap,
+  checkUniqueMounts,
+  checkSharedClaimsExist,
   configMapMount,
   configMapVolume,
   durableVolumes,
@@ -53,19 +53,28 @@ export function hasPermissions(component: ComponentPlan): boolean {
 }
 
 /** Memory request and limit are equal. */
-export function resources(plan: ResourcePlan): k8s.ResourceRequirements {
-  const memory = bytes(plan.memoryBytes);
-  const disk = plan.diskBytes === undefined ? {} : { 'ephemeral-storage': bytes(plan.diskBytes) };
+export function resourceRequirements(plan: ResourcePlan): k8s.ResourceRequirements {
+  const memory = byteQuantity(plan.memoryBytes);
+  const disk = plan.diskBytes === undefined ? {} : { 'ephemeral-storage': byteQuantity(plan.diskBytes) };
   return {
-    limits: { ...plan.devices, cpu: plan.cpuLimitMillis === undefined ? undefined : cpu(plan.cpuLimitMillis), memory },
-    requests: { ...plan.devices, ...disk, cpu: plan.cpuMillis === undefined ? undefined : cpu(plan.cpuMillis), memory },
+    limits: {
+      ...plan.devices,
+      cpu: plan.cpuLimitMillis === undefined ? undefined : cpuQuantity(plan.cpuLimitMillis),
+      memory,
+    },
+    requests: {
+      ...plan.devices,
+      ...disk,
+      cpu: plan.cpuMillis === undefined ? undefined : cpuQuantity(plan.cpuMillis),
+      memory,
+    },
   };
 }
 
 function probe(check: CheckPlan | undefined): k8s.Probe | undefined {
   return (
     check && {
-      exec: check.http ? undefined : { command: check.command.map(literal) },
+      exec: check.http ? undefined : { command: check.command.map(escapeDollars) },
       failureThreshold: check.failures ?? 3,
       httpGet: check.http && { path: check.http.path, port: check.http.port },
       periodSeconds: check.everySeconds,
@@ -89,24 +98,28 @@ function mainContainer(
   return {
     name: component.name,
     image: component.image,
-    command: rankedCommand(path, component)?.map((word) => withOwnName(component, word)),
+    command: podCommand(path, component)?.map((word) => withPodNameReference(component, word)),
     args: orNone(component.entryPointArgs ?? []),
     env: env.length > 0 ? env : undefined,
     lifecycle: farewell?.command && { preStop: { exec: { command: farewell.command } } },
-    livenessProbe: probe(component.alive ?? stallCheck(component)),
+    livenessProbe: probe(component.alive ?? stallProbe(component)),
     ports:
       ports.length > 0
         ? ports.map((port): k8s.ContainerPort => ({ name: port.name, containerPort: port.number, protocol: 'TCP' }))
         : undefined,
     readinessProbe: probe(component.gate),
-    resources: resources(component.resources),
+    resources: resourceRequirements(component.resources),
     securityContext: containerSecurity(),
     volumeMounts: mounts,
     workingDir: component.workingDirectory,
   };
 }
 
-function companions(path: string, component: ComponentPlan, { env, volumeMounts }: k8s.Container): k8s.Container[] {
+function companionContainers(
+  path: string,
+  component: ComponentPlan,
+  { env, volumeMounts }: k8s.Container,
+): k8s.Container[] {
   return (component.companions ?? []).map(
     ({ name, image = component.image, command, memoryBytes, cpuMillis, isolated, gate, alive }): k8s.Container => {
       if (component.life === ComponentLife.RUN_TO_COMPLETION) {
@@ -121,11 +134,11 @@ function companions(path: string, component: ComponentPlan, { env, volumeMounts 
       return {
         name,
         image,
-        command: command.map((word) => withOwnName(component, word)),
+        command: command.map((word) => withPodNameReference(component, word)),
         env: isolated ? orNone(isolated.secretVariables.map(secretVariable)) : env,
         livenessProbe: probe(alive),
         readinessProbe: probe(gate),
-        resources: resources({ memoryBytes, cpuMillis }),
+        resources: resourceRequirements({ memoryBytes, cpuMillis }),
         securityContext: containerSecurity(),
         volumeMounts: isolated ? orNone(isolated.secrets.map(secretMount)) : volumeMounts,
       };
@@ -133,7 +146,7 @@ function companions(path: string, component: ComponentPlan, { env, volumeMounts 
   );
 }
 
-function checkSidecars(path: string, component: ComponentPlan, initContainers: k8s.Container[]): void {
+function checkContainerNames(path: string, component: ComponentPlan, initContainers: k8s.Container[]): void {
   const names = [...new Set([component.name, 'prepare', ...initContainers.map(({ name }) => name)])];
   const added = addedInitContainers(component.pod);
   for (const sidecar of [...(component.companions ?? []), ...(component.pod?.sidecars ?? []), ...added]) {
@@ -152,24 +165,24 @@ function checkSidecars(path: string, component: ComponentPlan, initContainers: k
 
 /** Returns the pod template of a component. */
 export function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
-  const prepared = isPrepared(component);
-  const permitted = hasPermissions(component);
-  const all = component.volumes ?? [];
+  const prepared = hasPrepareContainer(component);
+  const usesApiServer = hasPermissions(component);
+  const declaredVolumes = component.volumes ?? [];
   const secrets = component.secrets ?? [];
   const borrowed = component.borrowed ?? [];
   const { configs = [], nodeFolders = [] } = component;
   const shared = sharedVolumes(plan.site, component.shared ?? []);
-  const ownTemporary = !all.some((volume) => volume.path === '/tmp');
+  const needsTmpVolume = !declaredVolumes.some((volume) => volume.path === '/tmp');
   const live = liveFiles(path, plan, component);
   const trust = javaTrust(component);
-  const named = account(plan.site, component);
+  const passwd = passwdEntry(plan.site, component);
 
   const volumes: k8s.Volume[] = [
     ...(component.runPath !== undefined ? [memoryVolume('run')] : []),
-    ...(ownTemporary || prepared ? [temporaryVolume(component.temporaryBytes)] : []),
+    ...(needsTmpVolume || prepared ? [temporaryVolume(component.temporaryBytes)] : []),
     ...(hasFiles(component) ? [{ name: 'config', configMap: { name: configMapName(plan, component) } }] : []),
     ...live.volumes,
-    ...(permitted || asksApi(plan, component) ? [apiAccessVolume(permitted)] : []),
+    ...(usesApiServer || prepareNeedsApiServer(plan, component) ? [apiAccessVolume(usesApiServer)] : []),
     ...ephemeralVolumes(component).map(ephemeralVolume),
     ...shared.volumes,
     ...borrowed.map(borrowedVolume),
@@ -178,71 +191,76 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
     ...(component.companions ?? []).flatMap(({ isolated }) => isolated?.secrets ?? []).map(secretVolume),
     ...configs.map(configMapVolume),
     ...nodeFolders.map(nodeFolderVolume),
-    ...named.volumes,
+    ...passwd.volumes,
     ...addedVolumes(component.pod),
   ];
   const mounts: k8s.VolumeMount[] = [
     ...(component.runPath !== undefined ? [{ name: 'run', mountPath: component.runPath }] : []),
     ...(hasFiles(component) && !prepared ? [{ name: 'config', mountPath: component.filesPath!, readOnly: true }] : []),
     ...live.mounts,
-    ...(ownTemporary ? [temporaryMount()] : []),
-    ...all.map(volumeMount),
+    ...(needsTmpVolume ? [temporaryMount()] : []),
+    ...declaredVolumes.map(volumeMount),
     ...shared.mounts,
     ...borrowed.map(borrowedMount),
     ...trust.mounts,
     ...secrets.map(secretMount),
     ...configs.map(configMapMount),
     ...nodeFolders.map(nodeFolderMount),
-    ...(permitted ? [apiAccessMount()] : []),
-    ...named.mounts,
+    ...(usesApiServer ? [apiAccessMount()] : []),
+    ...passwd.mounts,
     ...addedMounts(component.pod),
   ];
-  checkChosenPaths(path, component, mounts);
-  checkMounts(
+  checkMountPathOverlap(path, component, mounts);
+  checkUniqueMounts(
     path,
     component.name,
     durableVolumes(component).map((volume) => volume.name),
     volumes,
     mounts,
   );
-  checkShared(path, plan, component);
+  checkSharedClaimsExist(path, plan, component);
   const annotations: Record<string, string> = {
-    ...(hasFiles(component) && { [FILES_ANNOTATION]: contentHash(rollingData(path, plan, component), 16) }),
+    ...(hasFiles(component) && { [FILES_ANNOTATION]: contentHash(filesThatRestartPods(path, plan, component), 16) }),
     ...scrapeAnnotations(plan, component),
   };
-  const copying = borrowed.map((file) => borrowingContainer(component.resources, file));
-  const helpers = [...volumeCheck(plan.site, component), ...copying, ...trust.containers, ...named.containers];
-  checkSidecars(path, component, helpers);
-  const before = prepared ? [prepareContainer(path, plan, component), ...helpers] : helpers;
+  const copyContainers = borrowed.map((file) => copyFileContainer(component.resources, file));
+  const helpers = [
+    ...volumeCheckContainers(plan.site, component),
+    ...copyContainers,
+    ...trust.containers,
+    ...passwd.containers,
+  ];
+  checkContainerNames(path, component, helpers);
+  const initContainers = prepared ? [prepareContainer(path, plan, component), ...helpers] : helpers;
   const main = mainContainer(path, plan, component, mounts);
-  const ownLabels = {
+  const libraryLabels = {
     ...component.identity?.podLabels,
     ...exclusiveLabels(plan, component),
-    ...labels(plan, component.name),
+    ...componentLabels(plan, component.name),
   };
 
   return {
     metadata: {
-      annotations: podAnnotations(
+      annotations: mergePodAnnotations(
         path,
         component.name,
         { ...plan.queue?.podAnnotations, ...annotations },
         component.pod,
       ),
-      labels: podLabels(path, component.name, ownLabels, component.pod),
+      labels: mergePodLabels(path, component.name, libraryLabels, component.pod),
     },
-    spec: onSite(
+    spec: withPlatformSettings(
       plan.site,
       component.pod,
       withCaBundle(component.caBundle, {
-        ...specAdditions(component.pod),
+        ...podSpecAdditions(component.pod),
         affinity: affinity(plan, component),
         // the user's ServiceAccount decides about its token
         automountServiceAccountToken: component.pod?.existingServiceAccount === undefined ? false : undefined,
-        containers: [main, ...companions(path, component, main), ...(component.pod?.sidecars ?? [])],
+        containers: [main, ...companionContainers(path, component, main), ...(component.pod?.sidecars ?? [])],
         // otherwise Kubernetes sets variables for each Service of the namespace, which many images read as settings
         enableServiceLinks: false,
-        initContainers: orNone([...before, ...addedInitContainers(component.pod)]),
+        initContainers: orNone([...initContainers, ...addedInitContainers(component.pod)]),
         schedulerName: plan.queue?.scheduler,
         securityContext: podSecurity(path, plan.site, component.name, component.user),
         serviceAccountName: serviceAccountName(plan, component.name),

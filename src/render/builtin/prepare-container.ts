@@ -1,8 +1,8 @@
-import { apiAccessMount, apiAuthorityMount, apiVariables } from './api-access';
-import { environment } from './environment';
-import { foundingMarker, partName } from './names';
+import { apiAccessMount, apiCaMount, apiVariables } from './api-access';
+import { envVars } from './environment';
+import { bootstrapMarkerName, partName } from './names';
 import { containerSecurity } from './pod-security';
-import { bytes, cpu } from './quantity';
+import { byteQuantity, cpuQuantity } from './quantity';
 import { plainScriptText, scriptText } from './script-text';
 import { durableVolumes, temporaryMount, volumeMount } from './volumes';
 import { refuse } from '../../core/guarantees/message';
@@ -14,10 +14,10 @@ const ZONE_LABEL = 'topology.kubernetes.io/zone';
 /** Since this version Kubernetes copies the zone of the node to a pod label (KEP-4742, beta and enabled in 1.35). */
 export const MINOR_WITH_ZONE_ON_POD = 35;
 /** The folder on the volume in which a member stores the decision about the bootstrap. It must never change, because it is on existing volumes. */
-const FOUNDING_FOLDER = 'founding';
+const BOOTSTRAP_FOLDER = 'founding';
 
 /** The variable with the name of the ConfigMap that records the bootstrap. It stays the same for the lifetime of the system. */
-export const FOUNDING_VARIABLE = 'FOUNDING_MARKER';
+export const BOOTSTRAP_MARKER_VARIABLE = 'FOUNDING_MARKER';
 
 /**
  * The scripts of the init container. Comments are only removed in workloads with common files, because the
@@ -28,15 +28,15 @@ export function prepareScripts(
   component: ComponentPlan,
 ): Record<string, string> {
   const read = commonFiles === undefined ? scriptText : plainScriptText;
-  const mounting = commonFiles === undefined ? [component] : components;
+  const mountingComponents = commonFiles === undefined ? [component] : components;
   return Object.fromEntries(
-    ['kube-api.sh', 'prepare.sh', ...mounting.map(entryScript)].map((name) => [name, read(name)]),
+    ['kube-api.sh', 'prepare.sh', ...mountingComponents.map(entryScript)].map((name) => [name, read(name)]),
   );
 }
 
-/** prepare.sh must not change, because it is in the ConfigMaps of Jobs. */
+/** Returns the script that the init container runs. The bootstrap has a separate one: prepare.sh must not change, because it is in the immutable ConfigMaps of Jobs. */
 function entryScript(component: ComponentPlan): string {
-  return founds(component) ? 'prepare-voter.sh' : 'prepare.sh';
+  return needsBootstrapDecision(component) ? 'prepare-voter.sh' : 'prepare.sh';
 }
 
 /** Whether the pods mount a ConfigMap with files or with the scripts of the init container. */
@@ -45,30 +45,31 @@ export function hasFiles(component: ComponentPlan): boolean {
 }
 
 /** Whether the pods have the init container. */
-export function isPrepared(component: ComponentPlan): boolean {
+export function hasPrepareContainer(component: ComponentPlan): boolean {
   return hasFiles(component) && (component.filesPath === undefined || component.prepare !== undefined);
 }
 
-function tellsZone(component: ComponentPlan): boolean {
+function needsZone(component: ComponentPlan): boolean {
   return (component.prepare?.zones ?? []).length > 0;
 }
 
 /** Whether pods have a label with their zone. Otherwise it must be read from the node. */
-export function podsHaveZone({ kubernetesMinor, zoneLabel }: SitePlan): boolean {
+export function podsHaveZoneLabel({ kubernetesMinor, zoneLabel }: SitePlan): boolean {
   return kubernetesMinor >= MINOR_WITH_ZONE_ON_POD && zoneLabel === ZONE_LABEL;
 }
 
 /** Whether the init container must read the zone from the node. */
-export function readsNode(plan: WorkloadPlan, component: ComponentPlan): boolean {
-  return tellsZone(component) && !podsHaveZone(plan.site);
+export function readsZoneFromNode(plan: WorkloadPlan, component: ComponentPlan): boolean {
+  return needsZone(component) && !podsHaveZoneLabel(plan.site);
 }
 
-export function founds(component: ComponentPlan): boolean {
+/** Whether the init container decides which member bootstraps the system. */
+export function needsBootstrapDecision(component: ComponentPlan): boolean {
   return component.prepare?.founderVolume !== undefined;
 }
 
 /** The ConfigMaps with which the members after the first report an empty volume. Without `joinedFiles` they can't tell whether it is empty. */
-export function emptyReports(plan: WorkloadPlan, component: ComponentPlan): string[] {
+export function emptyVolumeReportNames(plan: WorkloadPlan, component: ComponentPlan): string[] {
   if (component.prepare?.joinedFiles === undefined) return [];
   return Array.from(
     { length: component.replicas - 1 },
@@ -77,11 +78,11 @@ export function emptyReports(plan: WorkloadPlan, component: ComponentPlan): stri
 }
 
 /** Whether the init container needs the API server. */
-export function asksApi(plan: WorkloadPlan, component: ComponentPlan): boolean {
-  return founds(component) || readsNode(plan, component);
+export function prepareNeedsApiServer(plan: WorkloadPlan, component: ComponentPlan): boolean {
+  return needsBootstrapDecision(component) || readsZoneFromNode(plan, component);
 }
 
-function founderVolume(path: string, component: ComponentPlan): VolumePlan {
+function bootstrapVolume(path: string, component: ComponentPlan): VolumePlan {
   const name = component.prepare!.founderVolume!;
   const volume = durableVolumes(component).find((candidate) => candidate.name === name);
   if (!volume) {
@@ -100,17 +101,18 @@ function founderVolume(path: string, component: ComponentPlan): VolumePlan {
   return volume!;
 }
 
-/** The resources of the init container. They only count if they are larger than those of all containers together. */
-export function smallResources(
+/** The resources of an init container: those of the main container, up to a maximum. They only affect scheduling if they are larger than those of all containers together. */
+export function initContainerResources(
   resources: ResourcePlan,
-  mostBytes = 64 * 1024 * 1024,
-  mostMillis = 100,
+  maxBytes = 64 * 1024 * 1024,
+  maxCpuMillis = 100,
 ): k8s.ResourceRequirements {
-  const memory = bytes(Math.min(mostBytes, resources.memoryBytes));
-  const part = (millis: number | undefined) => (millis === undefined ? undefined : cpu(Math.min(mostMillis, millis)));
+  const memory = byteQuantity(Math.min(maxBytes, resources.memoryBytes));
+  const cappedCpu = (millis: number | undefined) =>
+    millis === undefined ? undefined : cpuQuantity(Math.min(maxCpuMillis, millis));
   return {
-    limits: { cpu: part(resources.cpuLimitMillis), memory },
-    requests: { cpu: part(resources.cpuMillis), memory },
+    limits: { cpu: cappedCpu(resources.cpuLimitMillis), memory },
+    requests: { cpu: cappedCpu(resources.cpuMillis), memory },
   };
 }
 
@@ -136,19 +138,19 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
   }
   const variables: Record<string, string> = {
     MEMBER_DIR: runPath!,
-    ...(asksApi(plan, component) && apiVariables(plan.site)),
+    ...(prepareNeedsApiServer(plan, component) && apiVariables(plan.site)),
   };
-  const fields: k8s.EnvVar[] = [];
+  const fieldVariables: k8s.EnvVar[] = [];
   const mounts: k8s.VolumeMount[] = [
     { name: 'config', mountPath: '/config', readOnly: true },
     { name: 'run', mountPath: runPath },
     temporaryMount(),
   ];
-  if (tellsZone(component)) {
+  if (needsZone(component)) {
     variables.ZONES = prepare!.zones!.join(' ');
     if (plan.site.zoneLabel !== ZONE_LABEL) variables.ZONE_LABEL = plan.site.zoneLabel;
-    fields.push(
-      readsNode(plan, component)
+    fieldVariables.push(
+      readsZoneFromNode(plan, component)
         ? { name: 'NODE_NAME', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'spec.nodeName' } } }
         : {
             name: 'ZONE',
@@ -156,26 +158,26 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
           },
     );
   }
-  if (founds(component)) {
-    const volume = founderVolume(path, component);
-    variables.FOUNDING_DIR = `${volume.path}/${FOUNDING_FOLDER}`;
+  if (needsBootstrapDecision(component)) {
+    const volume = bootstrapVolume(path, component);
+    variables.FOUNDING_DIR = `${volume.path}/${BOOTSTRAP_FOLDER}`;
     // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the ConfigMap
     variables.FOUNDING_LABELS = 'app.kubernetes.io/managed-by=cdk8s-data';
-    variables[FOUNDING_VARIABLE] = foundingMarker(plan, component);
+    variables[BOOTSTRAP_MARKER_VARIABLE] = bootstrapMarkerName(plan, component);
     if (prepare!.joinedFiles !== undefined) variables.JOINED_FILES = prepare!.joinedFiles;
-    const reports = emptyReports(plan, component);
+    const reports = emptyVolumeReportNames(plan, component);
     if (reports.length > 0) variables.EMPTY_REPORTS = reports.join(' ');
     variables.NAMESPACE = plan.namespaceName;
     mounts.push(volumeMount(volume));
   }
-  if (asksApi(plan, component)) mounts.push(apiAccessMount(), apiAuthorityMount());
+  if (prepareNeedsApiServer(plan, component)) mounts.push(apiAccessMount(), apiCaMount());
 
   return {
     name: 'prepare',
     image: prepare?.image ?? plan.scriptImage ?? component.image,
     command: ['bash', `/config/${entryScript(component)}`],
-    env: [...environment(variables), ...fields],
-    resources: smallResources(component.resources),
+    env: [...envVars(variables), ...fieldVariables],
+    resources: initContainerResources(component.resources),
     securityContext: containerSecurity(),
     volumeMounts: mounts,
   };

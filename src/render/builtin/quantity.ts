@@ -4,10 +4,10 @@
  * Source: Kubernetes, apimachinery/pkg/api/resource/quantity.go, "canonical form".
  */
 
-const BINARY = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
-const DECIMAL = ['m', '', 'k', 'M', 'G', 'T', 'P', 'E'];
+const BINARY_SUFFIXES = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei'];
+const DECIMAL_SUFFIXES = ['m', '', 'k', 'M', 'G', 'T', 'P', 'E'];
 
-function scaled(value: number, base: number, suffixes: string[]): string {
+function formatInLargestUnit(value: number, base: number, suffixes: string[]): string {
   let step = 0;
   while (value !== 0 && value % base === 0 && step < suffixes.length - 1) {
     value /= base;
@@ -17,13 +17,15 @@ function scaled(value: number, base: number, suffixes: string[]): string {
 }
 
 /** Formats bytes: `4Gi`, `1536Mi`, or decimal if it is no multiple of 1,024: `1500M`. */
-export function bytes(value: number): string {
-  return value % 1024 === 0 ? scaled(value, 1024, BINARY) : scaled(value, 1000, DECIMAL.slice(1));
+export function byteQuantity(value: number): string {
+  return value % 1024 === 0
+    ? formatInLargestUnit(value, 1024, BINARY_SUFFIXES)
+    : formatInLargestUnit(value, 1000, DECIMAL_SUFFIXES.slice(1));
 }
 
 /** Formats thousandths of a core: `500m`, `2`. */
-export function cpu(millis: number): string {
-  return scaled(millis, 1000, DECIMAL);
+export function cpuQuantity(millis: number): string {
+  return formatInLargestUnit(millis, 1000, DECIMAL_SUFFIXES);
 }
 
 /** Returns the number of a quantity in its base unit, or undefined if it is not valid. */
@@ -32,7 +34,9 @@ export function parseQuantity(quantity: unknown): number | undefined {
   if (!match) return undefined;
   const [, digits, exponent = '', suffix = ''] = match;
   const value = Number(`${digits}${exponent}`);
-  return suffix.endsWith('i') ? value * 1024 ** BINARY.indexOf(suffix) : value * 1000 ** (DECIMAL.indexOf(suffix) - 1);
+  return suffix.endsWith('i')
+    ? value * 1024 ** BINARY_SUFFIXES.indexOf(suffix)
+    : value * 1000 ** (DECIMAL_SUFFIXES.indexOf(suffix) - 1);
 }
 
 const DECIMAL_EXPONENTS: Record<string, number> = {
@@ -48,9 +52,9 @@ const DECIMAL_EXPONENTS: Record<string, number> = {
   'E': 18,
 };
 /** The smallest unit is a billionth: apimachinery/pkg/api/resource/quantity.go, Nano. */
-const NANO = 9;
+const NANO_DIGITS = 9;
 /** The largest binary quantity, from the same source: maxAllowed. */
-const LARGEST_BINARY = 2n ** 63n - 1n;
+const MAX_BINARY_QUANTITY = 2n ** 63n - 1n;
 
 /**
  * Formats a quantity as the API server does: with the largest unit that needs no fraction, of the same family of units (binary or decimal).
@@ -64,27 +68,29 @@ export function canonicalQuantity(text: string): string | undefined {
   const [whole, fraction = ''] = digits.split('.');
   const decimalPower = exponential ? Number(exponent) : DECIMAL_EXPONENTS[suffix];
   const power = binary ? 0 : decimalPower;
-  const factor = binary ? 1024n ** BigInt(BINARY.indexOf(suffix)) : 1n;
+  const factor = binary ? 1024n ** BigInt(BINARY_SUFFIXES.indexOf(suffix)) : 1n;
   // in billionths, rounded away from zero
-  const shift = NANO + power - fraction.length;
+  const shift = NANO_DIGITS + power - fraction.length;
   if (Math.abs(shift) > 60) return undefined;
   const scaledDigits = BigInt(`${whole}${fraction}`) * factor;
-  const nanos = shift >= 0 ? scaledDigits * 10n ** BigInt(shift) : roundedUp(scaledDigits, 10n ** BigInt(-shift));
+  const nanos =
+    shift >= 0 ? scaledDigits * 10n ** BigInt(shift) : divideRoundingUp(scaledDigits, 10n ** BigInt(-shift));
   if (nanos === 0n) return '0';
-  const one = 10n ** BigInt(NANO);
-  if (binary && nanos > LARGEST_BINARY * one) return undefined;
+  const nanosPerUnit = 10n ** BigInt(NANO_DIGITS);
+  if (binary && nanos > MAX_BINARY_QUANTITY * nanosPerUnit) return undefined;
   const minus = sign === '-' ? '-' : '';
-  if (binary && nanos % one === 0n && nanos / one >= 1024n) return minus + largest(nanos / one, 1024n, BINARY);
-  if (!exponential) return minus + largest(nanos, 1000n, Object.keys(DECIMAL_EXPONENTS));
+  if (binary && nanos % nanosPerUnit === 0n && nanos / nanosPerUnit >= 1024n)
+    return minus + formatBigIntInLargestUnit(nanos / nanosPerUnit, 1024n, BINARY_SUFFIXES);
+  if (!exponential) return minus + formatBigIntInLargestUnit(nanos, 1000n, Object.keys(DECIMAL_EXPONENTS));
   const units = Object.values(DECIMAL_EXPONENTS).map((each) => (each === 0 ? '' : `e${each}`));
-  return minus + largest(nanos, 1000n, units);
+  return minus + formatBigIntInLargestUnit(nanos, 1000n, units);
 }
 
-function roundedUp(value: bigint, by: bigint): bigint {
-  return (value + by - 1n) / by;
+function divideRoundingUp(value: bigint, divisor: bigint): bigint {
+  return (value + divisor - 1n) / divisor;
 }
 
-function largest(value: bigint, base: bigint, units: string[]): string {
+function formatBigIntInLargestUnit(value: bigint, base: bigint, units: string[]): string {
   let step = 0;
   while (value % base === 0n && step < units.length - 1) {
     value /= base;

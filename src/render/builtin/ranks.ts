@@ -2,13 +2,13 @@ import { sortedJson } from './content-hash';
 import { hasIndexes } from './indexes';
 import { jobName } from './job-name';
 import { partName } from './names';
-import { supervisedCommand } from './run-script';
+import { commandWithRunScript } from './run-script';
 import { scriptText } from './script-text';
 import { refuse } from '../../core/guarantees/message';
 import { ComponentPlan, RolePlan, WorkloadPlan } from '../../core/plan';
 
 /** The variables of a component's pods. A Job has only one template for all of its pods. */
-interface Told {
+interface RankVariables {
   /** Variables with plain values. */
   readonly plain: Record<string, string>;
   /** Variables with `{index}` in their values, a placeholder for the pod's index. */
@@ -16,15 +16,15 @@ interface Told {
 }
 
 /** A valid role name. It becomes part of the names of shell variables. */
-const ROLE = /^[a-z]([a-z0-9_]*[a-z0-9])?$/;
+const ROLE_NAME = /^[a-z]([a-z0-9_]*[a-z0-9])?$/;
 
 /** Whether there are several roles. A script in each pod then determines the pod's role. */
-function differs({ ranks }: ComponentPlan): boolean {
+function hasSeveralRoles({ ranks }: ComponentPlan): boolean {
   return (ranks?.roles.length ?? 0) > 1;
 }
 
 /** Replaces `{host:N}` by the host name that the headless Service gives to the pod with index N. */
-function withHosts(plan: WorkloadPlan, component: ComponentPlan, value: string): string {
+function withHostNames(plan: WorkloadPlan, component: ComponentPlan, value: string): string {
   return value.replace(
     /\{host:(\d+)\}/g,
     (_, index) => `${jobName(plan, component)}-${index}.${partName(plan, component.name)}`,
@@ -32,17 +32,18 @@ function withHosts(plan: WorkloadPlan, component: ComponentPlan, value: string):
 }
 
 /** Returns the variables by which the pods find each other. */
-export function toldRanks(plan: WorkloadPlan, component: ComponentPlan): Told {
+export function rankVariables(plan: WorkloadPlan, component: ComponentPlan): RankVariables {
   const { ranks } = component;
   if (!ranks) return { plain: {}, indexed: {} };
-  const told = (variables: Record<string, string> = {}) =>
-    Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, withHosts(plan, component, value)]));
+  const resolveHosts = (variables: Record<string, string> = {}) =>
+    Object.fromEntries(Object.entries(variables).map(([name, value]) => [name, withHostNames(plan, component, value)]));
   const [first, ...others] = ranks.roles;
-  if (others.length === 0) return { plain: {}, indexed: { ...told(ranks.environment), ...told(first.environment) } };
+  if (others.length === 0)
+    return { plain: {}, indexed: { ...resolveHosts(ranks.environment), ...resolveHosts(first.environment) } };
   const variables = [...new Set(ranks.roles.flatMap(({ environment }) => Object.keys(environment ?? {})))].sort();
   // a variable that only some roles have is empty for the others
   const forRoles = ranks.roles.flatMap(({ name, environment }) =>
-    variables.map((variable) => [`${variable}_${name}`, told(environment)[variable] ?? '']),
+    variables.map((variable) => [`${variable}_${name}`, resolveHosts(environment)[variable] ?? '']),
   );
   return {
     plain: {
@@ -50,30 +51,30 @@ export function toldRanks(plan: WorkloadPlan, component: ComponentPlan): Told {
       RANK_ROLES: ranks.roles.map(({ name, replicas }) => `${name}:${replicas}`).join(' '),
       RANK_VARIABLES: variables.join(' '),
     },
-    indexed: told(ranks.environment),
+    indexed: resolveHosts(ranks.environment),
   };
 }
 
 /** Returns the names of these variables. */
-export function toldNames({ ranks }: ComponentPlan): string[] {
-  const told = [ranks?.environment, ...(ranks?.roles ?? []).map(({ environment }) => environment)];
-  return [...new Set(told.flatMap((variables) => Object.keys(variables ?? {})))];
+export function rankVariableNames({ ranks }: ComponentPlan): string[] {
+  const environments = [ranks?.environment, ...(ranks?.roles ?? []).map(({ environment }) => environment)];
+  return [...new Set(environments.flatMap((variables) => Object.keys(variables ?? {})))];
 }
 
 /** Whether the pods need a variable with their index. */
 export function needsIndex(component: ComponentPlan): boolean {
   const { indexedEnvironment, ranks } = component;
   return (
-    differs(component) ||
+    hasSeveralRoles(component) ||
     Object.keys({ ...indexedEnvironment, ...ranks?.environment, ...ranks?.roles[0].environment }).length > 0
   );
 }
 
 /** Returns the command of a pod. With several roles, a script sets the variables of the pod's role before it runs the command. */
-export function rankedCommand(path: string, component: ComponentPlan): string[] | undefined {
+export function podCommand(path: string, component: ComponentPlan): string[] | undefined {
   const { name } = component;
-  const command = supervisedCommand(component);
-  if (!differs(component)) return command;
+  const command = commandWithRunScript(component);
+  if (!hasSeveralRoles(component)) return command;
   if (!command) {
     refuse({
       path,
@@ -102,21 +103,23 @@ export function checkRanks(path: string, component: ComponentPlan): void {
     });
   }
   const names = ranks.roles.map((role) => role.name);
-  const wrong = names.find((role, at) => !ROLE.test(role) || names.indexOf(role) !== at);
-  if (wrong !== undefined) {
+  const invalidName = names.find((role, at) => !ROLE_NAME.test(role) || names.indexOf(role) !== at);
+  if (invalidName !== undefined) {
     refuse({
       path,
       what: `role of ${name}`,
-      got: `"${wrong}"`,
+      got: `"${invalidName}"`,
       expected: 'a unique name of lower case letters, digits and underscores',
       change: 'rename it',
     });
   }
-  const other = ranks.roles.find((role) => role.resources && sortedJson(role.resources) !== sortedJson(resources));
-  if (other) refuseResources(path, component, other);
+  const differingRole = ranks.roles.find(
+    (role) => role.resources && sortedJson(role.resources) !== sortedJson(resources),
+  );
+  if (differingRole) refuseDifferentResources(path, component, differingRole);
 }
 
-function refuseResources(path: string, { name }: ComponentPlan, role: RolePlan): never {
+function refuseDifferentResources(path: string, { name }: ComponentPlan, role: RolePlan): never {
   return refuse({
     path,
     what: `resources of ${name}`,

@@ -1,9 +1,9 @@
-import { fromLiteral } from './command';
+import { unescapeDollars } from './command';
 import { sortedJson } from './content-hash';
-import { jobOf } from './cron-job';
+import { unwrapCronJob } from './cron-job';
 import { Manifest } from './manifest';
-import { memberEndpointName, ownerName } from './names';
-import { topologyKey, unreachableDomains } from './placement';
+import { memberEndpointName, podOwnerName } from './names';
+import { topologyKey, unreachableMinDomains } from './placement';
 import { parseQuantity } from './quantity';
 import type * as k8s from '../../core/manifests/k8s';
 import { Fields } from '../../core/manifests/value';
@@ -32,75 +32,81 @@ import {
  */
 
 /** Reports a patch with an effect that can't be expressed in a plan. */
-type Report = (
-  object: Pick<Known, 'kind' | 'metadata'>,
+type ReportConflict = (
+  object: Pick<ReadableObject, 'kind' | 'metadata'>,
   field: string,
   got: unknown,
   expected: string,
   guarantee: 'survives' | 'servesDuringMaintenance',
 ) => void;
 
-type Find = <Name extends Kind>(kind: Name, name: string | undefined) => OfKind<Name> | undefined;
+type FindObject = <Name extends Kind>(kind: Name, name: string | undefined) => OfKind<Name> | undefined;
 
-/** A patch can remove any field, so this file also reads required fields with `?.`. */
-type Owner = k8s.StatefulSet | k8s.Deployment | k8s.Job;
-type Known = Owner | k8s.Service | k8s.PodDisruptionBudget;
-type Kind = Known['kind'];
-type OfKind<Name extends Kind> = Extract<Known, { kind: Name }>;
+/** An object that owns pods. A patch can remove any field, so this file also reads required fields with `?.`. */
+type PodOwner = k8s.StatefulSet | k8s.Deployment | k8s.Job;
+type ReadableObject = PodOwner | k8s.Service | k8s.PodDisruptionBudget;
+type Kind = ReadableObject['kind'];
+type OfKind<Name extends Kind> = Extract<ReadableObject, { kind: Name }>;
 
-function ofKind<Name extends Kind>(kind: Name, objects: Manifest[]): OfKind<Name>[] {
+function filterByKind<Name extends Kind>(kind: Name, objects: Manifest[]): OfKind<Name>[] {
   return objects.filter((object): object is OfKind<Name> => object.kind === kind);
 }
 
-const KINDS: Record<ComponentLife, Owner['kind']> = {
+const OWNER_KINDS: Record<ComponentLife, PodOwner['kind']> = {
   [ComponentLife.MEMBER]: 'StatefulSet',
   [ComponentLife.STATELESS]: 'Deployment',
   [ComponentLife.RUN_TO_COMPLETION]: 'Job',
 };
 
-const NO_PLACE = { over: Domain.HOST, atMost: 0 };
+const FALLBACK_PLACEMENT = { over: Domain.HOST, atMost: 0 };
 /** The default of Kubernetes. */
-const GRACE_SECONDS = 30;
+const DEFAULT_GRACE_SECONDS = 30;
 
-export function readBack(plan: WorkloadPlan, objects: Manifest[]): WorkloadPlan {
+export function readPlanFromObjects(plan: WorkloadPlan, objects: Manifest[]): WorkloadPlan {
   const conflicts: ConflictPlan[] = [...plan.conflicts];
-  const report: Report = (object, field, got, expected, guarantee) => {
-    const promised =
+  const report: ReportConflict = (object, field, got, expected, guarantee) => {
+    const isGuaranteed =
       guarantee === 'survives' ? plan.promise.survives !== Failure.NONE : plan.promise.servesDuringMaintenance;
-    if (!promised) return;
+    if (!isGuaranteed) return;
     conflicts.push({
       setting: `${object.kind} ${object.metadata?.name}: ${field}`,
-      got: text(got),
+      got: formatFieldValue(got),
       expected,
       guarantee,
     });
   };
-  const withJobs = objects.map(jobOf);
-  const find: Find = (kind, name) => ofKind(kind, withJobs).find((object) => object.metadata?.name === name);
+  const unwrapped = objects.map(unwrapCronJob);
+  const find: FindObject = (kind, name) =>
+    filterByKind(kind, unwrapped).find((object) => object.metadata?.name === name);
 
   const components = plan.components.map((component) => {
-    const owner = find(KINDS[component.life], ownerName(plan, component));
+    const owner = find(OWNER_KINDS[component.life], podOwnerName(plan, component));
     if (!owner) return component;
     if (owner.kind === 'StatefulSet') {
-      checkStatefulSet(owner, component, report);
-      checkHeadless(owner, find('Service', owner.spec?.serviceName), report);
-      checkExposed(plan, component, find, report);
+      reportStatefulSetConflicts(owner, component, report);
+      reportHeadlessConflicts(owner, find('Service', owner.spec?.serviceName), report);
+      reportExposureConflicts(plan, component, find, report);
     }
-    if (component.ranks) conflicts.push(...rankNames(find('Service', owner.spec?.template?.spec?.subdomain)));
-    checkSelector(owner, report);
+    if (component.ranks) conflicts.push(...rankDnsConflicts(find('Service', owner.spec?.template?.spec?.subdomain)));
+    reportSelectorConflict(owner, report);
     return readComponent(plan, component, owner, report);
   });
   const budgets = readBudgets(plan, components, objects, find, report);
   return { ...plan, components, budgets, conflicts, onOneNode: readOnOneNode(plan, find) };
 }
 
-function readComponent(plan: WorkloadPlan, component: ComponentPlan, owner: Owner, report: Report): ComponentPlan {
+function readComponent(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  owner: PodOwner,
+  report: ReportConflict,
+): ComponentPlan {
   const pod = owner.spec?.template?.spec ?? {};
   const container: Partial<k8s.Container> =
     (pod.containers ?? []).find((candidate) => candidate.name === component.name) ?? {};
-  checkCommands(component, owner, container, report);
-  const written = owner.kind === 'Job' ? (owner.spec?.parallelism ?? 1) : (owner.spec?.replicas ?? 1);
-  const replicas = component.suspended && written === 0 ? component.replicas : written;
+  reportCommandConflicts(component, owner, container, report);
+  const renderedReplicas = owner.kind === 'Job' ? (owner.spec?.parallelism ?? 1) : (owner.spec?.replicas ?? 1);
+  const replicas = component.suspended && renderedReplicas === 0 ? component.replicas : renderedReplicas;
   return {
     ...component,
     replicas,
@@ -108,7 +114,7 @@ function readComponent(plan: WorkloadPlan, component: ComponentPlan, owner: Owne
     resources: readResources(component.resources, container.resources, owner, report),
     gate: readProbe(component.gate, container.readinessProbe),
     alive: readProbe(component.alive, container.livenessProbe),
-    farewell: readFarewell(component.farewell, pod, container),
+    farewell: readPreStop(component.farewell, pod, container),
     placement: readPlacement(plan, component, replicas, owner),
     volumes: component.volumes?.map((volume) => readVolume(plan, volume, owner)),
     update: readUpdate(component.update, owner),
@@ -117,7 +123,7 @@ function readComponent(plan: WorkloadPlan, component: ComponentPlan, owner: Owne
 
 // ---- workload object
 
-function checkStatefulSet(owner: k8s.StatefulSet, component: ComponentPlan, report: Report): void {
+function reportStatefulSetConflicts(owner: k8s.StatefulSet, component: ComponentPlan, report: ReportConflict): void {
   const { podManagementPolicy = 'OrderedReady', updateStrategy = {}, replicas = 1 } = owner.spec ?? {};
   if (podManagementPolicy !== 'Parallel' && component.gate && replicas > 1) {
     report(
@@ -138,19 +144,23 @@ function checkStatefulSet(owner: k8s.StatefulSet, component: ComponentPlan, repo
       'servesDuringMaintenance',
     );
   }
-  const atOnce = updateStrategy.rollingUpdate?.maxUnavailable ?? 1;
-  if (atOnce !== 1) {
+  const maxUnavailable = updateStrategy.rollingUpdate?.maxUnavailable ?? 1;
+  if (maxUnavailable !== 1) {
     report(
       owner,
       'spec.updateStrategy.rollingUpdate.maxUnavailable',
-      atOnce,
+      maxUnavailable,
       '1, because only one member may restart at a time',
       'servesDuringMaintenance',
     );
   }
 }
 
-function checkHeadless(owner: k8s.StatefulSet, service: k8s.Service | undefined, report: Report): void {
+function reportHeadlessConflicts(
+  owner: k8s.StatefulSet,
+  service: k8s.Service | undefined,
+  report: ReportConflict,
+): void {
   if (!service) {
     report(owner, 'spec.serviceName', owner.spec?.serviceName, 'the headless Service of the component', 'survives');
     return;
@@ -176,21 +186,26 @@ function checkHeadless(owner: k8s.StatefulSet, service: k8s.Service | undefined,
 }
 
 /** Nodes of a training job find each other by DNS name. Without these fields they would wait forever. */
-function rankNames(service: k8s.Service | undefined): ConflictPlan[] {
+function rankDnsConflicts(service: k8s.Service | undefined): ConflictPlan[] {
   if (!service) return [];
   const expected: k8s.Service['spec'] = { clusterIP: 'None', publishNotReadyAddresses: true };
   return (['clusterIP', 'publishNotReadyAddresses'] as const)
     .filter((field) => service.spec?.[field] !== expected[field])
     .map((field) => ({
       setting: `Service ${service.metadata?.name}: spec.${field}`,
-      got: text(service.spec?.[field]),
+      got: formatFieldValue(service.spec?.[field]),
       expected: `${expected[field]}, because each node needs a DNS name when it starts`,
       guarantee: 'the guarantees',
     }));
 }
 
 /** Clients must reach members with data even if they are not ready. */
-function checkExposed(plan: WorkloadPlan, component: ComponentPlan, find: Find, report: Report): void {
+function reportExposureConflicts(
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  find: FindObject,
+  report: ReportConflict,
+): void {
   for (const endpoint of plan.endpoints.filter(
     ({ component: name, role }) => name === component.name && role === EndpointRole.EACH,
   )) {
@@ -210,29 +225,29 @@ function checkExposed(plan: WorkloadPlan, component: ComponentPlan, find: Find, 
   }
 }
 
-function checkSelector(owner: Owner, report: Report): void {
+function reportSelectorConflict(owner: PodOwner, report: ReportConflict): void {
   if (owner.kind === 'Job') return; // Kubernetes generates its selector
   const podLabels = owner.spec?.template?.metadata?.labels ?? {};
-  if (!selects(owner.spec?.selector, podLabels)) {
+  if (!selectsLabels(owner.spec?.selector, podLabels)) {
     report(
       owner,
       'spec.selector',
       owner.spec?.selector,
-      `a selector that matches its own pods, ${text(podLabels)}`,
+      `a selector that matches its own pods, ${formatFieldValue(podLabels)}`,
       'survives',
     );
   }
 }
 
-function readUpdate(planned: UpdatePlan, owner: Owner): UpdatePlan {
+function readUpdate(planned: UpdatePlan, owner: PodOwner): UpdatePlan {
   const minReadySeconds = owner.kind === 'Job' ? undefined : owner.spec?.minReadySeconds;
   return {
-    order: readOrder(owner),
+    order: readUpdateOrder(owner),
     settleSeconds: minReadySeconds ?? (planned.settleSeconds === undefined ? undefined : 0),
   };
 }
 
-function readOrder({ kind, spec }: Owner): UpdateOrder {
+function readUpdateOrder({ kind, spec }: PodOwner): UpdateOrder {
   if (kind === 'StatefulSet') {
     return spec?.updateStrategy?.type === 'OnDelete' ? UpdateOrder.REPLACE : UpdateOrder.SERIAL;
   }
@@ -251,42 +266,42 @@ function isZero(value: number | string): boolean {
 // ---- container
 
 /** Another command may be correct, but it can't be checked. The guarantees depend on the engine's command. */
-function checkCommands(
+function reportCommandConflicts(
   component: ComponentPlan,
-  owner: Owner,
+  owner: PodOwner,
   container: Partial<k8s.Container>,
-  report: Report,
+  report: ReportConflict,
 ): void {
-  const gate = component.gate?.command;
-  const gotGate = container.readinessProbe?.exec?.command?.map(fromLiteral);
-  if (gate && gotGate && sortedJson(gate) !== sortedJson(gotGate)) {
+  const plannedReadiness = component.gate?.command;
+  const actualReadiness = container.readinessProbe?.exec?.command?.map(unescapeDollars);
+  if (plannedReadiness && actualReadiness && sortedJson(plannedReadiness) !== sortedJson(actualReadiness)) {
     report(
       owner,
       'readinessProbe.exec.command',
-      gotGate,
-      `${text(gate)}, which passes when the pod is a full member again`,
+      actualReadiness,
+      `${formatFieldValue(plannedReadiness)}, which passes when the pod is a full member again`,
       'servesDuringMaintenance',
     );
   }
   const { http } = component.gate ?? {};
-  const gotHttp = container.readinessProbe?.httpGet;
-  if (http && gotHttp && !isAsked(http, gotHttp)) {
+  const actualHttp = container.readinessProbe?.httpGet;
+  if (http && actualHttp && !isSameHttpTarget(http, actualHttp)) {
     report(
       owner,
       'readinessProbe.httpGet',
-      gotHttp,
+      actualHttp,
       `${http.path} at port ${http.port}, which answers when the pod is a full member again`,
       'servesDuringMaintenance',
     );
   }
-  const farewell = component.farewell?.command;
-  const gotFarewell = container.lifecycle?.preStop?.exec?.command;
-  if (farewell && sortedJson(farewell) !== sortedJson(gotFarewell ?? null)) {
+  const plannedPreStop = component.farewell?.command;
+  const actualPreStop = container.lifecycle?.preStop?.exec?.command;
+  if (plannedPreStop && sortedJson(plannedPreStop) !== sortedJson(actualPreStop ?? null)) {
     report(
       owner,
       'lifecycle.preStop.exec.command',
-      gotFarewell,
-      `${text(farewell)}, which waits until the other members can serve without it`,
+      actualPreStop,
+      `${formatFieldValue(plannedPreStop)}, which waits until the other members can serve without it`,
       'servesDuringMaintenance',
     );
   }
@@ -295,8 +310,8 @@ function checkCommands(
 function readResources(
   planned: ResourcePlan,
   resources: k8s.ResourceRequirements | undefined,
-  owner: Owner,
-  report: Report,
+  owner: PodOwner,
+  report: ReportConflict,
 ): ResourcePlan {
   const requested = parseQuantity(resources?.requests?.memory);
   const limit = parseQuantity(resources?.limits?.memory);
@@ -304,7 +319,7 @@ function readResources(
     report(
       owner,
       'memory of the main container',
-      `request ${text(resources?.requests?.memory)}, limit ${text(resources?.limits?.memory)}`,
+      `request ${formatFieldValue(resources?.requests?.memory)}, limit ${formatFieldValue(resources?.limits?.memory)}`,
       'the same value for both, because a node that runs out of memory kills pods that use more than they requested',
       'survives',
     );
@@ -324,12 +339,12 @@ function readResources(
 
 /** A probe only equals the planned one if it has the same command or URL. */
 function readProbe(planned: CheckPlan | undefined, probe: k8s.Probe | undefined): CheckPlan | undefined {
-  const asked = probe?.httpGet && planned?.http && isAsked(planned.http, probe.httpGet);
-  if (!probe?.exec && !asked) return undefined;
+  const hasPlannedUrl = probe?.httpGet && planned?.http && isSameHttpTarget(planned.http, probe.httpGet);
+  if (!probe?.exec && !hasPlannedUrl) return undefined;
   const failures = probe.failureThreshold ?? 3;
   return {
-    command: (probe.exec?.command ?? []).map(fromLiteral),
-    ...(asked && { http: planned!.http }),
+    command: (probe.exec?.command ?? []).map(unescapeDollars),
+    ...(hasPlannedUrl && { http: planned!.http }),
     everySeconds: probe.periodSeconds ?? 10,
     timeoutSeconds: probe.timeoutSeconds ?? 1,
     failures: failures === 3 ? planned?.failures : failures,
@@ -337,18 +352,18 @@ function readProbe(planned: CheckPlan | undefined, probe: k8s.Probe | undefined)
   };
 }
 
-function isAsked(http: HttpCheckPlan, httpGet: k8s.HTTPGetAction): boolean {
+function isSameHttpTarget(http: HttpCheckPlan, httpGet: k8s.HTTPGetAction): boolean {
   return http.path === httpGet.path && http.port === httpGet.port;
 }
 
-function readFarewell(
+function readPreStop(
   planned: FarewellPlan | undefined,
   pod: Partial<k8s.PodSpec>,
   container: Partial<k8s.Container>,
 ): FarewellPlan | undefined {
   const command = container.lifecycle?.preStop?.exec?.command;
-  const graceSeconds = pod.terminationGracePeriodSeconds ?? GRACE_SECONDS;
-  if (!planned && !command && graceSeconds === GRACE_SECONDS) return undefined;
+  const graceSeconds = pod.terminationGracePeriodSeconds ?? DEFAULT_GRACE_SECONDS;
+  if (!planned && !command && graceSeconds === DEFAULT_GRACE_SECONDS) return undefined;
   return {
     command,
     waitSeconds: command ? (planned?.waitSeconds ?? 0) : 0,
@@ -358,7 +373,7 @@ function readFarewell(
   };
 }
 
-function readVolume(plan: WorkloadPlan, planned: VolumePlan, owner: Owner): VolumePlan {
+function readVolume(plan: WorkloadPlan, planned: VolumePlan, owner: PodOwner): VolumePlan {
   const statefulSet = owner.kind === 'StatefulSet' ? owner.spec : undefined;
   const claim = (statefulSet?.volumeClaimTemplates ?? []).find(
     (candidate) => candidate.metadata?.name === planned.name,
@@ -392,30 +407,31 @@ function readPlacement(
   plan: WorkloadPlan,
   component: ComponentPlan,
   replicas: number,
-  owner: Owner,
+  owner: PodOwner,
 ): PlacementPlan[] | undefined {
   const template = owner.spec?.template ?? {};
   const podLabels = template.metadata?.labels ?? {};
-  const own = (term: Pick<k8s.PodAffinityTerm, 'labelSelector'>) => selects(term?.labelSelector, podLabels);
-  const domain = (key: string) => [Domain.HOST, Domain.ZONE].find((over) => topologyKey(plan, over) === key);
+  const selectsOwnPods = (term: Pick<k8s.PodAffinityTerm, 'labelSelector'>) =>
+    selectsLabels(term?.labelSelector, podLabels);
+  const findDomain = (key: string) => [Domain.HOST, Domain.ZONE].find((over) => topologyKey(plan, over) === key);
   const found: PlacementPlan[] = [];
-  const note = (key: string, atMost: number, hard: boolean) => {
-    const over = domain(key);
+  const addPlacement = (key: string, atMost: number, hard: boolean) => {
+    const over = findDomain(key);
     if (over) found.push({ over, atMost, hard });
   };
 
-  const apart = template.spec?.affinity?.podAntiAffinity ?? {};
-  for (const term of apart.requiredDuringSchedulingIgnoredDuringExecution ?? []) {
-    if (own(term)) note(term.topologyKey, 1, true);
+  const antiAffinity = template.spec?.affinity?.podAntiAffinity ?? {};
+  for (const term of antiAffinity.requiredDuringSchedulingIgnoredDuringExecution ?? []) {
+    if (selectsOwnPods(term)) addPlacement(term.topologyKey, 1, true);
   }
-  for (const { podAffinityTerm: term } of apart.preferredDuringSchedulingIgnoredDuringExecution ?? []) {
-    if (own(term)) note(term.topologyKey, 1, false);
+  for (const { podAffinityTerm: term } of antiAffinity.preferredDuringSchedulingIgnoredDuringExecution ?? []) {
+    if (selectsOwnPods(term)) addPlacement(term.topologyKey, 1, false);
   }
   for (const constraint of template.spec?.topologySpreadConstraints ?? []) {
-    const over = domain(constraint.topologyKey) ?? NO_PLACE.over;
+    const over = findDomain(constraint.topologyKey) ?? FALLBACK_PLACEMENT.over;
     const hard = constraint.whenUnsatisfiable !== 'ScheduleAnyway';
     // if minDomains is not larger than the number of domains, the skew is relative to the emptiest one and there is no fixed limit
-    const caps = (constraint.minDomains ?? 1) >= unreachableDomains(plan, over, replicas);
+    const isFixedLimit = (constraint.minDomains ?? 1) >= unreachableMinDomains(plan, over, replicas);
     const zones = plan.site.zones.length;
     const even =
       over === Domain.ZONE &&
@@ -423,33 +439,37 @@ function readPlacement(
       constraint.maxSkew === 1 &&
       constraint.minDomains === zones &&
       component.placement?.some((one) => one.even);
-    if (own(constraint)) {
-      note(constraint.topologyKey, even ? Math.ceil(replicas / zones) : constraint.maxSkew, even || (hard && caps));
+    if (selectsOwnPods(constraint)) {
+      addPlacement(
+        constraint.topologyKey,
+        even ? Math.ceil(replicas / zones) : constraint.maxSkew,
+        even || (hard && isFixedLimit),
+      );
     }
   }
   const planned = component.placement;
-  const words = (placements: PlacementPlan[]) =>
+  const comparisonKey = (placements: PlacementPlan[]) =>
     placements
       .map(({ over, atMost, hard }) => `${over} ${atMost} ${hard}`)
       .sort()
       .join();
-  return words(found) === words(planned ?? []) ? planned : found;
+  return comparisonKey(found) === comparisonKey(planned ?? []) ? planned : found;
 }
 
-/** Returns the components whose pods still need the node of the others. Those without an object, which another pod creates, can't be patched. */
-function readOnOneNode(plan: WorkloadPlan, find: Find): string[] | undefined {
+/** Returns the components whose pod affinity still keeps them on one node. A component whose pods another pod creates has no object to patch, so it is kept. */
+function readOnOneNode(plan: WorkloadPlan, find: FindObject): string[] | undefined {
   const templateOf = (name: string) => {
     const component = plan.components.find((each) => each.name === name)!;
-    return find(KINDS[component.life], ownerName(plan, component))?.spec?.template;
+    return find(OWNER_KINDS[component.life], podOwnerName(plan, component))?.spec?.template;
   };
   const templates = (plan.onOneNode ?? []).flatMap((name) => templateOf(name) ?? []);
-  const joinsAll = ({ topologyKey: key, labelSelector }: k8s.PodAffinityTerm) =>
+  const colocatesAll = ({ topologyKey: key, labelSelector }: k8s.PodAffinityTerm) =>
     key === topologyKey(plan, Domain.HOST) &&
-    templates.every(({ metadata }) => selects(labelSelector, metadata?.labels ?? {}));
+    templates.every(({ metadata }) => selectsLabels(labelSelector, metadata?.labels ?? {}));
   return plan.onOneNode?.filter((name) => {
     const template = templateOf(name);
     const terms = template?.spec?.affinity?.podAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
-    return template === undefined || terms.some(joinsAll);
+    return template === undefined || terms.some(colocatesAll);
   });
 }
 
@@ -459,13 +479,13 @@ function readBudgets(
   plan: WorkloadPlan,
   components: ComponentPlan[],
   objects: Manifest[],
-  find: Find,
-  report: Report,
+  find: FindObject,
+  report: ReportConflict,
 ): BudgetPlan[] {
   const podLabels = (component: ComponentPlan) =>
-    find(KINDS[component.life], ownerName(plan, component))?.spec?.template?.metadata?.labels ?? {};
-  return ofKind('PodDisruptionBudget', objects).flatMap((budget): BudgetPlan[] => {
-    const selected = components.filter((component) => selects(budget.spec?.selector, podLabels(component)));
+    find(OWNER_KINDS[component.life], podOwnerName(plan, component))?.spec?.template?.metadata?.labels ?? {};
+  return filterByKind('PodDisruptionBudget', objects).flatMap((budget): BudgetPlan[] => {
+    const selected = components.filter((component) => selectsLabels(budget.spec?.selector, podLabels(component)));
     if (selected.length === 0) {
       report(
         budget,
@@ -481,12 +501,18 @@ function readBudgets(
       ({ components: theirs }) => [...theirs].sort().join() === [...names].sort().join(),
     );
     const pods = selected.reduce((sum, component) => sum + component.replicas, 0);
-    return [{ ...planned, components: planned?.components ?? names, maxUnavailable: allowed(budget.spec ?? {}, pods) }];
+    return [
+      {
+        ...planned,
+        components: planned?.components ?? names,
+        maxUnavailable: allowedEvictions(budget.spec ?? {}, pods),
+      },
+    ];
   });
 }
 
 /** Returns the number of evictions that a budget allows while all pods are healthy. Kubernetes rounds percentages up. */
-function allowed({ maxUnavailable, minAvailable }: k8s.PodDisruptionBudgetSpec, pods: number): number {
+function allowedEvictions({ maxUnavailable, minAvailable }: k8s.PodDisruptionBudgetSpec, pods: number): number {
   const count = (value: number | string) =>
     typeof value === 'string' && value.endsWith('%')
       ? Math.ceil((Number(value.slice(0, -1)) * pods) / 100)
@@ -498,7 +524,7 @@ function allowed({ maxUnavailable, minAvailable }: k8s.PodDisruptionBudgetSpec, 
 // ---- selectors
 
 /** Whether a label selector matches these labels. A missing selector matches nothing, and an empty one matches everything. */
-export function selects(selector: Fields | undefined, podLabels: Record<string, string>): boolean {
+export function selectsLabels(selector: Fields | undefined, podLabels: Record<string, string>): boolean {
   if (!selector) return false;
   const matches = Object.entries(selector.matchLabels ?? {}).every(([key, value]) => podLabels[key] === value);
   return (
@@ -520,7 +546,7 @@ export function selects(selector: Fields | undefined, podLabels: Record<string, 
   );
 }
 
-function text(value: unknown): string {
+function formatFieldValue(value: unknown): string {
   if (value === undefined) return 'nothing';
   return typeof value === 'string' ? value : sortedJson(value);
 }

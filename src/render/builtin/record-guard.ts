@@ -1,12 +1,12 @@
 import {
-  declaredReplicas,
-  firstOrdinal,
-  listedAsDraining,
-  quoted,
-  variablesOf,
+  celReplicas,
+  celFirstOrdinal,
+  celDrainingOrdinals,
+  celString,
+  celVariables,
   PolicyOrBinding,
 } from './admission-policy';
-import { updatePolicy } from './update-policy';
+import { statefulSetUpdatePolicy } from './update-policy';
 import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, MemberRecordPlan, WorkloadPlan } from '../../core/plan';
 
@@ -19,10 +19,10 @@ import { ComponentPlan, MemberRecordPlan, WorkloadPlan } from '../../core/plan';
 const VARIABLES: Record<string, string> = {
   owners:
     "(has(params.data) ? params.data.filter(k, k.matches('-[0-9]+$')) : []).map(k, int(k.substring(k.lastIndexOf('-') + 1)))",
-  endBefore: `${firstOrdinal('oldObject')} + ${declaredReplicas('oldObject')}`,
-  end: `${firstOrdinal('object')} + ${declaredReplicas('object')}`,
-  drainingBefore: listedAsDraining('oldObject'),
-  draining: listedAsDraining('object'),
+  endBefore: `${celFirstOrdinal('oldObject')} + ${celReplicas('oldObject')}`,
+  end: `${celFirstOrdinal('object')} + ${celReplicas('object')}`,
+  drainingBefore: celDrainingOrdinals('oldObject'),
+  draining: celDrainingOrdinals('object'),
   removed: 'variables.owners.filter(o, o >= variables.end && o < variables.endBefore)',
   declared: 'variables.owners.filter(o, o in variables.draining && !(o in variables.drainingBefore))',
 };
@@ -32,7 +32,7 @@ function validations({ configMapName, steps }: MemberRecordPlan): k8s.Validation
     expression: `size(variables.${members}) == 0`,
     messageExpression:
       `'the ConfigMap ${configMapName} lists these members as owners of data: ' + variables.${members}.map(o, string(o)).join(', ')` +
-      ` + ${quoted(`. To remove members, ${steps}`)}`,
+      ` + ${celString(`. To remove members, ${steps}`)}`,
   }));
 }
 
@@ -41,13 +41,13 @@ export function recordGuard(plan: WorkloadPlan, component: ComponentPlan): Polic
   const { memberRecord } = component;
   if (!memberRecord) return [];
   // the guard of scale-ins refuses all removals through /scale
-  return updatePolicy(plan, {
+  return statefulSetUpdatePolicy(plan, {
     name: [plan.namespaceName, plan.name, component.name, 'record'].join('.'),
     components: [component],
     checks: {
       paramKind: { apiVersion: 'v1', kind: 'ConfigMap' },
       validations: validations(memberRecord),
-      variables: variablesOf(VARIABLES),
+      variables: celVariables(VARIABLES),
     },
     // `Deny` would refuse all updates before the first member has started, also the one that lets it start
     paramRef: { name: memberRecord.configMapName, namespace: plan.namespaceName, parameterNotFoundAction: 'Allow' },

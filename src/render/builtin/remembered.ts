@@ -28,17 +28,24 @@ export const STATE_VERSION_ANNOTATION = 'cdk8s-data/state-version';
 /** The beginning of the annotations with values that the volumes were created with. The value's name follows. */
 export const FIXED_ANNOTATION_PREFIX = 'cdk8s-data/fixed.';
 
-/** The groups of a component as JSON, if its engine is the user's. The commands know the library's own systems without it. */
+/** The groups of a component as JSON, if its engine is the user's. For the library's own systems the commands have built-in models. */
 export const GROUPS_ANNOTATION = 'cdk8s-data/groups';
 
-export function remembered(path: string, plan: WorkloadPlan, component: ComponentPlan): Record<string, string> {
+/** Returns the annotations of a StatefulSet that `check` compares between two versions. @throws if a draining ordinal does not exist */
+export function memberStateAnnotations(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+): Record<string, string> {
   const draining = [...new Set(component.draining ?? [])].sort((a, b) => a - b);
-  const wrong = draining.find((ordinal) => !Number.isInteger(ordinal) || ordinal < 0 || ordinal >= component.replicas);
-  if (wrong !== undefined) {
+  const invalidOrdinal = draining.find(
+    (ordinal) => !Number.isInteger(ordinal) || ordinal < 0 || ordinal >= component.replicas,
+  );
+  if (invalidOrdinal !== undefined) {
     refuse({
       path,
       what: `draining of ${component.name}`,
-      got: String(wrong),
+      got: String(invalidOrdinal),
       expected: `ordinals of its members, 0 to ${component.replicas - 1}`,
       change: 'use existing ordinals: a member is drained first, and removed in a later change',
     });
@@ -50,11 +57,11 @@ export function remembered(path: string, plan: WorkloadPlan, component: Componen
     ...(component.fullCopies && { [FULL_COPIES_ANNOTATION]: 'true' }),
     ...(component.restoresState && { [RESTORES_STATE_ANNOTATION]: 'true' }),
     ...(component.suspended && { [SUSPENDED_ANNOTATION]: String(component.replicas) }),
-    ...fixedValues(path, component),
+    ...fixedOnDiskAnnotations(path, component),
   });
 }
 
-function fixedValues(path: string, { name: part, fixedOnDisk = {} }: ComponentPlan): Record<string, string> {
+function fixedOnDiskAnnotations(path: string, { name: part, fixedOnDisk = {} }: ComponentPlan): Record<string, string> {
   return Object.fromEntries(
     Object.entries(fixedOnDisk).map(([name, value]) => {
       // the name of an annotation has at most 63 characters after the slash

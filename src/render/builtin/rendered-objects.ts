@@ -3,22 +3,19 @@ import { Construct, IConstruct } from 'constructs';
 import { sortedJson } from './content-hash';
 import { Manifest } from './manifest';
 import { refuse } from '../../core/guarantees/message';
-import { once } from '../../core/manifests/once';
+import { memoize } from '../../core/manifests/once';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 
-/** Objects that outlive a run and are shared by all runs of the same work: ServiceAccounts and claims. */
-const LASTING = ['ServiceAccount', 'PersistentVolumeClaim'];
+/** The kinds of objects that outlive a run and are shared by all runs of the same job. */
+const CROSS_RUN_KINDS = ['ServiceAccount', 'PersistentVolumeClaim'];
 
 /** The shared objects of each app, by their manifest. */
-const made = once<Map<string, PlannedObject>, IConstruct>(() => new Map());
+const crossRunObjects = memoize<Map<string, PlannedObject>, IConstruct>(() => new Map());
 
-/**
- * Returns an identical object that another run of the same work in this app has created, so that it is rendered once, or else a new one.
- * The labels contain the name of the work, so objects of other works are different.
- */
-function lastingObject(scope: IConstruct, manifest: Manifest, create: () => PlannedObject): PlannedObject {
-  if (!LASTING.includes(manifest.kind)) return create();
-  const objects = made(scope.node.root);
+/** Returns an identical object that another run of the same job in this app has created, so that it is rendered once, or else a new one. The labels contain the job's name, so objects of other jobs are different. */
+function reuseOrCreateObject(scope: IConstruct, manifest: Manifest, create: () => PlannedObject): PlannedObject {
+  if (!CROSS_RUN_KINDS.includes(manifest.kind)) return create();
+  const objects = crossRunObjects(scope.node.root);
   const text = sortedJson(manifest);
   if (!objects.has(text)) objects.set(text, create());
   return objects.get(text)!;
@@ -67,13 +64,10 @@ export class RenderedObjects {
     );
   }
 
-  /**
-   * Finds an object by the name of an object that it replaced, because users' programs patch the old name.
-   * `paths`: maps changed paths of the old object to the current ones.
-   */
-  public alias(name: string, object: PlannedObject, paths: Record<string, string> = {}): void {
+  /** Registers a former name of an object, because users' programs patch it by that name. `paths`: maps changed paths of the old object to the current ones. */
+  public addAlias(name: string, object: PlannedObject, paths: Record<string, string> = {}): void {
     const addJsonPatch = (...patches: JsonPatch[]) =>
-      object.addJsonPatch(...patches.map((patch) => moved(patch, paths)));
+      object.addJsonPatch(...patches.map((patch) => withMappedPaths(patch, paths)));
     // made on demand, because all access to an object gets slower when it becomes a prototype
     let alias: PlannedObject | undefined;
     this.aliases.set(
@@ -85,7 +79,7 @@ export class RenderedObjects {
   /** Replaces the content of objects with the manifests at the same positions, which were rendered from a plan with other pods. */
   public replace(objects: PlannedObject[], manifests: Manifest[]): void {
     manifests.forEach((manifest, position) => {
-      if (manifest.spec === undefined || LASTING.includes(manifest.kind)) return;
+      if (manifest.spec === undefined || CROSS_RUN_KINDS.includes(manifest.kind)) return;
       objects[position].replace(manifest);
       this.aliases.set(`${manifest.kind} ${manifest.metadata!.name}`, () => objects[position]);
     });
@@ -114,24 +108,28 @@ export class RenderedObjects {
 
   public add(manifest: Manifest, lateName?: () => string): PlannedObject {
     const { kind, metadata: { name, namespace } = {} } = manifest;
-    const elsewhere = namespace === undefined || namespace === this.namespaceName ? '' : ` in ${namespace}`;
-    const key = `${kind} ${name}${elsewhere}`;
+    const namespaceSuffix = namespace === undefined || namespace === this.namespaceName ? '' : ` in ${namespace}`;
+    const key = `${kind} ${name}${namespaceSuffix}`;
     const existing = this.rendered.get(key);
     // A scheduled task and a one-shot task of the same name share their ServiceAccount, and so the access that a cloud has granted to its name.
-    if (existing && kind === 'ServiceAccount' && existing === made(this.scope.node.root).get(sortedJson(manifest))) {
+    if (
+      existing &&
+      kind === 'ServiceAccount' &&
+      existing === crossRunObjects(this.scope.node.root).get(sortedJson(manifest))
+    ) {
       return existing;
     }
     if (existing) {
       refuse({
         path: this.scope.node.path,
         what: `name of a ${kind}`,
-        got: `"${name}"${elsewhere} twice`,
+        got: `"${name}"${namespaceSuffix} twice`,
         expected:
           'unique names: the names of components, tasks and endpoint suffixes are all appended to the name of the workload',
         change: 'rename one of them',
       });
     }
-    const object = lastingObject(
+    const object = reuseOrCreateObject(
       this.scope,
       manifest,
       () => new PlannedObject(this.scope, key.replace(/ /g, '-'), manifest, lateName),
@@ -142,17 +140,17 @@ export class RenderedObjects {
 }
 
 /** Returns the same patch with another path. */
-function moved(patch: JsonPatch, paths: Record<string, string>): JsonPatch {
+function withMappedPaths(patch: JsonPatch, paths: Record<string, string>): JsonPatch {
   const { op, path, value, from } = patch._toJson();
-  const to = (old: string) => paths[old] ?? old;
+  const mapPath = (old: string) => paths[old] ?? old;
   switch (op) {
     case 'copy':
-      return JsonPatch.copy(to(from), to(path));
+      return JsonPatch.copy(mapPath(from), mapPath(path));
     case 'move':
-      return JsonPatch.move(to(from), to(path));
+      return JsonPatch.move(mapPath(from), mapPath(path));
     case 'remove':
-      return JsonPatch.remove(to(path));
+      return JsonPatch.remove(mapPath(path));
     default:
-      return JsonPatch[op as 'add' | 'replace' | 'test'](to(path), value);
+      return JsonPatch[op as 'add' | 'replace' | 'test'](mapPath(path), value);
   }
 }

@@ -1,10 +1,17 @@
-import { metadata } from './manifest';
-import { clusterRoleName, foundingMarker, labels, partName, serviceAccountName, zoneReaderName } from './names';
-import { emptyReports } from './prepare-container';
+import { objectMetadata } from './manifest';
+import {
+  clusterRoleName,
+  bootstrapMarkerName,
+  componentLabels,
+  partName,
+  serviceAccountName,
+  zoneReaderName,
+} from './names';
+import { emptyVolumeReportNames } from './prepare-container';
 import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../core/plan';
 
-export const RBAC = 'rbac.authorization.k8s.io';
+export const RBAC_API_GROUP = 'rbac.authorization.k8s.io';
 
 type RbacObject = k8s.Role | k8s.RoleBinding | k8s.ClusterRole | k8s.ClusterRoleBinding;
 
@@ -19,19 +26,19 @@ export function policyRule(permission: PermissionPlan): k8s.PolicyRule {
 }
 
 /** Renders a Role and its RoleBinding. `rules` may be a Lazy. */
-export function role(plan: WorkloadPlan, part: string, name: string, rules: k8s.PolicyRule[]): RbacObject[] {
+export function roleAndBinding(plan: WorkloadPlan, part: string, name: string, rules: k8s.PolicyRule[]): RbacObject[] {
   return [
     {
-      apiVersion: `${RBAC}/v1`,
+      apiVersion: `${RBAC_API_GROUP}/v1`,
       kind: 'Role',
-      metadata: metadata(plan, name, part),
+      metadata: objectMetadata(plan, name, part),
       rules,
     },
     {
-      apiVersion: `${RBAC}/v1`,
+      apiVersion: `${RBAC_API_GROUP}/v1`,
       kind: 'RoleBinding',
-      metadata: metadata(plan, name, part),
-      roleRef: { apiGroup: RBAC, kind: 'Role', name },
+      metadata: objectMetadata(plan, name, part),
+      roleRef: { apiGroup: RBAC_API_GROUP, kind: 'Role', name },
       subjects: [{ kind: 'ServiceAccount', name: serviceAccountName(plan, part), namespace: plan.namespaceName }],
     },
   ];
@@ -40,51 +47,55 @@ export function role(plan: WorkloadPlan, part: string, name: string, rules: k8s.
 /** Renders a component's permissions: in its own namespace, in others, and cluster-wide. */
 export function componentRoles(plan: WorkloadPlan, component: ComponentPlan): RbacObject[] {
   const permissions = component.permissions ?? [];
-  const wide = permissions.filter(({ clusterWide }) => clusterWide);
-  const narrow = permissions.filter(({ clusterWide }) => !clusterWide);
-  const own = plan.namespaceName;
-  const namespaces = [...new Set(narrow.flatMap((permission) => permission.namespaces ?? [own]))];
-  const inside = (namespace: string) =>
-    narrow.filter((permission) => (permission.namespaces ?? [own]).includes(namespace)).map(policyRule);
+  const clusterScoped = permissions.filter(({ clusterWide }) => clusterWide);
+  const namespaced = permissions.filter(({ clusterWide }) => !clusterWide);
+  const ownNamespace = plan.namespaceName;
+  const namespaces = [...new Set(namespaced.flatMap((permission) => permission.namespaces ?? [ownNamespace]))];
+  const rulesIn = (namespace: string) =>
+    namespaced.filter((permission) => (permission.namespaces ?? [ownNamespace]).includes(namespace)).map(policyRule);
   return [
-    ...(namespaces.includes(own) ? role(plan, component.name, partName(plan, component.name), inside(own)) : []),
+    ...(namespaces.includes(ownNamespace)
+      ? roleAndBinding(plan, component.name, partName(plan, component.name), rulesIn(ownNamespace))
+      : []),
     ...namespaces
-      .filter((namespace) => namespace !== own)
+      .filter((namespace) => namespace !== ownNamespace)
       .sort()
-      .flatMap((namespace) => roleElsewhere(plan, component, namespace, inside(namespace))),
-    ...(wide.length > 0 ? clusterRole(plan, component, clusterRoleName(plan, component), wide.map(policyRule)) : []),
+      .flatMap((namespace) => roleInOtherNamespace(plan, component, namespace, rulesIn(namespace))),
+    ...(clusterScoped.length > 0
+      ? clusterRoleAndBinding(plan, component, clusterRoleName(plan, component), clusterScoped.map(policyRule))
+      : []),
   ];
 }
 
 /** Renders a Role in another namespace. */
-function roleElsewhere(
+function roleInOtherNamespace(
   plan: WorkloadPlan,
   component: ComponentPlan,
   namespace: string,
   rules: k8s.PolicyRule[],
 ): RbacObject[] {
-  return role(plan, component.name, clusterRoleName(plan, component), rules).map((manifest) => ({
+  return roleAndBinding(plan, component.name, clusterRoleName(plan, component), rules).map((manifest) => ({
     ...manifest,
     metadata: { ...manifest.metadata, namespace },
   }));
 }
 
 /** The permissions to create and read the ConfigMaps that decide the bootstrap. `create` can't be restricted to a name. */
-export function foundingRole(plan: WorkloadPlan, component: ComponentPlan): RbacObject[] {
-  return role(plan, component.name, `${partName(plan, component.name)}-founding`, [
+export function bootstrapRole(plan: WorkloadPlan, component: ComponentPlan): RbacObject[] {
+  return roleAndBinding(plan, component.name, `${partName(plan, component.name)}-founding`, [
     policyRule({ apiGroup: '', resource: 'configmaps', verbs: ['create'] }),
     policyRule({
       apiGroup: '',
       resource: 'configmaps',
       verbs: ['get'],
-      resourceNames: [foundingMarker(plan, component), ...emptyReports(plan, component)],
+      resourceNames: [bootstrapMarkerName(plan, component), ...emptyVolumeReportNames(plan, component)],
     }),
   ]);
 }
 
 /** The permission to read the zone of a node, for all components that need it. Nodes are cluster-scoped, so this is a ClusterRole. */
-export function zoneReader(plan: WorkloadPlan, [first, ...others]: ComponentPlan[]): RbacObject[] {
-  return clusterRole(
+export function zoneReaderRole(plan: WorkloadPlan, [first, ...others]: ComponentPlan[]): RbacObject[] {
+  return clusterRoleAndBinding(
     plan,
     first,
     zoneReaderName(plan, first),
@@ -94,26 +105,26 @@ export function zoneReader(plan: WorkloadPlan, [first, ...others]: ComponentPlan
 }
 
 /** Renders a ClusterRole and its ClusterRoleBinding. */
-function clusterRole(
+function clusterRoleAndBinding(
   plan: WorkloadPlan,
   component: ComponentPlan,
   name: string,
   rules: k8s.PolicyRule[],
   others: ComponentPlan[] = [],
 ): RbacObject[] {
-  const clusterWide: k8s.ObjectMeta = { name, labels: labels(plan, component.name) };
+  const roleMetadata: k8s.ObjectMeta = { name, labels: componentLabels(plan, component.name) };
   return [
     {
-      apiVersion: `${RBAC}/v1`,
+      apiVersion: `${RBAC_API_GROUP}/v1`,
       kind: 'ClusterRole',
-      metadata: clusterWide,
+      metadata: roleMetadata,
       rules,
     },
     {
-      apiVersion: `${RBAC}/v1`,
+      apiVersion: `${RBAC_API_GROUP}/v1`,
       kind: 'ClusterRoleBinding',
-      metadata: clusterWide,
-      roleRef: { apiGroup: RBAC, kind: 'ClusterRole', name },
+      metadata: roleMetadata,
+      roleRef: { apiGroup: RBAC_API_GROUP, kind: 'ClusterRole', name },
       subjects: [component, ...others].map((one) => ({
         kind: 'ServiceAccount',
         name: serviceAccountName(plan, one.name),

@@ -1,13 +1,13 @@
 import {
   ADMISSION_API,
   checkPolicyVersion,
-  declaredReplicas,
-  firstOrdinal,
-  inNamespaceOf,
-  variablesOf,
+  celReplicas,
+  celFirstOrdinal,
+  workloadNamespaceSelector,
+  celVariables,
   PolicyOrBinding,
 } from './admission-policy';
-import { partName, rolloutGuardName, selector, workloadLabels } from './names';
+import { partName, rolloutGuardName, selectorLabels, workloadLabels } from './names';
 import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 
@@ -20,16 +20,16 @@ import { ComponentPlan, WorkloadPlan } from '../../core/plan';
  */
 
 /** The controller's user name with and without `--use-service-account-credentials` of kube-controller-manager. */
-const CONTROLLERS = ['system:serviceaccount:kube-system:statefulset-controller', 'system:kube-controller-manager'];
+const CONTROLLER_USERS = ['system:serviceaccount:kube-system:statefulset-controller', 'system:kube-controller-manager'];
 
 const VARIABLES: Record<string, string> = {
   podReady:
     "has(oldObject.status.conditions) && oldObject.status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')",
   // a scale-in deletes pods from this ordinal on
-  end: `${firstOrdinal('params')} + ${declaredReplicas('params')}`,
+  end: `${celFirstOrdinal('params')} + ${celReplicas('params')}`,
   ordinal: "int(oldObject.metadata.name.substring(oldObject.metadata.name.lastIndexOf('-') + 1))",
   // pods that the scale-in still removes are counted in both numbers
-  pods: `params.status.replicas > ${declaredReplicas('params')} ? params.status.replicas : ${declaredReplicas('params')}`,
+  pods: `params.status.replicas > ${celReplicas('params')} ? params.status.replicas : ${celReplicas('params')}`,
   ready: 'has(params.status.readyReplicas) ? params.status.readyReplicas : 0',
 };
 
@@ -49,7 +49,7 @@ export function rolloutGuard(path: string, plan: WorkloadPlan): PolicyOrBinding[
   checkPolicyVersion(path, plan, guarded, {
     what: 'rollouts',
     prop: 'guards.rollout',
-    instead: 'apply changes only while all pods are Ready',
+    alternative: 'apply changes only while all pods are Ready',
   });
   const name = rolloutGuardName(plan);
   return [
@@ -63,19 +63,19 @@ export function rolloutGuard(path: string, plan: WorkloadPlan): PolicyOrBinding[
         matchConditions: [
           {
             name: 'statefulset-controller',
-            expression: CONTROLLERS.map((user) => `request.userInfo.username == '${user}'`).join(' || '),
+            expression: CONTROLLER_USERS.map((user) => `request.userInfo.username == '${user}'`).join(' || '),
           },
         ],
         matchConstraints: {
           matchPolicy: 'Equivalent',
-          namespaceSelector: inNamespaceOf(plan),
+          namespaceSelector: workloadNamespaceSelector(plan),
           resourceRules: [
             { apiGroups: [''], apiVersions: ['v1'], operations: ['DELETE'], resources: ['pods'], scope: 'Namespaced' },
           ],
         },
         paramKind: { apiVersion: 'apps/v1', kind: 'StatefulSet' },
         validations: VALIDATIONS,
-        variables: variablesOf(VARIABLES),
+        variables: celVariables(VARIABLES),
       },
     },
     ...guarded.map((component) => binding(plan, component, name)),
@@ -94,7 +94,7 @@ function binding(
     spec: {
       matchResources: {
         matchPolicy: 'Equivalent',
-        objectSelector: { matchLabels: selector(plan, component.name) },
+        objectSelector: { matchLabels: selectorLabels(plan, component.name) },
       },
       // a deleted StatefulSet no longer replaces its pods
       paramRef: {

@@ -6,18 +6,18 @@ import { sweepVariables } from './sweep';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 
 /** The exit code of wait-for-pods.sh if a pod has no address in time. Shells use it for a command that can't be run. */
-const NOT_STARTED = 126;
+const EXIT_NOT_STARTED = 126;
 
 /** The exit code of run.sh if a pod was stopped after it had filled /tmp. It is the number of the error EDQUOT. */
-const DISK_FULL = 122;
+const EXIT_DISK_FULL = 122;
 
 /** The exit code of `timeout`, which stops a trial at its deadline. */
-const TIMED_OUT = 124;
+const EXIT_TIMED_OUT = 124;
 
 const KIB = 1024;
 
 /** Whether run.sh starts the command: to correct the exit code, to wait for other pods, or to set variables. */
-function isSupervised(component: ComponentPlan): boolean {
+function needsRunScript(component: ComponentPlan): boolean {
   const { command, finish, copiedVariables, sweep } = component;
   return (
     command !== undefined &&
@@ -30,7 +30,7 @@ export function waitsForPods({ ranks, replicas }: ComponentPlan): boolean {
   return ranks?.startSeconds !== undefined && replicas > 1;
 }
 
-function checksTemporary({ finish, temporaryBytes }: ComponentPlan): boolean {
+function detectsFullTmp({ finish, temporaryBytes }: ComponentPlan): boolean {
   return finish?.zeroWhenStopped === true && temporaryBytes !== undefined;
 }
 
@@ -38,15 +38,15 @@ function checksTemporary({ finish, temporaryBytes }: ComponentPlan): boolean {
 export function failingExitCodes(component: ComponentPlan): { fatal: number[]; counted: number[] } {
   const fatal = [
     ...(component.finish?.fatalExitCodes ?? []),
-    ...(component.ranks?.startSeconds === undefined ? [] : [NOT_STARTED]),
-    ...(component.sweep?.trialSeconds === undefined ? [] : [TIMED_OUT]),
+    ...(component.ranks?.startSeconds === undefined ? [] : [EXIT_NOT_STARTED]),
+    ...(component.sweep?.trialSeconds === undefined ? [] : [EXIT_TIMED_OUT]),
   ];
-  return { fatal, counted: checksTemporary(component) && !fatal.includes(DISK_FULL) ? [DISK_FULL] : [] };
+  return { fatal, counted: detectsFullTmp(component) && !fatal.includes(EXIT_DISK_FULL) ? [EXIT_DISK_FULL] : [] };
 }
 
 /** Returns the command, started by run.sh if needed. */
-export function supervisedCommand(component: ComponentPlan): string[] | undefined {
-  if (!isSupervised(component)) return component.command;
+export function commandWithRunScript(component: ComponentPlan): string[] | undefined {
+  if (!needsRunScript(component)) return component.command;
   const scripts = [
     ...(component.copiedVariables ? ['copy-variables.sh'] : []),
     ...(component.sweep ? ['trial.sh'] : []),
@@ -59,7 +59,7 @@ export function supervisedCommand(component: ComponentPlan): string[] | undefine
 
 /** Returns the environment variables of these scripts. */
 export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan): Record<string, string> {
-  if (!isSupervised(component)) return {};
+  if (!needsRunScript(component)) return {};
   const { copiedVariables, temporaryBytes } = component;
   const service = partName(plan, component.name);
   return {
@@ -71,8 +71,9 @@ export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan)
     }),
     ...(component.sweep && sweepVariables(component.sweep, component.farewell?.graceSeconds)),
     ...stallVariables(component),
-    ...(checksTemporary(component) && { RUN_TEMPORARY_KIB: String(Math.floor(temporaryBytes! / KIB)) }),
-    ...(waitsForPods(component) && startVariables(component, `${jobName(plan, component)}-0.${service}`, service)),
+    ...(detectsFullTmp(component) && { RUN_TEMPORARY_KIB: String(Math.floor(temporaryBytes! / KIB)) }),
+    ...(waitsForPods(component) &&
+      waitForPodsVariables(component, `${jobName(plan, component)}-0.${service}`, service)),
   };
 }
 
@@ -80,7 +81,7 @@ export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan)
  * Returns the variables of wait-for-pods.sh. If there are several roles, only the first pod needs all others, because they serve it.
  * @param hasFirst whether the pod with index 0 of this template is the first pod of the job
  */
-export function startVariables(
+export function waitForPodsVariables(
   component: ComponentPlan,
   firstHost: string,
   service: string,

@@ -1,16 +1,16 @@
 import {
   checkPolicyVersion,
-  declaredReplicas,
-  firstOrdinal,
-  listedAsDraining,
-  quoted,
-  variablesOf,
+  celReplicas,
+  celFirstOrdinal,
+  celDrainingOrdinals,
+  celString,
+  celVariables,
   PolicyOrBinding,
 } from './admission-policy';
 import { scaleInGuardName } from './names';
 import { recordGuard } from './record-guard';
 import { DRAINING_ANNOTATION } from './remembered';
-import { updatePolicy } from './update-policy';
+import { statefulSetUpdatePolicy } from './update-policy';
 import type * as k8s from '../../core/manifests/k8s';
 import { WorkloadPlan } from '../../core/plan';
 
@@ -23,21 +23,21 @@ import { WorkloadPlan } from '../../core/plan';
 /** CEL variables. Each can use those before it. A Scale object with 0 replicas has no `replicas`, and a request for the StatefulSet itself has no `subResource`. */
 const VARIABLES: Record<string, string> = {
   throughScale: "has(request.subResource) && request.subResource == 'scale'",
-  firstBefore: firstOrdinal('oldObject'),
-  first: firstOrdinal('object'),
-  endBefore: `variables.firstBefore + ${declaredReplicas('oldObject')}`,
-  end: `variables.first + ${declaredReplicas('object')}`,
-  draining: listedAsDraining('oldObject'),
+  firstBefore: celFirstOrdinal('oldObject'),
+  first: celFirstOrdinal('object'),
+  endBefore: `variables.firstBefore + ${celReplicas('oldObject')}`,
+  end: `variables.first + ${celReplicas('object')}`,
+  draining: celDrainingOrdinals('oldObject'),
   // the ordinals that are removed, from the first to the last
   drained:
     'variables.end in variables.draining' +
     ' && variables.draining.all(o, o < variables.end || o + 1 >= variables.endBefore || (o + 1) in variables.draining)',
 };
 
-const STEPS =
+const DEFAULT_SCALE_IN_STEPS =
   'declare them as draining, apply, wait until nothing is left on them, and lower replicas in a later change';
 
-const validations = (steps = STEPS): k8s.Validation[] => [
+const validations = (steps = DEFAULT_SCALE_IN_STEPS): k8s.Validation[] => [
   {
     expression: 'variables.first == variables.firstBefore',
     message: "spec.ordinals can't be changed: members would go that nobody emptied",
@@ -50,7 +50,7 @@ const validations = (steps = STEPS): k8s.Validation[] => [
     expression: 'variables.throughScale || variables.end >= variables.endBefore || variables.drained',
     messageExpression:
       "'members from ' + string(variables.end) + ' on are to go, and the annotation " +
-      `${DRAINING_ANNOTATION} of before lists \' + (size(variables.draining) == 0 ? 'none' : variables.draining.map(o, string(o)).join(', ')) + ${quoted(`: ${steps}`)}`,
+      `${DRAINING_ANNOTATION} of before lists \' + (size(variables.draining) == 0 ? 'none' : variables.draining.map(o, string(o)).join(', ')) + ${celString(`: ${steps}`)}`,
   },
 ];
 
@@ -61,15 +61,15 @@ export function scaleInGuard(path: string, plan: WorkloadPlan): PolicyOrBinding[
   checkPolicyVersion(path, plan, guarded, {
     what: 'scale-in',
     prop: 'guards.scaleIn',
-    instead: 'run cdk8s-data check',
+    alternative: 'run cdk8s-data check',
   });
   const steps = guarded.find(({ memberRecord }) => memberRecord)?.memberRecord?.steps;
   const checks: k8s.ValidatingAdmissionPolicySpec = {
     validations: validations(steps),
-    variables: variablesOf(VARIABLES),
+    variables: celVariables(VARIABLES),
   };
   return [
-    ...updatePolicy(plan, { name: scaleInGuardName(plan), components: guarded, checksScale: true, checks }),
+    ...statefulSetUpdatePolicy(plan, { name: scaleInGuardName(plan), components: guarded, checksScale: true, checks }),
     ...guarded.flatMap((component) => recordGuard(plan, component)),
   ];
 }

@@ -1,10 +1,10 @@
 import { join } from 'path';
-import { plainScriptFolder, scriptFolder } from '../../core/script/script-folder';
+import { strippedScriptReader, scriptReader } from '../../core/script/script-folder';
 
 const SCRIPTS = join(__dirname, 'scripts');
 
 /** Returns the text of a script in the folder `scripts`. */
-export const scriptText = scriptFolder(SCRIPTS);
+export const scriptText = scriptReader(SCRIPTS);
 
 /** Returns the text without comments. */
-export const plainScriptText = plainScriptFolder(SCRIPTS);
+export const plainScriptText = strippedScriptReader(SCRIPTS);

@@ -1,11 +1,11 @@
 import { CA_KEY } from './ca-bundle';
 import { Manifest } from './manifest';
-import { policyRule, RBAC } from './role';
+import { policyRule, RBAC_API_GROUP } from './role';
 import type * as k8s from '../../core/manifests/k8s';
 import { sortedKeys } from '../../core/manifests/value';
 import { orNone } from '../../core/plan/absent';
 
-const EXTERNAL_SECRETS = 'external-secrets.io/v1';
+const EXTERNAL_SECRETS_API = 'external-secrets.io/v1';
 
 /** Some releases of the operator fill in these fields. Argo CD shows the object as out of sync if they are omitted. */
 const REFERENCE_DEFAULTS = { conversionStrategy: 'Default', decodingStrategy: 'None', metadataPolicy: 'None' };
@@ -18,9 +18,11 @@ export interface SecretCopy {
   readonly targetName?: string;
   /** The name of the Role and its binding in the namespace of the original. */
   readonly roleName: string;
+  /** The namespace of the original. */
   readonly from: string;
+  /** The namespace of the copy. */
   readonly to: string;
-  /** Empty if the copy has only `ca.crt`. */
+  /** The name of the original. Empty if the copy has only `ca.crt`. */
   readonly secretName: string;
   /** The only keys of the copy, each with its key in the original. By default all keys are copied. */
   readonly keys?: Record<string, string>;
@@ -38,7 +40,7 @@ export interface SecretCopy {
 export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBinding)[]; target: Manifest[] } {
   const { name, targetName = name, roleName, from, to, secretName, keys, trustSecretName, refreshMinutes } = copy;
   const labels = { 'app.kubernetes.io/managed-by': 'cdk8s-data' };
-  const [atSource, atTarget]: k8s.ObjectMeta[] = [
+  const [sourceMetadata, targetMetadata]: k8s.ObjectMeta[] = [
     { name: roleName, namespace: from, labels },
     { name, namespace: to, labels },
   ];
@@ -47,16 +49,16 @@ export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBind
   return {
     source: [
       {
-        apiVersion: `${RBAC}/v1`,
+        apiVersion: `${RBAC_API_GROUP}/v1`,
         kind: 'Role',
-        metadata: atSource,
+        metadata: sourceMetadata,
         rules: [policyRule({ apiGroup: '', resource: 'secrets', verbs: ['get'], resourceNames })],
       },
       {
-        apiVersion: `${RBAC}/v1`,
+        apiVersion: `${RBAC_API_GROUP}/v1`,
         kind: 'RoleBinding',
-        metadata: atSource,
-        roleRef: { apiGroup: RBAC, kind: 'Role', name: roleName },
+        metadata: sourceMetadata,
+        roleRef: { apiGroup: RBAC_API_GROUP, kind: 'Role', name: roleName },
         subjects: [{ kind: 'ServiceAccount', name, namespace: to }],
       },
     ],
@@ -64,13 +66,13 @@ export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBind
       {
         apiVersion: 'v1',
         kind: 'ServiceAccount',
-        metadata: atTarget,
+        metadata: targetMetadata,
         automountServiceAccountToken: false,
       } satisfies k8s.ServiceAccount,
       {
-        apiVersion: EXTERNAL_SECRETS,
+        apiVersion: EXTERNAL_SECRETS_API,
         kind: 'SecretStore',
-        metadata: atTarget,
+        metadata: targetMetadata,
         spec: {
           provider: {
             kubernetes: {
@@ -85,13 +87,13 @@ export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBind
         },
       },
       {
-        apiVersion: EXTERNAL_SECRETS,
+        apiVersion: EXTERNAL_SECRETS_API,
         kind: 'ExternalSecret',
-        metadata: atTarget,
+        metadata: targetMetadata,
         spec: {
           // One request reads all keys, so a certificate and its key match even while they are renewed.
           dataFrom: copiesAllKeys ? [{ extract: { ...REFERENCE_DEFAULTS, key: secretName } }] : undefined,
-          data: orNone(singleKeys(copy)),
+          data: orNone(singleKeyRequests(copy)),
           // Go's spelling, which the operator writes back
           refreshInterval: `${refreshMinutes < 60 ? '' : `${Math.floor(refreshMinutes / 60)}h`}${refreshMinutes % 60}m0s`,
           secretStoreRef: { kind: 'SecretStore', name },
@@ -103,7 +105,7 @@ export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBind
 }
 
 /** Returns the requests for single keys. */
-function singleKeys({ secretName, keys = {}, trustSecretName, trustKey = CA_KEY }: SecretCopy): object[] {
+function singleKeyRequests({ secretName, keys = {}, trustSecretName, trustKey = CA_KEY }: SecretCopy): object[] {
   const request = (secretKey: string, original: string, property: string) => ({
     secretKey,
     remoteRef: { ...REFERENCE_DEFAULTS, key: original, property },

@@ -1,6 +1,6 @@
 import { sortedJson } from './content-hash';
 import { serviceMetadata } from './manifest';
-import { endpointName, partName, selector } from './names';
+import { endpointServiceName, partName, selectorLabels } from './names';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import {
@@ -35,7 +35,7 @@ export function headlessService(plan: WorkloadPlan, component: ComponentPlan): k
       ports: component.ports.length > 0 ? component.ports.map(servicePort) : undefined,
       // Members must find each other before they are ready and while they stop.
       publishNotReadyAddresses: component.life === ComponentLife.STATELESS ? undefined : true,
-      selector: selector(plan, component.name),
+      selector: selectorLabels(plan, component.name),
     },
   };
 }
@@ -106,7 +106,7 @@ function roleSelector(
 }
 
 /** Returns the component and the port of an endpoint. */
-export function answering(
+export function resolveEndpointTarget(
   path: string,
   plan: WorkloadPlan,
   endpoint: EndpointPlan,
@@ -133,16 +133,16 @@ export function endpointSelector(
   endpoint: EndpointPlan,
   ordinal = 0,
 ): Record<string, string> {
-  return { ...roleSelector(path, plan, component, endpoint, ordinal), ...selector(plan, component.name) };
+  return { ...roleSelector(path, plan, component, endpoint, ordinal), ...selectorLabels(plan, component.name) };
 }
 
 /** Renders one Service for all endpoints with the same suffix. */
 function clientService(path: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): k8s.Service {
-  const name = endpointName(plan, endpoints[0]);
+  const name = endpointServiceName(plan, endpoints[0]);
   const ports: PortPlan[] = [];
   const selectors = new Set<string>();
   for (const endpoint of endpoints) {
-    const { component, port } = answering(path, plan, endpoint);
+    const { component, port } = resolveEndpointTarget(path, plan, endpoint);
     if (!ports.some((other) => other.name === port.name)) {
       ports.push({ ...port, number: endpoint.servicePort ?? port.number });
     }

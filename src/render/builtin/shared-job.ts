@@ -1,4 +1,4 @@
-import { replacingJobs } from './replace-jobs';
+import { jobReplacement } from './replace-jobs';
 import { plainScriptText } from './script-text';
 import { refuse } from '../../core/guarantees/message';
 import { Duty, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
@@ -10,10 +10,10 @@ export interface SharedTask extends TaskPlan {
 }
 
 /** The scripts that run the tasks. */
-const RUNNER: FilePlan[] = ['task.sh', 'tasks.sh'].map((name) => ({ name, content: plainScriptText(name) }));
+const RUNNER_SCRIPTS: FilePlan[] = ['task.sh', 'tasks.sh'].map((name) => ({ name, content: plainScriptText(name) }));
 
 /** Combines the tasks of a Job into one task with the Job's name. */
-export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks: TaskPlan[]): SharedTask {
+export function combineTasks(path: string, plan: WorkloadPlan, job: string, tasks: TaskPlan[]): SharedTask {
   for (const { name, when, command } of tasks) {
     if (when === TaskWhen.ONCE && command.join(' ') === `bash /etc/task/files/${name}.sh`) continue;
     refuse({
@@ -24,10 +24,10 @@ export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks:
       change: 'remove job, so that the task gets a separate Job',
     });
   }
-  const inOrder = [...tasks].sort((a, b) => turn(a) - turn(b));
+  const inOrder = [...tasks].sort((a, b) => runOrder(a) - runOrder(b));
   const exclusiveTasks = tasks.filter(({ exclusive }) => exclusive).map(({ name }) => name);
   const [{ image, user, pod }] = tasks;
-  const replacing = exclusiveTasks.length > 0 ? replacingJobs(plan, job, exclusiveTasks[0]) : undefined;
+  const replacement = exclusiveTasks.length > 0 ? jobReplacement(plan, job, exclusiveTasks[0]) : undefined;
   return {
     name: job,
     when: TaskWhen.ONCE,
@@ -38,26 +38,26 @@ export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks:
     memoryBytes: Math.max(...tasks.map(({ memoryBytes }) => memoryBytes)),
     cpuMillis: Math.max(...tasks.map(({ cpuMillis }) => cpuMillis ?? 0)) || undefined,
     temporaryBytes: Math.max(...tasks.map(({ temporaryBytes = 0 }) => temporaryBytes)) || undefined,
-    environment: { ...environment(path, job, tasks), ...replacing?.environment },
-    listVariables: unique(
+    environment: { ...mergeTaskEnvironments(path, job, tasks), ...replacement?.environment },
+    listVariables: uniqueBy(
       tasks.flatMap(({ listVariables = [] }) => listVariables),
       String,
     ),
-    files: distinctFiles([...RUNNER, ...(replacing?.files ?? []), ...tasks.flatMap(({ files }) => files)]),
-    secrets: unique(
+    files: distinctFiles([...RUNNER_SCRIPTS, ...(replacement?.files ?? []), ...tasks.flatMap(({ files }) => files)]),
+    secrets: uniqueBy(
       tasks.flatMap(({ secrets = [] }) => secrets),
       ({ name }) => name,
     ),
-    borrowed: unique(
+    borrowed: uniqueBy(
       tasks.flatMap(({ borrowed = [] }) => borrowed),
       ({ name }) => name,
     ),
-    permissions: [...tasks.flatMap(({ permissions = [] }) => permissions), ...(replacing?.permissions ?? [])],
-    fatalExitCodes: unique(
+    permissions: [...tasks.flatMap(({ permissions = [] }) => permissions), ...(replacement?.permissions ?? [])],
+    fatalExitCodes: uniqueBy(
       tasks.flatMap(({ fatalExitCodes = [] }) => fatalExitCodes),
       String,
     ),
-    uses: unique(
+    uses: uniqueBy(
       tasks.flatMap(({ uses = [] }) => uses),
       String,
     ),
@@ -70,17 +70,17 @@ export function sharedTask(path: string, plan: WorkloadPlan, job: string, tasks:
   };
 }
 
-/** Revocations are the most urgent. Clients wait for users and contents, so tasks that take long run last. */
-function turn({ duty, takesLong }: TaskPlan): number {
+/** Returns the position of a task in its Job. Users come first, because revocations are the most urgent. Clients wait for users and for resources such as topics, so tasks that take long run last. */
+function runOrder({ duty, takesLong }: TaskPlan): number {
   if (takesLong) return 3;
   if (duty === Duty.PRINCIPALS) return 0;
   return duty === Duty.CONTENTS ? 1 : 2;
 }
 
-function environment(path: string, job: string, tasks: TaskPlan[]): Record<string, string> {
+function mergeTaskEnvironments(path: string, job: string, tasks: TaskPlan[]): Record<string, string> {
   const variables: Record<string, string> = {};
-  for (const { name: task, environment: own = {} } of tasks) {
-    for (const [name, value] of Object.entries(own)) {
+  for (const { name: task, environment: taskVariables = {} } of tasks) {
+    for (const [name, value] of Object.entries(taskVariables)) {
       if ((variables[name] ?? value) !== value) {
         refuse({
           path,
@@ -103,6 +103,6 @@ function distinctFiles(files: FilePlan[]): FilePlan[] {
   );
 }
 
-function unique<T>(values: T[], key: (value: T) => string): T[] {
+function uniqueBy<T>(values: T[], key: (value: T) => string): T[] {
   return [...new Map(values.map((value) => [key(value), value])).values()];
 }

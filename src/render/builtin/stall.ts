@@ -16,7 +16,7 @@ export function stallVariables({ finish }: ComponentPlan): Record<string, string
 }
 
 /** Returns the liveness probe that fails if the command has made no progress for too long. */
-export function stallCheck({ finish }: ComponentPlan): CheckPlan | undefined {
+export function stallProbe({ finish }: ComponentPlan): CheckPlan | undefined {
   return (
     finish?.stall && {
       command: ['sh', '-c', plainScriptText('progress.sh')],

@@ -1,26 +1,26 @@
-import { apiAccessMount, apiAccessVolume, apiAddress, apiAuthorityMount } from './api-access';
-import { ASKS_ANNOTATION } from './change-marks';
-import { literal } from './command';
-import { scheduledJob } from './cron-job';
+import { apiAccessMount, apiAccessVolume, apiAddressVariable, apiCaMount } from './api-access';
+import { CHANGE_HINT_ANNOTATION } from './change-marks';
+import { escapeDollars } from './command';
+import { wrapInCronJob } from './cron-job';
 import { egressPolicy } from './egress/policy';
-import { addedSecretVariables, mergedEnvironment } from './environment';
+import { addedSecretVariables, mergeEnvVars } from './environment';
 import { failurePolicy } from './job';
-import { Manifest, metadata } from './manifest';
-import { INSTANCE_LABEL, labels, ownerName, partName, selector, serviceAccountName } from './names';
-import { closedPolicy } from './network-policy';
-import { podAnnotations, podLabels, specAdditions } from './pod-additions';
+import { Manifest, objectMetadata } from './manifest';
+import { INSTANCE_LABEL, componentLabels, podOwnerName, partName, selectorLabels, serviceAccountName } from './names';
+import { denyIngressPolicy } from './network-policy';
+import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from './pod-additions';
 import { addedMounts, addedVolumes } from './pod-mounts';
 import { containerSecurity, podSecurity } from './pod-security';
-import { smallResources } from './prepare-container';
-import { policyRule, role } from './role';
+import { initContainerResources } from './prepare-container';
+import { policyRule, roleAndBinding } from './role';
 import { plainScriptText } from './script-text';
 import { serviceAccount } from './service-account';
-import { onSite } from './site-pod';
+import { withPlatformSettings } from './site-pod';
 import { temporaryMount, temporaryVolume } from './volumes';
 import type * as k8s from '../../core/manifests/k8s';
 import { AfterPlan, ComponentPlan, PodPlan, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
-import { forHelpers, withoutShadowed } from '../../core/platform/defaults';
+import { helperPodOptions, withoutShadowedVariables } from '../../core/platform/defaults';
 
 /*
  * A small Job that waits for earlier work, and then creates the component's Job. An init container would hold the accelerators and the quota of a
@@ -29,20 +29,25 @@ import { forHelpers, withoutShadowed } from '../../core/platform/defaults';
 
 const PART = 'wait';
 /** A CronJob needs a schedule even if it is suspended. This date does not exist. */
-const NEVER = { cron: '0 0 31 2 *', timeZone: 'Etc/UTC' };
+const NEVER_SCHEDULE = { cron: '0 0 31 2 *', timeZone: 'Etc/UTC' };
 /** The exit code of start-after.sh if the earlier work has failed. */
-const EARLIER_FAILED = 3;
+const EXIT_EARLIER_JOB_FAILED = 3;
 
 /** Returns the name of the Job that waits. */
 export function starterName(plan: Pick<WorkloadPlan, 'name'>): string {
   return partName(plan, PART);
 }
 
-function rules({ apiVersion, resource, name, starter: before }: AfterPlan, own: string): k8s.PolicyRule[] {
+function starterRbacRules(
+  { apiVersion, resource, name, starter: earlierStarter }: AfterPlan,
+  jobName: string,
+): k8s.PolicyRule[] {
   return [
     { apiGroup: apiVersion.split('/')[0], resource, verbs: ['get'], resourceNames: [name] },
-    ...(before === undefined ? [] : [{ apiGroup: 'batch', resource: 'jobs', verbs: ['get'], resourceNames: [before] }]),
-    { apiGroup: 'batch', resource: 'cronjobs', verbs: ['get'], resourceNames: [own] },
+    ...(earlierStarter === undefined
+      ? []
+      : [{ apiGroup: 'batch', resource: 'jobs', verbs: ['get'], resourceNames: [earlierStarter] }]),
+    { apiGroup: 'batch', resource: 'cronjobs', verbs: ['get'], resourceNames: [jobName] },
     { apiGroup: 'batch', resource: 'jobs', verbs: ['create'] },
   ].map(policyRule);
 }
@@ -51,16 +56,16 @@ function rules({ apiVersion, resource, name, starter: before }: AfterPlan, own: 
  * Renders a Job that waits for earlier work. Its template is in a suspended CronJob, so the API server, policies and patches see it when the
  * manifests are applied.
  */
-export function waitingJob(path: string, plan: WorkloadPlan, component: ComponentPlan, job: k8s.Job): Manifest[] {
-  const template = scheduledJob({ ...job, spec: { ...job.spec, suspend: true } }, NEVER);
-  return [template, ...starter(path, plan, component, component.finish!.after!, job.metadata!.labels!)];
+export function jobWithStarter(path: string, plan: WorkloadPlan, component: ComponentPlan, job: k8s.Job): Manifest[] {
+  const template = wrapInCronJob({ ...job, spec: { ...job.spec, suspend: true } }, NEVER_SCHEDULE);
+  return [template, ...starterManifests(path, plan, component, component.finish!.after!, job.metadata!.labels!)];
 }
 
-/** The pod that waits is placed as the platform says and not like the work, so that it does not keep a node with accelerators. */
+/** Returns the options of the pod that waits. It has the platform's default placement and not that of the job, so that it does not occupy a node with accelerators. */
 function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): PodPlan {
   return {
     ...site.pods,
-    ...forHelpers(site, pod),
+    ...helperPodOptions(site, pod),
     annotations: Object.fromEntries(
       Object.entries(pod?.annotations ?? {}).filter(([key]) => site.pods?.annotations?.[key] !== undefined),
     ),
@@ -72,72 +77,72 @@ function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): 
 }
 
 /** Renders the Job that waits, with its permissions. `jobLabels`: the labels of the Job that it creates. */
-function starter(
+function starterManifests(
   path: string,
   plan: WorkloadPlan,
   component: ComponentPlan,
   after: AfterPlan,
   jobLabels: Record<string, string>,
 ): Manifest[] {
-  const own = ownerName(plan, component);
+  const jobName = podOwnerName(plan, component);
   // without the label by which GitOps tools find the objects that they prune
-  const created = Object.entries(jobLabels)
+  const createdJobLabels = Object.entries(jobLabels)
     .filter(([key]) => key !== INSTANCE_LABEL)
     .map((label) => label.join('='));
   const variables = withoutUndefined({
     AFTER: `/apis/${after.apiVersion}/namespaces/${plan.namespaceName}/${after.resource}/${after.name}`,
     AFTER_STARTER: after.starter,
-    JOB: own,
-    ...apiAddress(plan.site),
-    LABELS: created.sort().join('\n'),
+    JOB: jobName,
+    ...apiAddressVariable(plan.site),
+    LABELS: createdJobLabels.sort().join('\n'),
     NAMESPACE: plan.namespaceName,
   });
-  const pod = withoutShadowed(plan.site, starterPod(plan, component), Object.keys(variables));
+  const pod = withoutShadowedVariables(plan.site, starterPod(plan, component), Object.keys(variables));
   // Its permissions belong to one run, so its ServiceAccount does too.
-  const run = { ...plan, workName: plan.name };
+  const perRunPlan = { ...plan, workName: plan.name };
   const egress = egressPolicy(plan, () => ({
     name: PART,
-    labels: selector(plan, PART),
+    labels: selectorLabels(plan, PART),
     peers: [],
     usesApiServer: true,
     stores: [],
   }));
   return [
-    serviceAccount(run, PART),
-    ...role(run, PART, starterName(plan), rules(after, own)),
-    closedPolicy(plan, PART),
+    serviceAccount(perRunPlan, PART),
+    ...roleAndBinding(perRunPlan, PART, starterName(plan), starterRbacRules(after, jobName)),
+    denyIngressPolicy(plan, PART),
     ...egress,
     {
       apiVersion: 'batch/v1',
       kind: 'Job',
-      metadata: metadata(plan, starterName(plan), PART, {
-        [ASKS_ANNOTATION]: 'give this job another run too, because it follows another run or has another image',
+      metadata: objectMetadata(plan, starterName(plan), PART, {
+        [CHANGE_HINT_ANNOTATION]: 'give this job another run too, because it follows another run or has another image',
       }),
       spec: {
-        ...failurePolicy(path, PART, PART, { fatalExitCodes: [EARLIER_FAILED] }),
+        ...failurePolicy(path, PART, PART, { fatalExitCodes: [EXIT_EARLIER_JOB_FAILED] }),
         template: {
           metadata: {
-            annotations: podAnnotations(path, PART, {}, pod),
-            labels: podLabels(path, PART, labels(plan, PART), pod),
+            annotations: mergePodAnnotations(path, PART, {}, pod),
+            labels: mergePodLabels(path, PART, componentLabels(plan, PART), pod),
           },
-          spec: onSite(plan.site, pod, {
-            ...specAdditions(pod),
+          spec: withPlatformSettings(plan.site, pod, {
+            ...podSpecAdditions(pod),
             automountServiceAccountToken: false,
             containers: [
               {
                 name: PART,
                 image: after.image,
-                command: ['bash', '-c', literal(['kube-api.sh', 'start-after.sh'].map(plainScriptText).join(''))],
-                env: [...mergedEnvironment(path, PART, variables, pod?.environment), ...addedSecretVariables(pod)],
-                resources: smallResources({ ...component.resources, cpuMillis: 10 }),
+                command: ['bash', '-c', escapeDollars(['kube-api.sh', 'start-after.sh'].map(plainScriptText).join(''))],
+                env: [...mergeEnvVars(path, PART, variables, pod?.environment), ...addedSecretVariables(pod)],
+                resources: initContainerResources({ ...component.resources, cpuMillis: 10 }),
                 securityContext: containerSecurity(),
-                volumeMounts: [temporaryMount(), apiAccessMount(), apiAuthorityMount(), ...addedMounts(pod)],
+                volumeMounts: [temporaryMount(), apiAccessMount(), apiCaMount(), ...addedMounts(pod)],
               },
             ],
             enableServiceLinks: false,
             restartPolicy: 'Never',
             securityContext: podSecurity(path, plan.site, PART, component.user),
-            serviceAccountName: serviceAccountName(run, PART),
+            serviceAccountName: serviceAccountName(perRunPlan, PART),
             volumes: [temporaryVolume(), apiAccessVolume(false), ...addedVolumes(pod)],
           }),
         },

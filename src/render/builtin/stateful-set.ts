@@ -1,16 +1,16 @@
-import { acceptedRisks } from './accepted-risks';
-import { declaredGuarantees } from './declared-guarantees';
-import { metadata } from './manifest';
-import { partName, selector } from './names';
+import { riskAnnotations } from './accepted-risks';
+import { guaranteesAnnotation } from './declared-guarantees';
+import { objectMetadata } from './manifest';
+import { partName, selectorLabels } from './names';
 import { podTemplate } from './pod';
-import { remembered } from './remembered';
+import { memberStateAnnotations } from './remembered';
 import { claimTemplate, durableVolumes } from './volumes';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, UpdateOrder, WorkloadPlan } from '../../core/plan';
 
 /** The retention policy of claims applies to the whole StatefulSet. */
-function retention(
+function pvcRetentionPolicy(
   path: string,
   component: ComponentPlan,
 ): k8s.StatefulSetPersistentVolumeClaimRetentionPolicy | undefined {
@@ -36,8 +36,8 @@ function retention(
  * may be the reason why the pod is down (newVersionedStatefulSetPod in pkg/controller/statefulset/stateful_set_utils.go of Kubernetes).
  */
 function updateStrategy(plan: WorkloadPlan, component: ComponentPlan): k8s.StatefulSetUpdateStrategy {
-  const newTemplate = plan.commonFiles !== undefined || component.guardedRollout;
-  return { type: 'RollingUpdate', rollingUpdate: newTemplate ? { partition: 0 } : undefined };
+  const needsPartition = plan.commonFiles !== undefined || component.guardedRollout;
+  return { type: 'RollingUpdate', rollingUpdate: needsPartition ? { partition: 0 } : undefined };
 }
 
 /** Renders a component with stable names and separate volumes for its pods. */
@@ -56,18 +56,18 @@ export function statefulSet(path: string, plan: WorkloadPlan, component: Compone
   return {
     apiVersion: 'apps/v1',
     kind: 'StatefulSet',
-    metadata: metadata(plan, name, component.name, {
-      ...acceptedRisks(plan),
-      ...declaredGuarantees(plan),
-      ...remembered(path, plan, component),
+    metadata: objectMetadata(plan, name, component.name, {
+      ...riskAnnotations(plan),
+      ...guaranteesAnnotation(plan),
+      ...memberStateAnnotations(path, plan, component),
     }),
     spec: {
       minReadySeconds: component.update.settleSeconds || undefined,
-      persistentVolumeClaimRetentionPolicy: retention(path, component),
+      persistentVolumeClaimRetentionPolicy: pvcRetentionPolicy(path, component),
       // Members wait for each other, so with ordered starts they would never come back after all of them stopped. Updates are still serial.
       podManagementPolicy: 'Parallel',
       replicas: component.suspended ? 0 : component.replicas,
-      selector: { matchLabels: selector(plan, component.name) },
+      selector: { matchLabels: selectorLabels(plan, component.name) },
       serviceName: name,
       template: podTemplate(path, plan, component),
       updateStrategy: updateStrategy(plan, component),

@@ -5,9 +5,9 @@ import { SweepPlan, WorkloadPlan } from '../../core/plan';
 /** Since this version, a Job can count failures for each index (KEP-3850, beta and enabled by default in 1.29). */
 export const MINOR_WITH_LIMIT_PER_INDEX = 29;
 /** Linux starts no program with a longer environment variable: MAX_ARG_STRLEN in https://man7.org/linux/man-pages/man2/execve.2.html */
-const VARIABLE_BYTES = 128 * 1024 - 'RUN_TRIALS=\0'.length;
+const MAX_TRIALS_BYTES = 128 * 1024 - 'RUN_TRIALS=\0'.length;
 
-function quoted(value: string): string {
+function shellQuote(value: string): string {
   return /^[-+\w.,/:]+$/.test(value) ? value : `'${value.replace(/'/g, "'\\''")}'`;
 }
 
@@ -21,7 +21,7 @@ export function sweepVariables(
     ...(names.length > 0 && {
       RUN_PARAMETERS: names.join(' '),
       RUN_TRIALS: trials
-        .map(({ environment }) => names.map((name) => `${name}=${quoted(environment[name])}`).join(' '))
+        .map(({ environment }) => names.map((name) => `${name}=${shellQuote(environment[name])}`).join(' '))
         .join('\n'),
     }),
     ...(trialSeconds !== undefined && {
@@ -39,7 +39,7 @@ export function sweepVariables(
 /** The fields of a Job that define how failures count. */
 export type FailureFields = Pick<k8s.JobSpec, 'backoffLimit' | 'podFailurePolicy'>;
 
-/** Renders the fields of a Job with an index for each trial. The limit and the fatal exit codes of `failures` apply to each trial. */
+/** Renders the fields of a Job with an index for each trial. The backoff limit and the fatal exit codes apply to each trial. */
 export function sweepFields(
   path: string,
   { site }: WorkloadPlan,
@@ -55,11 +55,11 @@ export function sweepFields(
     });
   }
   const bytes = Buffer.byteLength(sweepVariables(sweep).RUN_TRIALS ?? '');
-  if (bytes > VARIABLE_BYTES) {
+  if (bytes > MAX_TRIALS_BYTES) {
     refuse({
       path,
       what: 'sweep',
-      problem: `the parameters of all trials have ${bytes} bytes, but an environment variable holds at most ${VARIABLE_BYTES}`,
+      problem: `the parameters of all trials have ${bytes} bytes, but an environment variable holds at most ${MAX_TRIALS_BYTES}`,
       change: `write Sweep.numbered(${sweep.trials.length}), and choose the parameters by TRIAL_INDEX in the trainer`,
     });
   }

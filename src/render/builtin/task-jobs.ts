@@ -1,18 +1,18 @@
 import { JsonPatch } from 'cdk8s';
-import { leavingMark } from './change-marks';
+import { createdConfigMapsAnnotation } from './change-marks';
 import { contentHash } from './content-hash';
 import { cronJob } from './cron-job';
-import { egressPolicy, ownPods, taskConnections } from './egress/policy';
-import { metadata } from './manifest';
-import { checkTaskName, currentName, partName, TASK_HASH_LENGTH } from './names';
-import { closedPolicy } from './network-policy';
+import { egressPolicy, workloadPodLabels, taskEgressSource } from './egress/policy';
+import { objectMetadata } from './manifest';
+import { checkTaskName, currentJobConfigMapName, partName, TASK_HASH_LENGTH } from './names';
+import { denyIngressPolicy } from './network-policy';
 import { RenderedObjects } from './rendered-objects';
-import { policyRule, role } from './role';
+import { policyRule, roleAndBinding } from './role';
 import { serviceAccount } from './service-account';
-import { sharedTask } from './shared-job';
-import { exclusiveTasks, identityOf, isPermitted, taskData, taskJobSpec } from './task';
+import { combineTasks } from './shared-job';
+import { exclusiveTasks, serviceAccountOwner, taskHasPermissions, taskConfigMapData, taskJobSpec } from './task';
 import { listConfigMaps } from './task-lists';
-import { whileSame } from './while-same';
+import { memoizeLast } from './while-same';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { lazy } from '../../core/manifests/write/lazy';
@@ -27,14 +27,14 @@ export class TaskJobs {
     string,
     { readonly tasks: (() => TaskPlan)[]; readonly object: PlannedObject }
   >();
-  private readonly withEgress = new Set<string>();
+  private readonly tasksWithEgressPolicy = new Set<string>();
 
   /** `members`: the labels of the pods that tasks connect to. */
   constructor(
     private readonly path: string,
     private readonly plan: WorkloadPlan,
     private readonly rendered: RenderedObjects,
-    private readonly members = [ownPods(plan)],
+    private readonly members = [workloadPodLabels(plan)],
   ) {}
 
   /** The task of each Job, including later declarations. */
@@ -53,64 +53,65 @@ export class TaskJobs {
     let shared = this.sharedJobs.get(job);
     if (shared === undefined) {
       const tasks = [produce];
-      shared = { tasks, object: this.addJob(job, tasks, (parts) => sharedTask(this.path, this.plan, job, parts)) };
+      shared = { tasks, object: this.addJob(job, tasks, (parts) => combineTasks(this.path, this.plan, job, parts)) };
       this.sharedJobs.set(job, shared);
     } else {
       shared.tasks.push(produce);
-      if (exclusive) this.addCurrent(name, shared.object);
+      if (exclusive) this.addCurrentJobConfigMap(name, shared.object);
     }
-    this.rendered.alias(partName(this.plan, name), shared.object);
+    this.rendered.addAlias(partName(this.plan, name), shared.object);
     return shared.object;
   }
 
-  /** A Job can't be changed, so its name ends with a hash of everything that it does. `combined` makes one task of its `tasks`. */
-  private addJob(name: string, tasks: (() => TaskPlan)[], combined: (parts: TaskPlan[]) => TaskPlan): PlannedObject {
+  /** Adds a Job or CronJob with the objects that it needs. A Job can't be changed, so its name ends with a hash of everything that it does. `combine` makes one task of its `tasks`. */
+  private addJob(name: string, tasks: (() => TaskPlan)[], combine: (parts: TaskPlan[]) => TaskPlan): PlannedObject {
     const produce = () => tasks.map((task) => task());
-    const first = combined(produce());
-    const scheduled = first.when === TaskWhen.SCHEDULE;
-    const taskOf = whileSame((parts: TaskPlan[]) => this.checkedTask(name, first, combined(parts)));
-    const content = () => taskOf(produce());
+    const initialTask = combine(produce());
+    const scheduled = initialTask.when === TaskWhen.SCHEDULE;
+    const combineCached = memoizeLast((parts: TaskPlan[]) => this.checkSameShape(name, initialTask, combine(parts)));
+    const currentTask = () => combineCached(produce());
     checkTaskName(this.path, this.plan, name, scheduled);
-    this.checkTaskIsNew(name);
-    this.checkTaskRights(first);
-    this.tasks.push(content);
-    const plain = partName(this.plan, name);
+    this.checkNotComponentName(name);
+    this.checkNamespacedPermissions(initialTask);
+    this.tasks.push(currentTask);
+    const baseName = partName(this.plan, name);
 
     let job: PlannedObject | undefined;
-    const nameOf = whileSame(([parts, patches]: [TaskPlan[], JsonPatch[]]) => {
-      const task = taskOf(parts);
-      return `${plain}-${contentHash([taskJobSpec(this.path, this.plan, task, ''), task.schedule, task.files, patches], TASK_HASH_LENGTH)}`;
+    const nameCached = memoizeLast(([parts, patches]: [TaskPlan[], JsonPatch[]]) => {
+      const task = combineCached(parts);
+      return `${baseName}-${contentHash([taskJobSpec(this.path, this.plan, task, ''), task.schedule, task.files, patches], TASK_HASH_LENGTH)}`;
     });
-    const hashed = () => nameOf([produce(), job?.appliedPatches ?? []]);
+    const hashedName = () => nameCached([produce(), job?.appliedPatches ?? []]);
     const { commonFiles } = this.plan;
-    const scripts = () => (commonFiles === undefined ? hashed() : partName(this.plan, commonFiles));
-    const jobSpec = lazy(() => taskJobSpec(this.path, this.plan, content(), scripts()));
+    const scriptsConfigMapName = () => (commonFiles === undefined ? hashedName() : partName(this.plan, commonFiles));
+    const jobSpec = lazy(() => taskJobSpec(this.path, this.plan, currentTask(), scriptsConfigMapName()));
 
-    if (identityOf(this.plan, first) === name) this.rendered.add(serviceAccount(this.plan, name, first.identity));
-    if (isPermitted(first)) {
-      const rules = lazy(() => content().permissions!.map(policyRule));
-      for (const manifest of role(this.plan, name, plain, rules)) this.rendered.add(manifest);
+    if (serviceAccountOwner(this.plan, initialTask) === name)
+      this.rendered.add(serviceAccount(this.plan, name, initialTask.identity));
+    if (taskHasPermissions(initialTask)) {
+      const rules = lazy(() => currentTask().permissions!.map(policyRule));
+      for (const manifest of roleAndBinding(this.plan, name, baseName, rules)) this.rendered.add(manifest);
     }
-    if (first.closed) this.rendered.add(closedPolicy(this.plan, name));
+    if (initialTask.closed) this.rendered.add(denyIngressPolicy(this.plan, name));
     this.addEgress(name);
     // A run must always find the scripts that it was created with, also after a retry.
-    if (first.files.length > 0 && commonFiles === undefined) {
+    if (initialTask.files.length > 0 && commonFiles === undefined) {
       this.rendered.add(
         {
           apiVersion: 'v1',
           kind: 'ConfigMap',
-          metadata: metadata(this.plan, plain, name),
+          metadata: objectMetadata(this.plan, baseName, name),
           immutable: true,
-          data: lazy(() => taskData(this.path, content())),
+          data: lazy(() => taskConfigMapData(this.path, currentTask())),
         } satisfies k8s.ConfigMap,
-        hashed,
+        hashedName,
       );
     }
-    if (first.listVariables) this.rendered.addAtSynthesis(() => listConfigMaps(this.plan, content()));
-    for (const task of exclusiveTasks(first)) {
-      this.addCurrent(task, {
+    if (initialTask.listVariables) this.rendered.addAtSynthesis(() => listConfigMaps(this.plan, currentTask()));
+    for (const task of exclusiveTasks(initialTask)) {
+      this.addCurrentJobConfigMap(task, {
         get name() {
-          return hashed();
+          return hashedName();
         },
       });
     }
@@ -119,9 +120,9 @@ export class TaskJobs {
         cronJob(
           this.plan,
           name,
-          lazy(() => content().schedule!),
+          lazy(() => currentTask().schedule!),
           jobSpec,
-          first,
+          initialTask,
         ),
       );
     } else {
@@ -129,10 +130,10 @@ export class TaskJobs {
         {
           apiVersion: 'batch/v1',
           kind: 'Job',
-          metadata: metadata(this.plan, plain, name, leavingMark(first)),
+          metadata: objectMetadata(this.plan, baseName, name, createdConfigMapsAnnotation(initialTask)),
           spec: jobSpec,
         } satisfies k8s.Job,
-        hashed,
+        hashedName,
       );
     }
     return job;
@@ -140,10 +141,10 @@ export class TaskJobs {
 
   /** A scheduled task and a one-shot task of the same name share their policy. */
   private addEgress(name: string): void {
-    if (this.withEgress.has(name)) return;
-    this.withEgress.add(name);
+    if (this.tasksWithEgressPolicy.has(name)) return;
+    this.tasksWithEgressPolicy.add(name);
     const connections = () =>
-      taskConnections(
+      taskEgressSource(
         this.plan,
         this.all.filter((task) => task.name === name),
         this.members,
@@ -152,17 +153,17 @@ export class TaskJobs {
   }
 
   /** Renders the ConfigMap with the name of the newest Job of an exclusive task. Older Jobs read it and exit. */
-  private addCurrent(task: string, job: { readonly name: string }): void {
-    const name = currentName(this.plan, task);
+  private addCurrentJobConfigMap(task: string, job: { readonly name: string }): void {
+    const name = currentJobConfigMapName(this.plan, task);
     this.rendered.add({
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: metadata(this.plan, name, task),
+      metadata: objectMetadata(this.plan, name, task),
       data: lazy(() => ({ name: job.name })),
     } satisfies k8s.ConfigMap);
   }
 
-  private checkTaskIsNew(name: string): void {
+  private checkNotComponentName(name: string): void {
     if (!this.plan.components.some((component) => component.name === name)) return;
     refuse({
       path: this.path,
@@ -173,7 +174,7 @@ export class TaskJobs {
     });
   }
 
-  private checkTaskRights({ name, permissions = [] }: TaskPlan): void {
+  private checkNamespacedPermissions({ name, permissions = [] }: TaskPlan): void {
     if (!permissions.some(({ clusterWide, namespaces }) => clusterWide || namespaces)) return;
     refuse({
       path: this.path,
@@ -184,15 +185,16 @@ export class TaskJobs {
     });
   }
 
-  private checkedTask(name: string, first: TaskPlan, task: TaskPlan): TaskPlan {
-    const shape = ({ when, permissions, files, exclusive }: TaskPlan) =>
+  /** Returns the task. @throws if later declarations have changed which objects it needs */
+  private checkSameShape(name: string, initialTask: TaskPlan, task: TaskPlan): TaskPlan {
+    const describeShape = ({ when, permissions, files, exclusive }: TaskPlan) =>
       `${when}${exclusive ? ', exclusive' : ''}, ${permissions?.length ? 'with' : 'without'} RBAC permissions, ${files.length ? 'with' : 'without'} files`;
-    if (task.name !== name || shape(task) !== shape(first)) {
+    if (task.name !== name || describeShape(task) !== describeShape(initialTask)) {
       refuse({
         path: this.path,
         what: `task ${name}`,
-        got: `${task.name}: ${shape(task)}`,
-        expected: `${name}: ${shape(first)}, as at the time when it was added`,
+        got: `${task.name}: ${describeShape(task)}`,
+        expected: `${name}: ${describeShape(initialTask)}, as at the time when it was added`,
         change: 'add a separate task',
       });
     }

@@ -1,5 +1,5 @@
 import { contentHash } from './content-hash';
-import { metadata } from './manifest';
+import { objectMetadata } from './manifest';
 import { partName, TASK_HASH_LENGTH } from './names';
 import type * as k8s from '../../core/manifests/k8s';
 import { TaskPlan, WorkloadPlan } from '../../core/plan';
@@ -10,9 +10,9 @@ import { TaskPlan, WorkloadPlan } from '../../core/plan';
  */
 
 /** A Job has several lists. Short ones stay in it, where a reviewer sees their changes line by line. */
-const MOST_VARIABLE_BYTES = 16 * 1024;
+const MAX_VARIABLE_BYTES = 16 * 1024;
 /** Leaves space for the escapes of JSON. */
-const MOST_PART_BYTES = 192 * 1024;
+const MAX_PART_BYTES = 192 * 1024;
 
 /** Consecutive lines of a long list. */
 export interface ListPart {
@@ -24,11 +24,14 @@ export interface ListPart {
 
 /** Whether a list is moved into ConfigMaps. */
 export function isLongList(text: string): boolean {
-  return Buffer.byteLength(text) > MOST_VARIABLE_BYTES;
+  return Buffer.byteLength(text) > MAX_VARIABLE_BYTES;
 }
 
 /** Returns the parts of all long lists of a task. */
-export function listParts(plan: WorkloadPlan, { name, environment = {}, listVariables = [] }: TaskPlan): ListPart[] {
+export function splitLongLists(
+  plan: WorkloadPlan,
+  { name, environment = {}, listVariables = [] }: TaskPlan,
+): ListPart[] {
   return listVariables
     .filter((variable) => isLongList(environment[variable] ?? ''))
     .flatMap((variable) =>
@@ -41,10 +44,10 @@ export function listParts(plan: WorkloadPlan, { name, environment = {}, listVari
 
 /** Renders a ConfigMap for each part. */
 export function listConfigMaps(plan: WorkloadPlan, task: TaskPlan): k8s.ConfigMap[] {
-  return listParts(plan, task).map(({ variable, text, configMapName }): k8s.ConfigMap => ({
+  return splitLongLists(plan, task).map(({ variable, text, configMapName }): k8s.ConfigMap => ({
     apiVersion: 'v1',
     kind: 'ConfigMap',
-    metadata: metadata(plan, configMapName, task.name),
+    metadata: objectMetadata(plan, configMapName, task.name),
     immutable: true,
     data: { [variable]: text },
   }));
@@ -52,15 +55,15 @@ export function listConfigMaps(plan: WorkloadPlan, task: TaskPlan): k8s.ConfigMa
 
 function splitBetweenLines(text: string): string[] {
   const parts: string[] = [];
-  let free = 0;
+  let freeBytes = 0;
   for (const line of text.split(/(?<=\n)/)) {
     const bytes = Buffer.byteLength(line);
-    if (bytes > free) {
+    if (bytes > freeBytes) {
       parts.push('');
-      free = MOST_PART_BYTES;
+      freeBytes = MAX_PART_BYTES;
     }
     parts[parts.length - 1] += line;
-    free -= bytes;
+    freeBytes -= bytes;
   }
   return parts;
 }

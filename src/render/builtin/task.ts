@@ -1,20 +1,20 @@
-import { account } from './account';
-import { apiAccessMount, apiAccessVolume, apiAuthorityMount, apiVariables } from './api-access';
-import { borrowedMount, borrowedVolume, borrowingContainer } from './borrowed';
-import { literal } from './command';
-import { fileData } from './config-map';
-import { addedSecretVariables, mergedEnvironment, secretVariable } from './environment';
+import { passwdEntry } from './account';
+import { apiAccessMount, apiAccessVolume, apiCaMount, apiVariables } from './api-access';
+import { borrowedMount, borrowedVolume, copyFileContainer } from './borrowed';
+import { escapeDollars } from './command';
+import { configMapData } from './config-map';
+import { addedSecretVariables, mergeEnvVars, secretVariable } from './environment';
 import { failurePolicy } from './job';
-import { currentName, labels, serviceAccountName } from './names';
-import { podAnnotations, podLabels, specAdditions } from './pod-additions';
+import { currentJobConfigMapName, componentLabels, serviceAccountName } from './names';
+import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from './pod-additions';
 import { addedMounts, addedVolumes } from './pod-mounts';
 import { containerSecurity, podSecurity } from './pod-security';
-import { bytes, cpu } from './quantity';
+import { byteQuantity, cpuQuantity } from './quantity';
 import { SharedTask } from './shared-job';
-import { onSite } from './site-pod';
-import { listParts } from './task-lists';
+import { withPlatformSettings } from './site-pod';
+import { splitLongLists } from './task-lists';
 import {
-  checkMounts,
+  checkUniqueMounts,
   memoryVolume,
   scratchVolume,
   secretMount,
@@ -27,22 +27,22 @@ import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { TaskPlan, WorkloadPlan } from '../../core/plan';
 import { orNone } from '../../core/plan/absent';
-import { withoutShadowed } from '../../core/platform/defaults';
-import { staying } from '../../core/props/nodes';
+import { withoutShadowedVariables } from '../../core/platform/defaults';
+import { withDoNotDisrupt } from '../../core/props/nodes';
 import { withoutAddedContainers } from '../../core/props/pod';
 
 const CONTAINER = 'task';
 /** The label with a Job's name, since Kubernetes 1.27: https://kubernetes.io/docs/reference/labels-annotations-taints/#batch-kubernetes-io-job-name */
-const JOB_NAME = "metadata.labels['batch.kubernetes.io/job-name']";
+const JOB_NAME_FIELD_PATH = "metadata.labels['batch.kubernetes.io/job-name']";
 const CURRENT_TASK = 'CURRENT_TASK';
 
-export function isPermitted(task: TaskPlan): boolean {
+export function taskHasPermissions(task: TaskPlan): boolean {
   return (task.permissions ?? []).length > 0;
 }
 
 /** Returns the scripts of a task. */
-export function taskData(path: string, task: TaskPlan): Record<string, string> | undefined {
-  return orNone(fileData(path, `task ${task.name}`, task.files));
+export function taskConfigMapData(path: string, task: TaskPlan): Record<string, string> | undefined {
+  return orNone(configMapData(path, `task ${task.name}`, task.files));
 }
 
 /** Returns the names of the exclusive tasks in a Job. */
@@ -51,9 +51,9 @@ export function exclusiveTasks(task: TaskPlan | SharedTask): string[] {
   return 'exclusiveTasks' in task ? task.exclusiveTasks : [task.name];
 }
 
-/** A task that uses the API server or a cloud identity has its own ServiceAccount. Other tasks share that of the component that provides their files. */
-export function identityOf(plan: WorkloadPlan, task: TaskPlan): string {
-  return isPermitted(task) || task.identity ? task.name : (plan.commonFiles ?? task.name);
+/** Returns the task or component whose ServiceAccount a task uses. A task that uses the API server or a cloud identity has its own. Other tasks share that of the component that provides their files. */
+export function serviceAccountOwner(plan: WorkloadPlan, task: TaskPlan): string {
+  return taskHasPermissions(task) || task.identity ? task.name : (plan.commonFiles ?? task.name);
 }
 
 /** Renders the spec of a task's Job. `scripts`: the name of the ConfigMap with its scripts. */
@@ -63,26 +63,26 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
     refuse({ path, what: `command of ${part}`, got: 'none', expected: 'a command', change: 'set command' });
   }
   const { secrets = [], borrowed = [], secretVariables = [], scratch } = task;
-  const permitted = isPermitted(task);
-  const environment = { ...(permitted && apiVariables(plan.site)), ...task.environment };
-  const lists = listParts(plan, task);
+  const usesApiServer = taskHasPermissions(task);
+  const environment = { ...(usesApiServer && apiVariables(plan.site)), ...task.environment };
+  const lists = splitLongLists(plan, task);
   for (const { variable } of lists) environment[variable] = '';
-  const own = [...Object.keys(environment), ...secretVariables.map(({ name }) => name)];
-  const pod = withoutShadowed(plan.site, withoutAddedContainers(task.pod), own);
-  const taken = pod?.secretVariables?.find(({ name }) => own.includes(name));
-  if (taken) {
+  const reservedNames = [...Object.keys(environment), ...secretVariables.map(({ name }) => name)];
+  const pod = withoutShadowedVariables(plan.site, withoutAddedContainers(task.pod), reservedNames);
+  const conflicting = pod?.secretVariables?.find(({ name }) => reservedNames.includes(name));
+  if (conflicting) {
     refuse({
       path,
-      what: `environment variable ${taken.name} of ${part}`,
+      what: `environment variable ${conflicting.name} of ${part}`,
       problem: 'the library already sets it',
-      change: `remove ${taken.name} from pods.secretVariables`,
+      change: `remove ${conflicting.name} from pods.secretVariables`,
     });
   }
   const env: k8s.EnvVar[] = [
-    ...mergedEnvironment(path, part, environment, pod?.environment),
+    ...mergeEnvVars(path, part, environment, pod?.environment),
     ...secretVariables.map(secretVariable),
     ...addedSecretVariables(pod),
-    ...(task.exclusive ? [{ name: CURRENT_TASK, valueFrom: { fieldRef: { fieldPath: JOB_NAME } } }] : []),
+    ...(task.exclusive ? [{ name: CURRENT_TASK, valueFrom: { fieldRef: { fieldPath: JOB_NAME_FIELD_PATH } } }] : []),
   ];
   if (env.filter(({ name }) => name === CURRENT_TASK).length > 1) {
     refuse({
@@ -92,21 +92,27 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
       change: `remove ${CURRENT_TASK}`,
     });
   }
-  const memory = bytes(task.memoryBytes);
-  const disk = scratch?.bytes === undefined || scratch.durable ? {} : { 'ephemeral-storage': bytes(scratch.bytes) };
-  const named = account(plan.site, { ...task, resources: task });
+  const memory = byteQuantity(task.memoryBytes);
+  const disk =
+    scratch?.bytes === undefined || scratch.durable ? {} : { 'ephemeral-storage': byteQuantity(scratch.bytes) };
+  const passwd = passwdEntry(plan.site, { ...task, resources: task });
   const volumes: k8s.Volume[] = [
     memoryVolume('run'),
     temporaryVolume(task.temporaryBytes),
     ...(scratch ? [scratchVolume(plan.site, scratch)] : []),
     ...(task.files.length > 0 ? [{ name: 'files', configMap: { name: scripts, defaultMode: 0o555 } }] : []),
     ...(task.exclusive
-      ? [{ name: 'current', configMap: { name: currentName(plan, exclusiveTasks(task)[0]), defaultMode: 0o444 } }]
+      ? [
+          {
+            name: 'current',
+            configMap: { name: currentJobConfigMapName(plan, exclusiveTasks(task)[0]), defaultMode: 0o444 },
+          },
+        ]
       : []),
-    ...(permitted ? [apiAccessVolume()] : []),
+    ...(usesApiServer ? [apiAccessVolume()] : []),
     ...borrowed.map(borrowedVolume),
     ...secrets.map(secretVolume),
-    ...named.volumes,
+    ...passwd.volumes,
     ...addedVolumes(pod),
     ...lists.map(({ configMapName }, i) => ({
       name: `list-${i}`,
@@ -119,49 +125,58 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
     ...(scratch ? [volumeMount(scratch)] : []),
     ...(task.files.length > 0 ? [{ name: 'files', mountPath: '/etc/task/files', readOnly: true }] : []),
     ...(task.exclusive ? [{ name: 'current', mountPath: '/etc/task/current', readOnly: true }] : []),
-    ...(permitted ? [apiAccessMount(), apiAuthorityMount()] : []),
+    ...(usesApiServer ? [apiAccessMount(), apiCaMount()] : []),
     ...borrowed.map(borrowedMount),
     ...secrets.map(secretMount),
-    ...named.mounts,
+    ...passwd.mounts,
     ...addedMounts(pod),
     ...lists.map((_, i) => ({ name: `list-${i}`, mountPath: `/etc/task/lists/${i}`, readOnly: true })),
   ];
-  checkMounts(path, part, [], volumes, mounts);
+  checkUniqueMounts(path, part, [], volumes, mounts);
   return {
     ...failurePolicy(path, part, CONTAINER, task),
     activeDeadlineSeconds: task.deadlineSeconds,
     template: {
       metadata: {
-        annotations: podAnnotations(
+        annotations: mergePodAnnotations(
           path,
           part,
           {},
-          plan.site.steadyNodes && task.schedule !== undefined ? staying(task.pod) : task.pod,
+          plan.site.steadyNodes && task.schedule !== undefined ? withDoNotDisrupt(task.pod) : task.pod,
         ),
-        labels: podLabels(path, part, { ...task.identity?.podLabels, ...labels(plan, task.name) }, task.pod),
+        labels: mergePodLabels(
+          path,
+          part,
+          { ...task.identity?.podLabels, ...componentLabels(plan, task.name) },
+          task.pod,
+        ),
       },
-      spec: onSite(plan.site, pod, {
-        ...specAdditions(task.pod),
+      spec: withPlatformSettings(plan.site, pod, {
+        ...podSpecAdditions(task.pod),
         automountServiceAccountToken: false,
         containers: [
           {
             name: CONTAINER,
             image: task.image,
-            command: task.command.map(literal),
+            command: task.command.map(escapeDollars),
             env: env.length > 0 ? env : undefined,
             resources: {
               limits: { memory },
-              requests: { cpu: task.cpuMillis === undefined ? undefined : cpu(task.cpuMillis), ...disk, memory },
+              requests: {
+                cpu: task.cpuMillis === undefined ? undefined : cpuQuantity(task.cpuMillis),
+                ...disk,
+                memory,
+              },
             },
             securityContext: containerSecurity(),
             volumeMounts: mounts,
           },
         ],
         enableServiceLinks: false,
-        initContainers: orNone([...borrowed.map((file) => borrowingContainer(task, file)), ...named.containers]),
+        initContainers: orNone([...borrowed.map((file) => copyFileContainer(task, file)), ...passwd.containers]),
         restartPolicy: 'Never',
         securityContext: podSecurity(path, plan.site, part, task.user),
-        serviceAccountName: serviceAccountName(plan, identityOf(plan, task)),
+        serviceAccountName: serviceAccountName(plan, serviceAccountOwner(plan, task)),
         volumes,
       }),
     },

@@ -1,5 +1,5 @@
 import { sortedJson } from './content-hash';
-import { MANAGED_BY_LABEL, MANAGER, NAME_LABEL, selector } from './names';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE, NAME_LABEL, selectorLabels } from './names';
 import { needsHeadlessService } from './service';
 import { warn } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
@@ -13,10 +13,10 @@ type Selector = Record<string, string>;
  */
 export function withUniqueSelectors(path: string, plan: WorkloadPlan, services: k8s.Service[]): k8s.Service[] {
   if (!plan.site.admission?.uniqueSelectors) return services;
-  const taken = plan.components.filter(needsHeadlessService).map(({ name }) => sortedJson(selector(plan, name)));
+  const taken = plan.components.filter(needsHeadlessService).map(({ name }) => sortedJson(selectorLabels(plan, name)));
   return services.map((service): k8s.Service => {
-    const free = equivalents(service.spec.selector!).find((one) => !taken.includes(sortedJson(one)));
-    if (free === undefined) {
+    const unusedSelector = equivalentSelectors(service.spec.selector!).find((one) => !taken.includes(sortedJson(one)));
+    if (unusedSelector === undefined) {
       const problem = 'too many Services select the same pods, and the platform rejects equal selectors';
       warn({
         path,
@@ -26,14 +26,14 @@ export function withUniqueSelectors(path: string, plan: WorkloadPlan, services: 
       });
       return service;
     }
-    taken.push(sortedJson(free));
-    return { ...service, spec: { ...service.spec, selector: free } };
+    taken.push(sortedJson(unusedSelector));
+    return { ...service, spec: { ...service.spec, selector: unusedSelector } };
   });
 }
 
 /** The instance and the component identify the pods among those of this library, because the names of their objects consist of both. */
-function equivalents(original: Selector): Selector[] {
-  const managed: Selector = { ...original, [MANAGED_BY_LABEL]: MANAGER };
-  const { [NAME_LABEL]: _, ...ofAnySystem } = managed;
-  return [original, managed, ofAnySystem];
+function equivalentSelectors(original: Selector): Selector[] {
+  const managed: Selector = { ...original, [MANAGED_BY_LABEL]: MANAGED_BY_VALUE };
+  const { [NAME_LABEL]: _, ...withoutSystemName } = managed;
+  return [original, managed, withoutSystemName];
 }

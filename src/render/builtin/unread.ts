@@ -1,5 +1,5 @@
 import { sortedJson } from './content-hash';
-import { jobOf } from './cron-job';
+import { unwrapCronJob } from './cron-job';
 import { Manifest } from './manifest';
 import { COMPONENT_LABEL } from './names';
 import type * as k8s from '../../core/manifests/k8s';
@@ -12,23 +12,25 @@ import { ConflictPlan } from '../../core/plan';
  */
 
 /** The parts of an object, by their names in messages. */
-type Parts = Record<string, unknown>;
+type ProtectedFields = Record<string, unknown>;
 
-/** `scheduled`: the components with a schedule. Their CronJobs are compared like Jobs; those of tasks are not compared. */
-export function unreadPatches(objects: PlannedObject[], scheduled: string[] = []): ConflictPlan[] {
+/** Returns a conflict for each patched field that the rules can't check. `scheduled`: the components with a schedule. Their CronJobs are compared like Jobs; those of tasks are not compared. */
+export function unverifiablePatchConflicts(objects: PlannedObject[], scheduled: string[] = []): ConflictPlan[] {
   return objects
-    .filter((object) => object.patchCount > 0 && carriesPromise(object))
+    .filter((object) => object.patchCount > 0 && affectsGuarantees(object))
     .flatMap((object) => {
-      const read = scheduled.includes(object.metadata.getLabel(COMPONENT_LABEL) ?? '')
-        ? jobOf
+      const unwrap = scheduled.includes(object.metadata.getLabel(COMPONENT_LABEL) ?? '')
+        ? unwrapCronJob
         : (same: Manifest) => same;
-      const rendered = read({ ...object.rendered(), kind: object.kind });
-      const ours = (rendered.spec?.template?.spec?.initContainers ?? []).map(({ name }: k8s.Container) => name);
-      const before = parts(rendered.kind, rendered, ours);
-      const after = parts(rendered.kind, read(object.toJson()), ours);
+      const rendered = unwrap({ ...object.unpatchedContent(), kind: object.kind });
+      const initContainerNames = (rendered.spec?.template?.spec?.initContainers ?? []).map(
+        ({ name }: k8s.Container) => name,
+      );
+      const before = protectedFields(rendered.kind, rendered, initContainerNames);
+      const after = protectedFields(rendered.kind, unwrap(object.toJson()), initContainerNames);
       return Object.keys({ ...before, ...after })
         .filter((part) => !isNewVariable(part, before))
-        .filter((part) => text(before[part]) !== text(after[part]))
+        .filter((part) => comparableJson(before[part]) !== comparableJson(after[part]))
         .map((part) => ({
           setting: `${object.kind} ${object.plainName}: ${part}`,
           got: 'a patch',
@@ -39,23 +41,23 @@ export function unreadPatches(objects: PlannedObject[], scheduled: string[] = []
 }
 
 /** The engine's scripts don't depend on variables that it does not set, which `pods.environment` can add too. */
-function isNewVariable(part: string, before: Parts): boolean {
+function isNewVariable(part: string, before: ProtectedFields): boolean {
   return part.startsWith('env ') && !(part in before);
 }
 
 /** Alerts and dashboards belong to no component, and guarantees don't depend on them. */
-function carriesPromise(object: PlannedObject): boolean {
+function affectsGuarantees(object: PlannedObject): boolean {
   return object.kind !== 'ConfigMap' || object.metadata.getLabel(COMPONENT_LABEL) !== undefined;
 }
 
-function text(value: unknown): string {
+function comparableJson(value: unknown): string {
   return value === undefined ? '' : sortedJson(value);
 }
 
-function parts(kind: string, object: Manifest, ours: string[]): Parts {
+function protectedFields(kind: string, object: Manifest, initContainerNames: string[]): ProtectedFields {
   switch (kind) {
     case 'ConfigMap':
-      return named('file', Object.entries(object.data ?? {}));
+      return prefixKeys('file', Object.entries(object.data ?? {}));
     case 'NetworkPolicy':
     case 'ValidatingAdmissionPolicy':
     case 'ValidatingAdmissionPolicyBinding':
@@ -68,19 +70,19 @@ function parts(kind: string, object: Manifest, ours: string[]): Parts {
       };
     case 'StatefulSet':
     case 'Deployment':
-      return podParts(object.spec?.template?.spec ?? {}, ours);
+      return protectedPodFields(object.spec?.template?.spec ?? {}, initContainerNames);
     case 'Job':
-      return jobParts(object.spec ?? {}, ours);
+      return protectedJobFields(object.spec ?? {}, initContainerNames);
     default:
       return {};
   }
 }
 
 /** The fields by which pods find each other, and those that define when the work is done. */
-function jobParts(spec: Partial<k8s.JobSpec>, ours: string[]): Parts {
+function protectedJobFields(spec: Partial<k8s.JobSpec>, initContainerNames: string[]): ProtectedFields {
   const pod: Partial<k8s.PodSpec> = spec.template?.spec ?? {};
   return {
-    ...podParts(pod, ours),
+    ...protectedPodFields(pod, initContainerNames),
     'completionMode': spec.completionMode,
     'successPolicy': spec.successPolicy,
     'host names': [pod.hostname, pod.subdomain],
@@ -88,17 +90,17 @@ function jobParts(spec: Partial<k8s.JobSpec>, ours: string[]): Parts {
 }
 
 /** The fields of the library's own containers. Containers that a patch adds are the user's. */
-function podParts(pod: Partial<k8s.PodSpec>, ours: string[]): Parts {
+function protectedPodFields(pod: Partial<k8s.PodSpec>, initContainerNames: string[]): ProtectedFields {
   const main: Partial<k8s.Container> = pod.containers?.[0] ?? {};
-  const before = (name: string) => pod.initContainers?.find((container) => container.name === name);
+  const findInitContainer = (name: string) => pod.initContainers?.find((container) => container.name === name);
   return {
-    ...named(
+    ...prefixKeys(
       'env',
       (main.env ?? []).map((e) => [e.name, e]),
     ),
-    ...named(
+    ...prefixKeys(
       'init container',
-      ours.map((name) => [name, before(name)]),
+      initContainerNames.map((name) => [name, findInitContainer(name)]),
     ),
     'command': main.command,
     'args': main.args,
@@ -106,6 +108,6 @@ function podParts(pod: Partial<k8s.PodSpec>, ours: string[]): Parts {
   };
 }
 
-function named(what: string, entries: [string, unknown][]): Parts {
-  return Object.fromEntries(entries.map(([name, value]) => [`${what} ${name}`, value]));
+function prefixKeys(prefix: string, entries: [string, unknown][]): ProtectedFields {
+  return Object.fromEntries(entries.map(([name, value]) => [`${prefix} ${name}`, value]));
 }

@@ -1,4 +1,4 @@
-import { ADMISSION_API, inNamespaceOf, PolicyOrBinding } from './admission-policy';
+import { ADMISSION_API, workloadNamespaceSelector, PolicyOrBinding } from './admission-policy';
 import { partName, workloadLabels } from './names';
 import type * as k8s from '../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
@@ -16,7 +16,7 @@ interface UpdatePolicy {
 }
 
 /** Renders the policy and its binding. */
-export function updatePolicy(
+export function statefulSetUpdatePolicy(
   plan: WorkloadPlan,
   { name, components, checksScale, checks, paramRef }: UpdatePolicy,
 ): PolicyOrBinding[] {
@@ -31,7 +31,7 @@ export function updatePolicy(
         failurePolicy: 'Fail',
         matchConstraints: {
           matchPolicy: 'Equivalent',
-          namespaceSelector: inNamespaceOf(plan),
+          namespaceSelector: workloadNamespaceSelector(plan),
           resourceRules: [
             {
               apiGroups: ['apps'],

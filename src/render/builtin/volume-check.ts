@@ -1,6 +1,6 @@
-import { literal } from './command';
+import { escapeDollars } from './command';
 import { containerSecurity } from './pod-security';
-import { smallResources } from './prepare-container';
+import { initContainerResources } from './prepare-container';
 import { plainScriptText } from './script-text';
 import { sharedVolumes } from './volumes';
 import { Problem } from '../../core/guarantees/message';
@@ -15,12 +15,12 @@ import { ClaimAccess, ComponentPlan, SitePlan, WorkloadPlan } from '../../core/p
 const NAME = 'check-volumes';
 
 /** Renders the init container that checks the shared volumes to which the pods write, if the platform asks for it. */
-export function volumeCheck(
+export function volumeCheckContainers(
   site: SitePlan,
   { shared = [], image, resources, withoutShell }: ComponentPlan,
 ): k8s.Container[] {
-  const written = shared.filter(({ readOnly }) => !readOnly);
-  if (!site.checkSharedVolumes || withoutShell || written.length === 0) return [];
+  const writable = shared.filter(({ readOnly }) => !readOnly);
+  if (!site.checkSharedVolumes || withoutShell || writable.length === 0) return [];
   return [
     {
       name: NAME,
@@ -30,9 +30,9 @@ export function volumeCheck(
         '-c',
         plainScriptText('check-volumes.sh'),
         NAME,
-        ...written.flatMap(({ claim, path }) => [claim, path]),
-      ].map(literal),
-      resources: smallResources(resources),
+        ...writable.flatMap(({ claim, path }) => [claim, path]),
+      ].map(escapeDollars),
+      resources: initContainerResources(resources),
       securityContext: containerSecurity(),
       // `kubectl describe pod` then shows the cause
       terminationMessagePolicy: 'FallbackToLogsOnError',
@@ -42,7 +42,7 @@ export function volumeCheck(
 }
 
 /** Returns a warning for each new claim of a class that is known to keep root as the owner, if nothing checks it. */
-export function ownerWarnings({ site, claims = [], components }: WorkloadPlan): Omit<Problem, 'path'>[] {
+export function volumeOwnerWarnings({ site, claims = [], components }: WorkloadPlan): Omit<Problem, 'path'>[] {
   if (site.checkSharedVolumes !== undefined) return [];
   const isWritten = (name: string) =>
     components.some(({ shared }) => shared?.some(({ claim, readOnly }) => claim === name && !readOnly));

@@ -1,4 +1,4 @@
-import { bytes } from './quantity';
+import { byteQuantity } from './quantity';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
 import { sortedKeys } from '../../core/manifests/value';
@@ -12,19 +12,19 @@ import {
   VolumePlan,
   WorkloadPlan,
 } from '../../core/plan';
-import { overlap } from '../../core/props/mount-path';
+import { pathsOverlap } from '../../core/props/mount-path';
 
 /** An older kubelet never starts a pod with two volumes of the same claim: https://github.com/kubernetes/kubernetes/pull/122140 */
 const MINOR_WITH_REPEATED_CLAIMS = 35;
 
 /** An in-memory folder for small files that must not outlive the pod. */
 export function memoryVolume(name: string): k8s.Volume {
-  return { name, emptyDir: { medium: 'Memory', sizeLimit: bytes(16 * 1024 * 1024) } };
+  return { name, emptyDir: { medium: 'Memory', sizeLimit: byteQuantity(16 * 1024 * 1024) } };
 }
 
 /** The folder /tmp, because the root file system is read-only. `limit`: the size in bytes above which the kubelet evicts the pod. */
 export function temporaryVolume(limit?: number): k8s.Volume {
-  return { name: 'tmp', emptyDir: limit === undefined ? {} : { sizeLimit: bytes(limit) } };
+  return { name: 'tmp', emptyDir: limit === undefined ? {} : { sizeLimit: byteQuantity(limit) } };
 }
 
 export function temporaryMount(): k8s.VolumeMount {
@@ -59,10 +59,7 @@ export function configMapMount(config: ConfigMountPlan): k8s.VolumeMount {
   return { name: config.name, mountPath: config.path, readOnly: true };
 }
 
-/**
- * Renders the shared claims of a pod. All mounts of a claim use one volume, unless the kubelet supports one for each. There the Jobs of released
- * programs have started, and their templates can't be changed.
- */
+/** Renders the shared PVCs of a pod. All mounts of a PVC use one volume, unless the kubelet supports a volume for each mount. On such versions the separate volumes stay, because Jobs rendered by earlier releases run with them, and a Job's template can't be changed. */
 export function sharedVolumes(
   { kubernetesMinor }: SitePlan,
   shared: SharedVolumePlan[],
@@ -84,9 +81,9 @@ export function sharedVolumes(
  * A shared claim. Volumes that a pod only reads are also read-only in the volume source and not just in the mount. Otherwise the kubelet would change the group
  * of the files, and a disk for many readers would be attached for writing.
  */
-function sharedVolume({ name, claim }: SharedVolumePlan, all: SharedVolumePlan[]): k8s.Volume {
-  const reads = all.every((other) => other.claim !== claim || other.readOnly);
-  return { name, persistentVolumeClaim: { claimName: claim, readOnly: reads || undefined } };
+function sharedVolume({ name, claim }: SharedVolumePlan, allMounts: SharedVolumePlan[]): k8s.Volume {
+  const isReadOnly = allMounts.every((other) => other.claim !== claim || other.readOnly);
+  return { name, persistentVolumeClaim: { claimName: claim, readOnly: isReadOnly || undefined } };
 }
 
 /** With the type `Directory`, the pod waits for the folder, and the kubelet creates no empty one. */
@@ -99,15 +96,15 @@ export function nodeFolderMount({ name, path }: NodeFolderPlan): k8s.VolumeMount
 }
 
 /** Checks that the claim is part of the plan, which defines its access mode. */
-export function checkShared(path: string, plan: WorkloadPlan, component: ComponentPlan): void {
-  const known = (plan.claims ?? []).map(({ name }) => name);
-  const stranger = (component.shared ?? []).find(({ claim }) => !known.includes(claim));
-  if (stranger === undefined) return;
+export function checkSharedClaimsExist(path: string, plan: WorkloadPlan, component: ComponentPlan): void {
+  const claimNames = (plan.claims ?? []).map(({ name }) => name);
+  const unknownMount = (component.shared ?? []).find(({ claim }) => !claimNames.includes(claim));
+  if (unknownMount === undefined) return;
   refuse({
     path,
-    what: `shared volume ${stranger.name} of ${component.name}`,
-    got: `PVC "${stranger.claim}"`,
-    expected: `one of the plan's: ${known.join(', ') || 'it has none'}`,
+    what: `shared volume ${unknownMount.name} of ${component.name}`,
+    got: `PVC "${unknownMount.claim}"`,
+    expected: `one of the plan's: ${claimNames.join(', ') || 'it has none'}`,
     change: 'add it to claims',
   });
 }
@@ -116,11 +113,11 @@ export function checkShared(path: string, plan: WorkloadPlan, component: Compone
  * Checks the paths that the user has chosen for shared claims. An inner mount hides a folder of the outer one, and the container does not start if
  * that one is read-only and lacks the folder.
  */
-export function checkChosenPaths(path: string, { shared = [] }: ComponentPlan, mounts: k8s.VolumeMount[]): void {
+export function checkMountPathOverlap(path: string, { shared = [] }: ComponentPlan, mounts: k8s.VolumeMount[]): void {
   for (const { claim, path: chosen } of shared.filter(({ pathIsChosen }) => pathIsChosen)) {
     const others = mounts.map(({ mountPath }) => mountPath);
     others.splice(others.indexOf(chosen), 1);
-    const other = others.find((mountPath) => overlap(mountPath, chosen));
+    const other = others.find((mountPath) => pathsOverlap(mountPath, chosen));
     if (other === undefined) continue;
     const otherClaim = shared.find((mount) => mount.path === other && mount.claim !== claim)?.claim;
     refuse({
@@ -138,7 +135,7 @@ export function ephemeralVolume(volume: VolumePlan): k8s.Volume {
     name: volume.name,
     emptyDir: {
       medium: volume.inMemory ? 'Memory' : undefined,
-      sizeLimit: volume.bytes === undefined ? undefined : bytes(volume.bytes),
+      sizeLimit: volume.bytes === undefined ? undefined : byteQuantity(volume.bytes),
     },
   };
 }
@@ -148,7 +145,7 @@ export function scratchVolume({ storageClass }: SitePlan, volume: VolumePlan): k
   if (!volume.durable) return ephemeralVolume(volume);
   const spec: k8s.PersistentVolumeClaimSpec = {
     accessModes: ['ReadWriteOnce'],
-    resources: { requests: { storage: bytes(volume.bytes!) } },
+    resources: { requests: { storage: byteQuantity(volume.bytes!) } },
     storageClassName: volume.storageClass ?? storageClass,
     volumeMode: 'Filesystem',
   };
@@ -181,7 +178,7 @@ export function claimTemplate(
     metadata: { name: volume.name },
     spec: {
       accessModes: ['ReadWriteOnce'],
-      resources: { requests: { storage: bytes(volume.bytes!) } },
+      resources: { requests: { storage: byteQuantity(volume.bytes!) } },
       storageClassName: volume.storageClass ?? plan.site.storageClass,
       volumeMode: 'Filesystem',
     },
@@ -197,7 +194,7 @@ export function ephemeralVolumes(component: ComponentPlan): VolumePlan[] {
 }
 
 /** The API server rejects volumes with the same name and mounts with the same path. */
-export function checkMounts(
+export function checkUniqueMounts(
   path: string,
   part: string,
   claims: string[],
@@ -205,23 +202,23 @@ export function checkMounts(
   mounts: k8s.VolumeMount[],
 ): void {
   const names = [...claims, ...volumes.map((volume) => volume.name)];
-  const twice = names.find((name, at) => names.indexOf(name) !== at);
-  if (twice !== undefined) {
+  const duplicateName = names.find((name, at) => names.indexOf(name) !== at);
+  if (duplicateName !== undefined) {
     refuse({
       path,
-      what: `volume ${twice} of ${part}`,
+      what: `volume ${duplicateName} of ${part}`,
       got: 'the same name twice',
       expected: 'a unique name',
       change: 'rename one of them',
     });
   }
   const paths = mounts.map((mount) => mount.mountPath);
-  const again = paths.find((mountPath, at) => paths.indexOf(mountPath) !== at);
-  if (again !== undefined) {
+  const duplicatePath = paths.find((mountPath, at) => paths.indexOf(mountPath) !== at);
+  if (duplicatePath !== undefined) {
     refuse({
       path,
       what: `mounts of ${part}`,
-      got: `${again} twice`,
+      got: `${duplicatePath} twice`,
       expected: 'unique paths',
       change: 'move one of them',
     });

@@ -5,14 +5,14 @@ import { CassandraKeyspace, CassandraKeyspaceOptions } from './cassandra-keyspac
 import { CassandraOptions } from './cassandra-options';
 import { CassandraUser, CassandraUserOptions } from './cassandra-user';
 import { ADMIN, adminSecret, CQL_PORT, DATACENTER, MANAGEMENT, memberHosts, NODE, SETUP } from './identity';
-import { checkedSchema, checkKeyspaceName } from './keyspace-check';
-import { operatedSetup, operatorRoles } from './operated';
+import { resolveSchema, checkKeyspaceName } from './keyspace-check';
+import { withOperatorLogin, operatorRoles } from './operated';
 import { script } from './scripts';
 import { setupTask } from './setup-task';
 import { refuse } from '../../core/guarantees/message';
 import { dnsName } from '../../core/platform/network';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
-import { passwordOf } from '../../workloads/cluster/clients/credentials';
+import { passwordAuthentication } from '../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../workloads/cluster/clients/share-options';
 import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
@@ -84,15 +84,15 @@ export class CassandraCluster extends DataCluster {
           `[ssl]\ncertfile = ${this.caFile}\n`,
       }),
       rights: () => [],
-      principal: (user) => ({ memberOf: this.rolesOf(user) }),
+      principal: (user) => ({ memberOf: this.grantedRoles(user) }),
     });
     if (!operated) this._addPassword(adminSecret(plan.name));
     this._addTask(SETUP, () => {
-      const users = Object.fromEntries(this.users.all.map((user) => [user.userName, this.rolesOf(user)]));
+      const users = Object.fromEntries(this.users.all.map((user) => [user.userName, this.grantedRoles(user)]));
       const keyspaces = Object.fromEntries(this.keyspaces.map(({ keyspaceName, _schema }) => [keyspaceName, _schema]));
       const task = setupTask(plan, { keyspaces, users }, this.users.all);
-      return this.users.secrets.addedTo(
-        operated ? operatedSetup(plan, task, this._imageRegistry) : task,
+      return this.users.secrets.extendTask(
+        operated ? withOperatorLogin(plan, task, this._imageRegistry) : task,
         script('api-connect.sh'),
       );
     });
@@ -121,8 +121,8 @@ export class CassandraCluster extends DataCluster {
       });
     }
     const { clusterName, contactPoints, keepsAcknowledgedWrites, users } = this;
-    const home = { path, clusterName, contactPoints, keepsAcknowledgedWrites, users };
-    const keyspace = CassandraKeyspace._of(home, name, checkedSchema(path, name, options));
+    const context = { path, clusterName, contactPoints, keepsAcknowledgedWrites, users };
+    const keyspace = CassandraKeyspace._of(context, name, resolveSchema(path, name, options));
     this.keyspaces.push(keyspace);
     this._addContent(() => ({ name }));
     return keyspace;
@@ -135,7 +135,7 @@ export class CassandraCluster extends DataCluster {
    * @throws if the name is declared twice or is not valid
    */
   public addUser(name: string, options: CassandraUserOptions = {}): CassandraUser {
-    const authentication = passwordOf(this.node.path, name, options);
+    const authentication = passwordAuthentication(this.node.path, name, options);
     return this.users.add(name, {
       authentication,
       successorOf: options.successorOf,
@@ -150,7 +150,7 @@ export class CassandraCluster extends DataCluster {
    * @throws if the cluster has no `secretSync`
    */
   public share(user: CassandraUser, chart: Chart, options: ShareOptions = {}): void {
-    this.users.checkIsOwn('share(user)', user);
+    this.users.checkBelongsToCluster('share(user)', user);
     this.users.clients.share(user, chart, options);
   }
 
@@ -163,7 +163,7 @@ export class CassandraCluster extends DataCluster {
     this.users.clients.admit(peer);
   }
 
-  private rolesOf(user: CassandraUser): string[] {
+  private grantedRoles(user: CassandraUser): string[] {
     return this.keyspaces.flatMap(({ _roles }) => _roles.get(user) ?? []).sort();
   }
 }

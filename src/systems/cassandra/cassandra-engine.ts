@@ -3,24 +3,24 @@ import { CassandraVersion } from './cassandra-version';
 import { adminSecret, CQL_PORT, MEMBER_LOGIN, memberHosts, NODE, SYSTEM } from './identity';
 import { KNOWN_VERSIONS } from './known-settings';
 import { memberResources } from './memory';
-import { checkedJvmOptions, nodeComponent } from './node';
-import { checkWithoutOperator, operatedPlan } from './operated';
+import { checkJvmOptions, nodeComponent } from './node';
+import { checkWithoutOperator, planForOperator } from './operated';
 import { OPERATIONS } from './operations';
-import { decommissionedOf, ringGroup, ringOf } from './ring';
-import { settingsOf } from './settings';
+import { resolveDecommissioned, ringGroup, resolveRing } from './ring';
+import { resolveSettings } from './settings';
 import { agentSetup, monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
-import { watchedComponent } from '../../core/metrics/jmx-exporter';
+import { withJmxExporter } from '../../core/metrics/jmx-exporter';
 import { Credentials, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
-import { checkedImage, warnOfOtherVersion } from '../../core/props/image';
+import { checkImage, warnOfImageVersionMismatch } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { required } from '../../core/props/values';
-import { fullNames } from '../../render/builtin/names';
+import { checkInstance } from '../../core/props/values';
+import { serviceDnsNames } from '../../render/builtin/names';
 import { passwordsTask } from '../../render/builtin/passwords';
-import { ownCertificate } from '../../workloads/cluster/clients/credentials';
+import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
-import { memberNames } from '../../workloads/cluster/members/addresses';
+import { memberDnsNames } from '../../workloads/cluster/members/addresses';
 import { LibraryEngine } from '../../workloads/cluster/own-engine';
 
 /** Apache Cassandra: one ring in one datacenter. */
@@ -36,7 +36,7 @@ export class CassandraEngine implements LibraryEngine {
   public plan(request: PlanRequest): WorkloadPlan {
     const { options } = this;
     const { path, name, namespaceName, replicas, site, metrics } = request;
-    const version = required(path, 'version', options.version, 'minor', CassandraVersion._code);
+    const version = checkInstance(path, 'version', options.version, 'minor', CassandraVersion._code);
     if (!request.storage.durable) {
       const problem =
         'a member that restarts without its volume must copy all data again, and the ring is lost if all pods restart';
@@ -52,7 +52,7 @@ export class CassandraEngine implements LibraryEngine {
         change: 'remove image, or correct its tag',
       });
     }
-    warnOfOtherVersion(path, options.image ?? '', IMAGES.cassandra, version.minor);
+    warnOfImageVersionMismatch(path, options.image ?? '', IMAGES.cassandra, version.minor);
     const operated = request.operatorName !== undefined;
     if (!operated) checkWithoutOperator(request, options);
     if (options.restore !== undefined && !this.hasUsers) {
@@ -63,15 +63,15 @@ export class CassandraEngine implements LibraryEngine {
         change: 'declare a CassandraCluster instead of a DataCluster',
       });
     }
-    const ring = ringOf(request, options);
-    const { settings, conflicts } = settingsOf(
+    const ring = resolveRing(request, options);
+    const { settings, conflicts } = resolveSettings(
       request,
       ring,
       options.config ?? {},
       KNOWN_VERSIONS.includes(version.version),
     );
     const member = {
-      image: imageOf(
+      image: resolveImage(
         request,
         'image',
         options.image,
@@ -80,13 +80,13 @@ export class CassandraEngine implements LibraryEngine {
       ring,
       resources: memberResources(request, options.heap),
       settings,
-      jvmOptions: checkedJvmOptions(path, options.jvmOptions),
-      decommissioned: decommissionedOf(request, options, ring),
+      jvmOptions: checkJvmOptions(path, options.jvmOptions),
+      decommissioned: resolveDecommissioned(request, options, ring),
     };
     const node = nodeComponent(request, member);
     // Drivers learn the members' addresses, and Java's driver checks the names that DNS has for them.
     const hosts = [`${name}.${namespaceName}.svc`, ...memberHosts(request, replicas)].flatMap((host) =>
-      fullNames(host, site),
+      serviceDnsNames(host, site),
     );
     const plan: WorkloadPlan = {
       name,
@@ -96,9 +96,14 @@ export class CassandraEngine implements LibraryEngine {
       ...(!version.proven && { unproven: `cassandra ${version.minor}` }),
       promise: request.promise,
       site,
-      components: [metrics && !operated ? watchedComponent(node, request, metrics, agentSetup(node, request)) : node],
+      components: [metrics && !operated ? withJmxExporter(node, request, metrics, agentSetup(node, request)) : node],
       commonFiles: NODE,
-      scriptImage: imageOf(request, 'scriptImage', options.scriptImage, imageName(IMAGES.bash, request.imageRegistry)),
+      scriptImage: resolveImage(
+        request,
+        'scriptImage',
+        options.scriptImage,
+        imageName(IMAGES.bash, request.imageRegistry),
+      ),
       groups: [ringGroup(request, ring)],
       budgets: replicas > 1 ? [{ components: [NODE], maxUnavailable: 1 }] : [],
       endpoints: [
@@ -113,7 +118,7 @@ export class CassandraEngine implements LibraryEngine {
         },
       ],
       certificates: [
-        { ...ownCertificate(request, NODE, [...hosts, ...memberNames(request, NODE, site)]), ...MEMBER_LOGIN },
+        { ...clusterCertificate(request, NODE, [...hosts, ...memberDnsNames(request, NODE, site)]), ...MEMBER_LOGIN },
       ],
       tasks: [],
       ...(metrics && { monitoring: monitoring(request, metrics) }),
@@ -121,7 +126,7 @@ export class CassandraEngine implements LibraryEngine {
       acceptedRisks: request.acceptedRisks,
       conflicts,
     };
-    if (operated) return operatedPlan(request, options, plan, member);
+    if (operated) return planForOperator(request, options, plan, member);
     return this.hasUsers
       ? plan
       : {
@@ -131,15 +136,20 @@ export class CassandraEngine implements LibraryEngine {
   }
 }
 
-function imageOf({ path }: PlanRequest, what: string, given: string | undefined, official: string): string {
-  if (given === undefined) return official;
-  if (/(^|\/)bitnami\w*\//.test(checkedImage(path, what, given))) {
+function resolveImage(
+  { path }: PlanRequest,
+  what: string,
+  customImage: string | undefined,
+  officialImage: string,
+): string {
+  if (customImage === undefined) return officialImage;
+  if (/(^|\/)bitnami\w*\//.test(checkImage(path, what, customImage))) {
     refuse({
       path,
       what,
-      problem: `'${given}' has another user and other folders than the official image`,
+      problem: `'${customImage}' has another user and other folders than the official image`,
       change: `remove ${what}`,
     });
   }
-  return given;
+  return customImage;
 }

@@ -38,7 +38,7 @@ export interface CassandraGrantOptions extends PasswordGrantOptions {
 }
 
 /** The parts of a cluster that its keyspaces use. */
-interface Home {
+interface KeyspaceContext {
   readonly path: string;
   readonly clusterName: string;
   readonly contactPoints: string[];
@@ -57,15 +57,15 @@ const NO_TRANSACTIONS = {
  */
 export class CassandraKeyspace implements ISource, ISink {
   /** @internal */
-  public static _of(home: Home, keyspaceName: string, schema: string[]): CassandraKeyspace {
-    return new CassandraKeyspace(home, keyspaceName, schema);
+  public static _of(context: KeyspaceContext, keyspaceName: string, schema: string[]): CassandraKeyspace {
+    return new CassandraKeyspace(context, keyspaceName, schema);
   }
 
   /** For each user with access, the role that is granted to it. @internal */
   public readonly _roles = new UserGrants();
 
   private constructor(
-    private readonly home: Home,
+    private readonly context: KeyspaceContext,
     /** Its name. */
     public readonly keyspaceName: string,
     /** @internal */
@@ -74,14 +74,14 @@ export class CassandraKeyspace implements ISource, ISink {
 
   /** The name in messages: `users/profiles`. */
   public get flowName(): string {
-    return `${this.home.clusterName}/${this.keyspaceName}`;
+    return `${this.context.clusterName}/${this.keyspaceName}`;
   }
 
   /** Returns the keyspace for `reads` or `writes`, with options for the grant: `profiles.withOptions({ variablePrefix: 'USERS_' })`. */
   public withOptions(options: CassandraGrantOptions): DatabaseFlow {
     return databaseFlow({
       flowName: this.flowName,
-      keepsAcknowledgedWrites: this.home.keepsAcknowledgedWrites,
+      keepsAcknowledgedWrites: this.context.keepsAcknowledgedWrites,
       withoutTransactions: NO_TRANSACTIONS,
       grantRead: (job) => this.allowRead(this.connect(job, options, true)),
       grantReadWrite: (job) => this.allowReadWrite(this.connect(job, options, true)),
@@ -124,19 +124,19 @@ export class CassandraKeyspace implements ISource, ISink {
 
   /** Gives write access to a user whose clients are not declared in this program. */
   public allowReadWrite(user: CassandraUser): void {
-    this.home.users.checkIsOwn('allowReadWrite(user)', user);
+    this.context.users.checkBelongsToCluster('allowReadWrite(user)', user);
     this._roles.set(user, writerRole(this.keyspaceName));
   }
 
   /** Gives read access to a user whose clients are not declared in this program. */
   public allowRead(user: CassandraUser): void {
-    this.home.users.checkIsOwn('allowRead(user)', user);
+    this.context.users.checkBelongsToCluster('allowRead(user)', user);
     if (!this._roles.has(user)) this._roles.set(user, readerRole(this.keyspaceName));
   }
 
   private connect(workload: IConstruct, options: CassandraGrantOptions, ofFlow = false): CassandraUser {
-    if (workload instanceof CassandraUser) this.home.users.refuseAsWorkload(workload);
-    return this.home.users.grant(workload, {
+    if (workload instanceof CassandraUser) this.context.users.refuseAsWorkload(workload);
+    return this.context.users.grant(workload, {
       ...options,
       ofFlow,
       connection: (user, caFile) => this.connection(user, caFile),
@@ -144,7 +144,7 @@ export class CassandraKeyspace implements ISource, ISink {
   }
 
   private connection({ userName }: CassandraUser, caFile: string): Connection {
-    const { contactPoints } = this.home;
+    const { contactPoints } = this.context;
     const port = String(CQL_PORT.number);
     return {
       variables: {

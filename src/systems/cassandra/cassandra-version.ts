@@ -1,14 +1,14 @@
-import { checkedVersion, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
+import { resolveVersion, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The first version that repairs its data by itself. */
-export const OLDEST_CASSANDRA = '5.0.8';
+export const MIN_CASSANDRA_VERSION = '5.0.8';
 /** Minor versions that this library's tests run on a real cluster. */
 export const TESTED_CASSANDRA_MINORS = ['5.0'];
 
 const SUPPORTED: SupportedVersions = {
   factory: 'CassandraVersion.of',
   suggested: ['5.0.9'],
-  oldest: OLDEST_CASSANDRA,
+  oldest: MIN_CASSANDRA_VERSION,
   older: {
     because: 'older versions have no scheduler for repairs',
     change: 'write CassandraVersion.V5_0_9',
@@ -44,7 +44,7 @@ export class CassandraVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    this.version = checkedVersion(version, SUPPORTED);
+    this.version = resolveVersion(version, SUPPORTED);
     this.minor = minorOf(this.version);
     this.proven = TESTED_CASSANDRA_MINORS.includes(this.minor);
   }

@@ -36,7 +36,7 @@ export function adminSecret(clusterName: string): string {
 }
 
 /** The ConfigMap that lists the members of the ring. The members write it. */
-export function ringRecord(clusterName: string): string {
+export function ringRecordName(clusterName: string): string {
   return `${clusterName}-ring`;
 }
 

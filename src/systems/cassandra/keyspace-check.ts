@@ -1,19 +1,19 @@
-import { statementOf } from './changes/statement';
+import { parseCqlStatement } from './changes/statement';
 import { refuse, warn } from '../../core/guarantees/message';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 
 /** Checks the name of a keyspace. Upper-case letters would need quotes in each statement. */
 export function checkKeyspaceName(path: string, name: string): void {
-  const what = `addKeyspace(${shown(name)})`;
+  const what = `addKeyspace(${formatValue(name)})`;
   if (typeof name !== 'string' || !/^[a-z][a-z0-9_]{0,47}$/.test(name)) {
-    const valid =
+    const suggestion =
       String(name)
         .toLowerCase()
         .replace(/[^a-z0-9]+/g, '_')
         .replace(/^[^a-z]+/, '')
         .slice(0, 48) || 'profiles';
     const expected = 'lower-case letters, digits and underscores that begin with a letter, at most 48';
-    refuse({ path, what, got: shown(name), expected, change: `write addKeyspace('${valid}')` });
+    refuse({ path, what, got: formatValue(name), expected, change: `write addKeyspace('${suggestion}')` });
   }
   if (/^(system(_|$)|reaper_db$)/.test(name)) {
     refuse({ path, what, problem: 'Cassandra and its tools use this name themselves', change: 'rename it' });
@@ -21,7 +21,7 @@ export function checkKeyspaceName(path: string, name: string): void {
 }
 
 /** Returns the statements of a keyspace without their final semicolons. They run again with each change, so they must be repeatable. */
-export function checkedSchema(path: string, name: string, options: { readonly schema?: string[] }): string[] {
+export function resolveSchema(path: string, name: string, options: { readonly schema?: string[] }): string[] {
   const complaint = { path, what: `addKeyspace('${name}')` };
   const { schema = [] } = options;
   const replication = {
@@ -33,20 +33,20 @@ export function checkedSchema(path: string, name: string, options: { readonly sc
   }
   if (!Array.isArray(schema) || schema.some((statement) => typeof statement !== 'string' || statement.trim() === '')) {
     const change = "write schema: ['CREATE TABLE IF NOT EXISTS users (id uuid PRIMARY KEY, name text)']";
-    refuse({ ...complaint, got: `the schema ${shown(schema)}`, expected: 'a list of CQL statements', change });
+    refuse({ ...complaint, got: `the schema ${formatValue(schema)}`, expected: 'a list of CQL statements', change });
   }
   const statements = schema.map((text) => {
     const statement = text.trim().replace(/[\s;]+$/, '');
-    // without texts and comments
+    // The statement without string literals and comments.
     const code = statement.replace(/'[^']*'|"[^"]*"|\$\$[^]*?\$\$|\/\*[^]*?\*\/|(--|\/\/).*\n/g, ' ').trim();
-    const start = `'${code.split(/\s+/).slice(0, 3).join(' ')} ...'`;
+    const excerpt = `'${code.split(/\s+/).slice(0, 3).join(' ')} ...'`;
     if (/^(CREATE|ALTER)\s+(KEYSPACE|SCHEMA)\b/i.test(code)) {
-      refuse({ ...complaint, ...replication, change: `remove ${start} from schema` });
+      refuse({ ...complaint, ...replication, change: `remove ${excerpt} from schema` });
     }
     if (/[;'"]|--|\/\//.test(code)) {
       refuse({
         ...complaint,
-        problem: `${start} has a second statement, an open quote or a comment at its end`,
+        problem: `${excerpt} has a second statement, an open quote or a comment at its end`,
         change: 'write one whole statement in each element of schema',
       });
     }
@@ -54,11 +54,11 @@ export function checkedSchema(path: string, name: string, options: { readonly sc
       !/^(CREATE|ALTER)\s+(TABLE|TYPE|(CUSTOM\s+)?INDEX)\b/i.test(code) ||
       /^ALTER\b.*\b(DROP|RENAME)\b/is.test(code)
     ) {
-      const problem = `${start} would run again with each change of keyspaces or users, so schema may only create and extend tables, types and indexes`;
+      const problem = `${excerpt} would run again with each change of keyspaces or users, so schema may only create and extend tables, types and indexes`;
       refuse({ ...complaint, problem, change: 'run it from a migration tool, or with cqlsh' });
     }
     if (/^CREATE\b|\bADD\b/i.test(code) && !/\bIF\s+NOT\s+EXISTS\b/i.test(code)) {
-      refuse({ ...complaint, problem: `${start} would fail when it runs again`, change: 'add IF NOT EXISTS' });
+      refuse({ ...complaint, problem: `${excerpt} would fail when it runs again`, change: 'add IF NOT EXISTS' });
     }
     return statement;
   });
@@ -71,11 +71,12 @@ export function checkedSchema(path: string, name: string, options: { readonly sc
 
 function optionsSetTwice(keyspace: string, schema: string[]): { table: string; option: string }[] {
   const settings = schema
-    .map((cql) => statementOf(keyspace, cql))
+    .map((cql) => parseCqlStatement(keyspace, cql))
     .flatMap(({ creates, table, options }) =>
       creates || table === undefined ? [] : Object.keys(options).map((option) => ({ table, option })),
     );
   return settings.filter(
-    ({ table, option }, at) => settings.findIndex((first) => first.table === table && first.option === option) < at,
+    ({ table, option }, index) =>
+      settings.findIndex((first) => first.table === table && first.option === option) < index,
   );
 }

@@ -5,7 +5,7 @@ import { counter, ExportedMetric, gauge } from '../../core/metrics/jmx-exporter'
 const bean = (properties: string) => `org.apache.cassandra.metrics:type=${properties}`;
 
 /** DownEndpointCount would also count decommissioned members for three days. */
-export const UP = gauge(
+export const UP_MEMBERS = gauge(
   'cassandra_up_members',
   'org.apache.cassandra.net:type=FailureDetector',
   'Members that this one sees as up.',
@@ -32,7 +32,7 @@ export const LATENCY = gauge(
   'Recent latency, 99th percentile.',
   '99thPercentile',
 );
-export const DROPPED = counter(
+export const DROPPED_WRITES = counter(
   'cassandra_dropped_writes_total',
   bean('DroppedMessage,scope=MUTATION_REQ,name=Dropped'),
   'Writes that this copy dropped.',
@@ -60,7 +60,7 @@ export const COMPACTIONS = gauge(
   bean('Compaction,name=PendingTasks'),
   'Compactions that wait.',
 );
-export const UNREPAIRED = gauge(
+export const UNREPAIRED_SECONDS = gauge(
   'cassandra_longest_unrepaired_seconds',
   bean('AutoRepair,name=LongestUnrepairedSec,repairType=*'),
   'Age of the oldest last repair.',
@@ -71,24 +71,27 @@ export const FAILED_RANGES = gauge(
   'Ranges that failed in the last repair.',
 );
 
-export const EXPORTED: readonly ExportedMetric[] = [
-  UP,
+export const EXPORTED_METRICS: readonly ExportedMetric[] = [
+  UP_MEMBERS,
   UNAVAILABLE,
   TIMEOUTS,
   REQUESTS,
   LATENCY,
-  DROPPED,
+  DROPPED_WRITES,
   ACTIVE_WRITES,
   APPLIED_WRITES,
   HINTS,
   LOAD,
   COMPACTIONS,
-  UNREPAIRED,
+  UNREPAIRED_SECONDS,
   FAILED_RANGES,
 ];
 
-/** The exported values of properties. Cassandra counts each request again by its consistency level. */
-export const ONLY = { scope: ['Read', 'Write', 'RangeSlice', 'CASRead', 'CASWrite'], repairType: ['FULL', 'full'] };
+/** The values of MBean properties that are exported. Other scopes are omitted, because Cassandra counts each request again by its consistency level. */
+export const EXPORTED_PROPERTY_VALUES = {
+  scope: ['Read', 'Write', 'RangeSlice', 'CASRead', 'CASWrite'],
+  repairType: ['FULL', 'full'],
+};
 
 /** The label that distinguishes clusters, `<namespace>/<name>`. */
 export const CLUSTER_LABEL = 'cassandra_cluster';

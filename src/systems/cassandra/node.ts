@@ -9,27 +9,27 @@ import {
   FILES_PATH,
   INTERNODE_PORT,
   NODE,
-  ringRecord,
+  ringRecordName,
   RUN_PATH,
   SINGLE_RACK,
   TLS_PATH,
 } from './identity';
-import { removalSteps, Ring, ringPlacement } from './ring';
+import { describeRemovalSteps, Ring, ringPlacement } from './ring';
 import { script } from './scripts';
-import { configurationFile, TOKENS } from './settings';
+import { configurationFile, TOKENS_PER_MEMBER } from './settings';
 import { refuse } from '../../core/guarantees/message';
 import { Audience, ComponentLife, ComponentPlan, ResourcePlan, UpdateOrder } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { typedCode } from '../../core/props/typed-values';
-import { shown } from '../../core/props/values';
-import { podsHaveZone } from '../../render/builtin/prepare-container';
-import { tlsSecret } from '../../workloads/cluster/clients/credentials';
+import { codeForType } from '../../core/props/typed-values';
+import { formatValue } from '../../core/props/values';
+import { podsHaveZoneLabel } from '../../render/builtin/prepare-container';
+import { tlsSecretName } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
-import { headlessName } from '../../workloads/cluster/members/addresses';
+import { headlessDnsName } from '../../workloads/cluster/members/addresses';
 import { dataVolume } from '../../workloads/cluster/members/data-volume';
 
 /** The parts of a member that follow from the engine's options. */
-export interface Node {
+export interface MemberSpec {
   readonly image: string;
   readonly ring: Ring;
   readonly resources: ResourcePlan;
@@ -38,15 +38,15 @@ export interface Node {
   readonly decommissioned: number[];
 }
 
-/** The start script splits the options at blanks. */
-export function checkedJvmOptions(path: string, options: string[] = []): string[] {
+/** Checks and returns `jvmOptions`. An option must not contain blanks, because the start script splits the options there. */
+export function checkJvmOptions(path: string, options: string[] = []): string[] {
   for (const option of Array.isArray(options) ? options : [undefined]) {
     if (typeof option !== 'string' || !/^-\S+$/.test(option)) {
       const change = "write jvmOptions: ['-XX:MaxGCPauseMillis=200']";
       refuse({
         path,
         what: 'jvmOptions',
-        got: shown(option ?? options),
+        got: formatValue(option ?? options),
         expected: 'a list of options that begin with a hyphen and have no blanks',
         change,
       });
@@ -56,7 +56,7 @@ export function checkedJvmOptions(path: string, options: string[] = []): string[
       refuse({
         ...complaint,
         problem: 'the rules must know the heap, and buffers outside of it get half of its size',
-        change: `write heap: ${typedCode('Size', /^-Xm[sx](.*)/.exec(option)?.[1]) ?? 'Size.gibibytes(4)'}`,
+        change: `write heap: ${codeForType('Size', /^-Xm[sx](.*)/.exec(option)?.[1]) ?? 'Size.gibibytes(4)'}`,
       });
     }
     if (
@@ -81,11 +81,11 @@ export function checkedJvmOptions(path: string, options: string[] = []): string[
   return options;
 }
 
-/** The options that follow those of the image, so that they override them. */
-export function serverOptions({
+/** Returns the JVM options of the server. They come after those of the image, so that they override them. */
+export function serverJvmOptions({
   resources: { cpuMillis = 0, cpuLimitMillis = cpuMillis },
   jvmOptions,
-}: Node): string[] {
+}: MemberSpec): string[] {
   const cores = Math.max(2, Math.ceil(cpuLimitMillis / 1000));
   return [
     // cassandra-env.sh and Java count the cores of the node
@@ -104,7 +104,7 @@ export function serverOptions({
 }
 
 /** Returns the variables and permissions with which a new member finds its zone. A member with data reads its rack from the volume. */
-function zoneReading(
+function zoneLookup(
   { name, replicas, site }: PlanRequest,
   { zones }: Ring,
 ): Required<Pick<ComponentPlan, 'environment' | 'permissions'>> {
@@ -114,9 +114,9 @@ function zoneReading(
     apiGroup: '',
     resource: 'pods',
     verbs: ['get'],
-    resourceNames: Array.from({ length: replicas }, (_, at) => `${name}-${NODE}-${at}`),
+    resourceNames: Array.from({ length: replicas }, (_, ordinal) => `${name}-${NODE}-${ordinal}`),
   };
-  return podsHaveZone(site)
+  return podsHaveZoneLabel(site)
     ? { environment, permissions: [pods] }
     : {
         environment: { ...environment, READS_NODE: 'true' },
@@ -128,18 +128,22 @@ function zoneReading(
 const READY_FILE = `${RUN_PATH}/ready`;
 
 /** Begins the handshake of Java RMI on the port of nodetool, because the kernel still accepts the connections of a frozen JVM. */
-const JVM_ANSWERS = "exec 3<>/dev/tcp/127.0.0.1/7199 && printf 'JRMI\\0\\2K' >&3 && read -t 10 -n 1 <&3";
+const JVM_CHECK_COMMAND = "exec 3<>/dev/tcp/127.0.0.1/7199 && printf 'JRMI\\0\\2K' >&3 && read -t 10 -n 1 <&3";
 
 /** The probes use no file of the ConfigMap, because a rollback would remove it from all running members at once. */
 const PROBES: Pick<ComponentPlan, 'gate' | 'alive'> = {
   gate: {
-    command: ['bash', '-c', `test -e ${READY_FILE} && : </dev/tcp/127.0.0.1/${CQL_PORT.number} && ${JVM_ANSWERS}`],
+    command: [
+      'bash',
+      '-c',
+      `test -e ${READY_FILE} && : </dev/tcp/127.0.0.1/${CQL_PORT.number} && ${JVM_CHECK_COMMAND}`,
+    ],
     everySeconds: 5,
     timeoutSeconds: 15,
   },
   // Two minutes outlast a pause of the garbage collector. A frozen member can't drain, so it is killed at once.
   alive: {
-    command: ['bash', '-c', `test ! -e ${READY_FILE} || { ${JVM_ANSWERS}; }`],
+    command: ['bash', '-c', `test ! -e ${READY_FILE} || { ${JVM_CHECK_COMMAND}; }`],
     everySeconds: 15,
     timeoutSeconds: 15,
     failures: 8,
@@ -148,12 +152,12 @@ const PROBES: Pick<ComponentPlan, 'gate' | 'alive'> = {
 };
 
 /** The members of the ring. */
-export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
-  const { image, ring, resources, settings, decommissioned } = node;
+export function nodeComponent(request: PlanRequest, member: MemberSpec): ComponentPlan {
+  const { image, ring, resources, settings, decommissioned } = member;
   const racks = ring.zones.join(' ') || SINGLE_RACK;
-  const zone = zoneReading(request, ring);
-  const record = ringRecord(request.name);
-  const heap = Math.floor((resources.heapBytes ?? 0) / MIB);
+  const zone = zoneLookup(request, ring);
+  const record = ringRecordName(request.name);
+  const heapMebibytes = Math.floor((resources.heapBytes ?? 0) / MIB);
   return {
     name: NODE,
     life: ComponentLife.MEMBER,
@@ -166,20 +170,20 @@ export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
       { ...CQL_PORT, audience: Audience.CLIENTS, peers: [NODE] },
       { ...INTERNODE_PORT, audience: Audience.PEERS, peers: [NODE] },
     ],
-    // Cassandra 5 knows its members by their addresses, and fails if a new pod gets the former address of another (CASSANDRA-19221).
+    // Cassandra 5 identifies its members by their addresses, and fails if a new pod gets the former address of another (CASSANDRA-19221).
     stableAddresses: true,
     environment: {
       ADMIN,
       CASSANDRA_LOG_DIR: '/tmp',
       COPIES: String(ring.copies),
       DATACENTER,
-      DIRECT_MEMORY: `${Math.floor(heap / 2)}M`,
-      HEADLESS: headlessName(request, NODE),
-      HEAP: `${heap}M`,
+      DIRECT_MEMORY: `${Math.floor(heapMebibytes / 2)}M`,
+      HEADLESS: headlessDnsName(request, NODE),
+      HEAP: `${heapMebibytes}M`,
       HOME: RUN_PATH,
       RACKS: racks,
       RING: record,
-      SERVER_OPTIONS: serverOptions(node).join(' '),
+      SERVER_OPTIONS: serverJvmOptions(member).join(' '),
       ...zone.environment,
     },
     settings,
@@ -187,9 +191,9 @@ export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
     filesPath: FILES_PATH,
     runPath: RUN_PATH,
     volumes: [dataVolume(DATA_PATH, request.storage)],
-    fixedOnDisk: { racks, replicationFactor: String(ring.copies), tokens: String(TOKENS) },
+    fixedOnDisk: { racks, replicationFactor: String(ring.copies), tokens: String(TOKENS_PER_MEMBER) },
     secrets: [
-      { name: 'tls', secretName: tlsSecret(request, NODE), path: TLS_PATH },
+      { name: 'tls', secretName: tlsSecretName(request, NODE), path: TLS_PATH },
       { name: 'admin', secretName: adminSecret(request.name), path: ADMIN_PATH },
     ],
     // `create` can't be limited to a name
@@ -210,7 +214,7 @@ export function nodeComponent(request: PlanRequest, node: Node): ComponentPlan {
     ...(decommissioned.length > 0 && { draining: decommissioned }),
     ...(request.drainsFirst && {
       drainsFirst: true,
-      memberRecord: { configMapName: record, steps: `${removalSteps()}; lower replicas in a later change` },
+      memberRecord: { configMapName: record, steps: `${describeRemovalSteps()}; lower replicas in a later change` },
     }),
     pod: request.pods,
   };

@@ -2,8 +2,8 @@
 
 import { CassandraOptions } from './cassandra-options';
 import { ADMIN_PATH, BACKUP_AGE, CASSANDRA_USER, DATACENTER, MANAGEMENT, MEMBER_LOGIN, NODE } from './identity';
-import { Node, serverOptions } from './node';
-import { WITH_OPERATOR } from './ring';
+import { MemberSpec, serverJvmOptions } from './node';
+import { OPERATOR_PROP_CODE } from './ring';
 import { script } from './scripts';
 import { refuse, warn } from '../../core/guarantees/message';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
@@ -11,13 +11,13 @@ import { BackupPlan, CertificatePlan, ComponentPlan, TaskPlan, TaskWhen, Workloa
 import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { fullNames } from '../../render/builtin/names';
-import { backupSpeed, copiesPlan, restorePlan } from '../../workloads/cluster/backups';
-import { ownCertificate } from '../../workloads/cluster/clients/credentials';
+import { serviceDnsNames } from '../../render/builtin/names';
+import { backupBytesPerSecond, fullCopyBackupPlan, restorePlan } from '../../workloads/cluster/backups';
+import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /** An allowance for one start of a member. During a restore the operator starts each member twice, one after the other. */
-const START_SECONDS = 120;
+const MEMBER_START_SECONDS = 120;
 
 /** Returns the superusers that the operator creates. Each has a Secret with the same name. */
 export function operatorRoles(clusterName: string) {
@@ -30,15 +30,15 @@ export function checkWithoutOperator({ path }: PlanRequest, { backup, restore }:
   const what = backup === undefined ? 'restore' : 'backup';
   const problem =
     'backups need a controller, which takes a snapshot on all members and restores them while they are stopped';
-  refuse({ path, what, problem, change: `create the cluster with ${WITH_OPERATOR}, or remove ${what}` });
+  refuse({ path, what, problem, change: `create the cluster with ${OPERATOR_PROP_CODE}, or remove ${what}` });
 }
 
 /** Returns the plan without the parts that the operator generates itself, and with those that only it can provide. */
-export function operatedPlan(
+export function planForOperator(
   request: PlanRequest,
   options: CassandraOptions,
   plan: WorkloadPlan,
-  member: Node,
+  member: MemberSpec,
 ): WorkloadPlan {
   const { path, imageRegistry, metrics } = request;
   if (metrics) warnOfMissingDashboard(path, metrics, 'Cassandra on k8ssandra');
@@ -64,9 +64,9 @@ export function operatedPlan(
   return {
     ...rest,
     components: [
-      operatedNode(node, member, options.image ?? imageName(IMAGES.operatedCassandra, imageRegistry, plan.version)),
+      nodeForOperator(node, member, options.image ?? imageName(IMAGES.operatedCassandra, imageRegistry, plan.version)),
     ],
-    certificates: certificates(request).map((certificate) => ({ ...certificate, ...MEMBER_LOGIN })),
+    certificates: certificatesForOperator(request).map((certificate) => ({ ...certificate, ...MEMBER_LOGIN })),
     ...(monitoring && {
       monitoring: { ...monitoring, ...withoutUndefined({ runbooks: metrics?.runbooks }) },
     }),
@@ -84,9 +84,9 @@ export function operatedPlan(
 }
 
 /** Reaper repairs the ring instead of Cassandra's own scheduler. */
-function operatedNode(builtin: ComponentPlan, member: Node, image: string): ComponentPlan {
+function nodeForOperator(builtin: ComponentPlan, member: MemberSpec, image: string): ComponentPlan {
   const { files: _, command: __, permissions: ___, secrets: ____, environment = {}, ...node } = builtin;
-  const options = serverOptions(member).filter((option) => !option.startsWith('-Dcassandra.autorepair.'));
+  const options = serverJvmOptions(member).filter((option) => !option.startsWith('-Dcassandra.autorepair.'));
   return {
     ...node,
     image,
@@ -94,7 +94,7 @@ function operatedNode(builtin: ComponentPlan, member: Node, image: string): Comp
   };
 }
 
-function certificates(request: PlanRequest): CertificatePlan[] {
+function certificatesForOperator(request: PlanRequest): CertificatePlan[] {
   const { name, namespaceName, site } = request;
   // Java's driver checks the name that DNS has for a member's address, which can belong to any of the Services that select it.
   const services = [
@@ -102,21 +102,21 @@ function certificates(request: PlanRequest): CertificatePlan[] {
     `${name}-seed-service`,
     ...['service', 'all-pods-service', 'contact-points-service'].map((suffix) => `${name}-${name}-${suffix}`),
   ];
-  const members = services.map((service) => fullNames(`*.${service}.${namespaceName}.svc`, site)[1]);
+  const members = services.map((service) => serviceDnsNames(`*.${service}.${namespaceName}.svc`, site)[1]);
   return [
     {
-      ...ownCertificate(request, NODE, [...fullNames(`${name}.${namespaceName}.svc`, site), ...members]),
+      ...clusterCertificate(request, NODE, [...serviceDnsNames(`${name}.${namespaceName}.svc`, site), ...members]),
       combined: true,
     },
     // Only Medusa's probe checks the name. Reaper reads Java keystores with this password.
-    { ...ownCertificate(request, MANAGEMENT, ['localhost']), keystorePassword: 'changeit' },
+    { ...clusterCertificate(request, MANAGEMENT, ['localhost']), keystorePassword: 'changeit' },
   ];
 }
 
 function backupPlan(request: PlanRequest, options: NonNullable<CassandraOptions['backup']>): BackupPlan {
-  const copies = copiesPlan(request, options);
-  const restoresSeconds = copies.restoresSeconds + 2 * request.replicas * START_SECONDS;
-  return { ...copies, restoresSeconds, bytesPerSecond: backupSpeed(request.path, options) };
+  const snapshots = fullCopyBackupPlan(request, options);
+  const restoresSeconds = snapshots.restoresSeconds + 2 * request.replicas * MEMBER_START_SECONDS;
+  return { ...snapshots, restoresSeconds, bytesPerSecond: backupBytesPerSecond(request.path, options) };
 }
 
 function jobImage(version: string, imageRegistry?: string): string {
@@ -164,7 +164,7 @@ function backupAgeTask(
 }
 
 /** Lets the setup task log in as the operator's superuser. It keeps the official image, which its scripts are tested with. */
-export function operatedSetup({ name, version }: WorkloadPlan, task: TaskPlan, imageRegistry?: string): TaskPlan {
+export function withOperatorLogin({ name, version }: WorkloadPlan, task: TaskPlan, imageRegistry?: string): TaskPlan {
   const { admin } = operatorRoles(name);
   return {
     ...task,

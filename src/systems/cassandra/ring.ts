@@ -2,9 +2,9 @@ import { CassandraOptions } from './cassandra-options';
 import { NODE, SINGLE_RACK } from './identity';
 import { majorityOf } from '../../core/guarantees/arithmetic';
 import { refuse } from '../../core/guarantees/message';
-import { count, lowerSurvives } from '../../core/guarantees/words';
+import { formatCount, suggestLowerSurvives } from '../../core/guarantees/words';
 import { Domain, Failure, GroupPlan, LossEffect, PlacementPlan, Takeover, WorkloadPlan } from '../../core/plan';
-import { wholeNumber } from '../../core/props/values';
+import { checkWholeNumber } from '../../core/props/values';
 import { PlanRequest } from '../../workloads/cluster/engine';
 import { drainingOrdinals } from '../../workloads/cluster/members/draining';
 import { memberPlacement } from '../../workloads/cluster/members/placement';
@@ -17,11 +17,11 @@ export interface Ring {
   readonly zones: string[];
 }
 
-/** The line that lets an operator run the cluster. */
-export const WITH_OPERATOR = "operator: K8ssandraOperator.existing({ version: '1.32.5', watches: [...] })";
+/** The code that lets an operator run the cluster, for hints. */
+export const OPERATOR_PROP_CODE = "operator: K8ssandraOperator.existing({ version: '1.32.5', watches: [...] })";
 
 /** How a person removes members. Without the cleanup, the remaining members have old rows of the ranges that they get back, but not their deletions. */
-export function removalSteps(decommissioned = 'them as decommissioned'): string {
+export function describeRemovalSteps(decommissioned = 'them as decommissioned'): string {
   return (
     'run nodetool cleanup on each member that stays, or deleted rows come back; ' +
     `then run nodetool decommission on one leaving member after the other, declare ${decommissioned}, and apply`
@@ -29,17 +29,17 @@ export function removalSteps(decommissioned = 'them as decommissioned'): string 
 }
 
 /** @throws if Cassandra can't distribute the copies evenly */
-export function ringOf(
+export function resolveRing(
   { path, replicas, site, promise }: PlanRequest,
   { replicationFactor, singleRack }: CassandraOptions,
 ): Ring {
-  const copies = wholeNumber(path, 'replicationFactor', replicationFactor ?? (replicas === 1 ? 1 : 3), 1, 3);
+  const copies = checkWholeNumber(path, 'replicationFactor', replicationFactor ?? (replicas === 1 ? 1 : 3), 1, 3);
   const zones = singleRack || replicas === 1 || site.zones.length < 2 ? [] : [...site.zones].sort();
   const needsZones = promise.survives === Failure.ZONE;
   const orOneRack = needsZones ? '' : ', or write singleRack: true';
   if (replicas < copies) {
-    const enough = zones.length > 0 ? Math.ceil(copies / zones.length) * zones.length : copies;
-    const change = `write replicas: ${enough}${replicationFactor === undefined ? '' : ', or lower replicationFactor'}`;
+    const minReplicas = zones.length > 0 ? Math.ceil(copies / zones.length) * zones.length : copies;
+    const change = `write replicas: ${minReplicas}${replicationFactor === undefined ? '' : ', or lower replicationFactor'}`;
     refuse({
       path,
       what: 'replicas',
@@ -49,7 +49,7 @@ export function ringOf(
   }
   if (singleRack && needsZones) {
     const problem = 'Cassandra may store all copies of a row in one zone, unless each zone is a rack';
-    refuse({ path, what: 'singleRack', problem, change: `remove singleRack, or ${lowerSurvives(promise)}` });
+    refuse({ path, what: 'singleRack', problem, change: `remove singleRack, or ${suggestLowerSurvives(promise)}` });
   }
   if (zones.length > 0 && zones.length < copies) {
     refuse({
@@ -60,28 +60,28 @@ export function ringOf(
     });
   }
   if (zones.length > 0 && replicas % zones.length !== 0) {
-    const below = replicas - (replicas % zones.length);
+    const lowerMultiple = replicas - (replicas % zones.length);
     refuse({
       path,
       what: 'replicas',
       got: String(replicas),
-      expected: `a multiple of the ${count(zones.length, 'zone')}, because each zone is a rack, and the members of a smaller rack hold more data`,
-      change: `write replicas: ${below + zones.length}${below >= copies ? ` or ${below}` : ''}${orOneRack}`,
+      expected: `a multiple of the ${formatCount(zones.length, 'zone')}, because each zone is a rack, and the members of a smaller rack hold more data`,
+      change: `write replicas: ${lowerMultiple + zones.length}${lowerMultiple >= copies ? ` or ${lowerMultiple}` : ''}${orOneRack}`,
     });
   }
   return { copies, zones };
 }
 
 /** The zones that are the racks of a planned cluster. Empty if it has one rack. */
-export function racksOf({ components: [node] }: WorkloadPlan): string[] {
+export function rackZones({ components: [node] }: WorkloadPlan): string[] {
   const racks = node.fixedOnDisk?.racks ?? SINGLE_RACK;
   return racks === SINGLE_RACK ? [] : racks.split(' ');
 }
 
-/** A member can't change its rack, so racks need equal zones whatever the guarantees are. */
+/** A member can't change its rack, so if zones are racks, the spread over zones is required whatever the guarantees are. */
 export function ringPlacement({ promise, site, replicas }: PlanRequest, { zones }: Ring): PlacementPlan[] {
-  return memberPlacement(promise, site, replicas).map((each) =>
-    each.over === Domain.ZONE && zones.length > 0 ? { ...each, hard: true } : each,
+  return memberPlacement(promise, site, replicas).map((placement) =>
+    placement.over === Domain.ZONE && zones.length > 0 ? { ...placement, hard: true } : placement,
   );
 }
 
@@ -102,7 +102,7 @@ export function ringGroup({ promise }: PlanRequest, { copies, zones }: Ring): Gr
 }
 
 /** Returns the members that a person has decommissioned. Kafka's `draining` is refused, because nothing would move the data. */
-export function decommissionedOf(
+export function resolveDecommissioned(
   { path, replicas, operatorName }: PlanRequest,
   options: CassandraOptions,
   { copies }: Ring,
@@ -122,13 +122,13 @@ export function decommissionedOf(
       path,
       what: 'draining',
       problem: 'fewer members need a controller, which decommissions one after the other and watches each for hours',
-      change: `create the cluster with ${WITH_OPERATOR}, or follow "Fewer members" in docs/cassandra/README.md`,
+      change: `create the cluster with ${OPERATOR_PROP_CODE}, or follow "Fewer members" in docs/cassandra/README.md`,
     });
   }
   const ordinals = drainingOrdinals(path, 'members', replicas, decommissioned, 'decommissioned');
   if (replicas - ordinals.length < copies) {
-    const problem = `${count(replicas - ordinals.length, 'member')} can't hold ${count(copies, 'copy', 'copies')} of each row`;
-    refuse({ path, what: 'decommissioned', problem, change: `keep at least ${count(copies, 'member')}` });
+    const problem = `${formatCount(replicas - ordinals.length, 'member')} can't hold ${formatCount(copies, 'copy', 'copies')} of each row`;
+    refuse({ path, what: 'decommissioned', problem, change: `keep at least ${formatCount(copies, 'member')}` });
   }
   return ordinals;
 }

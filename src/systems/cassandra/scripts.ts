@@ -1,11 +1,11 @@
 import { join } from 'path';
 import { FilePlan } from '../../core/plan';
-import { plainScriptFolder, scriptFolder } from '../../core/script/script-folder';
+import { strippedScriptReader, scriptReader } from '../../core/script/script-folder';
 
 const folder = join(__dirname, 'scripts');
-const [withoutComments, unchanged] = [plainScriptFolder(folder), scriptFolder(folder)];
+const [readWithoutComments, readVerbatim] = [strippedScriptReader(folder), scriptReader(folder)];
 
 /** Returns a file of the folder `scripts`. */
 export function script(name: string): FilePlan {
-  return { name, content: /\.(py|sh)$/.test(name) ? withoutComments(name) : unchanged(name) };
+  return { name, content: /\.(py|sh)$/.test(name) ? readWithoutComments(name) : readVerbatim(name) };
 }

@@ -2,19 +2,19 @@ import { DATA_PATH, RUN_PATH, TLS_PATH } from './identity';
 import { KNOWN_SETTINGS } from './known-settings';
 import { Ring } from './ring';
 import { refuse, warn } from '../../core/guarantees/message';
-import { nearest } from '../../core/guarantees/nearest';
-import { mapOf } from '../../core/manifests/value';
+import { nearestWord } from '../../core/guarantees/nearest';
+import { asMap } from '../../core/manifests/value';
 import { ConflictPlan, FilePlan } from '../../core/plan';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /** Settings of cassandra.yaml by name. */
 type Settings = Record<string, unknown>;
 
-export const TOKENS = 16;
+export const TOKENS_PER_MEMBER = 16;
 
 /** Settings that the library derives, with the way to declare them. */
-const DERIVED: [RegExp, string][] = [
+const DERIVED_SETTINGS: [RegExp, string][] = [
   [/^cluster_name$/, 'write clusterName'],
   [/^default_keyspace_rf$/, 'write replicationFactor'],
   [
@@ -37,7 +37,7 @@ const DERIVED: [RegExp, string][] = [
 ];
 
 /** The settings that the guarantee `keepsAcknowledgedWrites` needs. */
-function durableWrites({ copies }: Ring): Settings {
+function durableWriteSettings({ copies }: Ring): Settings {
   return {
     // With `periodic`, a member acknowledges writes that are not in its log yet.
     commitlog_sync: 'batch',
@@ -48,45 +48,45 @@ function durableWrites({ copies }: Ring): Settings {
 }
 
 /** Returns the settings that apply with and without an operator, each as a YAML value, and those of the user that contradict a guarantee. */
-export function settingsOf(request: PlanRequest, ring: Ring, config: Settings, knowsNames: boolean) {
+export function resolveSettings(request: PlanRequest, ring: Ring, config: Settings, isKnownVersion: boolean) {
   const {
     path,
     promise: { keepsAcknowledgedWrites },
   } = request;
-  checkConfig(path, config, knowsNames);
-  const all: Settings = {
-    num_tokens: TOKENS,
+  checkConfig(path, config, isKnownVersion);
+  const merged: Settings = {
+    num_tokens: TOKENS_PER_MEMBER,
     allocate_tokens_for_local_replication_factor: ring.copies,
     // By default the process stays alive without its ports, so that Kubernetes would not restart it.
     disk_failure_policy: 'die',
     commit_failure_policy: 'die',
     // By default a new ring writes the formats of Cassandra 4, and needs two more rolling restarts before the next major version.
     storage_compatibility_mode: 'NONE',
-    ...(keepsAcknowledgedWrites ? durableWrites(ring) : { commitlog_sync: 'periodic' }),
+    ...(keepsAcknowledgedWrites ? durableWriteSettings(ring) : { commitlog_sync: 'periodic' }),
     ...config,
-    ...(request.operatorName === undefined && { auto_repair: autoRepair(path, config.auto_repair) }),
+    ...(request.operatorName === undefined && { auto_repair: autoRepairSettings(path, config.auto_repair) }),
   };
   // The server starts only with the interval of its mode, and without that of another.
-  for (const [mode, name, usual] of [
+  for (const [mode, name, defaultInterval] of [
     ['periodic', 'commitlog_sync_period', '10s'],
     ['group', 'commitlog_sync_group_window', '15ms'],
   ]) {
-    if (all.commitlog_sync === mode) {
-      all[name] ??= usual;
+    if (merged.commitlog_sync === mode) {
+      merged[name] ??= defaultInterval;
     } else if (name in config) {
       refuse({ path, what: `config['${name}']`, problem: `it needs commitlog_sync: '${mode}'`, change: 'remove it' });
     }
   }
-  const settings = Object.fromEntries(Object.entries(all).map(([name, value]) => [name, yamlValue(value)]));
-  return { settings, conflicts: keepsAcknowledgedWrites ? conflictsOf(config, ring) : [] };
+  const settings = Object.fromEntries(Object.entries(merged).map(([name, value]) => [name, formatYamlValue(value)]));
+  return { settings, conflicts: keepsAcknowledgedWrites ? settingConflicts(config, ring) : [] };
 }
 
 /** The members take turns, and each repairs its ranges once a day. The user's values are added, because Cassandra's own default is no repair. */
-function autoRepair(path: string, given: unknown): Settings {
-  const own = mapOf(given);
-  const types = mapOf(own.repair_type_overrides);
-  const full = { enabled: true, parallel_repair_count: 1, ...mapOf(types.full) };
-  if (own.enabled === false || full.enabled === false) {
+function autoRepairSettings(path: string, declared: unknown): Settings {
+  const userSettings = asMap(declared);
+  const types = asMap(userSettings.repair_type_overrides);
+  const full = { enabled: true, parallel_repair_count: 1, ...asMap(types.full) };
+  if (userSettings.enabled === false || full.enabled === false) {
     warn({
       path,
       what: "config['auto_repair']",
@@ -94,11 +94,11 @@ function autoRepair(path: string, given: unknown): Settings {
       change: 'remove enabled: false, unless another tool repairs',
     });
   }
-  return { enabled: true, ...own, repair_type_overrides: { ...types, full } };
+  return { enabled: true, ...userSettings, repair_type_overrides: { ...types, full } };
 }
 
-function conflictsOf(config: Settings, ring: Ring): ConflictPlan[] {
-  const needed = durableWrites(ring).write_consistency_levels_disallowed as string[];
+function settingConflicts(config: Settings, ring: Ring): ConflictPlan[] {
+  const needed = durableWriteSettings(ring).write_consistency_levels_disallowed as string[];
   const {
     commitlog_sync: sync,
     commit_failure_policy: policy,
@@ -106,8 +106,8 @@ function conflictsOf(config: Settings, ring: Ring): ConflictPlan[] {
   } = config;
   const conflict = (name: string, derived: unknown): ConflictPlan => ({
     setting: `config['${name}']`,
-    got: yamlValue(config[name]),
-    expected: yamlValue(derived),
+    got: formatYamlValue(config[name]),
+    expected: formatYamlValue(derived),
     guarantee: 'keepsAcknowledgedWrites',
   });
   return [
@@ -120,27 +120,28 @@ function conflictsOf(config: Settings, ring: Ring): ConflictPlan[] {
 }
 
 /** A server with an unknown setting does not start. */
-function checkConfig(path: string, config: Settings, knowsNames: boolean): void {
+function checkConfig(path: string, config: Settings, isKnownVersion: boolean): void {
   if (typeof config !== 'object' || config === null || Array.isArray(config)) {
     refuse({
       path,
       what: 'config',
-      got: shown(config),
+      got: formatValue(config),
       expected: 'settings by their names',
       change: 'write config: { concurrent_reads: 64 }',
     });
   }
   for (const [name, value] of Object.entries(config)) {
     const complaint = { path, what: `config['${name}']` };
-    const derived = DERIVED.find(([pattern]) => pattern.test(name));
+    const derived = DERIVED_SETTINGS.find(([pattern]) => pattern.test(name));
     if (derived) refuse({ ...complaint, problem: 'the library derives this setting', change: derived[1] });
-    if (!/^[a-z][a-z0-9_]*$/.test(name) || (knowsNames && !KNOWN_SETTINGS.includes(name))) {
+    if (!/^[a-z][a-z0-9_]*$/.test(name) || (isKnownVersion && !KNOWN_SETTINGS.includes(name))) {
       // Cassandra 4.1 moved the units from the names to the values
-      const plain = name
+      const nameWithoutUnit = name
         .toLowerCase()
         .replace(/(_in)?_(ms|kb|mb|bytes|seconds|minutes|mb_per_sec|megabits_per_sec)$/, '');
-      const { word, distance } = nearest(plain, KNOWN_SETTINGS);
-      const unit = plain === name.toLowerCase() ? '' : ", with a unit in its value, such as '500ms' or '64MiB'";
+      const { word, distance } = nearestWord(nameWithoutUnit, KNOWN_SETTINGS);
+      const unit =
+        nameWithoutUnit === name.toLowerCase() ? '' : ", with a unit in its value, such as '500ms' or '64MiB'";
       refuse({
         ...complaint,
         problem: 'Cassandra 5.0 has no setting of this name',
@@ -150,7 +151,7 @@ function checkConfig(path: string, config: Settings, knowsNames: boolean): void 
     if (value === undefined || value === '' || typeof value === 'function') {
       refuse({
         ...complaint,
-        got: shown(value),
+        got: formatValue(value),
         expected: 'a text, a number, a boolean, a list or a map',
         change: 'remove it',
       });
@@ -159,7 +160,7 @@ function checkConfig(path: string, config: Settings, knowsNames: boolean): void 
 }
 
 /** JSON is valid YAML. Simple texts need no quotes. */
-function yamlValue(value: unknown): string {
+function formatYamlValue(value: unknown): string {
   return typeof value === 'string' && /^\w[\w ./-]*$/.test(value) ? value : JSON.stringify(value);
 }
 
@@ -174,7 +175,7 @@ export function configurationFile({ name }: PlanRequest, settings: Record<string
       `keystore: ${RUN_PATH}/keystore.pem`,
       `truststore: ${TLS_PATH}/ca.crt`,
     ].join('\n  ');
-  const all = {
+  const merged = {
     cluster_name: JSON.stringify(name),
     partitioner: 'org.apache.cassandra.dht.Murmur3Partitioner',
     endpoint_snitch: 'GossipingPropertyFileSnitch',
@@ -188,7 +189,7 @@ export function configurationFile({ name }: PlanRequest, settings: Record<string
   };
   return {
     name: 'cassandra.yaml',
-    content: Object.entries(all)
+    content: Object.entries(merged)
       .map(([key, value]) => `${key}:${value.startsWith('\n') ? '' : ' '}${value}\n`)
       .join(''),
   };

@@ -8,17 +8,17 @@ import {
   CQL_PORT,
   DATACENTER,
   NODE,
-  ringRecord,
+  ringRecordName,
   SETUP,
   TLS_PATH,
 } from './identity';
 import { script } from './scripts';
 import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { replacingJobs } from '../../render/builtin/replace-jobs';
+import { jobReplacement } from '../../render/builtin/replace-jobs';
 
 /** The keyspaces and roles in contents.json. */
-export interface Contents {
+export interface KeyspacesAndUsers {
   /** The statements of each keyspace's schema. */
   readonly keyspaces: Record<string, string[]>;
   /** For each user, the roles that are granted to it. */
@@ -26,26 +26,26 @@ export interface Contents {
 }
 
 /** Writes a map with one entry in each line. */
-function lines(map: Record<string, string | string[]>): string {
+function formatJsonEntries(map: Record<string, string | string[]>): string {
   return Object.entries(map)
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([name, value]) => `\n  "${name}": ${JSON.stringify(value)}`)
     .join(',');
 }
 
-function contentsJson(contents: Contents, users: CassandraUser[]): string {
-  const secrets = (own: boolean) =>
+function contentsJson(contents: KeyspacesAndUsers, users: CassandraUser[]): string {
+  const secretsByUser = (hasOwnSecret: boolean) =>
     Object.fromEntries(
-      users.filter((user) => user._hasOwnSecret === own).map((user) => [user.userName, user.secretName]),
+      users.filter((user) => user._hasOwnSecret === hasOwnSecret).map((user) => [user.userName, user.secretName]),
     );
-  const maps = Object.entries({ ...contents, generated: secrets(false), ownSecrets: secrets(true) });
-  return `{${maps.map(([name, map]) => `"${name}": {${lines(map)}}`).join(',\n')}}\n`;
+  const maps = Object.entries({ ...contents, generated: secretsByUser(false), ownSecrets: secretsByUser(true) });
+  return `{${maps.map(([name, map]) => `"${name}": {${formatJsonEntries(map)}}`).join(',\n')}}\n`;
 }
 
 /** Lets the task fail after its work while the ring still has members that are declared as decommissioned. */
-function checkingDecommissioned({ name, components: [{ draining = [] }] }: WorkloadPlan, task: TaskPlan): TaskPlan {
+function withDecommissionCheck({ name, components: [{ draining = [] }] }: WorkloadPlan, task: TaskPlan): TaskPlan {
   if (draining.length === 0) return task;
-  const record = ringRecord(name);
+  const record = ringRecordName(name);
   return {
     ...task,
     command: ['sh', '-c', `${task.command.join(' ')} && exec python3 /etc/task/files/decommissioned.py`],
@@ -63,14 +63,14 @@ function checkingDecommissioned({ name, components: [{ draining = [] }] }: Workl
 }
 
 /** The task that creates keyspaces, roles and their permissions. */
-export function setupTask(plan: WorkloadPlan, contents: Contents, users: CassandraUser[]): TaskPlan {
+export function setupTask(plan: WorkloadPlan, contents: KeyspacesAndUsers, users: CassandraUser[]): TaskPlan {
   const {
     components: [{ image }],
     groups: [{ copies }],
     certificates: [{ secretName }],
   } = plan;
-  const replacing = replacingJobs(plan, SETUP);
-  return checkingDecommissioned(plan, {
+  const replacement = jobReplacement(plan, SETUP);
+  return withDecommissionCheck(plan, {
     name: SETUP,
     when: TaskWhen.ONCE,
     image,
@@ -85,7 +85,7 @@ export function setupTask(plan: WorkloadPlan, contents: Contents, users: Cassand
       DATACENTER,
       HOME: '/run/task',
       HOST: `${plan.name}.${plan.namespaceName}.svc`,
-      ...replacing.environment,
+      ...replacement.environment,
     },
     files: [
       script('common.py'),
@@ -97,15 +97,15 @@ export function setupTask(plan: WorkloadPlan, contents: Contents, users: Cassand
       { name: 'admin', secretName: adminSecret(plan.name), path: ADMIN_PATH },
       ...[...users]
         .sort((a, b) => (a.userName < b.userName ? -1 : 1))
-        .map((user, at) => ({
-          name: `password-${at}`,
+        .map((user, index) => ({
+          name: `password-${index}`,
           secretName: user.secretName,
           path: `/etc/users/${user.userName}`,
-          // A pod that waits for a Secret revokes nothing.
+          // Otherwise a missing Secret would block the pod, and the Job would revoke no permissions.
           optional: true,
         })),
     ],
-    permissions: replacing.permissions,
+    permissions: replacement.permissions,
     exclusive: true,
     closed: true,
     uses: [CQL_PORT.name],

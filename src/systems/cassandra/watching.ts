@@ -4,23 +4,23 @@ import {
   APPLIED_WRITES,
   CLUSTER_LABEL,
   COMPACTIONS,
-  DROPPED,
-  EXPORTED,
+  DROPPED_WRITES,
+  EXPORTED_METRICS,
   FAILED_RANGES,
   HINTS,
   LATENCY,
   LOAD,
-  ONLY,
+  EXPORTED_PROPERTY_VALUES,
   REQUESTS,
   TIMEOUTS,
   UNAVAILABLE,
-  UNREPAIRED,
-  UP,
+  UNREPAIRED_SECONDS,
+  UP_MEMBERS,
 } from './metrics';
 import { Rule } from '../../core/guarantees/rule';
 import { withRunbooks } from '../../core/metrics/alerts';
 import {
-  agentOption,
+  javaAgentOption,
   AgentSetup,
   ExportedMetric,
   jmxExporterFile,
@@ -37,7 +37,7 @@ import {
   PanelKind,
   PanelPlan,
 } from '../../core/plan';
-import { certificateNotRenewed } from '../../workloads/cluster/certificate-alert';
+import { certificateNotRenewedAlert } from '../../workloads/cluster/certificate-alert';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
@@ -47,17 +47,20 @@ const { CRITICAL, WARNING } = AlertSeverity;
 const MINUTE = 60,
   DAY = 24 * 60 * MINUTE;
 
-const clusterOf = ({ name, namespaceName }: PlanRequest) => `${namespaceName}/${name}`;
-const seriesOf =
+const qualifiedClusterName = ({ name, namespaceName }: PlanRequest) => `${namespaceName}/${name}`;
+/** Returns a function that selects a metric of this cluster in PromQL. */
+const seriesSelector =
   (request: PlanRequest) =>
   ({ name }: ExportedMetric) =>
-    `${name}{${CLUSTER_LABEL}="${clusterOf(request)}"}`;
+    `${name}{${CLUSTER_LABEL}="${qualifiedClusterName(request)}"}`;
 
 /** The members load the JMX exporter's agent through the options of the server. */
 export function agentSetup({ environment = {} }: ComponentPlan, request: PlanRequest): AgentSetup {
-  const rules = jmxExporterFile(jmxExporterSettings(EXPORTED, { [CLUSTER_LABEL]: clusterOf(request) }, ONLY));
+  const rules = jmxExporterFile(
+    jmxExporterSettings(EXPORTED_METRICS, { [CLUSTER_LABEL]: qualifiedClusterName(request) }, EXPORTED_PROPERTY_VALUES),
+  );
   return {
-    environment: { SERVER_OPTIONS: `${environment.SERVER_OPTIONS} ${agentOption(`${FILES_PATH}/${rules.name}`)}` },
+    environment: { SERVER_OPTIONS: `${environment.SERVER_OPTIONS} ${javaAgentOption(`${FILES_PATH}/${rules.name}`)}` },
     files: [rules],
   };
 }
@@ -75,7 +78,7 @@ export function monitoring(request: PlanRequest, metrics: MetricsRequest): Monit
 /** docs/cassandra/README.md gives the reason for each threshold. */
 function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
   const { name, namespaceName, replicas } = request;
-  const of = seriesOf(request);
+  const series = seriesSelector(request);
   const claims = `{namespace="${namespaceName}", persistentvolumeclaim=~"data-${name}-${NODE}-[0-9]+"}`;
   const members = `{namespace="${namespaceName}", statefulset="${name}-${NODE}"}`;
   const alert = (
@@ -100,7 +103,7 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       Rule.REPLICATION_COPIES,
       CRITICAL,
       5,
-      `sum(rate(${of(UNAVAILABLE)}[2m])) > 0 or absent(${of(UP)})`,
+      `sum(rate(${series(UNAVAILABLE)}[2m])) > 0 or absent(${series(UP_MEMBERS)})`,
       'requests fail because too few copies are up, or no member gives metrics',
     ),
     {
@@ -109,7 +112,7 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
         Rule.REPLICATION_COPIES,
         WARNING,
         15,
-        `min(${of(UP)}) < ${replicas}`,
+        `min(${series(UP_MEMBERS)}) < ${replicas}`,
         `{{ $value }} of ${replicas} members are up: after three hours the others stop keeping writes for a member that is down`,
       ),
       numberOf: NODE,
@@ -127,7 +130,7 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       Rule.REPLICATION_ACKNOWLEDGED_COPIES,
       WARNING,
       15,
-      `sum(rate(${of(TIMEOUTS)}[5m])) > 0 or sum(rate(${of(DROPPED)}[5m])) > 0`,
+      `sum(rate(${series(TIMEOUTS)}[5m])) > 0 or sum(rate(${series(DROPPED_WRITES)}[5m])) > 0`,
       'requests time out or copies drop writes: the members are overloaded',
     ),
     alert(
@@ -143,7 +146,7 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       Rule.REPLICATION_COPIES,
       WARNING,
       30,
-      `max(${of(UNREPAIRED)}) > ${7 * DAY} or max(${of(UNREPAIRED)}) == 0`,
+      `max(${series(UNREPAIRED_SECONDS)}) > ${7 * DAY} or max(${series(UNREPAIRED_SECONDS)}) == 0`,
       'a member was not repaired for a week, or no repairs are scheduled: after ten days deleted rows can come back',
     ),
     alert(
@@ -151,7 +154,7 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       Rule.REPLICATION_COPIES,
       WARNING,
       2 * 24 * 60,
-      `${of(FAILED_RANGES)} > 0`,
+      `${series(FAILED_RANGES)} > 0`,
       'the repairs of {{ $labels.pod }} have failed for two days: after ten days deleted rows can come back',
     ),
     alert(
@@ -162,7 +165,7 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
       `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims} < 0.4`,
       '{{ $labels.persistentvolumeclaim }} has {{ $value | humanizePercentage }} free: compactions need room to rewrite tables',
     ),
-    ...withRunbooks([certificateNotRenewed('Cassandra', request, [NODE, MANAGEMENT])], runbooks),
+    ...withRunbooks([certificateNotRenewedAlert('Cassandra', request, [NODE, MANAGEMENT])], runbooks),
     alert(
       'JobFailed',
       Rule.GUARANTEES_CONTRADICTION,
@@ -179,15 +182,15 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
  * blocks only the writes. A pod that waits for its turn to join has never had metrics.
  */
 function stalledMembers(request: PlanRequest): string {
-  const of = seriesOf(request);
+  const series = seriesSelector(request);
   const notScraped = `up{pod=~"${request.name}-${NODE}-[0-9]+"} == 0`;
-  const silent = `last_over_time(${of(UP)}[1h]) and on (pod, instance) ${notScraped}`;
-  const blocked = `${of(ACTIVE_WRITES)} > 0 and on (pod) increase(${of(APPLIED_WRITES)}[2m]) == 0`;
+  const silent = `last_over_time(${series(UP_MEMBERS)}[1h]) and on (pod, instance) ${notScraped}`;
+  const blocked = `${series(ACTIVE_WRITES)} > 0 and on (pod) increase(${series(APPLIED_WRITES)}[2m]) == 0`;
   return `max by (pod) (${silent}) or max by (pod) (${blocked})`;
 }
 
 function dashboard(request: PlanRequest): DashboardPlan {
-  const of = seriesOf(request);
+  const series = seriesSelector(request);
   const stat = (
     title: string,
     description: string,
@@ -202,26 +205,32 @@ function dashboard(request: PlanRequest): DashboardPlan {
     unit,
     queries: [{ expression, legend }],
   });
-  const byScope = (metric: ExportedMetric) => `sum by (scope) (rate(${of(metric)}[5m]))`;
+  const byScope = (metric: ExportedMetric) => `sum by (scope) (rate(${series(metric)}[5m]))`;
   return {
-    title: `Cassandra ${clusterOf(request)}`,
+    title: `Cassandra ${qualifiedClusterName(request)}`,
     panels: [
       stat(
         'Members',
         `Members that all others see as up, of ${request.replicas}.`,
         'short',
-        `min(${of(UP)}) or vector(0)`,
+        `min(${series(UP_MEMBERS)}) or vector(0)`,
         { goodFrom: request.replicas },
       ),
-      stat('Oldest repair', 'About a day. After ten days deleted rows can come back.', 's', `max(${of(UNREPAIRED)})`, {
-        badFrom: 7 * DAY,
-      }),
+      stat(
+        'Oldest repair',
+        'About a day. After ten days deleted rows can come back.',
+        's',
+        `max(${series(UNREPAIRED_SECONDS)})`,
+        {
+          badFrom: 7 * DAY,
+        },
+      ),
       lines('Requests', 'Requests of clients per second.', 'reqps', byScope(REQUESTS), '{{scope}}'),
       lines(
         'Latency',
         'The 99th percentile of the slowest member.',
         'µs',
-        `max by (scope) (${of(LATENCY)})`,
+        `max by (scope) (${series(LATENCY)})`,
         '{{scope}}',
       ),
       lines(
@@ -235,17 +244,17 @@ function dashboard(request: PlanRequest): DashboardPlan {
         'Hints',
         'Writes per second that are kept for other members: none, except during a restart.',
         'wps',
-        `rate(${of(HINTS)}[5m])`,
+        `rate(${series(HINTS)}[5m])`,
         '{{pod}}',
       ),
       lines(
         'Pending compactions',
         'A number that keeps growing means that the disk is too slow.',
         'short',
-        of(COMPACTIONS),
+        series(COMPACTIONS),
         '{{pod}}',
       ),
-      lines('Data', 'About the same on all members.', 'bytes', of(LOAD), '{{pod}}'),
+      lines('Data', 'About the same on all members.', 'bytes', series(LOAD), '{{pod}}'),
     ],
   };
 }

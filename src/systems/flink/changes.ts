@@ -1,14 +1,35 @@
-import { current, ifNeverStarted, instead, OfProcessor, pause, savepointName, twoCommits } from './change-advice';
-import { ageOf, DeclaredRun, goesBack, nextName, restoreFrom, RunAge, runOf } from './declared-run';
-import { savepointRecord } from './identity';
-import { releaseRemoved, toRelease } from './release-changes';
-import { keyGroups, misfits, unclaimedState, unreadableCheckpoint } from './state-fit';
+import {
+  describeKeptRestoreFrom,
+  describeNeverStartedCase,
+  describeHowToChange,
+  ProcessorChange,
+  suspensionFinding,
+  suggestSavepointName,
+  describeTwoCommits,
+} from './change-advice';
+import {
+  relativeRunAge,
+  DeclaredRun,
+  isRollback,
+  suggestRunName,
+  formatRestoreFrom,
+  RunAge,
+  readDeclaredRun,
+} from './declared-run';
+import { savepointRecordName } from './identity';
+import { judgeRemovedRelease, releaseChanges } from './release-changes';
+import {
+  judgeMaxParallelism,
+  incompatibleStateChanges,
+  judgeUnclaimedState,
+  judgeUnreadableCheckpoint,
+} from './state-fit';
 import { Effect } from '../../core/changes/known-kind';
 import {
   CompareSystems,
   DeclaredSystem,
   namespaceOption,
-  sameSystem,
+  findSameSystem,
   SystemChange,
 } from '../../core/changes/system-change';
 
@@ -20,304 +41,351 @@ import {
 
 /** Reports how changed manifests affect the state of each processor. */
 export const flinkChanges: CompareSystems = (previous, next) => {
-  const added = next.filter((processor) => !sameSystem(processor, previous));
+  const added = next.filter((processor) => !findSameSystem(processor, previous));
   return [
     ...previous.flatMap((processor) => {
-      const was = runOf(processor);
-      if (!was?.keepsState) return [];
-      const same = sameSystem(processor, next);
-      const is = same && runOf(same);
-      if (was.byOperator) return is ? reported(processor, ...changedOnOperator(was, is)) : [];
-      return is ? reported(processor, ...changed(was, is)) : reported(processor, removed(was, added));
+      const before = readDeclaredRun(processor);
+      if (!before?.keepsState) return [];
+      const nextProcessor = findSameSystem(processor, next);
+      const after = nextProcessor && readDeclaredRun(nextProcessor);
+      if (before.byOperator) return after ? toSystemChanges(processor, ...operatorRunChanges(before, after)) : [];
+      return after
+        ? toSystemChanges(processor, ...builtinRunChanges(before, after))
+        : toSystemChanges(processor, judgeRemoval(before, added));
     }),
     ...next
       .filter((processor) => !hadState(processor, previous))
-      .flatMap((processor) => reported(processor, withoutFormerRun(runOf(processor)))),
+      .flatMap((processor) => toSystemChanges(processor, judgeRestoreOfNewProcessor(readDeclaredRun(processor)))),
   ];
 };
 
 function hadState(processor: DeclaredSystem, previous: DeclaredSystem[]): boolean {
-  const former = sameSystem(processor, previous);
-  return former !== undefined && runOf(former)?.keepsState === true;
+  const former = findSameSystem(processor, previous);
+  return former !== undefined && readDeclaredRun(former)?.keepsState === true;
 }
 
-function reported({ name, namespace }: DeclaredSystem, ...changes: (OfProcessor | undefined)[]): SystemChange[] {
+function toSystemChanges(
+  { name, namespace }: DeclaredSystem,
+  ...changes: (ProcessorChange | undefined)[]
+): SystemChange[] {
   return changes.flatMap((change) => (change ? [{ kind: 'StreamProcessor', name, namespace, ...change }] : []));
 }
 
-function changed(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[] {
-  if (!is.keepsState) {
-    const todo =
+/** Returns the findings for a processor that ran with state on built-in objects before the change. */
+function builtinRunChanges(before: DeclaredRun, after: DeclaredRun): (ProcessorChange | undefined)[] {
+  if (!after.keepsState) {
+    const remedy =
       'it restarts without its state, and stores no state from now on. Keep `state`; if the state is not needed, let this rule through';
-    return [{ effect: Effect.STATE_LOST, path: ['state'], was: 'present', todo }];
+    return [{ effect: Effect.STATE_LOST, path: ['state'], was: 'present', remedy }];
   }
-  if (is.byOperator) return is.empty ? [startedEmpty(was, is)] : [handedOver(was, is), ...misfits(was, is, false)];
-  if (is.release !== undefined) return toRelease(was, is);
-  if (was.release !== undefined) return [releaseRemoved(was)];
-  if (was.name === is.name) {
+  if (after.byOperator)
+    return after.startsEmpty
+      ? [judgeEmptyStart(before, after)]
+      : [judgeMoveToOperator(before, after), ...incompatibleStateChanges(before, after, false)];
+  if (after.release !== undefined) return releaseChanges(before, after);
+  if (before.release !== undefined) return [judgeRemovedRelease(before)];
+  if (before.name === after.name) {
     return [
-      was.upgrade === undefined ? stopped(was, is) : notContinued(was, is),
-      paused(was, is),
-      notResumed(was, is),
-      ...misfits(was, is, false),
+      before.upgrade === undefined ? judgeStopWithSavepoint(before, after) : judgeChangedUpgrade(before, after),
+      judgeSuspension(before, after),
+      judgeResumeAfterUpgrade(before, after),
+      ...incompatibleStateChanges(before, after, false),
     ];
   }
-  if (is.empty && ageOf(was.name, is.name) !== RunAge.FORMER) {
-    return [startedEmpty(was, is), stopped(was, is), paused(was, is)];
+  if (after.startsEmpty && relativeRunAge(before.name, after.name) !== RunAge.FORMER) {
+    return [judgeEmptyStart(before, after), judgeStopWithSavepoint(before, after), judgeSuspension(before, after)];
   }
-  const begins = was.upgrade === undefined ? fromCheckpoint : fromSavepoint;
-  const fromEarlierRun = goesBack(is) && ![was.name, was.savepoint, was.upgrade].includes(is.savepoint);
+  const judgeStart = before.upgrade === undefined ? judgeStartFromCheckpoint : judgeStartFromSavepoint;
+  const fromEarlierRun =
+    isRollback(after) && ![before.name, before.savepoint, before.upgrade].includes(after.savepoint);
   return [
-    anotherRun(was, is) ?? (fromEarlierRun ? undefined : keyGroups(was, is)) ?? rolledBack(was, is) ?? begins(was, is),
-    fromEarlierRun ? keyGroupsOfEarlierRun(was, is) : undefined,
-    unclaimedState(was, is),
-    stopped(was, is),
-    paused(was, is),
-    ...misfits(was, is, goesBack(is) && is.savepoint !== was.upgrade),
+    judgeRunChange(before, after) ??
+      (fromEarlierRun ? undefined : judgeMaxParallelism(before, after)) ??
+      judgeRollback(before, after) ??
+      judgeStart(before, after),
+    fromEarlierRun ? judgeEarlierMaxParallelism(before, after) : undefined,
+    judgeUnclaimedState(before, after),
+    judgeStopWithSavepoint(before, after),
+    judgeSuspension(before, after),
+    ...incompatibleStateChanges(before, after, isRollback(after) && after.savepoint !== before.upgrade),
   ];
 }
 
 /** The changes of an operator's job that its FlinkDeployment alone doesn't show. operator/changes.ts has the others. */
-function changedOnOperator(was: DeclaredRun, is: DeclaredRun): (OfProcessor | undefined)[] {
-  if (!is.keepsState) return [];
-  if (is.release !== undefined) return toRelease(was, is);
-  if (!is.byOperator) {
-    if (is.empty) return [startedEmpty(was, is)];
+function operatorRunChanges(before: DeclaredRun, after: DeclaredRun): (ProcessorChange | undefined)[] {
+  if (!after.keepsState) return [];
+  if (after.release !== undefined) return releaseChanges(before, after);
+  if (!after.byOperator) {
+    if (after.startsEmpty) return [judgeEmptyStart(before, after)];
     return [
-      takenFromOperator(was, is) ?? keyGroups(was, is) ?? replacedState(was, is),
-      unclaimedState(was, is),
-      ...misfits(was, is, false),
+      judgeMoveFromOperator(before, after) ?? judgeMaxParallelism(before, after) ?? judgeReplacedState(before, after),
+      judgeUnclaimedState(before, after),
+      ...incompatibleStateChanges(before, after, false),
     ];
   }
-  if (was.redeploys && !is.redeploys) {
-    const todo = `the job keeps its state, but a revert of this change would cancel it, and the guard would refuse the old start. Write ${restoreFrom(was)} again`;
-    return [{ effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, todo }];
+  if (before.redeploys && !after.redeploys) {
+    const remedy = `the job keeps its state, but a revert of this change would cancel it, and the guard would refuse the old start. Write ${formatRestoreFrom(before)} again`;
+    return [{ effect: Effect.PREREQUISITE_MISSING, path: ['restoreFrom'], was: before.name, remedy }];
   }
-  const redeploys = is.redeploys === true && (was.name !== is.name || was.path !== is.path);
+  const redeploys = after.redeploys === true && (before.name !== after.name || before.path !== after.path);
   if (!redeploys) {
-    return [otherFolder(was, { ...is, path: undefined }), unclaimedState(was, is), ...misfits(was, is, false)];
+    return [
+      judgeStateFolder(before, { ...after, path: undefined }),
+      judgeUnclaimedState(before, after),
+      ...incompatibleStateChanges(before, after, false),
+    ];
   }
-  if (was.name !== is.name && ageOf(was.name, is.name) === RunAge.FORMER) {
-    const todo = `the operator cancels the job to start run ${is.name} again, which the guard refuses if there is later state. Write ${restoreFrom(was)} again`;
-    return [{ effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, is: is.name, todo }];
+  if (before.name !== after.name && relativeRunAge(before.name, after.name) === RunAge.FORMER) {
+    const remedy = `the operator cancels the job to start run ${after.name} again, which the guard refuses if there is later state. Write ${formatRestoreFrom(before)} again`;
+    return [{ effect: Effect.PREREQUISITE_MISSING, path: ['restoreFrom'], was: before.name, is: after.name, remedy }];
   }
-  return is.empty ? [] : misfits(was, is, true);
+  return after.startsEmpty ? [] : incompatibleStateChanges(before, after, true);
 }
 
-function takenFromOperator(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (is.name !== undefined) return undefined;
-  const first = was.suspended
+function judgeMoveFromOperator(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (after.name !== undefined) return undefined;
+  const firstStep = before.suspended
     ? 'Write'
     : 'First apply suspended: true with the operator, which stops the job with a savepoint. Then write';
-  const todo = `the job starts without the state that it has with the operator. ${first} release, such as release: '1', without operator`;
-  return { effect: Effect.STATE_LOST, path: ['operator'], was: 'present', todo };
+  const remedy = `the job starts without the state that it has with the operator. ${firstStep} release, such as release: '1', without operator`;
+  return { effect: Effect.STATE_LOST, path: ['operator'], was: 'present', remedy };
 }
 
-function startedEmpty(was: DeclaredRun, is: DeclaredRun): OfProcessor {
-  const todo = `the job starts without state, and its sources start where the program defines. The earlier state stays in ${was.folder}`;
-  return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: was.name, is: is.name, todo };
+function judgeEmptyStart(before: DeclaredRun, after: DeclaredRun): ProcessorChange {
+  const remedy = `the job starts without state, and its sources start where the program defines. The earlier state stays in ${before.folder}`;
+  return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
 /** A run from a path or from the start of another run. The manifests don't show whether that is the last state. */
-function replacedState(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (is.path === undefined && !goesBack(is)) return undefined;
-  const todo = `the job starts from ${is.path ?? `the savepoint ${is.savepoint}`}. If that is not its last state, it processes all later records again`;
-  return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: was.name, is: is.name, todo };
+function judgeReplacedState(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (after.path === undefined && !isRollback(after)) return undefined;
+  const remedy = `the job starts from ${after.path ?? `the savepoint ${after.savepoint}`}. If that is not its last state, it processes all later records again`;
+  return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
-function paused(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (was.suspended || !is.suspended || (is.upgrade !== undefined && was.name === is.name)) return undefined;
-  return pause(is.transactions && was.upgrade === undefined ? nextName(is.name) : undefined);
+function judgeSuspension(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (before.suspended || !after.suspended || (after.upgrade !== undefined && before.name === after.name))
+    return undefined;
+  return suspensionFinding(after.transactions && before.upgrade === undefined ? suggestRunName(after.name) : undefined);
 }
 
-function notResumed(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (!was.suspended || is.suspended || is.upgrade === undefined || is.upgrade !== was.upgrade) return undefined;
-  const todo = `${ended(was)} Write restoreFrom: Savepoint.named('${was.upgrade}') instead of upgrade`;
-  return { effect: Effect.UNPREPARED, path: ['suspended'], was: true, todo };
+function judgeResumeAfterUpgrade(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (!before.suspended || after.suspended || after.upgrade === undefined || after.upgrade !== before.upgrade)
+    return undefined;
+  const remedy = `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.upgrade}') instead of upgrade`;
+  return { effect: Effect.PREREQUISITE_MISSING, path: ['suspended'], was: true, remedy };
 }
 
 /** The first of two commits, which stops the processor with a savepoint. */
-function stopped(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  const { upgrade } = is;
-  if (upgrade === undefined || upgrade === was.upgrade) return undefined;
-  const change = { path: ['upgrade'], was: was.upgrade, is: upgrade };
-  if (is.suspended) {
+function judgeStopWithSavepoint(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  const { upgrade } = after;
+  if (upgrade === undefined || upgrade === before.upgrade) return undefined;
+  const change = { path: ['upgrade'], was: before.upgrade, is: upgrade };
+  if (after.suspended) {
     return {
       ...change,
-      effect: Effect.UNPREPARED,
-      todo: 'a suspended job takes no savepoint. Remove suspended, and add it again after the job has stopped',
+      effect: Effect.PREREQUISITE_MISSING,
+      remedy: 'a suspended job takes no savepoint. Remove suspended, and add it again after the job has stopped',
     };
   }
-  if (ageOf(is.name, upgrade) === RunAge.FORMER) {
-    const todo =
-      `an earlier run seems to have had this name, so no savepoint is taken and the job continues. Write upgrade: Savepoint.to('${nextName(is.name)}'). ` +
+  if (relativeRunAge(after.name, upgrade) === RunAge.FORMER) {
+    const remedy =
+      `an earlier run seems to have had this name, so no savepoint is taken and the job continues. Write upgrade: Savepoint.to('${suggestRunName(after.name)}'). ` +
       'If the name is new, let this rule through';
-    return { ...change, effect: Effect.UNPREPARED, todo };
+    return { ...change, effect: Effect.PREREQUISITE_MISSING, remedy };
   }
-  const todo = `the job stops with a savepoint, and continues after the next change: write restoreFrom: Savepoint.named('${upgrade}') there instead of upgrade`;
-  const once =
-    ageOf(is.name, upgrade) === RunAge.UNKNOWN
+  const remedy = `the job stops with a savepoint, and continues after the next change: write restoreFrom: Savepoint.named('${upgrade}') there instead of upgrade`;
+  const nameReuseNote =
+    relativeRunAge(after.name, upgrade) === RunAge.UNKNOWN
       ? `. No savepoint is taken if an earlier run had the name ${upgrade}`
       : '';
-  return { ...change, effect: Effect.CONTENTS, todo: `${todo}${once}` };
+  return { ...change, effect: Effect.RESOURCES_CHANGED, remedy: `${remedy}${nameReuseNote}` };
 }
 
 /** The first of two commits is reverted, or the name of its savepoint changes. */
-function notContinued(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (was.upgrade === is.upgrade) return undefined;
-  const todo = `${ended(was)} Write restoreFrom: Savepoint.named('${was.upgrade}') instead of upgrade`;
-  return { effect: Effect.UNPREPARED, path: ['upgrade'], was: was.upgrade, is: is.upgrade, todo };
+function judgeChangedUpgrade(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (before.upgrade === after.upgrade) return undefined;
+  const remedy = `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.upgrade}') instead of upgrade`;
+  return {
+    effect: Effect.PREREQUISITE_MISSING,
+    path: ['upgrade'],
+    was: before.upgrade,
+    is: after.upgrade,
+    remedy,
+  };
 }
 
-function ended({ upgrade }: DeclaredRun): string {
+function describeEndedRun({ upgrade }: DeclaredRun): string {
   return `the job was stopped with the savepoint ${upgrade}, and Flink doesn't start that run again.`;
 }
 
 /** A run that never starts, or that starts without the state of the previous run. */
-function anotherRun(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  const change = { effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, is: is.name };
-  const age = ageOf(was.name, is.name);
-  const hasNewPath = is.path !== undefined && age !== RunAge.FORMER;
-  if (was.upgrade !== undefined) {
-    if (hasNewPath || is.name === was.upgrade || continues(was, is)) return undefined;
-    return { ...change, todo: `${ended(was)} Write restoreFrom: Savepoint.named('${was.upgrade}')` };
+function judgeRunChange(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  const change = { effect: Effect.PREREQUISITE_MISSING, path: ['restoreFrom'], was: before.name, is: after.name };
+  const age = relativeRunAge(before.name, after.name);
+  const hasNewPath = after.path !== undefined && age !== RunAge.FORMER;
+  if (before.upgrade !== undefined) {
+    if (hasNewPath || after.name === before.upgrade || canFindState(before, after)) return undefined;
+    return { ...change, remedy: `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.upgrade}')` };
   }
   if (hasNewPath) {
-    const todo = `the job is not stopped first: it may run at the same time as the new one, and the work since that savepoint is repeated. To change it, ${instead(was, is)}. If it no longer runs, let this rule through`;
-    return { ...change, todo };
+    const remedy = `the job is not stopped first: it may run at the same time as the new one, and the work since that savepoint is repeated. To change it, ${describeHowToChange(before, after)}. If it no longer runs, let this rule through`;
+    return { ...change, remedy };
   }
-  if (continues(was, is)) return undefined;
+  if (canFindState(before, after)) return undefined;
   if (age === RunAge.FORMER) {
-    const todo =
-      `Flink doesn't start a run again that has ended with a savepoint, and any other run repeats the output since its last checkpoint. Write ${restoreFrom(was)} again. ` +
-      `To run another program, ${instead(was, is)}. If run ${was.name} never started, let this rule through`;
-    return { ...change, todo };
+    const remedy =
+      `Flink doesn't start a run again that has ended with a savepoint, and any other run repeats the output since its last checkpoint. Write ${formatRestoreFrom(before)} again. ` +
+      `To run another program, ${describeHowToChange(before, after)}. If run ${before.name} never started, let this rule through`;
+    return { ...change, remedy };
   }
-  const waits = age === RunAge.NEW ? `, and the new run waits for the savepoint ${is.name}` : '';
-  const todo = `no savepoint is written before the job ends, so the stream stops${waits}. To change it, ${instead(was, is, age === RunAge.NEW ? is.name : undefined)}. If the first commit is already applied, let this rule through`;
-  return { ...change, todo };
+  const waitNote = age === RunAge.NEW ? `, and the new run waits for the savepoint ${after.name}` : '';
+  const remedy = `no savepoint is written before the job ends, so the stream stops${waitNote}. To change it, ${describeHowToChange(before, after, age === RunAge.NEW ? after.name : undefined)}. If the first commit is already applied, let this rule through`;
+  return { ...change, remedy };
 }
 
 /** Whether the run finds a state from which it can start, if there is no savepoint with its name. */
-function continues(was: DeclaredRun, is: DeclaredRun): boolean {
+function canFindState(before: DeclaredRun, after: DeclaredRun): boolean {
   return (
-    ageOf(was.name, is.name) !== RunAge.FORMER &&
-    (goesBack(is) || (is.recovers && (was.upgrade === undefined || was.folder === is.folder)))
+    relativeRunAge(before.name, after.name) !== RunAge.FORMER &&
+    (isRollback(after) ||
+      (after.fallsBackToLastState && (before.upgrade === undefined || before.folder === after.folder)))
   );
 }
 
 /** The manifests don't show the maxParallelism of a run before the previous one. It can differ if the previous run started without state. */
-function keyGroupsOfEarlierRun(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (was.maxParallelism === is.maxParallelism && !was.empty) return undefined;
-  const todo = `the job only starts if run ${is.savepoint} had the maxParallelism ${is.maxParallelism} too`;
-  return { effect: Effect.CONTENTS, path: ['maxParallelism'], was: was.maxParallelism, is: is.maxParallelism, todo };
+function judgeEarlierMaxParallelism(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (before.maxParallelism === after.maxParallelism && !before.startsEmpty) return undefined;
+  const remedy = `the job only starts if run ${after.savepoint} had the maxParallelism ${after.maxParallelism} too`;
+  return {
+    effect: Effect.RESOURCES_CHANGED,
+    path: ['maxParallelism'],
+    was: before.maxParallelism,
+    is: after.maxParallelism,
+    remedy,
+  };
 }
 
-function rolledBack(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (!goesBack(is) || is.savepoint === was.upgrade) return undefined;
-  if (ageOf(was.name, is.savepoint) === RunAge.NEW) {
-    const waits = `no run has started from the savepoint ${is.savepoint}, so the new run waits for it and the stream stops. To change it, ${instead(was, is, is.name)}`;
-    return { effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, is: is.name, todo: waits };
+function judgeRollback(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (!isRollback(after) || after.savepoint === before.upgrade) return undefined;
+  if (relativeRunAge(before.name, after.savepoint) === RunAge.NEW) {
+    const waitRemedy = `no run has started from the savepoint ${after.savepoint}, so the new run waits for it and the stream stops. To change it, ${describeHowToChange(before, after, after.name)}`;
+    return {
+      effect: Effect.PREREQUISITE_MISSING,
+      path: ['restoreFrom'],
+      was: before.name,
+      is: after.name,
+      remedy: waitRemedy,
+    };
   }
-  if (is.savepoint === was.name && was.savepoint !== was.name && !was.notesStart) {
-    const waits = `run ${was.name} has left no record of its start, so the new run waits and the stream stops. Write ${restoreFrom({ ...was, name: is.name })}`;
-    return { effect: Effect.UNPREPARED, path: ['restoreFrom'], was: was.name, is: is.name, todo: waits };
+  if (after.savepoint === before.name && before.savepoint !== before.name && !before.recordsStart) {
+    const waitRemedy = `run ${before.name} has left no record of its start, so the new run waits and the stream stops. Write ${formatRestoreFrom({ ...before, name: after.name })}`;
+    return {
+      effect: Effect.PREREQUISITE_MISSING,
+      path: ['restoreFrom'],
+      was: before.name,
+      is: after.name,
+      remedy: waitRemedy,
+    };
   }
-  const todo = `the job goes back to the savepoint ${is.savepoint}, and processes all later records again${ifNeverStarted(was, is)}`;
-  return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: was.name, is: is.name, todo };
+  const remedy = `the job goes back to the savepoint ${after.savepoint}, and processes all later records again${describeNeverStartedCase(before, after)}`;
+  return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
 /** A run that starts from a checkpoint of the previous run. Another state backend can read savepoints, but no checkpoints. */
-function fromCheckpoint(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (is.name === undefined || !is.recovers) return undefined;
-  const first = `To change it, ${twoCommits(was, is.name)}`;
-  if (was.folder !== is.folder) {
-    const todo = `no savepoint is written first, and the new run looks for the last state in ${is.folder}, where there is none. ${first}`;
-    return { effect: Effect.UNPREPARED, path: ['state'], was: was.folder, is: is.folder, todo };
+function judgeStartFromCheckpoint(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (after.name === undefined || !after.fallsBackToLastState) return undefined;
+  const firstStep = `To change it, ${describeTwoCommits(before, after.name)}`;
+  if (before.folder !== after.folder) {
+    const remedy = `no savepoint is written first, and the new run looks for the last state in ${after.folder}, where there is none. ${firstStep}`;
+    return { effect: Effect.PREREQUISITE_MISSING, path: ['state'], was: before.folder, is: after.folder, remedy };
   }
-  const unreadable = unreadableCheckpoint(was, is, first);
+  const unreadable = judgeUnreadableCheckpoint(before, after, firstStep);
   if (unreadable) return unreadable;
-  const once =
-    ageOf(was.name, is.name) === RunAge.UNKNOWN
-      ? `. Run ${is.name} must be new: Flink doesn't start a run again that has ended`
+  const nameReuseNote =
+    relativeRunAge(before.name, after.name) === RunAge.UNKNOWN
+      ? `. Run ${after.name} must be new: Flink doesn't start a run again that has ended`
       : '';
-  const todo = `no savepoint is written first: the new run starts from the last checkpoint, and processes all later records again${once}${afterRollback(was, is)}`;
-  return { effect: Effect.CONTENTS, path: ['restoreFrom'], was: was.name, is: is.name, todo };
+  const remedy = `no savepoint is written first: the new run starts from the last checkpoint, and processes all later records again${nameReuseNote}${describeUnappliedRestore(before, after)}`;
+  return { effect: Effect.RESOURCES_CHANGED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
-/** The store shows that a run has replaced the state only if its workers have written that. Otherwise the last checkpoint is one of the run before. */
-function afterRollback(was: DeclaredRun, is: DeclaredRun): string {
-  if (was.notesStart || was.name === undefined || was.name === was.savepoint) return ifNeverStarted(was, is);
-  return `. If run ${was.name} has never completed a checkpoint, write ${restoreFrom({ ...was, name: is.name })} instead`;
+/** Returns advice for the case that the `restoreFrom` of `before` never took effect. The store shows that a run has replaced the state only if its TaskManagers have recorded that. Otherwise the last checkpoint belongs to an earlier run. */
+function describeUnappliedRestore(before: DeclaredRun, after: DeclaredRun): string {
+  if (before.recordsStart || before.name === undefined || before.name === before.savepoint)
+    return describeNeverStartedCase(before, after);
+  return `. If run ${before.name} has never completed a checkpoint, write ${formatRestoreFrom({ ...before, name: after.name })} instead`;
 }
 
 /** A run that follows `upgrade`. If the job never ran, there is no savepoint, and the run starts from the last state in the store. */
-function fromSavepoint(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (is.path !== undefined) return replacedState(was, is);
-  const hadOtherStart = was.name !== undefined && was.name !== was.savepoint;
-  if (!is.recovers || !hadOtherStart || was.folder !== is.folder) return otherFolder(was, is);
+function judgeStartFromSavepoint(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (after.path !== undefined) return judgeReplacedState(before, after);
+  const hadOtherStart = before.name !== undefined && before.name !== before.savepoint;
+  if (!after.fallsBackToLastState || !hadOtherStart || before.folder !== after.folder)
+    return judgeStateFolder(before, after);
   return {
-    effect: Effect.CONTENTS,
+    effect: Effect.RESOURCES_CHANGED,
     path: ['restoreFrom'],
-    was: was.name,
-    is: is.name,
-    todo: `the job continues from its savepoint${afterRollback(was, is)}`,
+    was: before.name,
+    is: after.name,
+    remedy: `the job continues from its savepoint${describeUnappliedRestore(before, after)}`,
   };
 }
 
 /** The folder for the state changes, but the savepoint stays in the previous folder. */
-function otherFolder(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (was.folder === is.folder || is.path !== undefined) return undefined;
-  const todo = `the job starts from a savepoint in ${was.folder}. Its pods must be able to read that folder until the first checkpoint in the new one is complete`;
-  return { effect: Effect.STATE_REPLACED, path: ['state'], was: was.folder, is: is.folder, todo };
+function judgeStateFolder(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (before.folder === after.folder || after.path !== undefined) return undefined;
+  const remedy = `the job starts from a savepoint in ${before.folder}. Its pods must be able to read that folder until the first checkpoint in the new one is complete`;
+  return { effect: Effect.STATE_REPLACED, path: ['state'], was: before.folder, is: after.folder, remedy };
 }
 
 /** An operator takes over. It starts the job from the declared path of a savepoint, and without a path it starts the job without state. */
-function handedOver(was: DeclaredRun, is: DeclaredRun): OfProcessor | undefined {
-  if (is.path !== undefined && was.upgrade !== undefined) return keyGroups(was, is) ?? replacedState(was, is);
-  const savepoint = was.upgrade ?? savepointName(was);
-  const first =
-    was.upgrade === undefined
-      ? `First apply the program that runs now, without operator, with ${current(was)}upgrade: Savepoint.to('${savepoint}'). Then write`
+function judgeMoveToOperator(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (after.path !== undefined && before.upgrade !== undefined)
+    return judgeMaxParallelism(before, after) ?? judgeReplacedState(before, after);
+  const savepoint = before.upgrade ?? suggestSavepointName(before);
+  const firstStep =
+    before.upgrade === undefined
+      ? `First apply the program that runs now, without operator, with ${describeKeptRestoreFrom(before)}upgrade: Savepoint.to('${savepoint}'). Then write`
       : 'Write';
-  const why =
-    is.path === undefined
+  const problem =
+    after.path === undefined
       ? 'the operator starts a new job without the state of this one'
       : 'the job is not stopped first, so the work since that savepoint is repeated';
   return {
-    effect: is.path === undefined ? Effect.STATE_LOST : Effect.UNPREPARED,
+    effect: after.path === undefined ? Effect.STATE_LOST : Effect.PREREQUISITE_MISSING,
     path: ['operator'],
     is: 'present',
-    todo:
-      `${why}. ${first} restoreFrom: Savepoint.at('<path>', '${savepoint}') together with operator, with the path from ` +
-      `kubectl get configmap ${savepointRecord(was.processor.name, savepoint)}${namespaceOption(was.processor)} -o jsonpath='{.data.path}'`,
+    remedy:
+      `${problem}. ${firstStep} restoreFrom: Savepoint.at('<path>', '${savepoint}') together with operator, with the path from ` +
+      `kubectl get configmap ${savepointRecordName(before.processor.name, savepoint)}${namespaceOption(before.processor)} -o jsonpath='{.data.path}'`,
   };
 }
 
-function removed(was: DeclaredRun, added: DeclaredSystem[]): OfProcessor | undefined {
-  const { name, namespace } = was.processor;
-  const renamed = added.map(runOf).find((run) => run && !run.byOperator && run.program === was.program);
+function judgeRemoval(before: DeclaredRun, added: DeclaredSystem[]): ProcessorChange | undefined {
+  const { name, namespace } = before.processor;
+  const renamed = added.map(readDeclaredRun).find((run) => run && !run.byOperator && run.program === before.program);
   // A restoreFrom that was only left in the program doesn't show that the new start is intended.
   const hasNewStart =
     renamed &&
-    (renamed.path !== undefined || renamed.empty) &&
-    !(renamed.restore !== undefined && renamed.restore === was.restore);
+    (renamed.path !== undefined || renamed.startsEmpty) &&
+    !(renamed.restore !== undefined && renamed.restore === before.restore);
   if (renamed && !hasNewStart) {
     const { processor } = renamed;
-    const keep = processor.name === name ? `keep the namespace ${namespace}` : `write processorName: '${name}'`;
-    const todo = `${processor.namespace}/${processor.name} seems to be its new name. State is found by name and namespace, so it starts without state: ${keep}`;
-    return { effect: Effect.STATE_LOST, path: [], todo };
+    const keepNameHint = processor.name === name ? `keep the namespace ${namespace}` : `write processorName: '${name}'`;
+    const remedy = `${processor.namespace}/${processor.name} seems to be its new name. State is found by name and namespace, so it starts without state: ${keepNameHint}`;
+    return { effect: Effect.STATE_LOST, path: [], remedy };
   }
-  if (was.upgrade !== undefined) return undefined;
-  const todo =
-    `its job ends without a savepoint. If it has a new name, write processorName: '${name}'. If it is to end, apply it ${was.suspended ? 'without suspended and ' : ''}with ` +
-    `${current(was)}upgrade: Savepoint.to('${savepointName(was)}') first, and remove it in a later change`;
-  return { effect: Effect.UNPREPARED, path: [], todo };
+  if (before.upgrade !== undefined) return undefined;
+  const remedy =
+    `its job ends without a savepoint. If it has a new name, write processorName: '${name}'. If it is to end, apply it ${before.suspended ? 'without suspended and ' : ''}with ` +
+    `${describeKeptRestoreFrom(before)}upgrade: Savepoint.to('${suggestSavepointName(before)}') first, and remove it in a later change`;
+  return { effect: Effect.PREREQUISITE_MISSING, path: [], remedy };
 }
 
 /** A new processor with `restoreFrom`, for example because its declaration was copied for a new environment. */
-function withoutFormerRun(is: DeclaredRun | undefined): OfProcessor | undefined {
-  if (is?.savepoint === undefined || is.release !== undefined) return undefined;
-  const todo = `it waits for the state of a previous run, but there was none, so it never starts. Remove restoreFrom. If ${is.processor.name} ran before, let this rule through`;
-  return { effect: Effect.UNPREPARED, path: ['restoreFrom'], is: is.name, todo };
+function judgeRestoreOfNewProcessor(after: DeclaredRun | undefined): ProcessorChange | undefined {
+  if (after?.savepoint === undefined || after.release !== undefined) return undefined;
+  const remedy = `it waits for the state of a previous run, but there was none, so it never starts. Remove restoreFrom. If ${after.processor.name} ran before, let this rule through`;
+  return { effect: Effect.PREREQUISITE_MISSING, path: ['restoreFrom'], is: after.name, remedy };
 }

@@ -2,21 +2,21 @@ import {
   FACTS_FILE,
   GUARD,
   LEADER,
-  noStatePath,
+  emptySavepointPath,
   RELEASE_VARIABLE,
   RESTORE_VARIABLE,
-  savepointRecord,
+  savepointRecordName,
   WORKER,
 } from './identity';
-import { IGNORE_UNCLAIMED } from './run';
+import { IGNORE_UNCLAIMED_KEY } from './run';
 import { SQL_DRIVER } from './sql/program';
 import { DeclaredSystem } from '../../core/changes/system-change';
-import { jsonText } from '../../core/manifests/json-text';
-import { at, Fields, mapsOf } from '../../core/manifests/value';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { at, Fields, asMaps } from '../../core/manifests/value';
 import { compareReleases } from '../../workloads/stream/release-number';
-import { SAVEPOINT_LENGTH } from '../../workloads/stream/savepoint-name';
+import { MAX_SAVEPOINT_NAME_LENGTH } from '../../workloads/stream/savepoint-name';
 
-/** A run of a stream processor, as its manifests describe it: the Job of its leaders, or the operator's object. */
+/** A run of a stream processor, as its manifests describe it: the Job of its JobManagers, or the operator's object. */
 export interface DeclaredRun {
   readonly processor: DeclaredSystem;
   /** The name in `restoreFrom`. Undefined for the first run. */
@@ -30,12 +30,12 @@ export interface DeclaredRun {
   readonly path?: string;
   /** The name of that savepoint, if the declaration contains no path. */
   readonly savepoint?: string;
-  /** Whether it starts from the last state of the previous run if that savepoint does not exist. In manifests of 7a4735d, the leaders wait for it. */
-  readonly recovers: boolean;
+  /** Whether it starts from the last state of the previous run if that savepoint does not exist. In manifests of release 7a4735d, the JobManagers wait for the savepoint. */
+  readonly fallsBackToLastState: boolean;
   /** Whether it is declared with `Savepoint.none`. */
-  readonly empty: boolean;
-  /** Whether its workers write the path that it starts from into the store. Those of 622ad5b don't. */
-  readonly notesStart: boolean;
+  readonly startsEmpty: boolean;
+  /** Whether its TaskManagers write the path that it starts from into the store. Those of release 622ad5b don't. */
+  readonly recordsStart: boolean;
   /** Whether the operator replaces the state of a running job with the one in `path`. */
   readonly redeploys?: boolean;
   readonly suspended: boolean;
@@ -64,92 +64,97 @@ export interface DeclaredRun {
   readonly script?: string;
 }
 
-export function runOf(processor: DeclaredSystem): DeclaredRun | undefined {
+export function readDeclaredRun(processor: DeclaredSystem): DeclaredRun | undefined {
   const { name, workloads, files, resources } = processor;
   const leader = workloads.find(({ component }) => component === LEADER);
-  if (!leader) return resources.FlinkDeployment && operatorsRun(processor, resources.FlinkDeployment);
+  if (!leader) return resources.FlinkDeployment && readOperatorRun(processor, resources.FlinkDeployment);
   const run = leader.name.slice(`${name}-${LEADER}-`.length);
   const lines = Object.values(files[leader.name] ?? {}).flatMap((file) => file.split('\n'));
-  const setting = (key: string) =>
+  const readSetting = (key: string) =>
     lines
       .find((line) => line.startsWith(`${key}: `))
       ?.slice(`${key}: `.length)
       .replace(/^"(.*)"$/, '$1');
-  const record = savepointRecord(name, '');
-  const mounted = leader.configMaps.find((configMap) => configMap.startsWith(record));
+  const recordPrefix = savepointRecordName(name, '');
+  const mountedRecord = leader.configMaps.find((configMap) => configMap.startsWith(recordPrefix));
   const worker = workloads.find(({ component }) => component === WORKER);
   const path = leader.environment.SAVEPOINT;
-  const plugin = /-(\d+\.\d+\.\d+)\.jar/.exec(leader.environment.ENABLE_BUILT_IN_PLUGINS ?? '')?.[1];
+  const pluginVersion = /-(\d+\.\d+\.\d+)\.jar/.exec(leader.environment.ENABLE_BUILT_IN_PLUGINS ?? '')?.[1];
   return {
     processor,
-    ...factsOf(
+    ...readFacts(
       processor,
       leader.template,
-      plugin ?? (files[leader.name]?.['flink-conf.yaml'] === undefined ? '2' : '1.20'),
+      pluginVersion ?? (files[leader.name]?.['flink-conf.yaml'] === undefined ? '2' : '1.20'),
     ),
     ...(run !== '' && { name: run }),
     path,
-    savepoint: mounted?.slice(record.length),
-    recovers: mounted === savepointRecord(name, run) && worker?.command.includes(mounted) === true,
-    empty: run !== '' && path === undefined && mounted === undefined,
-    notesStart:
+    savepoint: mountedRecord?.slice(recordPrefix.length),
+    fallsBackToLastState:
+      mountedRecord === savepointRecordName(name, run) && worker?.command.includes(mountedRecord) === true,
+    startsEmpty: run !== '' && path === undefined && mountedRecord === undefined,
+    recordsStart:
       files[`${name}-${WORKER}`]?.['note-start.sh'] !== undefined && worker?.command.includes(leader.name) === true,
     suspended: leader.suspended === true,
     upgrade: workloads
       .map(({ environment }) => environment.RECORD)
       .find((value) => value !== undefined)
-      ?.slice(record.length),
+      ?.slice(recordPrefix.length),
     keepsState: leader.environment.HIGHLY_AVAILABLE === 'true',
     byOperator: false,
-    maxParallelism: setting('pipeline.max-parallelism'),
-    stateBackend: setting('state.backend.type'),
-    unaligned: setting('execution.checkpointing.unaligned.enabled') === 'true',
+    maxParallelism: readSetting('pipeline.max-parallelism'),
+    stateBackend: readSetting('state.backend.type'),
+    unaligned: readSetting('execution.checkpointing.unaligned.enabled') === 'true',
     skipsState: leader.command.some((word) => word.endsWith('/ignore-unclaimed.sh')),
     image: worker?.environment.IMAGE,
-    folder: setting('high-availability.storageDir')?.replace(/\/ha$/, ''),
+    folder: readSetting('high-availability.storageDir')?.replace(/\/ha$/, ''),
     program: leader.command.slice(2, leader.command.indexOf('--')).join(' '),
     script: leader.command.includes(SQL_DRIVER) ? leader.command[leader.command.length - 1] : undefined,
-    ...(leader.environment[RELEASE_VARIABLE] !== undefined && releaseOf(leader.environment, worker?.environment)),
+    ...(leader.environment[RELEASE_VARIABLE] !== undefined &&
+      readReleaseVariables(leader.environment, worker?.environment)),
   };
 }
 
 /** Reads the variables of scripts/start-release.sh. */
-function releaseOf(ofLeader: Record<string, string>, ofWorker: Record<string, string> = {}): Partial<DeclaredRun> {
-  const empty = ofWorker.RESTORE_PATH?.endsWith(noStatePath('')) === true;
+function readReleaseVariables(
+  leaderVariables: Record<string, string>,
+  workerVariables: Record<string, string> = {},
+): Partial<DeclaredRun> {
+  const startsEmpty = workerVariables.RESTORE_PATH?.endsWith(emptySavepointPath('')) === true;
   return {
-    release: ofLeader[RELEASE_VARIABLE],
-    restore: ofLeader[RESTORE_VARIABLE],
-    name: ofWorker.RESTORE_NAME,
-    path: empty ? undefined : ofWorker.RESTORE_PATH,
-    savepoint: ofWorker.RESTORE_RUN,
-    startOfRelease: ofWorker.RESTORE_RELEASE,
-    empty,
+    release: leaderVariables[RELEASE_VARIABLE],
+    restore: leaderVariables[RESTORE_VARIABLE],
+    name: workerVariables.RESTORE_NAME,
+    path: startsEmpty ? undefined : workerVariables.RESTORE_PATH,
+    savepoint: workerVariables.RESTORE_RUN,
+    startOfRelease: workerVariables.RESTORE_RELEASE,
+    startsEmpty,
   };
 }
 
-function operatorsRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
+function readOperatorRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
   const maxParallelism = at(spec, 'flinkConfiguration', 'pipeline.max-parallelism');
   const path = at(spec, 'job', 'initialSavepointPath');
   const folder = at(spec, 'flinkConfiguration', 'high-availability.storageDir')?.replace(/\/ha$/, '');
-  const empty = path === noStatePath(folder);
+  const startsEmpty = path === emptySavepointPath(folder);
   const redeploys = at(spec, 'job', 'savepointRedeployNonce') !== undefined;
   const template = at(spec, 'jobManager', 'podTemplate');
-  const guard = mapsOf(at(template, 'spec', 'initContainers')).find(({ name }) => name === GUARD);
+  const guard = asMaps(at(template, 'spec', 'initContainers')).find(({ name }) => name === GUARD);
   return {
     processor,
-    ...factsOf(processor, jsonText(template), String(spec.flinkVersion).replace(/^v(\d+)_/, '$1.')),
+    ...readFacts(processor, stringifyJson(template), String(spec.flinkVersion).replace(/^v(\d+)_/, '$1.')),
     // the last argument of the guard
     name: redeploys ? at(guard, 'command')?.slice(-1)[0] : undefined,
-    path: empty ? undefined : path,
+    path: startsEmpty ? undefined : path,
     folder,
-    empty,
+    startsEmpty,
     redeploys,
-    recovers: false,
-    notesStart: false,
+    fallsBackToLastState: false,
+    recordsStart: false,
     suspended: at(spec, 'job', 'state') === 'suspended',
     keepsState: at(spec, 'job', 'upgradeMode') !== 'stateless',
     byOperator: true,
-    skipsState: String(at(spec, 'flinkConfiguration', IGNORE_UNCLAIMED)) === 'true',
+    skipsState: String(at(spec, 'flinkConfiguration', IGNORE_UNCLAIMED_KEY)) === 'true',
     image: spec.image,
     ...(maxParallelism !== undefined && { maxParallelism: String(maxParallelism) }),
     program: '',
@@ -157,23 +162,30 @@ function operatorsRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
 }
 
 /** Reads the file with facts. Manifests of 622ad5b have none, but show the Kafka clusters in the names of the volumes in `template`. */
-function factsOf(
+function readFacts(
   { files }: DeclaredSystem,
   template: string,
-  version: string,
+  fallbackVersion: string,
 ): Pick<DeclaredRun, 'clusters' | 'transactions' | 'version'> {
   const facts = Object.values(files).find((each) => each[FACTS_FILE] !== undefined)?.[FACTS_FILE];
-  const all = (text: string, pattern: RegExp) => [...new Set([...text.matchAll(pattern)].map(([, value]) => value))];
-  if (facts === undefined) return { version, clusters: all(template, /"kafka-([^"]+)-config"/g), transactions: false };
+  const uniqueMatches = (text: string, pattern: RegExp) => [
+    ...new Set([...text.matchAll(pattern)].map(([, value]) => value)),
+  ];
+  if (facts === undefined)
+    return {
+      version: fallbackVersion,
+      clusters: uniqueMatches(template, /"kafka-([^"]+)-config"/g),
+      transactions: false,
+    };
   return {
-    version: all(facts, /^version: (.+)$/gm)[0],
-    clusters: all(facts, /^reads: ([^/]+)\//gm),
+    version: uniqueMatches(facts, /^version: (.+)$/gm)[0],
+    clusters: uniqueMatches(facts, /^reads: ([^/]+)\//gm),
     transactions: facts.includes('transactions: true'),
   };
 }
 
 /** Formats `restoreFrom` as it is written in a program. */
-export function restoreFrom({ name, path, savepoint, redeploys }: DeclaredRun): string {
+export function formatRestoreFrom({ name, path, savepoint, redeploys }: DeclaredRun): string {
   if (path !== undefined) {
     return `restoreFrom: Savepoint.at('${path}', '${name}'${redeploys ? ', { redeploy: true }' : ''})`;
   }
@@ -182,7 +194,7 @@ export function restoreFrom({ name, path, savepoint, redeploys }: DeclaredRun): 
 }
 
 /** Whether the run goes back to the savepoint of another run: `Savepoint.named` with two names. That savepoint must exist. */
-export function goesBack({ name, savepoint }: DeclaredRun): boolean {
+export function isRollback({ name, savepoint }: DeclaredRun): boolean {
   return savepoint !== undefined && savepoint !== name;
 }
 
@@ -196,32 +208,33 @@ export enum RunAge {
   UNKNOWN = 'unknown',
 }
 
-export function ageOf(was: string | undefined, is: string | undefined): RunAge {
-  if (is === undefined) return RunAge.FORMER;
-  if (was === undefined) return RunAge.NEW;
-  const [former, run] = [was, is].map(versionOf);
+/** Returns whether the run named `after` is newer or older than the run named `before`. The first run has no name. */
+export function relativeRunAge(before: string | undefined, after: string | undefined): RunAge {
+  if (after === undefined) return RunAge.FORMER;
+  if (before === undefined) return RunAge.NEW;
+  const [former, run] = [before, after].map(parseVersionedName);
   if (!former || !run || former.stem !== run.stem) return RunAge.UNKNOWN;
   return compareReleases(run.version, former.version) > 0 ? RunAge.NEW : RunAge.FORMER;
 }
 
 /** Splits `r8` into `r` and `8`, and `v1-4-2` into `v` and `1.4.2`. */
-function versionOf(name: string): { stem: string; version: string } | undefined {
+function parseVersionedName(name: string): { stem: string; version: string } | undefined {
   const [, stem, numbers] = /^(.*?)(\d+(?:-\d+)*)$/.exec(name) ?? [];
   return numbers === undefined ? undefined : { stem, version: numbers.replace(/-/g, '.') };
 }
 
 /** Returns a name that none of the runs had: `r10` after `r9` and `r8`. */
-export function nextName(...names: (string | undefined)[]): string {
+export function suggestRunName(...names: (string | undefined)[]): string {
   const used = names.filter((name) => name !== undefined);
   if (used.length === 0) return 'r2';
-  const parts = partsOf(used[0]);
-  if (!parts) return `${used[0].slice(0, SAVEPOINT_LENGTH - 2).replace(/-+$/, '')}-2`;
-  const others = used.map(partsOf).map((other) => (other?.stem === parts.stem ? other.number : 0));
-  return `${parts.stem}${Math.max(...others) + 1}`.slice(-SAVEPOINT_LENGTH).replace(/^-+/, '');
+  const parts = parseNumberedName(used[0]);
+  if (!parts) return `${used[0].slice(0, MAX_SAVEPOINT_NAME_LENGTH - 2).replace(/-+$/, '')}-2`;
+  const usedNumbers = used.map(parseNumberedName).map((other) => (other?.stem === parts.stem ? other.number : 0));
+  return `${parts.stem}${Math.max(...usedNumbers) + 1}`.slice(-MAX_SAVEPOINT_NAME_LENGTH).replace(/^-+/, '');
 }
 
 /** Splits `r8` into `r` and 8. The hash of a commit can also end with digits, but the rest is rarely equal to that of another hash. */
-function partsOf(name: string): { stem: string; number: number } | undefined {
+function parseNumberedName(name: string): { stem: string; number: number } | undefined {
   const [, stem, digits] = /^(.*?)(\d+)$/.exec(name) ?? [];
   return digits === undefined ? undefined : { stem, number: Number(digits) };
 }

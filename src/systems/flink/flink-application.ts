@@ -3,22 +3,22 @@ import { flinkPlan, Program } from './flink-plan';
 import { FlinkVersion } from './flink-version';
 import { SHADED_PACKAGE } from './kafka-connector';
 import { warnOfStalledRestart } from './rpc-connections';
-import { warnOfUnreadSettings } from './settings';
+import { warnOfIgnoredSettings } from './settings';
 import { sqlProgram } from './sql/program';
-import { checkedStatements } from './sql/statements';
+import { checkStatements } from './sql/statements';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { FlowEnd, WorkloadPlan } from '../../core/plan';
-import { checkedArguments, checkedClass, fileInImage } from '../../core/props/program';
-import { respelled } from '../../core/props/typed-values';
-import { required, shown } from '../../core/props/values';
+import { checkProgramArguments, checkEntryClass, suggestPathInImage } from '../../core/props/program';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import { checkInstance, formatValue } from '../../core/props/values';
 import { IStreamApplication, StreamRequest } from '../../workloads/stream/stream-application';
 import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
 
-const SCRIPT = /^(\/[\w.+-]+)+\.(py|zip)$/;
+const SCRIPT_PATH = /^(\/[\w.+-]+)+\.(py|zip)$/;
 
 const USER_FOLDER = '/opt/flink/usrlib';
-const JAR = /^local:\/\/(\/[\w.+-]+)+\.jar$/;
+const JAR_URI = /^local:\/\/(\/[\w.+-]+)+\.jar$/;
 
 /** The main class for Python programs: https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/resource-providers/standalone/docker/ */
 const PYTHON_DRIVER = 'org.apache.flink.client.python.PythonDriver';
@@ -33,19 +33,19 @@ export class FlinkApplication implements IStreamApplication {
    */
   public static jar(options: FlinkJarOptions): FlinkApplication {
     const path = 'FlinkApplication.jar';
-    const { jar, entryClass, arguments: words = [] } = options;
-    if (typeof jar !== 'string' || !JAR.test(jar)) {
+    const { jar, entryClass, arguments: args = [] } = options;
+    if (typeof jar !== 'string' || !JAR_URI.test(jar)) {
       refuse({
         path,
         what: 'jar',
-        got: shown(jar),
+        got: formatValue(jar),
         expected:
           'a file in the image, as local:// and its absolute path, because a jar that each start downloads can change',
-        change: `copy the jar into the image, and write jar: ${respelled(jar, JAR, `local://${USER_FOLDER}/fraud.jar`, `local://${fileInImage(jar, USER_FOLDER)}`)}`,
+        change: `copy the jar into the image, and write jar: ${suggestValidSpelling(jar, JAR_URI, `local://${USER_FOLDER}/fraud.jar`, `local://${suggestPathInImage(jar, USER_FOLDER)}`)}`,
       });
     }
-    const entry = entryClass === undefined ? {} : { entry: checkedClass(path, entryClass) };
-    const program = { archive: jar, ...entry, arguments: checkedArguments(path, words) };
+    const entry = entryClass === undefined ? {} : { entry: checkEntryClass(path, entryClass) };
+    const program = { archive: jar, ...entry, arguments: checkProgramArguments(path, args) };
     return new FlinkApplication(options, () => program);
   }
 
@@ -55,28 +55,28 @@ export class FlinkApplication implements IStreamApplication {
    */
   public static python(options: FlinkPythonOptions): FlinkApplication {
     const path = 'FlinkApplication.python';
-    const { script, python = 'python3', arguments: words = [] } = options;
-    if (typeof script !== 'string' || !SCRIPT.test(script)) {
+    const { script, python = 'python3', arguments: args = [] } = options;
+    if (typeof script !== 'string' || !SCRIPT_PATH.test(script)) {
       const expected = 'the absolute path of a .py or .zip file in the image';
       refuse({
         path,
         what: 'script',
-        got: shown(script),
+        got: formatValue(script),
         expected,
-        change: `write script: ${respelled(script, SCRIPT, `${USER_FOLDER}/fraud.py`, fileInImage(script, USER_FOLDER))}`,
+        change: `write script: ${suggestValidSpelling(script, SCRIPT_PATH, `${USER_FOLDER}/fraud.py`, suggestPathInImage(script, USER_FOLDER))}`,
       });
     }
     if (!/^[\w./+-]+$/.test(python)) {
       refuse({
         path,
         what: 'python',
-        got: shown(python),
+        got: formatValue(python),
         expected: 'the name or the path of a program',
         change: "write python: '/usr/bin/python3'",
       });
     }
-    const own = ['-pyclientexec', python, '-pyexec', python, '-py', script];
-    const program = { entry: PYTHON_DRIVER, arguments: [...own, ...checkedArguments(path, words)] };
+    const driverArguments = ['-pyclientexec', python, '-pyexec', python, '-py', script];
+    const program = { entry: PYTHON_DRIVER, arguments: [...driverArguments, ...checkProgramArguments(path, args)] };
     return new FlinkApplication(options, () => program, true);
   }
 
@@ -86,7 +86,7 @@ export class FlinkApplication implements IStreamApplication {
    */
   public static sql(options: FlinkSqlOptions): FlinkApplication {
     const path = 'FlinkApplication.sql';
-    const statements = checkedStatements(path, options.statements);
+    const statements = checkStatements(path, options.statements);
     if (options.arguments?.length) {
       refuse({
         path,
@@ -103,20 +103,20 @@ export class FlinkApplication implements IStreamApplication {
 
   private constructor(
     private readonly options: FlinkOptions,
-    private readonly program: (request: StreamRequest) => Program,
-    private readonly python = false,
+    private readonly createProgram: (request: StreamRequest) => Program,
+    private readonly isPython = false,
   ) {}
 
   /** Returns the plan for a declaration. @throws if Flink does not support the declaration */
   public plan(request: StreamRequest): WorkloadPlan {
-    required(request.path, 'version', this.options.version, 'minor', FlinkVersion._code);
-    return flinkPlan(request, this.options, this.program(request), this.python);
+    checkInstance(request.path, 'version', this.options.version, 'minor', FlinkVersion._code);
+    return flinkPlan(request, this.options, this.createProgram(request), this.isPython);
   }
 
   /** Flink's file sink commits its files with each checkpoint. @internal */
   public _accept(path: string, props: StreamProcessorProps): FlowOptions {
     if (props.operator === undefined) {
-      warnOfUnreadSettings(path, this.options.config);
+      warnOfIgnoredSettings(path, this.options.config);
       warnOfStalledRestart(path, props, this.options.config);
     }
     return { stores: true, storeEnd: FlowEnd.TRANSACTIONAL, shadedPackage: SHADED_PACKAGE };

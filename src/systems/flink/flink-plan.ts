@@ -1,38 +1,44 @@
 import { FlinkOptions, FlinkStateBackend } from './flink-options';
 import { FlinkVersion } from './flink-version';
 import {
-  checkName,
-  clusterIdOf,
+  checkProcessorNameLength,
+  kubernetesClusterId,
   FLINK_USER,
-  haIdOf,
-  knownConfigMaps,
+  haClusterId,
+  haConfigMapNames,
   LEADER,
   leaderName,
-  recordOf,
+  findStartRecordName,
   runName,
   WORKER,
 } from './identity';
 import { warnOfImageVersion } from './image';
-import { logFile } from './logging';
+import { log4jConfigFile } from './logging';
 import {
-  checkedLeaderMemory,
-  checkedWorkerMemory,
-  Division,
-  divisionOf,
+  resolveLeaderMemory,
+  resolveWorkerMemory,
+  MemoryDivision,
+  resolveMemoryDivision,
   leaderMemorySettings,
-  MANAGED_FRACTION,
+  DEFAULT_MANAGED_FRACTION,
   workerMemorySettings,
 } from './memory';
 import { operations } from './operations';
-import { leaderPorts, LEADER_RPC, METRICS_PORT_PLAN, REST_PORT, WORKER_RPC, workerPorts } from './ports';
-import { progressOf } from './progress';
-import { releaseScripts, releaseVariables, restoreVariables, START_RELEASE, warnOfNeedlessRestore } from './release';
+import { leaderPorts, LEADER_RPC_PORT, METRICS_PORT_PLAN, REST_PORT_NAME, WORKER_RPC_PORT, workerPorts } from './ports';
+import { checkpointProgress } from './progress';
+import {
+  releaseScripts,
+  releaseVariables,
+  restoreVariables,
+  START_RELEASE_SCRIPT,
+  warnOfNeedlessRestore,
+} from './release';
 import { rpcSettings } from './rpc-connections';
 import {
-  declaredPath,
+  savepointPathVariable,
   factsFile,
   RUN_SCRIPTS,
-  startOf,
+  initialStateFields,
   unclaimedStateSettings,
   workerArguments,
   workerPermissions,
@@ -41,21 +47,21 @@ import { savepointTask } from './savepoint-task';
 import { plainScript, script } from './scripts';
 import {
   addressSettings,
-  checkedConfig,
+  checkFlinkConfig,
   configFile,
   identitySettings,
   jobSettings,
   LOCAL_RECOVERY_SETTINGS,
   metricSettings,
-  readable,
+  checkEmptyValues,
   WORK_PATH,
 } from './settings';
-import { FlinkState, stateOf } from './state';
-import { objectStoresOf, storeAccess, StoreAccess } from './stores';
+import { FlinkState, resolveFlinkState } from './state';
+import { objectStoresOfPods, resolveFlinkStoreAccess, StoreAccess } from './stores';
 import { monitoring } from './watching';
-import { Work, workOf } from './work';
+import { WorkDistribution, resolveWorkDistribution } from './work';
 import { refuse } from '../../core/guarantees/message';
-import { replaced } from '../../core/manifests/image-fields';
+import { replaceImage } from '../../core/manifests/image-fields';
 import {
   CheckPlan,
   ComponentLife,
@@ -83,10 +89,10 @@ import {
 import { withoutUndefined } from '../../core/plan/absent';
 import { warnOfDiskLimit } from '../../core/platform/limits';
 import { GIB, MIB } from '../../core/props/bytes';
-import { checkedImage } from '../../core/props/image';
-import { diskBytesOf, requestedCpuMillis, resourcesOf } from '../../core/props/resources';
-import { required } from '../../core/props/values';
-import { runAddedScript } from '../../core/script/added-script';
+import { checkImage } from '../../core/props/image';
+import { resolveDiskBytes, requestedCpuMillis, resolveResources } from '../../core/props/resources';
+import { checkInstance } from '../../core/props/values';
+import { optionalScriptCommand } from '../../core/script/added-script';
 import { storeExample } from '../../core/store/example';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
@@ -102,7 +108,7 @@ interface Processor {
   readonly request: StreamRequest;
   readonly options: FlinkOptions;
   readonly image: string;
-  readonly work: Work;
+  readonly work: WorkDistribution;
   readonly state?: FlinkState;
   readonly stores: StoreAccess;
   /** Settings that apply with built-in objects and with an operator. */
@@ -116,12 +122,12 @@ const SAVEPOINT_PATH = '/etc/flink/savepoint';
 const LEADERS_PATH = '/etc/flink/leaders';
 /** The file in it that contains the leaders' image. */
 const IMAGE_FILE = 'image';
-const IGNORE_UNCLAIMED = 'ignore-unclaimed.sh';
+const IGNORE_UNCLAIMED_SCRIPT = 'ignore-unclaimed.sh';
 /** The attempts of the leaders' Job. A stream has no end, so the Job must never give up. */
-const FOR_EVER = 2147483647;
+const UNLIMITED_ATTEMPTS = 2147483647;
 /** `stopSeconds` is Flink's cluster.services.shutdown-timeout. The grace period is twice as long. */
-const FAREWELL: FarewellPlan = { waitSeconds: 0, stopSeconds: 30, graceSeconds: 60 };
-const MOST_WORD_BYTES = 100 * 1024;
+const SHUTDOWN_TIMES: FarewellPlan = { waitSeconds: 0, stopSeconds: 30, graceSeconds: 60 };
+const MAX_ARGUMENT_BYTES = 100 * 1024;
 
 /** Returns the plan of a program. `python`: whether it is a Python program, which also needs managed memory for its Python processes. */
 export function flinkPlan(
@@ -132,22 +138,22 @@ export function flinkPlan(
 ): WorkloadPlan {
   const { path, name, namespaceName, promise, site } = request;
   const { version } = options;
-  const image = checkedImage(path, 'image', options.image);
+  const image = checkImage(path, 'image', options.image);
   warnOfImageVersion(path, image, version);
-  if (request.state) checkName(request);
-  const work = workOf(path, request.parallelism, options);
-  const backend = backendOf(path, options, request.state !== undefined);
-  const state = request.state && stateOf(request, version, request.state);
-  const stores = storeAccess(request, version, state);
-  checkRun(request, program);
+  if (request.state) checkProcessorNameLength(request);
+  const work = resolveWorkDistribution(path, request.parallelism, options);
+  const backend = resolveStateBackend(path, options, request.state !== undefined);
+  const state = request.state && resolveFlinkState(request, version, request.state);
+  const stores = resolveFlinkStoreAccess(request, version, state);
+  checkRestoreAndArguments(request, program);
   warnOfNeedlessRestore(request);
   checkEnvironment(path, options);
-  const settings = readable(path, version, {
+  const settings = checkEmptyValues(path, version, {
     ...jobSettings(work, backend, state, request.checkpointSeconds),
     ...stores.settings,
     'io.tmp.dirs': WORK_PATH,
     ...(request.metrics && metricSettings(`${namespaceName}/${name}`)),
-    ...checkedConfig(path, version, promise.delivery, options.config),
+    ...checkFlinkConfig(path, version, promise.delivery, options.config),
     ...unclaimedStateSettings(request, options),
   });
   const processor: Processor = {
@@ -160,12 +166,12 @@ export function flinkPlan(
     program,
     state,
   };
-  const division = divisionOf(
+  const division = resolveMemoryDivision(
     path,
     options.memory,
-    backend === FlinkStateBackend.HASHMAP && !python ? 0 : MANAGED_FRACTION,
+    backend === FlinkStateBackend.HASHMAP && !python ? 0 : DEFAULT_MANAGED_FRACTION,
   );
-  const components = [leader(processor), worker(processor, division)];
+  const components = [leaderComponent(processor), workerComponent(processor, division)];
   const tasks = request.upgrade && state ? [savepointTask(request, version, image, state, request.upgrade)] : [];
   return {
     name,
@@ -176,7 +182,7 @@ export function flinkPlan(
     promise,
     site,
     components,
-    groups: groups(processor, components),
+    groups: processorGroups(processor, components),
     ...(stores.claims.length > 0 && { claims: stores.claims }),
     ...(request.flows.length > 0 && { flows: request.flows }),
     budgets: components
@@ -184,10 +190,10 @@ export function flinkPlan(
       .map((component) => ({ components: [component.name], maxUnavailable: 1, evictsUnready: true })),
     endpoints: [
       {
-        name: REST_PORT,
-        suffix: REST_PORT,
+        name: REST_PORT_NAME,
+        suffix: REST_PORT_NAME,
         component: LEADER,
-        port: REST_PORT,
+        port: REST_PORT_NAME,
         role: EndpointRole.ANY,
         told: RoleTold.ALL,
         encrypted: false,
@@ -204,7 +210,7 @@ export function flinkPlan(
 }
 
 /** Returns the state backend. A processor without state needs no disk, so it keeps its working state on the heap by default. */
-function backendOf(path: string, options: FlinkOptions, keepsState: boolean): FlinkStateBackend {
+function resolveStateBackend(path: string, options: FlinkOptions, keepsState: boolean): FlinkStateBackend {
   const { stateBackend = keepsState ? FlinkStateBackend.ROCKSDB : FlinkStateBackend.HASHMAP } = options;
   if (Object.values(FlinkStateBackend).includes(stateBackend)) return stateBackend;
   return refuse({
@@ -216,7 +222,7 @@ function backendOf(path: string, options: FlinkOptions, keepsState: boolean): Fl
   });
 }
 
-function checkRun({ path, state, restoreFrom, site }: StreamRequest, program: Program): void {
+function checkRestoreAndArguments({ path, state, restoreFrom, site }: StreamRequest, program: Program): void {
   if (restoreFrom && !state) {
     refuse({
       path,
@@ -227,19 +233,19 @@ function checkRun({ path, state, restoreFrom, site }: StreamRequest, program: Pr
     });
   }
   const bytes = program.arguments.reduce((sum, word) => sum + Buffer.byteLength(word), 0);
-  if (bytes > MOST_WORD_BYTES) {
+  if (bytes > MAX_ARGUMENT_BYTES) {
     refuse({
       path,
       what: 'arguments',
       got: `${bytes} bytes`,
-      expected: `at most ${MOST_WORD_BYTES}, because they are part of a command line`,
+      expected: `at most ${MAX_ARGUMENT_BYTES}, because they are part of a command line`,
       change: 'put them into a file in the image',
     });
   }
 }
 
 /** Variables that the scripts of this library and of Flink use. Users can't set them. */
-const OWN_VARIABLES = [
+const RESERVED_VARIABLES = [
   'AWS_ACCESS_KEY_ID',
   'AWS_SECRET_ACCESS_KEY',
   'CHECK_PORT',
@@ -266,78 +272,96 @@ const OWN_VARIABLES = [
 
 function checkEnvironment(path: string, { environment: plain = {}, secretEnvironment = [] }: FlinkOptions): void {
   const names = [...Object.keys(plain), ...secretEnvironment.map(({ name }) => name)];
-  for (const [at, name] of names.entries()) {
-    if (/^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !OWN_VARIABLES.includes(name) && names.indexOf(name) === at) continue;
+  for (const [index, name] of names.entries()) {
+    if (/^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !RESERVED_VARIABLES.includes(name) && names.indexOf(name) === index)
+      continue;
     refuse({
       path,
       what: 'environment',
-      got: `the name '${name}'${names.indexOf(name) === at ? '' : ' twice'}`,
+      got: `the name '${name}'${names.indexOf(name) === index ? '' : ' twice'}`,
       expected: 'unique names of letters, digits and underscores, which the start scripts do not use',
       change: 'rename it',
     });
   }
 }
 
-function leader(processor: Processor): ComponentPlan {
+function leaderComponent(processor: Processor): ComponentPlan {
   const { request, options, program, settings, state } = processor;
   const { path, restoreFrom, promise } = request;
-  const standby = state !== undefined && promise.survives !== Failure.NONE;
-  const resources = resourcesOf(
+  const hasStandby = state !== undefined && promise.survives !== Failure.NONE;
+  const resources = resolveResources(
     path,
     options.leaderResources,
     'leaderResources',
     'remove it: JobManagers keep no state on disk',
   );
-  const memory = checkedLeaderMemory(path, resources.memoryBytes ?? 2 * GIB);
-  const own = { ...settings, ...leaderMemorySettings(memory) };
-  const { files, ...rest } = common(processor, own, script('start-leader.sh'), leaderCommand(program));
-  const hasStart = request.release !== undefined || (restoreFrom !== undefined && !restoreFrom.empty);
-  const dropsState = options.ignoreUnclaimedState && hasStart;
+  const memory = resolveLeaderMemory(path, resources.memoryBytes ?? 2 * GIB);
+  const leaderSettings = { ...settings, ...leaderMemorySettings(memory) };
+  const { files, ...rest } = commonComponentFields(
+    processor,
+    leaderSettings,
+    script('start-leader.sh'),
+    leaderArguments(program),
+  );
+  const restoresState = request.release !== undefined || (restoreFrom !== undefined && !restoreFrom.empty);
+  const dropsState = options.ignoreUnclaimedState && restoresState;
   return {
     ...rest,
-    ...(dropsState && { command: ['bash', `${RUN_PATH}/files/${IGNORE_UNCLAIMED}`, ...leaderCommand(program)] }),
+    ...(dropsState && {
+      command: ['bash', `${RUN_PATH}/files/${IGNORE_UNCLAIMED_SCRIPT}`, ...leaderArguments(program)],
+    }),
     files: [
       ...files,
-      ...(dropsState ? [script(IGNORE_UNCLAIMED)] : []),
+      ...(dropsState ? [script(IGNORE_UNCLAIMED_SCRIPT)] : []),
       { name: IMAGE_FILE, content: `${pulledImage(processor)}\n` },
     ],
     name: LEADER,
-    ...(state ? fixedRun(request) : { ...EXCHANGED, ...suspension(request) }),
-    replicas: standby ? 2 : 1,
-    resources: { ...cpuOf(resources, 500), memoryBytes: memory.process, heapBytes: memory.heap },
+    ...(state ? statefulLeaderFields(request) : { ...STATELESS_LEADER_FIELDS, ...suspendedField(request) }),
+    replicas: hasStandby ? 2 : 1,
+    resources: { ...resolveCpu(resources, 500), memoryBytes: memory.process, heapBytes: memory.heap },
     ports: [...leaderPorts(), ...(request.metrics ? [METRICS_PORT_PLAN] : [])],
-    program: { ...program, ...startOf(request, state) },
+    program: { ...program, ...initialStateFields(request, state) },
     ...(state && { permissions: leaderPermissions(request, options.version) }),
     configs: [...request.configs, ...savepointMount(request)],
     volumes: [{ name: 'work', path: WORK_PATH, durable: false }],
-    gate: { command: [], http: { port: REST_PORT, path: '/config' }, everySeconds: 5, timeoutSeconds: 5, failures: 3 },
-    alive: check('alive'),
-    environment: { ...environment(processor, LEADER_RPC), ...declaredPath(request), ...releaseVariables(request) },
-    placement: standby ? placement(request, 2) : [],
+    gate: {
+      command: [],
+      http: { port: REST_PORT_NAME, path: '/config' },
+      everySeconds: 5,
+      timeoutSeconds: 5,
+      failures: 3,
+    },
+    alive: scriptProbe('alive'),
+    environment: {
+      ...scriptEnvironment(processor, LEADER_RPC_PORT),
+      ...savepointPathVariable(request),
+      ...releaseVariables(request),
+    },
+    placement: hasStandby ? podPlacement(request, 2) : [],
   };
 }
 
-const TO_CHANGE =
+const NAMED_RUN_REMEDY =
   "write restoreFrom: Savepoint.named('...') with a new name, so that the changed program continues from the last checkpoint. To stop the current program with a savepoint first, apply upgrade: Savepoint.to('...') with the same name";
-const TO_RELEASE = 'raise release, so that the changed program continues from the last checkpoint';
+const RELEASE_REMEDY = 'raise release, so that the changed program continues from the last checkpoint';
 
 /** Returns the fields of leaders with state. Their metadata is stored under the ID of the run, so a changed program needs a new run. */
-function fixedRun(request: StreamRequest): Pick<ComponentPlan, 'life' | 'run' | 'update' | 'finish'> {
+function statefulLeaderFields(request: StreamRequest): Pick<ComponentPlan, 'life' | 'run' | 'update' | 'finish'> {
   return {
     life: ComponentLife.RUN_TO_COMPLETION,
     ...withoutUndefined({ run: runName(request) }),
-    update: { order: UpdateOrder.REPLACE, asks: request.release === undefined ? TO_CHANGE : TO_RELEASE },
-    finish: { doneWhen: DoneWhen.ANY, attempts: FOR_EVER, inPlace: true, ...suspension(request) },
+    update: { order: UpdateOrder.REPLACE, asks: request.release === undefined ? NAMED_RUN_REMEDY : RELEASE_REMEDY },
+    finish: { doneWhen: DoneWhen.ANY, attempts: UNLIMITED_ATTEMPTS, inPlace: true, ...suspendedField(request) },
   };
 }
 
 /** Leaders that are stopped keep their metadata in the API server, so the same run continues from its last checkpoint. */
-function suspension({ suspended }: StreamRequest): { suspended?: boolean } {
+function suspendedField({ suspended }: StreamRequest): { suspended?: boolean } {
   return suspended ? { suspended } : {};
 }
 
 /** The fields of a leader without state. It is stopped before the changed one starts, because two at the same time would both read and write. */
-const EXCHANGED: Pick<ComponentPlan, 'life' | 'update'> = {
+const STATELESS_LEADER_FIELDS: Pick<ComponentPlan, 'life' | 'update'> = {
   life: ComponentLife.STATELESS,
   update: { order: UpdateOrder.ALL_AT_ONCE },
 };
@@ -346,42 +370,45 @@ const EXCHANGED: Pick<ComponentPlan, 'life' | 'update'> = {
  * Returns the permissions of leaders. `create`, `list` and `watch` can't be limited to names. The other verbs are limited if the names of the
  * ConfigMaps are known for the version.
  */
-function leaderPermissions(request: StreamRequest, { _knownNames: knownNames }: FlinkVersion): PermissionPlan[] {
-  const on = { apiGroup: '', resource: 'configmaps' };
-  const [any, named] = [
+function leaderPermissions(
+  request: StreamRequest,
+  { _hasKnownConfigMapNames: knowsNames }: FlinkVersion,
+): PermissionPlan[] {
+  const configMaps = { apiGroup: '', resource: 'configmaps' };
+  const [unnamedVerbs, namedVerbs] = [
     ['create', 'list', 'watch'],
     ['delete', 'get', 'patch', 'update'],
   ];
-  if (!knownNames) return [{ ...on, verbs: [...any, ...named].sort() }];
+  if (!knowsNames) return [{ ...configMaps, verbs: [...unnamedVerbs, ...namedVerbs].sort() }];
   return [
-    { ...on, verbs: any },
-    { ...on, verbs: named, resourceNames: knownConfigMaps(request) },
+    { ...configMaps, verbs: unnamedVerbs },
+    { ...configMaps, verbs: namedVerbs, resourceNames: haConfigMapNames(request) },
   ];
 }
 
 /** Returns the arguments of start-leader.sh. Everything after `--` is passed to the program, even if it looks like an option of Flink. */
-function leaderCommand({ archive, entry, arguments: words }: Program): string[] {
+function leaderArguments({ archive, entry, arguments: args }: Program): string[] {
   return [
     ...(entry === undefined ? [] : ['--job-classname', entry]),
     ...(archive === undefined ? [] : ['--jars', archive]),
     '--',
-    ...words,
+    ...args,
   ];
 }
 
 /** Returns the mounted ConfigMap with the path from which the leaders start. They wait until the Job of `upgrade` or the first worker creates it. */
 function savepointMount(request: StreamRequest): ConfigMountPlan[] {
-  const record = recordOf(request);
+  const record = findStartRecordName(request);
   return record === undefined ? [] : [{ name: 'savepoint', configMapName: record, path: SAVEPOINT_PATH }];
 }
 
-function worker(processor: Processor, division: Division): ComponentPlan {
+function workerComponent(processor: Processor, division: MemoryDivision): ComponentPlan {
   const { request, options, settings, state, work } = processor;
-  const { ephemeralStorage: _, ...computing } = options.workerResources ?? {};
-  const resources = resourcesOf(request.path, computing, 'workerResources');
-  const diskBytes = diskBytesOf(request.path, options.workerResources, 'workerResources');
-  const memory = checkedWorkerMemory(request.path, resources.memoryBytes ?? 4 * GIB, division);
-  const volume = localVolume(request, options, state);
+  const { ephemeralStorage: _, ...cpuAndMemory } = options.workerResources ?? {};
+  const resources = resolveResources(request.path, cpuAndMemory, 'workerResources');
+  const diskBytes = resolveDiskBytes(request.path, options.workerResources, 'workerResources');
+  const memory = resolveWorkerMemory(request.path, resources.memoryBytes ?? 4 * GIB, division);
+  const volume = localRecoveryVolume(request, options, state);
   if (volume && diskBytes !== undefined) {
     refuse({
       path: request.path,
@@ -394,28 +421,28 @@ function worker(processor: Processor, division: Division): ComponentPlan {
     warnOfDiskLimit(request.path, request.site, 'workerResources', 'state');
   }
   const disk = diskBytes === undefined ? {} : { diskBytes };
-  const local = volume ? LOCAL_RECOVERY_SETTINGS : {};
-  const words = state ? workerArguments(request, state) : [];
-  const { files, ...rest } = common(
+  const localRecoverySettings = volume ? LOCAL_RECOVERY_SETTINGS : {};
+  const args = state ? workerArguments(request, state) : [];
+  const { files, ...rest } = commonComponentFields(
     processor,
-    { ...settings, ...local, ...workerMemorySettings(memory, division) },
-    request.release === undefined ? script('start-worker.sh') : plainScript(START_RELEASE),
-    words,
+    { ...settings, ...localRecoverySettings, ...workerMemorySettings(memory, division) },
+    request.release === undefined ? script('start-worker.sh') : plainScript(START_RELEASE_SCRIPT),
+    args,
   );
   return {
     ...rest,
     files: [
       ...files,
-      plainScript(WORKER_ALIVE),
+      plainScript(WORKER_ALIVE_SCRIPT),
       ...(state ? [...runScripts(request), factsFile(request, options)] : []),
     ],
     name: WORKER,
     life: volume ? ComponentLife.MEMBER : ComponentLife.STATELESS,
     replicas: work.workers,
-    ...suspension(request),
+    ...suspendedField(request),
     ...(volume && { restoresState: true }),
     resources: {
-      ...cpuOf(resources, 1000 * work.slots),
+      ...resolveCpu(resources, 1000 * work.slots),
       memoryBytes: memory.process,
       heapBytes: memory.frameworkHeap + memory.taskHeap,
       ...disk,
@@ -432,18 +459,18 @@ function worker(processor: Processor, division: Division): ComponentPlan {
         bytes: diskBytes,
       },
     ],
-    gate: check('ready'),
-    alive: workerAlive(),
+    gate: scriptProbe('ready'),
+    alive: workerLivenessProbe(),
     environment: {
-      ...environment(processor, WORKER_RPC),
-      ...declaredPath(request),
+      ...scriptEnvironment(processor, WORKER_RPC_PORT),
+      ...savepointPathVariable(request),
       ...releaseVariables(request),
       ...restoreVariables(request, state),
       IMAGE: pulledImage(processor),
       IMAGE_FILE: `${LEADERS_PATH}/${IMAGE_FILE}`,
       ...(volume && { RESOURCE_ID: 'true' }),
     },
-    placement: placement(request, work.workers).map((place) => ({ ...place, hard: false })),
+    placement: podPlacement(request, work.workers).map((place) => ({ ...place, hard: false })),
     update: { order: volume ? UpdateOrder.SERIAL : UpdateOrder.ALL_AT_ONCE },
   };
 }
@@ -452,7 +479,7 @@ function runScripts({ release }: StreamRequest): FilePlan[] {
   return release === undefined ? RUN_SCRIPTS.map(plainScript) : releaseScripts();
 }
 
-function localVolume(
+function localRecoveryVolume(
   { path, site }: StreamRequest,
   { localRecovery }: FlinkOptions,
   state?: FlinkState,
@@ -468,8 +495,15 @@ function localVolume(
       change: `remove localRecovery, or write state: ${storeExample(site.platform)}`,
     });
   }
-  const { size, storageClass } = required(path, 'localRecovery', localRecovery, 'size', '{ size: Size.gibibytes(50) }');
-  const bytes = required(path, 'localRecovery.size', size, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
+  const { size, storageClass } = checkInstance(
+    path,
+    'localRecovery',
+    localRecovery,
+    'size',
+    '{ size: Size.gibibytes(50) }',
+  );
+  const bytes =
+    checkInstance(path, 'localRecovery.size', size, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
   if (!(bytes >= GIB)) {
     refuse({
       path,
@@ -491,49 +525,49 @@ function localVolume(
 }
 
 /** Returns the fields that leaders and workers have in common. */
-function common(
+function commonComponentFields(
   { request, options, image, state, stores }: Processor,
   settings: Record<string, string>,
-  start: FilePlan,
-  words: string[],
+  startScript: FilePlan,
+  args: string[],
 ) {
   const { namespaceName, name } = request;
-  const whole = {
+  const allSettings = {
     ...settings,
-    ...(state && identitySettings(namespaceName, clusterIdOf(request), haIdOf(request))),
+    ...(state && identitySettings(namespaceName, kubernetesClusterId(request), haClusterId(request))),
     ...addressSettings(state ? undefined : `${name}-${LEADER}.${namespaceName}.svc`),
     ...rpcSettings(request, options.config),
   };
   const secretVariables = [...stores.secretVariables, ...(options.secretEnvironment ?? [])];
   return {
     image,
-    command: ['bash', `${RUN_PATH}/files/${start.name}`, ...words],
+    command: ['bash', `${RUN_PATH}/files/${startScript.name}`, ...args],
     user: FLINK_USER,
     userName: 'flink',
     settings,
     files: [
-      configFile(options.version, whole),
-      logFile(request.path, options.logLevel),
+      configFile(options.version, allSettings),
+      log4jConfigFile(request.path, options.logLevel),
       ...['check.sh', 'flink-member.sh'].map(script),
-      start,
+      startScript,
     ],
     runPath: RUN_PATH,
     secrets: request.secrets,
     ...(secretVariables.length > 0 && { secretVariables }),
     ...stores.pods,
-    stores: objectStoresOf(request),
-    farewell: FAREWELL,
+    stores: objectStoresOfPods(request),
+    farewell: SHUTDOWN_TIMES,
     pod: request.pods,
   };
 }
 
 /** The image that the pods run, which the platform may have replaced. */
 function pulledImage({ request, image }: Processor): string {
-  return replaced(request.site.images ?? {}, image);
+  return replaceImage(request.site.images ?? {}, image);
 }
 
 /** Returns the variables for the scripts. The header of each script describes its variables. */
-function environment({ options, state, stores }: Processor, port: number): Record<string, string> {
+function scriptEnvironment({ options, state, stores }: Processor, port: number): Record<string, string> {
   return {
     ...options.environment,
     CHECK_PORT: String(port),
@@ -543,40 +577,40 @@ function environment({ options, state, stores }: Processor, port: number): Recor
   };
 }
 
-function check(what: 'ready' | 'alive'): CheckPlan {
+function scriptProbe(kind: 'ready' | 'alive'): CheckPlan {
   return {
-    command: ['bash', `${RUN_PATH}/files/check.sh`, what],
-    everySeconds: what === 'ready' ? 5 : 15,
+    command: ['bash', `${RUN_PATH}/files/check.sh`, kind],
+    everySeconds: kind === 'ready' ? 5 : 15,
     timeoutSeconds: 5,
-    failures: what === 'ready' ? 3 : 4,
+    failures: kind === 'ready' ? 3 : 4,
   };
 }
 
-const WORKER_ALIVE = 'worker-alive.sh';
+const WORKER_ALIVE_SCRIPT = 'worker-alive.sh';
 
 /** Four failures take as long as Flink's `heartbeat.timeout`. A worker keeps nothing that a kill would lose, and a frozen one ignores SIGTERM. */
-function workerAlive(): CheckPlan {
+function workerLivenessProbe(): CheckPlan {
   return {
-    ...check('alive'),
-    command: runAddedScript(`${RUN_PATH}/files/${WORKER_ALIVE}`),
+    ...scriptProbe('alive'),
+    command: optionalScriptCommand(`${RUN_PATH}/files/${WORKER_ALIVE_SCRIPT}`),
     timeoutSeconds: 15,
     graceSeconds: 5,
   };
 }
 
-function cpuOf(
+function resolveCpu(
   request: { cpuMillis?: number; cpuLimitMillis?: number },
-  byDefault: number,
+  defaultMillis: number,
 ): Pick<ResourcePlan, 'cpuMillis' | 'cpuLimitMillis'> {
   const { cpuLimitMillis } = request;
   return {
-    cpuMillis: requestedCpuMillis(request, byDefault),
+    cpuMillis: requestedCpuMillis(request, defaultMillis),
     cpuLimitMillis,
   };
 }
 
 /** Returns the limits of pods per node and zone: hard limits if `survives` needs them, otherwise soft limits. */
-function placement({ promise, site }: StreamRequest, replicas: number): PlacementPlan[] {
+function podPlacement({ promise, site }: StreamRequest, replicas: number): PlacementPlan[] {
   if (replicas === 1) return [];
   const zones = site.zones.length;
   return [
@@ -591,7 +625,7 @@ function placement({ promise, site }: StreamRequest, replicas: number): Placemen
  * Returns the groups. The leaders elect an active leader through the API server. All state of the workers is also in the store: if a worker is lost,
  * the work pauses, and continues from the store.
  */
-function groups({ state, request, work, settings }: Processor, [leaders]: ComponentPlan[]): GroupPlan[] {
+function processorGroups({ state, request, work, settings }: Processor, [leaders]: ComponentPlan[]): GroupPlan[] {
   return [
     {
       name: 'leadership',
@@ -613,7 +647,7 @@ function groups({ state, request, work, settings }: Processor, [leaders]: Compon
       takeover: Takeover.NOT_NEEDED,
       lossOfOne: LossEffect.PAUSE,
       holdsState: false,
-      progress: progressOf(request.path, settings, state !== undefined, request.checkpointSeconds),
+      progress: checkpointProgress(request.path, settings, state !== undefined, request.checkpointSeconds),
     },
   ];
 }

@@ -1,11 +1,11 @@
-import { checkedVersion, minorOf, SupportedVersions, versionCode, versionNumbers } from '../../core/props/version';
+import { resolveVersion, minorOf, SupportedVersions, versionCode, versionNumbers } from '../../core/props/version';
 
 /** The oldest version that the library accepts. */
 export const OLDEST_FLINK = '1.20.0';
 /** Minor versions that this library's tests run on a real cluster: the suites `flink`, `flink-controls` and `pipeline`. */
 export const TESTED_FLINK_MINORS = ['2.3'];
 /** The last minor version of Flink 2 for which the names of its ConfigMaps are known. */
-const LAST_READ_MINOR = 3;
+const LAST_KNOWN_MINOR = 3;
 
 const SUPPORTED: SupportedVersions = {
   factory: 'FlinkVersion.of',
@@ -49,14 +49,14 @@ export class FlinkVersion {
   public readonly standardYaml: boolean;
 
   /** Whether the names of the ConfigMaps that this minor version creates are known. @internal */
-  public readonly _knownNames: boolean;
+  public readonly _hasKnownConfigMapNames: boolean;
 
   private constructor(version: string) {
-    this.version = checkedVersion(version, SUPPORTED);
+    this.version = resolveVersion(version, SUPPORTED);
     this.minor = minorOf(this.version);
     const [major, minor] = versionNumbers(this.version);
     this.proven = TESTED_FLINK_MINORS.includes(this.minor);
     this.standardYaml = major > 1;
-    this._knownNames = major === 1 || (major === 2 && minor <= LAST_READ_MINOR);
+    this._hasKnownConfigMapNames = major === 1 || (major === 2 && minor <= LAST_KNOWN_MINOR);
   }
 }

@@ -1,6 +1,6 @@
 import { createHash } from 'crypto';
 import { refuse } from '../../core/guarantees/message';
-import { SAVEPOINT_LENGTH } from '../../workloads/stream/savepoint-name';
+import { MAX_SAVEPOINT_NAME_LENGTH } from '../../workloads/stream/savepoint-name';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /** These names must never change: docs/reference/identity.md. */
@@ -19,8 +19,8 @@ export const RESTORE_VARIABLE = 'RESTORE_FROM';
 export const FLINK_USER = 9999;
 
 /** A longer release would leave too few characters for the hash. */
-const LONGEST_WHOLE_RELEASE = 7;
-const RELEASE_END_LENGTH = 4;
+const MAX_WHOLE_RELEASE_LENGTH = 7;
+const RELEASE_SUFFIX_LENGTH = 4;
 
 /**
  * Returns the name of a run, or undefined for the first named run. That of a release is its number, or the end of a long one, and a hash:
@@ -28,9 +28,9 @@ const RELEASE_END_LENGTH = 4;
  */
 export function runName({ release, restoreFrom }: Pick<StreamRequest, 'release' | 'restoreFrom'>): string | undefined {
   if (release === undefined) return restoreFrom?.name;
-  const shown = release.length <= LONGEST_WHOLE_RELEASE ? release : release.slice(-RELEASE_END_LENGTH);
+  const readablePart = release.length <= MAX_WHOLE_RELEASE_LENGTH ? release : release.slice(-RELEASE_SUFFIX_LENGTH);
   const hash = createHash('sha256').update(release).digest('hex');
-  return `${shown.replace(/^\./, '').replace(/\./g, '-')}-${hash}`.slice(0, SAVEPOINT_LENGTH);
+  return `${readablePart.replace(/^\./, '').replace(/\./g, '-')}-${hash}`.slice(0, MAX_SAVEPOINT_NAME_LENGTH);
 }
 
 /**
@@ -38,21 +38,21 @@ export function runName({ release, restoreFrom }: Pick<StreamRequest, 'release' 
  * name can't be equal to that of a run of another processor. Flink derives names of ConfigMaps and values of labels from it
  * (KubernetesLeaderElectionHaServices), which may contain dots.
  */
-export function clusterIdOf(request: StreamRequest): string {
+export function kubernetesClusterId(request: StreamRequest): string {
   const run = runName(request);
   return run === undefined ? request.name : `${request.name}.${run}`;
 }
 
 /** Returns `high-availability.cluster-id`, which defines the folder of the blobs and the job's ID. */
-export function haIdOf(request: StreamRequest): string {
-  return `/${request.namespaceName}/${clusterIdOf(request)}`;
+export function haClusterId(request: StreamRequest): string {
+  return `/${request.namespaceName}/${kubernetesClusterId(request)}`;
 }
 
 /**
  * Returns the job's ID, which Flink derives from `high-availability.cluster-id`: its Java hash code in the upper half of 128 bits. Sources: Flink
  * 1.20.3 (ApplicationDispatcherBootstrap) and 2.3.0 (ApplicationJobUtils).
  */
-export function jobIdOf(haId: string): string {
+export function deriveJobId(haId: string): string {
   const hash = [...haId].reduce((sum, letter) => BigInt.asIntN(32, 31n * sum + BigInt(letter.charCodeAt(0))), 0n);
   return BigInt.asUintN(64, hash).toString(16).padStart(16, '0') + '0'.repeat(16);
 }
@@ -61,13 +61,13 @@ export function jobIdOf(haId: string): string {
  * Returns the names of the ConfigMaps in which leaders store their metadata (KubernetesLeaderElectionHaServices): the active leader, and the path of
  * the last checkpoint.
  */
-export function knownConfigMaps(request: StreamRequest): string[] {
-  const cluster = clusterIdOf(request);
-  return [`${cluster}-${jobIdOf(haIdOf(request))}-config-map`, `${cluster}-cluster-config-map`];
+export function haConfigMapNames(request: StreamRequest): string[] {
+  const cluster = kubernetesClusterId(request);
+  return [`${cluster}-${deriveJobId(haClusterId(request))}-config-map`, `${cluster}-cluster-config-map`];
 }
 
 /** Returns the name of the ConfigMap with the path of a savepoint. */
-export function savepointRecord(name: string, savepoint: string): string {
+export function savepointRecordName(name: string, savepoint: string): string {
   return `${name}-savepoint-${savepoint}`;
 }
 
@@ -75,36 +75,36 @@ export function savepointRecord(name: string, savepoint: string): string {
  * Returns the name of the ConfigMap with the path from which this run starts. Undefined if it starts without state, and if the declaration contains
  * the path.
  */
-export function recordOf(request: StreamRequest): string | undefined {
+export function findStartRecordName(request: StreamRequest): string | undefined {
   const { name, release, restoreFrom } = request;
-  if (release !== undefined) return savepointRecord(name, runName(request)!);
+  if (release !== undefined) return savepointRecordName(name, runName(request)!);
   if (restoreFrom === undefined || restoreFrom.empty || restoreFrom.path !== undefined) return undefined;
-  return savepointRecord(name, restoreFrom.savepoint ?? restoreFrom.name);
+  return savepointRecordName(name, restoreFrom.savepoint ?? restoreFrom.name);
 }
 
 /** Returns the path of the savepoint without operators that scripts/runs.sh writes into the folder of a processor. */
-export function noStatePath(folder: string): string {
+export function emptySavepointPath(folder: string): string {
   return `${folder}/runs/empty`;
 }
 
 /** The maximum length of a label's value and of a pod's host name, and therefore of the names of Jobs and their pods. */
-const LABEL_LENGTH = 63;
+const MAX_LABEL_LENGTH = 63;
 /** The longest suffix of a later name: a hash for the Job that stops the processor, or the name of a run and an index for the leaders' pods. */
-const ROOM_FOR_CHANGES = Math.max(
+const MAX_SUFFIX_LENGTH = Math.max(
   '-savepoint-0123456789'.length,
-  `-${LEADER}-`.length + SAVEPOINT_LENGTH + '-0'.length,
+  `-${LEADER}-`.length + MAX_SAVEPOINT_NAME_LENGTH + '-0'.length,
 );
-const LONGEST_NAME = LABEL_LENGTH - ROOM_FOR_CHANGES;
+const MAX_NAME_LENGTH = MAX_LABEL_LENGTH - MAX_SUFFIX_LENGTH;
 
 /** Checks the name of a processor with state. The state is found by this name, so it must be short enough for the suffixes of all later names. */
-export function checkName({ path, name }: StreamRequest): void {
-  if (name.length <= LONGEST_NAME) return;
+export function checkProcessorNameLength({ path, name }: StreamRequest): void {
+  if (name.length <= MAX_NAME_LENGTH) return;
   refuse({
     path,
     what: name === path.split('/').pop() ? 'id' : 'processorName',
     got: `'${name}' with ${name.length} characters`,
-    expected: `at most ${LONGEST_NAME}, because the name can't be changed later, and a changed program runs in a Job <name>-${LEADER}-<run>, with up to ${SAVEPOINT_LENGTH} characters for the run`,
-    change: `write processorName: '${name.slice(0, LONGEST_NAME).replace(/-+$/, '')}'`,
+    expected: `at most ${MAX_NAME_LENGTH}, because the name can't be changed later, and a changed program runs in a Job <name>-${LEADER}-<run>, with up to ${MAX_SAVEPOINT_NAME_LENGTH} characters for the run`,
+    change: `write processorName: '${name.slice(0, MAX_NAME_LENGTH).replace(/-+$/, '')}'`,
   });
 }
 

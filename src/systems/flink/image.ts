@@ -1,17 +1,17 @@
 import { FlinkVersion } from './flink-version';
 import { warn } from '../../core/guarantees/message';
-import { taggedVersion, warnOfOtherVersion } from '../../core/props/image';
+import { findVersionInTag, warnOfImageVersionMismatch } from '../../core/props/image';
 import { IMAGES } from '../../core/props/known-images';
 import { versionNumbers } from '../../core/props/version';
 
 /** The project publishes the same images under both names. */
-const OFFICIAL = [IMAGES.flink, { ...IMAGES.flink, repository: 'apache/flink' }];
+const OFFICIAL_IMAGES = [IMAGES.flink, { ...IMAGES.flink, repository: 'apache/flink' }];
 
 /** Warns if an official image may contain another version. Even its patch number counts, because the names of the plugins' jars have it. */
 export function warnOfImageVersion(path: string, image: string, { version }: FlinkVersion): void {
-  for (const official of OFFICIAL) {
-    const tagged = taggedVersion(image, official);
-    if (tagged === undefined || warnOfOtherVersion(path, image, official, version)) continue;
+  for (const official of OFFICIAL_IMAGES) {
+    const tagged = findVersionInTag(image, official);
+    if (tagged === undefined || warnOfImageVersionMismatch(path, image, official, version)) continue;
     if (versionNumbers(tagged).length === 3 || image.includes('@')) continue;
     warn({
       path,

@@ -2,17 +2,17 @@ import { FlinkLogLevel } from './flink-options';
 import { script } from './scripts';
 import { refuse } from '../../core/guarantees/message';
 import { ComponentPlan, FilePlan } from '../../core/plan';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 
 const LOG_FILE = 'log4j-console.properties';
 
 /** Returns Log4j's configuration. The default level leaves the file unchanged, because it is in the immutable ConfigMap of installed JobManagers. */
-export function logFile(path: string, level: FlinkLogLevel = FlinkLogLevel.INFO): FilePlan {
+export function log4jConfigFile(path: string, level: FlinkLogLevel = FlinkLogLevel.INFO): FilePlan {
   if (!Object.values(FlinkLogLevel).includes(level)) {
     refuse({
       path,
       what: 'logLevel',
-      got: shown(level),
+      got: formatValue(level),
       expected: 'a member of FlinkLogLevel',
       change: `write one of ${Object.keys(FlinkLogLevel).join(', ')}, such as FlinkLogLevel.WARN`,
     });

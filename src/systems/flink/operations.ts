@@ -4,7 +4,7 @@ const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
 const PROOF = 'docs/reference/proof.md#flink';
 const PAGE = 'docs/flink/README.md';
 
-const NEW_RUN: OperationPlan[] = [
+const STATEFUL_OPERATIONS: OperationPlan[] = [
   {
     name: 'change of the program',
     automation: HELPER,
@@ -13,7 +13,7 @@ const NEW_RUN: OperationPlan[] = [
   },
   { name: 'rescale', automation: HELPER, how: 'one commit, as for a new program', source: PAGE },
 ];
-const EXCHANGE: OperationPlan[] = [
+const STATELESS_OPERATIONS: OperationPlan[] = [
   {
     name: 'change of the program',
     automation: AUTOMATIC,
@@ -37,7 +37,7 @@ export const operations = (keepsState: boolean): OperationPlan[] => [
     how: 'a standby takes over; without a standby, the pod is replaced',
     source: PROOF,
   },
-  ...(keepsState ? NEW_RUN : EXCHANGE),
+  ...(keepsState ? STATEFUL_OPERATIONS : STATELESS_OPERATIONS),
   { name: 'autoscaling', automation: NONE, how: 'only the Flink operator has an autoscaler', source: PAGE },
   {
     name: 'savepoint while it runs',

@@ -2,38 +2,42 @@ import { LEADER, WORKER } from './identity';
 import { Audience, PortPlan } from '../../core/plan';
 
 /** Flink's default ports, and fixed numbers for the ports that Flink would choose at random. */
-export const LEADER_RPC = 6123;
-export const BLOB = 6124;
-export const REST = 8081;
-export const DATA = 6121;
-export const WORKER_RPC = 6122;
+export const LEADER_RPC_PORT = 6123;
+export const BLOB_PORT = 6124;
+export const REST_API_PORT = 8081;
+export const DATA_PORT = 6121;
+export const WORKER_RPC_PORT = 6122;
 /** The port from which a leader reads the metrics that its web UI shows. */
-export const QUERY = 6125;
+export const METRICS_QUERY_PORT = 6125;
 /** The first port of the default range of Flink's Prometheus reporter. */
-export const METRICS = 9249;
+export const PROMETHEUS_PORT = 9249;
 
-export const REST_PORT = 'rest';
-export const METRICS_PORT = 'metrics';
+export const REST_PORT_NAME = 'rest';
+export const METRICS_PORT_NAME = 'metrics';
 
 const PEERS = Audience.PEERS;
-const EVERYBODY = [LEADER, WORKER];
+const ALL_COMPONENTS = [LEADER, WORKER];
 
 export function leaderPorts(): PortPlan[] {
   return [
-    { name: 'rpc', number: LEADER_RPC, audience: PEERS, peers: EVERYBODY },
-    { name: 'blob', number: BLOB, audience: PEERS, peers: EVERYBODY },
-    { name: REST_PORT, number: REST, audience: PEERS, peers: [LEADER], appProtocol: 'http' },
-    { name: 'query', number: QUERY, audience: PEERS, peers: [LEADER] },
+    { name: 'rpc', number: LEADER_RPC_PORT, audience: PEERS, peers: ALL_COMPONENTS },
+    { name: 'blob', number: BLOB_PORT, audience: PEERS, peers: ALL_COMPONENTS },
+    { name: REST_PORT_NAME, number: REST_API_PORT, audience: PEERS, peers: [LEADER], appProtocol: 'http' },
+    { name: 'query', number: METRICS_QUERY_PORT, audience: PEERS, peers: [LEADER] },
   ];
 }
 
 export function workerPorts(): PortPlan[] {
   return [
-    { name: 'data', number: DATA, audience: PEERS, peers: [WORKER] },
-    { name: 'rpc', number: WORKER_RPC, audience: PEERS, peers: EVERYBODY },
-    { name: 'query', number: QUERY, audience: PEERS, peers: [LEADER] },
+    { name: 'data', number: DATA_PORT, audience: PEERS, peers: [WORKER] },
+    { name: 'rpc', number: WORKER_RPC_PORT, audience: PEERS, peers: ALL_COMPONENTS },
+    { name: 'query', number: METRICS_QUERY_PORT, audience: PEERS, peers: [LEADER] },
   ];
 }
 
 /** The port of Flink's Prometheus reporter. */
-export const METRICS_PORT_PLAN: PortPlan = { name: METRICS_PORT, number: METRICS, audience: Audience.MONITORING };
+export const METRICS_PORT_PLAN: PortPlan = {
+  name: METRICS_PORT_NAME,
+  number: PROMETHEUS_PORT,
+  audience: Audience.MONITORING,
+};

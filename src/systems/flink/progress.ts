@@ -1,24 +1,24 @@
 import { refuse } from '../../core/guarantees/message';
 import { ProgressPlan } from '../../core/plan';
-import { millisIn } from '../../core/props/typed-values';
+import { parseDurationMillis } from '../../core/props/typed-values';
 
 /**
  * How long a checkpoint and the recovery from a failure may take: CheckpointingOptions, HeartbeatManagerOptions and RestartStrategyOptions of
  * Flink 1.20 and 2.3.
  */
 
-const TIMEOUT = 'execution.checkpointing.timeout';
-const MIN_PAUSE = 'execution.checkpointing.min-pause';
-const TOLERABLE = 'execution.checkpointing.tolerable-failed-checkpoints';
-const HEARTBEAT = 'heartbeat.timeout';
-const MAX_BACKOFF = 'restart-strategy.exponential-delay.max-backoff';
+const TIMEOUT_KEY = 'execution.checkpointing.timeout';
+const MIN_PAUSE_KEY = 'execution.checkpointing.min-pause';
+const TOLERABLE_FAILURES_KEY = 'execution.checkpointing.tolerable-failed-checkpoints';
+const HEARTBEAT_TIMEOUT_KEY = 'heartbeat.timeout';
+const MAX_BACKOFF_KEY = 'restart-strategy.exponential-delay.max-backoff';
 /** Flink's default values. */
 const DEFAULTS: Record<string, string> = {
-  [TIMEOUT]: '10 min',
-  [MIN_PAUSE]: '0 s',
-  [TOLERABLE]: '0',
-  [HEARTBEAT]: '50 s',
-  [MAX_BACKOFF]: '1 min',
+  [TIMEOUT_KEY]: '10 min',
+  [MIN_PAUSE_KEY]: '0 s',
+  [TOLERABLE_FAILURES_KEY]: '0',
+  [HEARTBEAT_TIMEOUT_KEY]: '50 s',
+  [MAX_BACKOFF_KEY]: '1 min',
 };
 
 /**
@@ -27,32 +27,32 @@ const DEFAULTS: Record<string, string> = {
  * - `resumesSeconds`: a worker that no longer responds counts as lost after `heartbeat.timeout`, and the job restarts after `max-backoff` at the
  *   latest. The time to start the worker's pod and to read its state is unknown and not included.
  */
-export function progressOf(
+export function checkpointProgress(
   path: string,
   config: Record<string, string>,
   keptOutside: boolean,
   everySeconds?: number,
 ): ProgressPlan {
   if (everySeconds === undefined) return { keptOutside };
-  const seconds = (key: string) => flinkSeconds(path, key, config[key] ?? DEFAULTS[key]);
-  const tolerated = Number(config[TOLERABLE] ?? DEFAULTS[TOLERABLE]);
-  if (!(Number.isSafeInteger(tolerated) && tolerated >= 0)) {
+  const readSeconds = (key: string) => parseFlinkSeconds(path, key, config[key] ?? DEFAULTS[key]);
+  const toleratedFailures = Number(config[TOLERABLE_FAILURES_KEY] ?? DEFAULTS[TOLERABLE_FAILURES_KEY]);
+  if (!(Number.isSafeInteger(toleratedFailures) && toleratedFailures >= 0)) {
     refuse({
       path,
-      what: `config['${TOLERABLE}']`,
-      got: `'${config[TOLERABLE]}'`,
+      what: `config['${TOLERABLE_FAILURES_KEY}']`,
+      got: `'${config[TOLERABLE_FAILURES_KEY]}'`,
       expected: 'a whole number of 0 or more',
-      change: `write '${TOLERABLE}': '0'`,
+      change: `write '${TOLERABLE_FAILURES_KEY}': '0'`,
     });
   }
-  const takes = seconds(TIMEOUT) + seconds(MIN_PAUSE);
+  const attemptSeconds = readSeconds(TIMEOUT_KEY) + readSeconds(MIN_PAUSE_KEY);
   return {
     keptOutside,
     everySeconds,
-    takesSeconds: takes + tolerated * (everySeconds + takes),
+    takesSeconds: attemptSeconds + toleratedFailures * (everySeconds + attemptSeconds),
     // If checkpoints may fail, or have a pause between them, the time depends on more than one setting.
-    ...(takes === seconds(TIMEOUT) && tolerated === 0 && { takesSetting: TIMEOUT }),
-    resumesSeconds: seconds(HEARTBEAT) + seconds(MAX_BACKOFF),
+    ...(attemptSeconds === readSeconds(TIMEOUT_KEY) && toleratedFailures === 0 && { takesSetting: TIMEOUT_KEY }),
+    resumesSeconds: readSeconds(HEARTBEAT_TIMEOUT_KEY) + readSeconds(MAX_BACKOFF_KEY),
   };
 }
 
@@ -71,13 +71,13 @@ const UNITS: [RegExp, number][] = [
 ];
 
 /** Parses a duration as Flink does. Returns whole seconds, rounded up. */
-export function flinkSeconds(path: string, key: string, text: string): number {
+export function parseFlinkSeconds(path: string, key: string, text: string): number {
   const [, amount, unit = ''] = /^(\d+)\s*(\S*)$/.exec(text.trim()) ?? [];
   const factor = amount === undefined ? undefined : UNITS.find(([pattern]) => pattern.test(unit.toLowerCase()))?.[1];
   if (factor !== undefined) return Math.ceil(Number(amount) * factor);
   const iso = /^P(?=.)(?:(\d+)D)?(?:T(?=.)(?:(\d+)H)?(?:(\d+)M)?(?:(\d+(?:\.\d+)?)S)?)?$/i.exec(text.trim());
   if (iso) return Math.ceil([86400, 3600, 60, 1].reduce((sum, each, at) => sum + each * Number(iso[at + 1] ?? 0), 0));
-  const millis = millisIn(text);
+  const millis = parseDurationMillis(text);
   return refuse({
     path,
     what: `config['${key}']`,

@@ -1,4 +1,4 @@
-import { haIdOf, jobIdOf, noStatePath, RELEASE_VARIABLE, RESTORE_VARIABLE } from './identity';
+import { haClusterId, deriveJobId, emptySavepointPath, RELEASE_VARIABLE, RESTORE_VARIABLE } from './identity';
 import { RUN_SCRIPTS } from './run';
 import { plainScript } from './scripts';
 import { FlinkState } from './state';
@@ -13,7 +13,7 @@ import { StreamRequest } from '../../workloads/stream/stream-application';
  * which state it starts from, and then the scripts of named runs take over.
  */
 
-export const START_RELEASE = 'start-release.sh';
+export const START_RELEASE_SCRIPT = 'start-release.sh';
 
 /** The advice for named runs in the messages of their scripts. These scripts are part of released manifests, so they can't have a case for releases. */
 const ADVICE_FOR_NAMED_RUNS: readonly (readonly [RegExp, string])[] = [
@@ -27,29 +27,32 @@ const ADVICE_FOR_NAMED_RUNS: readonly (readonly [RegExp, string])[] = [
 
 /** Returns the scripts of a release's TaskManagers, without the one that they start with. */
 export function releaseScripts(): FilePlan[] {
-  const ofRuns = [...RUN_SCRIPTS, 'start-worker.sh'].map(plainScript).map(({ name, content }) => ({
+  const runScripts = [...RUN_SCRIPTS, 'start-worker.sh'].map(plainScript).map(({ name, content }) => ({
     name,
-    content: ADVICE_FOR_NAMED_RUNS.reduce((text, [advice, instead]) => text.replace(advice, instead), content),
+    content: ADVICE_FOR_NAMED_RUNS.reduce((text, [advice, replacement]) => text.replace(advice, replacement), content),
   }));
-  return [...ofRuns, plainScript('releases.sh')];
+  return [...runScripts, plainScript('releases.sh')];
 }
 
 /** Returns the variables that identify a release. The Job of the JobManagers has them too, so that they can't change under the same number. */
 export function releaseVariables({ release, restoreFrom }: StreamRequest): Record<string, string> {
   if (release === undefined) return {};
-  return withoutUndefined({ [RELEASE_VARIABLE]: release, [RESTORE_VARIABLE]: restoreFrom && restoreCode(restoreFrom) });
+  return withoutUndefined({
+    [RELEASE_VARIABLE]: release,
+    [RESTORE_VARIABLE]: restoreFrom && formatSavepointRequest(restoreFrom),
+  });
 }
 
 /** Returns the variables with which start-release.sh finds the state in `restoreFrom`. */
 export function restoreVariables(request: StreamRequest, state?: FlinkState): Record<string, string> {
   const { release, restoreFrom } = request;
-  if (release === undefined || !state || !restoreFrom || restoreCode(restoreFrom) === undefined) return {};
+  if (release === undefined || !state || !restoreFrom || formatSavepointRequest(restoreFrom) === undefined) return {};
   if (restoreFrom.release !== undefined) return { RESTORE_RELEASE: restoreFrom.release };
   return withoutUndefined({
-    RESTORE_PATH: restoreFrom.empty ? noStatePath(state.root) : restoreFrom.path,
+    RESTORE_PATH: restoreFrom.empty ? emptySavepointPath(state.root) : restoreFrom.path,
     RESTORE_RUN: restoreFrom.savepoint,
     RESTORE_NAME: restoreFrom.name,
-    RESTORE_JOB_ID: jobIdOf(haIdOf({ ...request, release: undefined })),
+    RESTORE_JOB_ID: deriveJobId(haClusterId({ ...request, release: undefined })),
   });
 }
 
@@ -57,7 +60,7 @@ export function restoreVariables(request: StreamRequest, state?: FlinkState): Re
  * Returns `restoreFrom` as it is written in a program, or undefined if it only names the last state. The records of releases identify it by a hash
  * of this text, so the text must never change: the job would go back to that state again.
  */
-function restoreCode({ name, path, savepoint, release, empty }: SavepointRequest): string | undefined {
+function formatSavepointRequest({ name, path, savepoint, release, empty }: SavepointRequest): string | undefined {
   if (release !== undefined) return `Savepoint.startOfRelease('${release}')`;
   if (empty) return `Savepoint.none('${name}')`;
   if (path !== undefined) return `Savepoint.at('${path}', '${name}')`;
@@ -65,7 +68,7 @@ function restoreCode({ name, path, savepoint, release, empty }: SavepointRequest
 }
 
 export function warnOfNeedlessRestore({ path, release, restoreFrom }: StreamRequest): void {
-  if (release === undefined || !restoreFrom || restoreCode(restoreFrom) !== undefined) return;
+  if (release === undefined || !restoreFrom || formatSavepointRequest(restoreFrom) !== undefined) return;
   warn({
     path,
     what: 'restoreFrom',

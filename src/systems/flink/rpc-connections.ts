@@ -9,16 +9,16 @@ import { StreamProcessorProps } from '../../workloads/stream/stream-processor-pr
  * property. conformance/systems/flink/seen.md has the measurements.
  */
 
-const OWN_CONNECTIONS = '-Dpekko.remote.classic.use-passive-connections=off';
+const NO_PASSIVE_CONNECTIONS = '-Dpekko.remote.classic.use-passive-connections=off';
 
 /** Flink puts these options before those of `env.java.opts.all`. */
-const DEFAULT_JVM_OPTIONS = 'env.java.default-opts.all';
+const DEFAULT_JVM_OPTIONS_KEY = 'env.java.default-opts.all';
 
 /** Returns the settings for built-in objects. A named run gets none, because the configuration of its installed JobManagers is immutable. */
 export function rpcSettings(request: StreamRequest, config: Record<string, string> = {}): Record<string, string> {
   if (hasNamedRuns(request)) return {};
-  const declared = config[DEFAULT_JVM_OPTIONS];
-  return { [DEFAULT_JVM_OPTIONS]: declared ? `${OWN_CONNECTIONS} ${declared}` : OWN_CONNECTIONS };
+  const declared = config[DEFAULT_JVM_OPTIONS_KEY];
+  return { [DEFAULT_JVM_OPTIONS_KEY]: declared ? `${NO_PASSIVE_CONNECTIONS} ${declared}` : NO_PASSIVE_CONNECTIONS };
 }
 
 /** Warns if a named run lacks the property. */
@@ -27,8 +27,8 @@ export function warnOfStalledRestart(
   props: StreamProcessorProps,
   config: Record<string, string> = {},
 ): void {
-  const isDeclared = [DEFAULT_JVM_OPTIONS, 'env.java.opts.all'].some((key) =>
-    String(config[key]).includes(OWN_CONNECTIONS),
+  const isDeclared = [DEFAULT_JVM_OPTIONS_KEY, 'env.java.opts.all'].some((key) =>
+    String(config[key]).includes(NO_PASSIVE_CONNECTIONS),
   );
   if (isDeclared || !hasNamedRuns(props)) return;
   warn({

@@ -1,5 +1,5 @@
 import { FlinkOptions } from './flink-options';
-import { FACTS_FILE, haIdOf, jobIdOf, leaderName, noStatePath, recordOf } from './identity';
+import { FACTS_FILE, haClusterId, deriveJobId, leaderName, emptySavepointPath, findStartRecordName } from './identity';
 import { FlinkState } from './state';
 import { refuse, warn } from '../../core/guarantees/message';
 import { FilePlan, FlowDirection, PermissionPlan, ProgramPlan } from '../../core/plan';
@@ -21,13 +21,20 @@ export const RUN_SCRIPTS = [
   'worker.sh',
 ];
 
-export const IGNORE_UNCLAIMED = 'execution.state-recovery.ignore-unclaimed-state';
+export const IGNORE_UNCLAIMED_KEY = 'execution.state-recovery.ignore-unclaimed-state';
 
 /** Returns the arguments of the workers' scripts: worker.sh. */
 export function workerArguments(request: StreamRequest, state: FlinkState): string[] {
-  const id = haIdOf(request);
-  const record = recordOf(request);
-  return [state.root, id, jobIdOf(id), request.name, leaderName(request), ...(record === undefined ? [] : [record])];
+  const id = haClusterId(request);
+  const record = findStartRecordName(request);
+  return [
+    state.root,
+    id,
+    deriveJobId(id),
+    request.name,
+    leaderName(request),
+    ...(record === undefined ? [] : [record]),
+  ];
 }
 
 /**
@@ -39,7 +46,7 @@ export function workerPermissions(request: StreamRequest): PermissionPlan[] {
     { apiGroup: '', resource: 'configmaps' },
     { apiGroup: '', resource: 'pods' },
   ];
-  const record = recordOf(request);
+  const record = findStartRecordName(request);
   if (record === undefined) return [{ ...configMaps, verbs: ['list', 'watch'] }];
   const permissions: PermissionPlan[] = [
     { ...configMaps, verbs: ['create', 'list', 'watch'] },
@@ -53,20 +60,21 @@ export function workerPermissions(request: StreamRequest): PermissionPlan[] {
 }
 
 /** Returns the variable with the path of `Savepoint.at` in a named run. */
-export function declaredPath({ release, restoreFrom }: StreamRequest): Record<string, string> {
+export function savepointPathVariable({ release, restoreFrom }: StreamRequest): Record<string, string> {
   return release !== undefined || restoreFrom?.path === undefined ? {} : { SAVEPOINT: restoreFrom.path };
 }
 
-/** Returns the start of the program for an operator, which can only replace a state with a path. */
-export function startOf(
+/** Returns the savepoint from which an operator starts the program. The operator can only replace state with a path, so `Savepoint.none` becomes the path of an empty savepoint. */
+export function initialStateFields(
   { restoreFrom }: StreamRequest,
   state?: FlinkState,
 ): Pick<ProgramPlan, 'beginsWith' | 'replacesState'> {
-  if (restoreFrom?.empty && state) return { beginsWith: noStatePath(state.root), replacesState: true };
+  if (restoreFrom?.empty && state) return { beginsWith: emptySavepointPath(state.root), replacesState: true };
   if (restoreFrom?.path === undefined) return {};
   return { beginsWith: restoreFrom.path, ...(restoreFrom.redeploy && { replacesState: true }) };
 }
 
+/** Returns the file from which `check` reads the version, the source topics, and whether transactions can time out. */
 export function factsFile({ flows, servers = [] }: StreamRequest, { version }: FlinkOptions): FilePlan {
   const topics = flows.filter(
     ({ direction, name }) =>
@@ -94,13 +102,13 @@ export function unclaimedStateSettings(
       change: 'remove ignoreUnclaimedState',
     });
   }
-  if (!ignoreUnclaimedState && config[IGNORE_UNCLAIMED] === 'true') {
+  if (!ignoreUnclaimedState && config[IGNORE_UNCLAIMED_KEY] === 'true') {
     warn({
       path,
-      what: `config['${IGNORE_UNCLAIMED}']`,
+      what: `config['${IGNORE_UNCLAIMED_KEY}']`,
       problem: 'without an operator, Flink overwrites this setting at its start',
       change: 'write ignoreUnclaimedState: true instead, with the next release of the program',
     });
   }
-  return ignoreUnclaimedState ? { [IGNORE_UNCLAIMED]: 'true' } : {};
+  return ignoreUnclaimedState ? { [IGNORE_UNCLAIMED_KEY]: 'true' } : {};
 }

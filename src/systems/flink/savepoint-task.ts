@@ -1,6 +1,6 @@
 import { FlinkVersion } from './flink-version';
-import { FLINK_USER, haIdOf, jobIdOf, savepointRecord } from './identity';
-import { REST, REST_PORT } from './ports';
+import { FLINK_USER, haClusterId, deriveJobId, savepointRecordName } from './identity';
+import { REST_API_PORT, REST_PORT_NAME } from './ports';
 import { script } from './scripts';
 import { FlinkState } from './state';
 import { Duty, TaskPlan, TaskWhen } from '../../core/plan';
@@ -8,7 +8,7 @@ import { SavepointRequest } from '../../workloads/stream/savepoint';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /** The exit code of the script if another attempt can't succeed. */
-const REFUSED = 3;
+const REFUSED_EXIT_CODE = 3;
 
 /** Returns the Job that stops the processor with a savepoint, and stores the savepoint's path in a ConfigMap. */
 export function savepointTask(
@@ -19,7 +19,7 @@ export function savepointTask(
   upgrade: SavepointRequest,
 ): TaskPlan {
   const { name, namespaceName } = request;
-  const record = savepointRecord(name, upgrade.name);
+  const record = savepointRecordName(name, upgrade.name);
   return {
     name: 'savepoint',
     when: TaskWhen.ONCE,
@@ -30,10 +30,10 @@ export function savepointTask(
     memoryBytes: 64 * 1024 * 1024,
     cpuMillis: 50,
     environment: {
-      ...(version._knownNames && { JOB_ID: jobIdOf(haIdOf(request)) }),
+      ...(version._hasKnownConfigMapNames && { JOB_ID: deriveJobId(haClusterId(request)) }),
       NAMESPACE: namespaceName,
       RECORD: record,
-      REST: `http://${name}-rest.${namespaceName}.svc:${REST}`,
+      REST: `http://${name}-rest.${namespaceName}.svc:${REST_API_PORT}`,
       TARGET: `${state.root}/savepoints/${upgrade.name}`,
     },
     leaves: [record],
@@ -43,7 +43,7 @@ export function savepointTask(
       { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
       { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [record] },
     ],
-    fatalExitCodes: [REFUSED],
-    uses: [REST_PORT],
+    fatalExitCodes: [REFUSED_EXIT_CODE],
+    uses: [REST_PORT_NAME],
   };
 }

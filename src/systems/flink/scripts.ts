@@ -1,19 +1,19 @@
 import { join } from 'path';
 import { FilePlan } from '../../core/plan';
-import { plainScriptFolder, scriptFolder } from '../../core/script/script-folder';
+import { strippedScriptReader, scriptReader } from '../../core/script/script-folder';
 
-const read = scriptFolder(join(__dirname, 'scripts'));
-const readPlain = plainScriptFolder(join(__dirname, 'scripts'));
+const readWithComments = scriptReader(join(__dirname, 'scripts'));
+const readWithoutComments = strippedScriptReader(join(__dirname, 'scripts'));
 
 /**
  * Returns a script of this folder with its comments. Never change a script of the leaders, not even a comment: their ConfigMap is
  * immutable, so that the API server would reject the new manifests for each installed run. Add features to keep-run.sh, which runs beside each worker.
  */
 export function script(name: string): FilePlan {
-  return { name, content: read(name) };
+  return { name, content: readWithComments(name) };
 }
 
 /** Returns a script without its comments, for ConfigMaps that may change. */
 export function plainScript(name: string): FilePlan {
-  return { name, content: readPlain(name) };
+  return { name, content: readWithoutComments(name) };
 }

@@ -1,12 +1,20 @@
 import { FlinkStateBackend } from './flink-options';
 import { FlinkVersion } from './flink-version';
-import { BLOB, DATA, LEADER_RPC, METRICS, QUERY, REST, WORKER_RPC } from './ports';
+import {
+  BLOB_PORT,
+  DATA_PORT,
+  LEADER_RPC_PORT,
+  PROMETHEUS_PORT,
+  METRICS_QUERY_PORT,
+  REST_API_PORT,
+  WORKER_RPC_PORT,
+} from './ports';
 import { FlinkState } from './state';
-import { Work } from './work';
+import { WorkDistribution } from './work';
 import { refuse, warn } from '../../core/guarantees/message';
 import { Delivery } from '../../core/plan';
 import { embedsPassword } from '../../core/props/embedded-password';
-import { writtenText } from '../../core/props/values';
+import { formatSettingCode } from '../../core/props/values';
 
 /**
  * Flink's configuration: https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/config/
@@ -23,7 +31,7 @@ export const WORK_PATH = '/var/lib/flink/work';
  *   savepoint.
  */
 export function jobSettings(
-  work: Work,
+  work: WorkDistribution,
   backend: FlinkStateBackend,
   state?: FlinkState,
   checkpointSeconds?: number,
@@ -72,17 +80,17 @@ export function identitySettings(namespaceName: string, clusterId: string, haId:
 export function addressSettings(rpcAddress?: string): Record<string, string> {
   return {
     ...(rpcAddress === undefined
-      ? { 'high-availability.jobmanager.port': String(LEADER_RPC) }
+      ? { 'high-availability.jobmanager.port': String(LEADER_RPC_PORT) }
       : { 'jobmanager.rpc.address': rpcAddress }),
     'jobmanager.bind-host': '0.0.0.0',
-    'jobmanager.rpc.port': String(LEADER_RPC),
-    'blob.server.port': String(BLOB),
+    'jobmanager.rpc.port': String(LEADER_RPC_PORT),
+    'blob.server.port': String(BLOB_PORT),
     'rest.bind-address': '0.0.0.0',
-    'rest.port': String(REST),
+    'rest.port': String(REST_API_PORT),
     'taskmanager.bind-host': '0.0.0.0',
-    'taskmanager.rpc.port': String(WORKER_RPC),
-    'taskmanager.data.port': String(DATA),
-    'metrics.internal.query-service.port': String(QUERY),
+    'taskmanager.rpc.port': String(WORKER_RPC_PORT),
+    'taskmanager.data.port': String(DATA_PORT),
+    'metrics.internal.query-service.port': String(METRICS_QUERY_PORT),
     'io.tmp.dirs': `${WORK_PATH}/tmp`,
     'process.working-dir': `${WORK_PATH}/process`,
   };
@@ -98,7 +106,7 @@ export function metricSettings(processor: string): Record<string, string> {
     'metrics.reporters': 'prom',
     'metrics.reporter.prom.factory.class': 'org.apache.flink.metrics.prometheus.PrometheusReporterFactory',
     'metrics.reporter.prom.filterLabelValueCharacters': 'false',
-    'metrics.reporter.prom.port': String(METRICS),
+    'metrics.reporter.prom.port': String(PROMETHEUS_PORT),
     'metrics.reporter.prom.scope.variables.additional': `${PROCESSOR_LABEL}:${processor}`,
   };
 }
@@ -113,7 +121,7 @@ export const LOCAL_RECOVERY_SETTINGS = {
 };
 
 /** Prefixes of the names of settings that the library derives from the declaration, followed by older names of these settings. */
-const OWNED = [
+const RESERVED_PREFIXES = [
   'application-result-store.',
   'blob.',
   'cluster.id',
@@ -187,38 +195,41 @@ const OWNED = [
 ];
 
 /** Names of derived settings that are also prefixes of settings that users may set. */
-const OWNED_NAMES = ['high-availability', 'restart-strategy', 'state.backend'];
+const RESERVED_NAMES = ['high-availability', 'restart-strategy', 'state.backend'];
 
 /** Names of settings with secret values, which would be readable in a ConfigMap. The class name of a key provider is not secret. */
-const SECRET = /secret|passw(or)?d|(^|[.-])token($|[.-])|(access|account|private)[.-]?key(?!provider)/i;
+const SECRET_SETTING_NAME = /secret|passw(or)?d|(^|[.-])token($|[.-])|(access|account|private)[.-]?key(?!provider)/i;
 
 /** Returns the user's settings. @throws if a setting is derived, contradicts a guarantee, contains a secret or is not valid */
-export function checkedConfig(
+export function checkFlinkConfig(
   path: string,
   version: FlinkVersion,
   delivery: Delivery | undefined,
   config: Record<string, string> = {},
 ): Record<string, string> {
   for (const [key, value] of Object.entries(config)) {
-    const wrong = (expected: string, change: string, got = `'${value}'`): never =>
+    const refuseValue = (expected: string, change: string, got = `'${value}'`): never =>
       refuse({ path, what: `config['${key}']`, got, expected, change });
-    const forbidden = (problem: string, change: string): never =>
+    const refuseSetting = (problem: string, change: string): never =>
       refuse({ path, what: `config['${key}']`, problem, change });
     if (key.startsWith('kubernetes.operator.')) {
-      forbidden(
+      refuseSetting(
         'only the Flink operator reads this setting',
         `write it in settings of the FlinkOperator: settings: { '${key}': '${value}' }`,
       );
     }
-    const owner = OWNED.find((prefix) => key.startsWith(prefix));
-    if (owner) {
-      forbidden(`a setting that starts with '${owner}' can't be changed, because the library derives it`, 'remove it');
+    const reservedPrefix = RESERVED_PREFIXES.find((prefix) => key.startsWith(prefix));
+    if (reservedPrefix) {
+      refuseSetting(
+        `a setting that starts with '${reservedPrefix}' can't be changed, because the library derives it`,
+        'remove it',
+      );
     }
-    if (OWNED_NAMES.includes(key)) {
-      forbidden("this setting can't be changed, because the library derives it", 'remove it');
+    if (RESERVED_NAMES.includes(key)) {
+      refuseSetting("this setting can't be changed, because the library derives it", 'remove it');
     }
-    if (SECRET.test(key)) {
-      wrong(
+    if (SECRET_SETTING_NAME.test(key)) {
+      refuseValue(
         'no secret, because settings are stored in a ConfigMap',
         "store it in a Secret: pods: { secretVariables: [{ name: 'KEY', secretName: '...', key: '...' }] }, or the secretName of the store",
         'a value',
@@ -234,14 +245,14 @@ export function checkedConfig(
       });
     }
     if (typeof value !== 'string' || !/^[!-~]([ -~]*[!-~])?$/.test(value)) {
-      wrong(
+      refuseValue(
         'one line of ASCII text, without spaces at its ends',
-        `write '${key}': ${writtenText(value)}`,
+        `write '${key}': ${formatSettingCode(value)}`,
         JSON.stringify(value) ?? 'nothing',
       );
     }
     if (!version.standardYaml && value.includes('#')) {
-      wrong(
+      refuseValue(
         `a value without #, because Flink ${version.minor} reads the rest of the line as a comment`,
         'remove the #',
       );
@@ -255,7 +266,7 @@ export function checkedConfig(
       });
     }
     if (key === CHECKPOINTING_MODE && delivery === Delivery.EXACTLY_ONCE && value !== 'EXACTLY_ONCE') {
-      wrong(
+      refuseValue(
         'EXACTLY_ONCE, which guarantees.delivery needs',
         'remove it, or write guarantees: { delivery: Delivery.AT_LEAST_ONCE }',
       );
@@ -265,7 +276,7 @@ export function checkedConfig(
 }
 
 /** Settings that have no effect on built-in objects, with the reason and the fix. */
-const UNREAD: readonly (readonly [keys: RegExp, problem: string, change: string])[] = [
+const IGNORED_SETTINGS: readonly (readonly [keys: RegExp, problem: string, change: string])[] = [
   [
     /^job\.autoscaler\./,
     'it has no effect, because only the Flink operator has an autoscaler',
@@ -281,8 +292,8 @@ const UNREAD: readonly (readonly [keys: RegExp, problem: string, change: string]
 ];
 
 /** Warns of the user's settings that nothing reads without an operator. */
-export function warnOfUnreadSettings(path: string, config: Record<string, string> = {}): void {
-  for (const [keys, problem, change] of UNREAD) {
+export function warnOfIgnoredSettings(path: string, config: Record<string, string> = {}): void {
+  for (const [keys, problem, change] of IGNORED_SETTINGS) {
     const key = Object.keys(config).find((name) => keys.test(name));
     if (key !== undefined) warn({ path, what: `config['${key}']`, problem, change });
   }
@@ -294,34 +305,34 @@ const CHECKPOINTING_MODE = 'execution.checkpointing.mode';
  * Returns the settings.
  * @throws if a value is empty and the version is 1.x, which ignores lines without a value and logs a warning (GlobalConfiguration)
  */
-export function readable(
+export function checkEmptyValues(
   path: string,
   version: FlinkVersion,
   settings: Record<string, string>,
 ): Record<string, string> {
-  const empty = version.standardYaml ? undefined : Object.keys(settings).find((key) => settings[key] === '');
-  if (empty === undefined) return settings;
+  const emptyKey = version.standardYaml ? undefined : Object.keys(settings).find((key) => settings[key] === '');
+  if (emptyKey === undefined) return settings;
   return refuse({
     path,
-    what: `config['${empty}']`,
+    what: `config['${emptyKey}']`,
     got: 'nothing',
     expected: `a value, because the store needs one, and Flink ${version.minor} can't read an empty value`,
-    change: `write config: { '${empty}': '...' }, or version: FlinkVersion.V2_3_0`,
+    change: `write config: { '${emptyKey}': '...' }, or version: FlinkVersion.V2_3_0`,
   });
 }
 
 /** Returns the configuration file, sorted by name, in the format of the version: YAML, or the lines of Flink 1.x, which supports no quotes. */
 export function configFile(version: FlinkVersion, settings: Record<string, string>): { name: string; content: string } {
-  const value = (text: string) =>
-    !version.standardYaml || (PLAIN.test(text) && !/^null$/i.test(text)) ? text : JSON.stringify(text);
+  const quoteIfNeeded = (text: string) =>
+    !version.standardYaml || (PLAIN_YAML_SCALAR.test(text) && !/^null$/i.test(text)) ? text : JSON.stringify(text);
   return {
     name: version.standardYaml ? 'config.yaml' : 'flink-conf.yaml',
     content: Object.keys(settings)
       .sort()
-      .map((key) => `${key}: ${value(settings[key])}\n`)
+      .map((key) => `${key}: ${quoteIfNeeded(settings[key])}\n`)
       .join(''),
   };
 }
 
 /** Text that YAML reads as the same text without quotes, in any context. */
-const PLAIN = /^[A-Za-z0-9/][A-Za-z0-9_./@ -]*(:\/\/?[A-Za-z0-9_./@-]+)?$/;
+const PLAIN_YAML_SCALAR = /^[A-Za-z0-9/][A-Za-z0-9_./@ -]*(:\/\/?[A-Za-z0-9_./@-]+)?$/;

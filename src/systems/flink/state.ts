@@ -25,16 +25,21 @@ export interface FlinkState {
   readonly pods: Pick<ComponentPlan, 'identity' | 'shared'>;
 }
 
-export function stateOf(request: StreamRequest, version: FlinkVersion, store: StoreRequest): FlinkState {
+export function resolveFlinkState(request: StreamRequest, version: FlinkVersion, store: StoreRequest): FlinkState {
   const folder = `${request.namespaceName}/${request.name}`;
   return store.objects
-    ? objects(request.path, folder, version, store.objects)
-    : volume(folder, request.name, store.volume!);
+    ? stateInObjectStore(request.path, folder, version, store.objects)
+    : stateOnVolume(folder, request.name, store.volume!);
 }
 
-function objects(path: string, folder: string, version: FlinkVersion, store: ObjectStoreRequest): FlinkState {
-  warnOfRegion(path, 'state', store);
-  const { scheme, authority, plugin, settings } = fileSystem(store);
+function stateInObjectStore(
+  path: string,
+  folder: string,
+  version: FlinkVersion,
+  store: ObjectStoreRequest,
+): FlinkState {
+  warnOfGuessedRegion(path, 'state', store);
+  const { scheme, authority, plugin, settings } = flinkFileSystem(store);
   return {
     root: [`${scheme}://${authority}`, store.path, folder].filter((part) => part !== '').join('/'),
     settings,
@@ -55,14 +60,14 @@ function objects(path: string, folder: string, version: FlinkVersion, store: Obj
  * The AWS SDK in Flink's plugin derives the region from host names that begin with `s3`, also from those of other stores (AwsHostNameUtils.parseRegion).
  * Stores with another region answer with 400 Bad Request (observed with Flink 2.3.0 and versitygw 1.8.0).
  */
-export function warnOfRegion(path: string, what: string, { endpoint, region }: ObjectStoreRequest): void {
-  const [, wrong] = /^https?:\/\/s3[.-]([a-z0-9-]+)\./.exec(endpoint ?? '') ?? [];
-  if (wrong === undefined || region !== undefined) return;
+export function warnOfGuessedRegion(path: string, what: string, { endpoint, region }: ObjectStoreRequest): void {
+  const [, guessedRegion] = /^https?:\/\/s3[.-]([a-z0-9-]+)\./.exec(endpoint ?? '') ?? [];
+  if (guessedRegion === undefined || region !== undefined) return;
   warn({
     path,
     what,
     got: `the endpoint ${endpoint} without a region`,
-    expected: `the region of the store, because Flink would use '${wrong}', a part of the host name, and most stores reject that`,
+    expected: `the region of the store, because Flink would use '${guessedRegion}', a part of the host name, and most stores reject that`,
     change: "write region: 'us-east-1' in ObjectStore.s3Compatible, or the region that your store has",
   });
 }
@@ -82,7 +87,7 @@ interface FileSystem {
  *   The list of the bundled AWS SDK contains them, and also EKS Pod Identity from Flink 1.20.1 on.
  * - GCS: without a credentials file, the plugin uses the metadata server, so it needs no settings.
  */
-export function fileSystem(store: ObjectStoreRequest): FileSystem {
+export function flinkFileSystem(store: ObjectStoreRequest): FileSystem {
   const { kind, bucket, account, host = `${account}.dfs.core.windows.net`, endpoint, region, identity } = store;
   switch (kind) {
     case ObjectStoreKind.S3:
@@ -118,7 +123,7 @@ export function fileSystem(store: ObjectStoreRequest): FileSystem {
   }
 }
 
-function volume(
+function stateOnVolume(
   folder: string,
   name: string,
   { claimName, access, bytes, storageClass }: SharedVolumeRequest,

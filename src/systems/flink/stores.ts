@@ -1,11 +1,11 @@
 import { FlinkVersion } from './flink-version';
-import { fileSystem, FlinkState, warnOfRegion } from './state';
+import { flinkFileSystem, FlinkState, warnOfGuessedRegion } from './state';
 import { refuse, warn } from '../../core/guarantees/message';
 import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVariablePlan } from '../../core/plan';
-import { accessTo, agree } from '../../core/store/access';
+import { resolveStoreCredentials, checkSameInAllStores } from '../../core/store/access';
 import { caMounts, hadoopKmsSettings } from '../../core/store/encryption';
 import { storeExample } from '../../core/store/example';
-import { claimsOf, dataPath, mountsOf, Place, placeOf } from '../../core/store/places';
+import { sharedClaimPlans, dataMountPath, sharedVolumePlans, StoreMount, storeMount } from '../../core/store/places';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /** The access of leaders and workers to all stores: that of the state, and those in `reads` and `writes`. */
@@ -21,41 +21,52 @@ export interface StoreAccess {
 }
 
 /** @throws if the same pods can't access all stores */
-export function storeAccess(request: StreamRequest, version: FlinkVersion, state?: FlinkState): StoreAccess {
-  const places = placesOf(request);
-  const access = places.length === 0 ? stateAccess(state) : commonAccess(request, version, places, state);
-  const javaAuthorities = caMounts(objectsOf(request, places));
-  const written = objectsOf(
+export function resolveFlinkStoreAccess(
+  request: StreamRequest,
+  version: FlinkVersion,
+  state?: FlinkState,
+): StoreAccess {
+  const locations = dataLocations(request);
+  const access = locations.length === 0 ? stateOnlyAccess(state) : combinedAccess(request, version, locations, state);
+  const javaAuthorities = caMounts(objectStoresWithState(request, locations));
+  const writtenStores = objectStoresWithState(
     request,
-    places.filter(({ readOnly }) => !readOnly),
+    locations.filter(({ readOnly }) => !readOnly),
   );
   return {
     ...access,
-    settings: { ...access.settings, ...hadoopKmsSettings(request.path, written) },
+    settings: { ...access.settings, ...hadoopKmsSettings(request.path, writtenStores) },
     pods: { ...access.pods, ...(javaAuthorities.length > 0 && { javaAuthorities }) },
   };
 }
 
-/** Returns the object stores of the state and of some places. */
-function objectsOf({ state }: StreamRequest, places: Place[]): ObjectStoreRequest[] {
-  return [state, ...places.map(({ store }) => store)].flatMap((store) => store?.objects ?? []);
+/** Returns the object stores among the state store and the given stores of `reads` and `writes`. */
+function objectStoresWithState({ state }: StreamRequest, locations: StoreMount[]): ObjectStoreRequest[] {
+  return [state, ...locations.map(({ store }) => store)].flatMap((store) => store?.objects ?? []);
 }
 
 /** Returns the access of a processor with stores in `reads` or `writes`. */
-function commonAccess(request: StreamRequest, version: FlinkVersion, places: Place[], state?: FlinkState): StoreAccess {
+function combinedAccess(
+  request: StreamRequest,
+  version: FlinkVersion,
+  locations: StoreMount[],
+  state?: FlinkState,
+): StoreAccess {
   warnOfStores(request);
-  const objects = objectsOf(request, places);
-  const { secretVariables, identity } = accessTo(request.path, request.site, objects);
-  checkKeys(request.path, objects);
+  const objectStores = objectStoresWithState(request, locations);
+  const { secretVariables, identity } = resolveStoreCredentials(request.path, request.site, objectStores);
+  checkSameS3Keys(request.path, objectStores);
   const stateClaims = state?.claims ?? [];
-  const shared = [...(state?.pods.shared ?? []), ...mountsOf(places)];
+  const shared = [...(state?.pods.shared ?? []), ...sharedVolumePlans(locations)];
   return {
-    settings: settingsOf(request.path, objects),
-    plugins: [...new Set(objects.map((store) => `${fileSystem(store).plugin}-${version.version}.jar`))],
+    settings: fileSystemSettings(request.path, objectStores),
+    plugins: [...new Set(objectStores.map((store) => `${flinkFileSystem(store).plugin}-${version.version}.jar`))],
     secretVariables,
     claims: [
       ...stateClaims,
-      ...claimsOf(request.path, places).filter(({ name }) => !stateClaims.some((claim) => claim.name === name)),
+      ...sharedClaimPlans(request.path, locations).filter(
+        ({ name }) => !stateClaims.some((claim) => claim.name === name),
+      ),
     ],
     pods: { identity, ...(shared.length > 0 && { shared }) },
   };
@@ -63,34 +74,34 @@ function commonAccess(request: StreamRequest, version: FlinkVersion, places: Pla
 
 /** Returns the addresses by which a program finds the stores in `reads` and `writes`, each once. */
 export function storeAddresses(request: StreamRequest): string[] {
-  return [...new Set(placesOf(request).map(addressOf))];
+  return [...new Set(dataLocations(request).map(storeAddress))];
 }
 
 /** Returns the object stores as the pods use them. Flink's plugin for Azure gets its token from the node, and not with the identity of the pods. */
-export function objectStoresOf({ state, stores = [] }: StreamRequest): ObjectStoreRequest[] {
-  const all = [state, ...stores.map(({ store }) => store)].flatMap((store) => store?.objects ?? []);
-  return all.map((store) => (store.kind === ObjectStoreKind.ABFS ? { ...store, identity: undefined } : store));
+export function objectStoresOfPods({ state, stores = [] }: StreamRequest): ObjectStoreRequest[] {
+  const objectStores = [state, ...stores.map(({ store }) => store)].flatMap((store) => store?.objects ?? []);
+  return objectStores.map((store) => (store.kind === ObjectStoreKind.ABFS ? { ...store, identity: undefined } : store));
 }
 
-function placesOf({ name, stores = [] }: StreamRequest): Place[] {
-  return stores.map(({ store, written }) => placeOf(store, `${name}-data`, dataPath, !written));
+function dataLocations({ name, stores = [] }: StreamRequest): StoreMount[] {
+  return stores.map(({ store, written }) => storeMount(store, `${name}-data`, dataMountPath, !written));
 }
 
-function addressOf({ store: { objects }, mount }: Place): string {
+function storeAddress({ store: { objects }, mount }: StoreMount): string {
   if (!objects) return `file://${mount}`;
-  const { scheme, authority } = fileSystem(objects);
+  const { scheme, authority } = flinkFileSystem(objects);
   return `${scheme}://${authority}${objects.path === '' ? '' : `/${objects.path}`}`;
 }
 
 /** Returns the access of a processor whose only store is that of its state, if it has one. */
-function stateAccess(state?: FlinkState): StoreAccess {
+function stateOnlyAccess(state?: FlinkState): StoreAccess {
   const { plugin, secretVariables = [], claims = [], pods = {} } = state ?? {};
   return { settings: {}, plugins: plugin === undefined ? [] : [plugin], secretVariables, claims, pods };
 }
 
 function warnOfStores({ path, site, state, stores = [] }: StreamRequest): void {
   for (const { store, written } of stores) {
-    if (store.objects) warnOfRegion(path, written ? 'writes' : 'reads', store.objects);
+    if (store.objects) warnOfGuessedRegion(path, written ? 'writes' : 'reads', store.objects);
   }
   if (state || !stores.some(({ written }) => written)) return;
   warn({
@@ -103,7 +114,7 @@ function warnOfStores({ path, site, state, stores = [] }: StreamRequest): void {
 }
 
 /** The plugin for S3 reads one pair of keys from the environment, and prefers it to the cloud identity. */
-function checkKeys(path: string, stores: ObjectStoreRequest[]): void {
+function checkSameS3Keys(path: string, stores: ObjectStoreRequest[]): void {
   const [first, ...others] = stores.filter(isS3);
   for (const { keys } of others) {
     if (!keys !== !first.keys) {
@@ -115,17 +126,17 @@ function checkKeys(path: string, stores: ObjectStoreRequest[]): void {
       });
     }
     if (!keys) continue;
-    agree(path, 'accessKey', first.keys?.accessKey, keys.accessKey);
-    agree(path, 'secretKey', first.keys?.secretKey, keys.secretKey);
+    checkSameInAllStores(path, 'accessKey', first.keys?.accessKey, keys.accessKey);
+    checkSameInAllStores(path, 'secretKey', first.keys?.secretKey, keys.secretKey);
   }
 }
 
 /** The first store of each kind defines the settings of its plugin. So the store of the state has the same settings with and without others. */
-function settingsOf(path: string, stores: ObjectStoreRequest[]): Record<string, string> {
-  const firsts = stores.filter((store) => store === stores.find(({ kind }) => kind === store.kind));
+function fileSystemSettings(path: string, stores: ObjectStoreRequest[]): Record<string, string> {
+  const firstOfEachKind = stores.filter((store) => store === stores.find(({ kind }) => kind === store.kind));
   return Object.assign(
     {},
-    ...firsts.map((store) => fileSystem(store).settings),
+    ...firstOfEachKind.map((store) => flinkFileSystem(store).settings),
     bucketSettings(path, stores.filter(isS3)),
   );
 }
@@ -156,15 +167,15 @@ function bucketSettings(path: string, stores: ObjectStoreRequest[]): Record<stri
 /** An address contains only the name of the bucket, so Flink can't tell two buckets with the same name apart. */
 function checkSameBucket(
   path: string,
-  one: ObjectStoreRequest,
+  store: ObjectStoreRequest,
   other: Pick<ObjectStoreRequest, 'endpoint' | 'region'>,
 ): void {
   for (const what of ['endpoint', 'region'] as const) {
-    if (one[what] === undefined || other[what] === undefined || one[what] === other[what]) continue;
+    if (store[what] === undefined || other[what] === undefined || store[what] === other[what]) continue;
     refuse({
       path,
       what: 'stores',
-      problem: `the bucket ${one.bucket} is declared with the ${what}s ${one[what]} and ${other[what]}, but Flink finds a bucket only by its name`,
+      problem: `the bucket ${store.bucket} is declared with the ${what}s ${store[what]} and ${other[what]}, but Flink finds a bucket only by its name`,
       change: `write the same ${what} in both, or use buckets with different names`,
     });
   }

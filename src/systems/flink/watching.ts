@@ -1,5 +1,5 @@
 import { LEADER, WORKER } from './identity';
-import { METRICS_PORT } from './ports';
+import { METRICS_PORT_NAME } from './ports';
 import { PROCESSOR_LABEL } from './settings';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
@@ -26,8 +26,8 @@ const HALF_AN_HOUR = 30 * MINUTE;
 /**
  * Drained nodes cause fewer restarts in half an hour. A job that fails every three minutes restarts seven times, with the longest pause in between.
  */
-const RESTARTS = 5;
-const FAILED_CHECKPOINTS = 3;
+const RESTART_THRESHOLD = 5;
+const FAILED_CHECKPOINT_THRESHOLD = 3;
 
 export function monitoring(
   request: StreamRequest,
@@ -45,7 +45,7 @@ export function monitoring(
   }
   warnOfMissingDashboard(path, metrics, 'Flink');
   return {
-    port: METRICS_PORT,
+    port: METRICS_PORT_NAME,
     collectorNamespace: metrics.collectorNamespace,
     scrape: metrics.scrape,
     alerts: alerts(request, components, metrics.runbooks),
@@ -54,21 +54,21 @@ export function monitoring(
 
 function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = RUNBOOKS): AlertPlan[] {
   const { namespaceName, name, checkpointSeconds, maxLagSeconds } = request;
-  const of = (metric: string) => `flink_jobmanager_${metric}{${PROCESSOR_LABEL}="${namespaceName}/${name}"}`;
+  const series = (metric: string) => `flink_jobmanager_${metric}{${PROCESSOR_LABEL}="${namespaceName}/${name}"}`;
   const replicas = (component: string) => components.find((each) => each.name === component)!.replicas;
-  const alert = (told: Omit<AlertPlan, 'rule' | 'runbook'>, rule: Rule): AlertPlan => ({
-    ...told,
+  const alert = (definition: Omit<AlertPlan, 'rule' | 'runbook'>, rule: Rule): AlertPlan => ({
+    ...definition,
     rule: rule.id,
-    runbook: `${runbooks}#${told.name.toLowerCase()}`,
+    runbook: `${runbooks}#${definition.name.toLowerCase()}`,
   });
-  const window = Math.max(10 * MINUTE, MISSED_CHECKPOINTS * (checkpointSeconds ?? 0));
+  const windowSeconds = Math.max(10 * MINUTE, MISSED_CHECKPOINTS * (checkpointSeconds ?? 0));
   return [
     alert(
       {
         name: 'FlinkJobNotRunning',
         severity: AlertSeverity.CRITICAL,
         // no metrics at all count as a job that does not run
-        expression: `(max(${of('job_runningTime')}) or vector(0)) <= 0`,
+        expression: `(max(${series('job_runningTime')}) or vector(0)) <= 0`,
         forSeconds: LONGER_THAN_A_RESTART,
         summary: 'the job does not run',
       },
@@ -81,13 +81,13 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
         // FlinkJobNotRunning does not notice such a job, because it runs between its failures.
         // A restarted leader counts restarts from 0, but the job's running time is reset in both cases.
         expression: [
-          `increase(${of('job_numRestarts')}[${HALF_AN_HOUR}s])`,
-          `resets(${of('job_runningTime')}[${HALF_AN_HOUR}s])`,
+          `increase(${series('job_numRestarts')}[${HALF_AN_HOUR}s])`,
+          `resets(${series('job_runningTime')}[${HALF_AN_HOUR}s])`,
         ]
-          .map((restarts) => `sum(${restarts}) >= ${RESTARTS}`)
+          .map((restarts) => `sum(${restarts}) >= ${RESTART_THRESHOLD}`)
           .join(' or '),
         forSeconds: MINUTE,
-        summary: `the job restarted at least ${RESTARTS} times in half an hour`,
+        summary: `the job restarted at least ${RESTART_THRESHOLD} times in half an hour`,
       },
       Rule.AVAILABILITY_PAUSE,
     ),
@@ -99,9 +99,9 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
               name: 'FlinkCheckpointsMissing',
               severity: AlertSeverity.CRITICAL,
               // each leader counts from its own start
-              expression: `max(increase(${of('job_numberOfCompletedCheckpoints')}[${window}s])) == 0`,
+              expression: `max(increase(${series('job_numberOfCompletedCheckpoints')}[${windowSeconds}s])) == 0`,
               forSeconds: 2 * MINUTE,
-              summary: `no checkpoint in ${window} s: a failure loses all work since the last one`,
+              summary: `no checkpoint in ${windowSeconds} s: a failure loses all work since the last one`,
             },
             Rule.CHECKPOINT_DURABLE,
           ),
@@ -109,9 +109,9 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
             {
               name: 'FlinkCheckpointsFailing',
               severity: AlertSeverity.WARNING,
-              expression: `sum(increase(${of('job_numberOfFailedCheckpoints')}[${Math.max(HALF_AN_HOUR, window)}s])) >= ${FAILED_CHECKPOINTS}`,
+              expression: `sum(increase(${series('job_numberOfFailedCheckpoints')}[${Math.max(HALF_AN_HOUR, windowSeconds)}s])) >= ${FAILED_CHECKPOINT_THRESHOLD}`,
               forSeconds: MINUTE,
-              summary: `at least ${FAILED_CHECKPOINTS} checkpoints failed in ${Math.max(HALF_AN_HOUR, window)} s`,
+              summary: `at least ${FAILED_CHECKPOINT_THRESHOLD} checkpoints failed in ${Math.max(HALF_AN_HOUR, windowSeconds)} s`,
             },
             Rule.CHECKPOINT_DURABLE,
           ),
@@ -123,7 +123,7 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
             {
               name: 'FlinkStandbyMissing',
               severity: AlertSeverity.WARNING,
-              expression: `(count(${of('Status_JVM_Memory_Heap_Used')}) or vector(0)) < ${replicas(LEADER)}`,
+              expression: `(count(${series('Status_JVM_Memory_Heap_Used')}) or vector(0)) < ${replicas(LEADER)}`,
               forSeconds: LONGER_THAN_MAINTENANCE,
               summary: `{{ $value }} JobManagers run, expected ${replicas(LEADER)}: without a standby, the next failure of a JobManager stops the job until its pod restarts`,
             },
@@ -135,7 +135,7 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
         name: 'FlinkWorkersMissing',
         severity: AlertSeverity.WARNING,
         numberOf: WORKER,
-        expression: `(max(${of('numRegisteredTaskManagers')}) or vector(0)) < ${replicas(WORKER)}`,
+        expression: `(max(${series('numRegisteredTaskManagers')}) or vector(0)) < ${replicas(WORKER)}`,
         forSeconds: LONGER_THAN_MAINTENANCE,
         summary: `{{ $value }} TaskManagers are connected to the JobManager, expected ${replicas(WORKER)}`,
       },
@@ -145,7 +145,7 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
       ? []
       : [
           alert(
-            laggingAlert(maxLagSeconds, [`${lagSeconds(`${namespaceName}/${name}`)} > ${maxLagSeconds}`]),
+            laggingAlert(maxLagSeconds, [`${lagSecondsExpression(`${namespaceName}/${name}`)} > ${maxLagSeconds}`]),
             Rule.AVAILABILITY_PAUSE,
           ),
         ]),
@@ -156,7 +156,7 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
  * Returns the age of the oldest record that a source has last emitted. The age grows while a source is blocked. An idle source keeps its last value,
  * so it is omitted (InternalSourceReaderMetricGroup).
  */
-function lagSeconds(processor: string): string {
-  const of = (metric: string) => `flink_taskmanager_job_task_operator_${metric}{${PROCESSOR_LABEL}="${processor}"}`;
-  return `max(${of('currentEmitEventTimeLag')} unless ${of('sourceIdleTime')} > ${1000 * MINUTE}) / 1000`;
+function lagSecondsExpression(processor: string): string {
+  const series = (metric: string) => `flink_taskmanager_job_task_operator_${metric}{${PROCESSOR_LABEL}="${processor}"}`;
+  return `max(${series('currentEmitEventTimeLag')} unless ${series('sourceIdleTime')} > ${1000 * MINUTE}) / 1000`;
 }

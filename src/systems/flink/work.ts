@@ -1,15 +1,15 @@
 import { FlinkOptions } from './flink-options';
 import { refuse } from '../../core/guarantees/message';
-import { shown, wholeNumber } from '../../core/props/values';
+import { formatValue, checkWholeNumber } from '../../core/props/values';
 
 /** KeyGroupRangeAssignment.UPPER_BOUND_MAX_PARALLELISM. */
-const MOST_KEY_GROUPS = 2 ** 15;
+const MAX_KEY_GROUPS = 2 ** 15;
 /** A number with 30 divisors. It does not depend on the parallelism, because Flink can't read state that was written with a different number. */
-const KEY_GROUPS = 720;
-const MOST_SLOTS = 128;
+const DEFAULT_KEY_GROUPS = 720;
+const MAX_SLOTS = 128;
 
 /** How the work is distributed. */
-export interface Work {
+export interface WorkDistribution {
   readonly parallelism: number;
   readonly maxParallelism: number;
   readonly slots: number;
@@ -17,39 +17,44 @@ export interface Work {
 }
 
 /** Checks parallelism, key groups, slots and workers, also against each other. */
-export function workOf(path: string, parallelism: number, options: FlinkOptions): Work {
-  const maxParallelism = between(path, 'maxParallelism', options.maxParallelism ?? KEY_GROUPS, MOST_KEY_GROUPS);
+export function resolveWorkDistribution(path: string, parallelism: number, options: FlinkOptions): WorkDistribution {
+  const maxParallelism = checkCountUpTo(
+    path,
+    'maxParallelism',
+    options.maxParallelism ?? DEFAULT_KEY_GROUPS,
+    MAX_KEY_GROUPS,
+  );
   if (parallelism > maxParallelism) {
-    const groups = KEY_GROUPS * Math.ceil(parallelism / KEY_GROUPS);
+    const suggestedKeyGroups = DEFAULT_KEY_GROUPS * Math.ceil(parallelism / DEFAULT_KEY_GROUPS);
     refuse({
       path,
       what: 'parallelism',
       problem: `${parallelism} exceeds maxParallelism, which is ${maxParallelism}`,
-      change: `write parallelism: ${maxParallelism}${parallelism > MOST_KEY_GROUPS ? '' : `, or, if there is no state yet, maxParallelism: ${Math.min(MOST_KEY_GROUPS, groups)}`}`,
+      change: `write parallelism: ${maxParallelism}${parallelism > MAX_KEY_GROUPS ? '' : `, or, if there is no state yet, maxParallelism: ${Math.min(MAX_KEY_GROUPS, suggestedKeyGroups)}`}`,
     });
   }
-  const slots = between(path, 'slotsPerWorker', options.slotsPerWorker ?? 1, MOST_SLOTS);
-  const needed = Math.ceil(parallelism / slots);
-  const workers = options.workers === undefined ? needed : wholeNumber(path, 'workers', options.workers, 1);
-  if (workers < needed) {
+  const slots = checkCountUpTo(path, 'slotsPerWorker', options.slotsPerWorker ?? 1, MAX_SLOTS);
+  const neededWorkers = Math.ceil(parallelism / slots);
+  const workers = options.workers === undefined ? neededWorkers : checkWholeNumber(path, 'workers', options.workers, 1);
+  if (workers < neededWorkers) {
     refuse({
       path,
       what: 'workers',
       got: `${workers} with ${slots} ${slots === 1 ? 'slot' : 'slots'} each, ${workers * slots} in total`,
       expected: `${parallelism} slots, because each parallel instance needs one`,
-      change: `write workers: ${needed}`,
+      change: `write workers: ${neededWorkers}`,
     });
   }
   return { parallelism, maxParallelism, slots, workers };
 }
 
-function between(path: string, what: string, got: number, most: number): number {
-  if (Number.isSafeInteger(got) && got >= 1 && got <= most) return got;
+function checkCountUpTo(path: string, what: string, value: number, max: number): number {
+  if (Number.isSafeInteger(value) && value >= 1 && value <= max) return value;
   return refuse({
     path,
     what,
-    got: shown(got),
-    expected: `a whole number from 1 to ${most}`,
-    change: `write ${what}: ${got > most ? most : 1}`,
+    got: formatValue(value),
+    expected: `a whole number from 1 to ${max}`,
+    change: `write ${what}: ${value > max ? max : 1}`,
   });
 }

@@ -1,6 +1,6 @@
 import { FlowServer } from '../../core/flow';
 import { refuse } from '../../core/guarantees/message';
-import { constant } from '../../core/guarantees/words';
+import { formatEnumConstant } from '../../core/guarantees/words';
 import { ConflictPlan, Delivery, Failure, FlowDirection, FlowEnd } from '../../core/plan';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
@@ -9,7 +9,7 @@ import { StreamRequest } from '../../workloads/stream/stream-application';
  */
 
 /** Returns the declared cluster of a processor, or undefined for an external one. */
-export function brokersOf(request: StreamRequest, config: Record<string, string>): FlowServer | undefined {
+export function resolveKafkaCluster(request: StreamRequest, config: Record<string, string>): FlowServer | undefined {
   const { path, servers = [], flows } = request;
   if (servers.length > 1) {
     refuse({
@@ -32,12 +32,12 @@ export function brokersOf(request: StreamRequest, config: Record<string, string>
   for (const flow of flows.filter(
     ({ direction, end }) => direction === FlowDirection.OUT && end === FlowEnd.TRANSACTIONAL,
   )) {
-    checkTransactional(request, flow.name, server);
+    checkTransactionalSink(request, flow.name, server);
   }
   return server;
 }
 
-function checkTransactional({ path, promise }: StreamRequest, sink: string, server?: FlowServer): void {
+function checkTransactionalSink({ path, promise }: StreamRequest, sink: string, server?: FlowServer): void {
   if (promise.delivery !== Delivery.EXACTLY_ONCE) {
     refuse({
       path,
@@ -56,8 +56,8 @@ function checkTransactional({ path, promise }: StreamRequest, sink: string, serv
   }
 }
 
-const FAILURES = [Failure.NONE, Failure.NODE, Failure.ZONE];
-const MIN_IN_SYNC = 'topic.min.insync.replicas';
+const FAILURES_BY_SEVERITY = [Failure.NONE, Failure.NODE, Failure.ZONE];
+const MIN_IN_SYNC_KEY = 'topic.min.insync.replicas';
 
 /** Returns conflicts if the cluster or the internal topics survive less than the processor must. */
 export function brokerConflicts(
@@ -66,20 +66,20 @@ export function brokerConflicts(
   server?: FlowServer,
 ): ConflictPlan[] {
   if (!server) return [];
-  const guarantee = `survives: ${constant('Failure', survives)}`;
-  if (FAILURES.indexOf(server.survives) < FAILURES.indexOf(survives)) {
+  const guarantee = `survives: ${formatEnumConstant('Failure', survives)}`;
+  if (FAILURES_BY_SEVERITY.indexOf(server.survives) < FAILURES_BY_SEVERITY.indexOf(survives)) {
     return [
       {
         setting: `guarantees.survives of the cluster ${server.name}`,
-        got: constant('Failure', server.survives),
-        expected: `at least ${constant('Failure', survives)}, because the state of Kafka Streams is stored there`,
+        got: formatEnumConstant('Failure', server.survives),
+        expected: `at least ${formatEnumConstant('Failure', survives)}, because the state of Kafka Streams is stored there`,
         guarantee,
       },
     ];
   }
-  const got = config[MIN_IN_SYNC];
-  const [least, most] = survives === Failure.NONE || server.copies < 3 ? [1, server.copies] : [2, server.copies - 1];
-  if (got === undefined || (Number(got) >= least && Number(got) <= most)) return [];
-  const expected = `${least === most ? least : `from ${least} to ${most}`}, because the internal topics have ${server.copies} copies`;
-  return [{ setting: `config['${MIN_IN_SYNC}']`, got, expected, guarantee }];
+  const got = config[MIN_IN_SYNC_KEY];
+  const [min, max] = survives === Failure.NONE || server.copies < 3 ? [1, server.copies] : [2, server.copies - 1];
+  if (got === undefined || (Number(got) >= min && Number(got) <= max)) return [];
+  const expected = `${min === max ? min : `from ${min} to ${max}`}, because the internal topics have ${server.copies} copies`;
+  return [{ setting: `config['${MIN_IN_SYNC_KEY}']`, got, expected, guarantee }];
 }

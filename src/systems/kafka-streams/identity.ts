@@ -1,6 +1,6 @@
 import { refuse } from '../../core/guarantees/message';
-import { respelled } from '../../core/props/typed-values';
-import { shown } from '../../core/props/values';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import { formatValue } from '../../core/props/values';
 
 /** These names must never change: docs/reference/identity.md. */
 export const SYSTEM = 'kafka-streams';
@@ -19,17 +19,17 @@ export const RUN_PATH = '/run/member';
 export const FILES_PATH = `${RUN_PATH}/files`;
 
 /** The name of a topic has at most 249 characters. The rest is for the name of a store and a suffix such as `-repartition`. */
-const LONGEST_ID = 150;
+const MAX_ID_LENGTH = 150;
 
 /** Checks an application id. It is the beginning of topic names, and the name of a folder. */
-export function checkedApplicationId(path: string, id: string): string {
-  const isValid = (text: string) => /^[a-zA-Z0-9][a-zA-Z0-9._-]*$/.test(text) && text.length <= LONGEST_ID;
+export function checkApplicationId(path: string, id: string): string {
+  const isValid = (text: string) => /^[a-zA-Z0-9][a-zA-Z0-9._-]*$/.test(text) && text.length <= MAX_ID_LENGTH;
   if (typeof id === 'string' && isValid(id)) return id;
   return refuse({
     path,
     what: 'applicationId',
-    got: shown(id),
-    expected: `at most ${LONGEST_ID} letters, digits, dots, underscores and hyphens that begin with a letter or digit, because topics are named after it`,
-    change: `write applicationId: ${respelled(id, isValid, 'shop.totals')}`,
+    got: formatValue(id),
+    expected: `at most ${MAX_ID_LENGTH} letters, digits, dots, underscores and hyphens that begin with a letter or digit, because topics are named after it`,
+    change: `write applicationId: ${suggestValidSpelling(id, isValid, 'shop.totals')}`,
   });
 }

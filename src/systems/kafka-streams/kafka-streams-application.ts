@@ -1,22 +1,22 @@
-import { checkedApplicationId, SYSTEM } from './identity';
+import { checkApplicationId, SYSTEM } from './identity';
 import { KafkaStreamsOptions } from './kafka-streams-options';
 import { kafkaStreamsPlan } from './kafka-streams-plan';
 import { KafkaStreamsVersion } from './kafka-streams-version';
-import { transactionSeconds } from './timeouts';
+import { resolveTransactionSeconds } from './timeouts';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { WorkloadPlan } from '../../core/plan';
-import { required } from '../../core/props/values';
+import { checkInstance } from '../../core/props/values';
 import { IStreamApplication, StreamRequest } from '../../workloads/stream/stream-application';
 import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
 
-const IN_KAFKA = 'Kafka Streams keeps its state in topics, and a copy on the volumes of its pods';
+const STATE_IS_IN_KAFKA = 'Kafka Streams keeps its state in topics, and a copy on the volumes of its pods';
 const NO_SAVEPOINTS =
   'Kafka Streams has no savepoints: a changed program is rolled out pod by pod, and continues with its state';
 
 /** The props of a processor that only other systems have, with the reason and the fix. */
-const UNSUPPORTED: [keyof StreamProcessorProps, string, string][] = [
-  ['state', IN_KAFKA, 'remove state, and write the size in volume of the application'],
+const UNSUPPORTED_PROPS: [keyof StreamProcessorProps, string, string][] = [
+  ['state', STATE_IS_IN_KAFKA, 'remove state, and write the size in volume of the application'],
   [
     'checkpointEvery',
     'Kafka Streams makes no checkpoints, but commits its offsets',
@@ -36,7 +36,9 @@ export class KafkaStreamsApplication implements IStreamApplication {
   /** A program in an image. */
   public static image(options: KafkaStreamsOptions): KafkaStreamsApplication {
     const example = "{ version: KafkaStreamsVersion.V4_3_1, image: 'registry.example.com/totals:1.0' }";
-    return new KafkaStreamsApplication(required('KafkaStreamsApplication.image', 'options', options, 'image', example));
+    return new KafkaStreamsApplication(
+      checkInstance('KafkaStreamsApplication.image', 'options', options, 'image', example),
+    );
   }
 
   /** The system's name, `kafka-streams`. */
@@ -46,20 +48,20 @@ export class KafkaStreamsApplication implements IStreamApplication {
 
   /** @internal */
   public _accept(path: string, props: StreamProcessorProps): FlowOptions {
-    for (const [what, problem, change] of UNSUPPORTED) {
+    for (const [what, problem, change] of UNSUPPORTED_PROPS) {
       if (props[what] !== undefined) refuse({ path, what, problem, change });
     }
     const { applicationId } = this.options;
     return {
-      ...(applicationId !== undefined && { group: checkedApplicationId(path, applicationId) }),
+      ...(applicationId !== undefined && { group: checkApplicationId(path, applicationId) }),
       internalTopics: true,
-      transactionSeconds: transactionSeconds(path, this.options),
+      transactionSeconds: resolveTransactionSeconds(path, this.options),
     };
   }
 
   /** Returns the plan for a declaration. @throws if Kafka Streams does not support the declaration */
   public plan(request: StreamRequest): WorkloadPlan {
-    required(request.path, 'version', this.options.version, 'minor', KafkaStreamsVersion._code);
+    checkInstance(request.path, 'version', this.options.version, 'minor', KafkaStreamsVersion._code);
     return kafkaStreamsPlan(request, this.options);
   }
 }

@@ -1,5 +1,5 @@
 import { Size } from 'cdk8s';
-import { brokerConflicts, brokersOf } from './brokers';
+import { brokerConflicts, resolveKafkaCluster } from './brokers';
 import {
   CONFIG_FILE,
   CONFIG_VARIABLE,
@@ -13,17 +13,17 @@ import {
   WORKER,
 } from './identity';
 import { KafkaStreamsOptions } from './kafka-streams-options';
-import { javaOptions, podResources, warnOfRocksDb } from './memory';
+import { javaToolOptions, resolveStreamsResources, warnOfRocksDbMemory } from './memory';
 import { OPERATIONS } from './operations';
-import { probesOf } from './probes';
-import { POD_VARIABLE, settingsOf } from './settings';
-import { rebalanceSeconds, Timeouts, timeoutsOf } from './timeouts';
+import { resolveProbes } from './probes';
+import { POD_VARIABLE, streamsSettings } from './settings';
+import { maxRebalanceSeconds, Timeouts, resolveTimeouts } from './timeouts';
 import { checkTuning } from './tuning';
 import { agentSetup, monitoring } from './watching';
-import { placementOf, Work, workOf } from './work';
+import { workerPlacement, WorkDistribution, resolveWorkDistribution } from './work';
 import { FlowServer } from '../../core/flow';
 import { refuse } from '../../core/guarantees/message';
-import { watchedComponent } from '../../core/metrics/jmx-exporter';
+import { withJmxExporter } from '../../core/metrics/jmx-exporter';
 import {
   ComponentLife,
   ComponentPlan,
@@ -38,25 +38,25 @@ import {
 } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { GIB, MIB } from '../../core/props/bytes';
-import { checkedImage } from '../../core/props/image';
+import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { propertiesFile } from '../../core/props/properties-file';
-import { commandCode, textsCode } from '../../core/props/typed-values';
-import { required, shown, wholeNumber } from '../../core/props/values';
+import { commandCode, stringListCode } from '../../core/props/typed-values';
+import { checkInstance, formatValue, checkWholeNumber } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 const POD_PLACEHOLDER = '{cdk8s-data:pod}';
 /** StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_VALUE_LENGTH, without the line break at the end of the file with the zone. */
-const LONGEST_ZONE = 29;
+const MAX_ZONE_LENGTH = 29;
 
 /** Returns the plan of a Kafka Streams program: one StatefulSet, whose pods are static members of one consumer group. */
 export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOptions): WorkloadPlan {
   const { name, namespaceName, promise, site, flows, metrics } = request;
   const { version, config = {} } = options;
-  const server = brokersOf(request, config);
-  const work = workOf(request, options);
-  const timeouts = timeoutsOf(request, options, server);
-  const component = worker(request, options, work, timeouts, server);
+  const server = resolveKafkaCluster(request, config);
+  const work = resolveWorkDistribution(request, options);
+  const timeouts = resolveTimeouts(request, options, server);
+  const component = workerComponent(request, options, work, timeouts, server);
   return {
     name,
     namespaceName,
@@ -65,8 +65,8 @@ export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOp
     ...(!version.proven && { unproven: `${SYSTEM} ${version.minor}` }),
     promise,
     site,
-    components: [metrics ? watchedComponent(component, request, metrics, agentSetup(component, request)) : component],
-    groups: groups(work, timeouts),
+    components: [metrics ? withJmxExporter(component, request, metrics, agentSetup(component, request)) : component],
+    groups: workerGroups(work, timeouts),
     ...(flows.length > 0 && { flows }),
     // With a readiness probe, all pods are unready during a rebalance, and drains must not evict them together.
     budgets: work.pods > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnready: !component.gate }] : [],
@@ -81,38 +81,38 @@ export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOp
   };
 }
 
-function worker(
+function workerComponent(
   request: StreamRequest,
   options: KafkaStreamsOptions,
-  work: Work,
+  work: WorkDistribution,
   timeouts: Timeouts,
   server?: FlowServer,
 ): ComponentPlan {
   const { path, name, namespaceName } = request;
   const { http, applicationId = name, topologyVersion, secretEnvironment = [] } = options;
-  const probes = probesOf(path, http);
+  const probes = resolveProbes(path, http);
   const address = http && `${dnsName(request.site, `${name}-${WORKER}.${namespaceName}.svc`)}:${http.port}`;
-  const settings = settingsOf(
+  const settings = streamsSettings(
     path,
     { applicationId, topologyVersion, work, timeouts, server, address },
     options.config ?? {},
   );
-  const resources = podResources(path, options, work);
+  const resources = resolveStreamsResources(path, options, work);
   checkTuning(request, options, { work, timeouts, resources });
-  warnOfRocksDb(request, options, work, resources, server);
+  warnOfRocksDbMemory(request, options, work, resources, server);
   return {
     name: WORKER,
     life: ComponentLife.MEMBER,
     replicas: work.pods,
     ...(request.suspended && { suspended: true }),
-    image: checkedImage(path, 'image', options.image),
-    ...commandOf(path, options),
+    image: checkImage(path, 'image', options.image),
+    ...resolveCommand(path, options),
     namePlaceholder: POD_PLACEHOLDER,
-    user: wholeNumber(path, 'user', options.user ?? 1000, 1, 1000),
+    user: checkWholeNumber(path, 'user', options.user ?? 1000, 1, 1000),
     resources,
     ...probes,
     environment: {
-      JAVA_TOOL_OPTIONS: javaOptions(path, options, resources),
+      JAVA_TOOL_OPTIONS: javaToolOptions(path, options, resources),
       [CONFIG_VARIABLE]: `${FILES_PATH}/${CONFIG_FILE}`,
       [POD_VARIABLE]: POD_PLACEHOLDER,
     },
@@ -123,24 +123,24 @@ function worker(
       { name: VERSION_FILE, content: `${options.version.version}\n`, rolls: false },
       ...sourcesFile(server),
     ],
-    ...(work.overZones ? withZone(request, options) : { filesPath: FILES_PATH }),
+    ...(work.overZones ? zoneInitContainer(request, options) : { filesPath: FILES_PATH }),
     ...(work.stores > 0 && { volumes: [stateVolume(path, options)] }),
     restoresState: true,
-    secrets: [...request.secrets, ...secretFiles(path, options)],
+    secrets: [...request.secrets, ...secretFileMounts(path, options)],
     configs: request.configs,
-    farewell: farewell(timeouts),
-    placement: placementOf(request, work),
+    farewell: shutdownTimes(timeouts),
+    placement: workerPlacement(request, work),
     pod: request.pods,
   };
 }
 
 /** A thread finishes a running rebalance before it commits and closes its stores. After a SIGKILL, exactly-once delivery discards them. */
-function farewell({ sessionMs }: Timeouts): FarewellPlan {
-  const seconds = rebalanceSeconds(sessionMs);
+function shutdownTimes({ sessionMs }: Timeouts): FarewellPlan {
+  const seconds = maxRebalanceSeconds(sessionMs);
   return { waitSeconds: 0, stopSeconds: seconds, graceSeconds: seconds };
 }
 
-function commandOf(path: string, { command }: KafkaStreamsOptions): Pick<ComponentPlan, 'command'> {
+function resolveCommand(path: string, { command }: KafkaStreamsOptions): Pick<ComponentPlan, 'command'> {
   if (command === undefined) return {};
   if (Array.isArray(command) && command.length > 0 && command.every((word) => typeof word === 'string')) {
     return { command };
@@ -148,7 +148,7 @@ function commandOf(path: string, { command }: KafkaStreamsOptions): Pick<Compone
   return refuse({
     path,
     what: 'command',
-    got: shown(command),
+    got: formatValue(command),
     expected: 'a list of strings',
     change: `write command: ${commandCode(command, "['java', '-jar', '/app/totals.jar']")}`,
   });
@@ -164,26 +164,26 @@ function sourcesFile(server?: FlowServer): FilePlan[] {
 }
 
 /** Returns the init container that writes the zone of the node into a file. */
-function withZone(
+function zoneInitContainer(
   { path, site: { zones }, imageRegistry }: StreamRequest,
   options: KafkaStreamsOptions,
 ): Pick<ComponentPlan, 'prepare' | 'runPath'> {
-  const long = zones.find((zone) => zone.length > LONGEST_ZONE);
-  if (long !== undefined) {
+  const tooLong = zones.find((zone) => zone.length > MAX_ZONE_LENGTH);
+  if (tooLong !== undefined) {
     refuse({
       path,
       what: 'guarantees.survives',
-      problem: `the zone '${long}' has more than ${LONGEST_ZONE} characters, which Kafka Streams refuses in a client tag`,
+      problem: `the zone '${tooLong}' has more than ${MAX_ZONE_LENGTH} characters, which Kafka Streams refuses in a client tag`,
       change: 'write survives: Failure.NODE, or standbyReplicas: 0 in the application',
     });
   }
-  const image = checkedImage(path, 'scriptImage', options.scriptImage ?? imageName(IMAGES.bash, imageRegistry));
+  const image = checkImage(path, 'scriptImage', options.scriptImage ?? imageName(IMAGES.bash, imageRegistry));
   return { runPath: RUN_PATH, prepare: { zones, image } };
 }
 
 function stateVolume(path: string, { volume = { size: Size.gibibytes(10) } }: KafkaStreamsOptions): VolumePlan {
-  const { size, storageClass } = required(path, 'volume', volume, 'size', '{ size: Size.gibibytes(50) }');
-  const bytes = required(path, 'volume.size', size, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
+  const { size, storageClass } = checkInstance(path, 'volume', volume, 'size', '{ size: Size.gibibytes(50) }');
+  const bytes = checkInstance(path, 'volume.size', size, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
   if (!(bytes >= GIB)) {
     refuse({
       path,
@@ -203,7 +203,7 @@ function stateVolume(path: string, { volume = { size: Size.gibibytes(10) } }: Ka
   };
 }
 
-function secretFiles(path: string, { secretFiles: names = [] }: KafkaStreamsOptions): SecretMountPlan[] {
+function secretFileMounts(path: string, { secretFiles: names = [] }: KafkaStreamsOptions): SecretMountPlan[] {
   if (
     !Array.isArray(names) ||
     names.some((name) => typeof name !== 'string' || !/^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/.test(name))
@@ -211,19 +211,23 @@ function secretFiles(path: string, { secretFiles: names = [] }: KafkaStreamsOpti
     refuse({
       path,
       what: 'secretFiles',
-      got: shown(names),
+      got: formatValue(names),
       expected: 'a list with names of Secrets',
-      change: `write secretFiles: ${textsCode(names, "['kafka-client']")}`,
+      change: `write secretFiles: ${stringListCode(names, "['kafka-client']")}`,
     });
   }
-  return names.map((secretName, at) => ({ name: `secret-${at}`, secretName, path: `/etc/secrets/${secretName}` }));
+  return names.map((secretName, index) => ({
+    name: `secret-${index}`,
+    secretName,
+    path: `/etc/secrets/${secretName}`,
+  }));
 }
 
 /**
  * Returns the groups. Any pod can take over any task, because the state is in Kafka; standby replicas only make that faster. The tasks of a stopped pod
  * pause, and continue from their last commit.
  */
-function groups({ pods, threads }: Work, { commitMs }: Timeouts): GroupPlan[] {
+function workerGroups({ pods, threads }: WorkDistribution, { commitMs }: Timeouts): GroupPlan[] {
   const common = {
     components: [WORKER],
     copies: pods,

@@ -1,4 +1,4 @@
-import { checkedVersion, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
+import { resolveVersion, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The oldest version that the library accepts. */
 export const OLDEST_KAFKA_STREAMS = '3.5.0';
@@ -45,7 +45,7 @@ export class KafkaStreamsVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    this.version = checkedVersion(version, SUPPORTED);
+    this.version = resolveVersion(version, SUPPORTED);
     this.minor = minorOf(this.version);
     this.proven = TESTED_KAFKA_STREAMS_MINORS.includes(this.minor);
   }

@@ -1,5 +1,5 @@
 import { SETTING_NAMES } from './setting-names';
-import { nearest } from '../../core/guarantees/nearest';
+import { nearestWord } from '../../core/guarantees/nearest';
 
 /*
  * Kafka Streams ignores unknown settings, because programs, serdes and interceptors read their own from the same file. So only a name that is close
@@ -7,16 +7,15 @@ import { nearest } from '../../core/guarantees/nearest';
  */
 
 const { streams, clients, topic } = SETTING_NAMES;
-const [consumer, producer, admin] = [SETTING_NAMES.consumer, SETTING_NAMES.producer, SETTING_NAMES.admin].map((own) => [
-  ...clients,
-  ...own,
-]);
+const [consumer, producer, admin] = [SETTING_NAMES.consumer, SETTING_NAMES.producer, SETTING_NAMES.admin].map(
+  (specific) => [...clients, ...specific],
+);
 
 /** Kafka Streams passes all settings with this prefix to the brokers when it creates an internal topic. */
 export const TOPIC_PREFIX = 'topic.';
 
 /** The prefixes of StreamsConfig with their settings. Without a prefix, a setting applies to each client that has it. */
-const BY_PREFIX: Record<string, string[]> = {
+const SETTINGS_BY_PREFIX: Record<string, string[]> = {
   '': [...streams, ...consumer, ...producer, ...admin],
   'consumer.': consumer,
   'main.consumer.': consumer,
@@ -27,22 +26,24 @@ const BY_PREFIX: Record<string, string[]> = {
   [TOPIC_PREFIX]: topic,
 };
 
-const KNOWN = new Set(Object.entries(BY_PREFIX).flatMap(([prefix, names]) => names.map((name) => prefix + name)));
+const KNOWN_SETTINGS = new Set(
+  Object.entries(SETTINGS_BY_PREFIX).flatMap(([prefix, names]) => names.map((name) => prefix + name)),
+);
 
 /** Names that differ in more letters, or in more than a quarter of them, are not treated as typing errors. */
-const TYPING_ERROR = 2;
+const MAX_TYPO_DISTANCE = 2;
 
 /** Whether Kafka Streams, one of its clients or a topic has this setting. */
-export function isKnown(key: string): boolean {
-  return KNOWN.has(key) || key.startsWith('client.tag.');
+export function isKnownSetting(key: string): boolean {
+  return KNOWN_SETTINGS.has(key) || key.startsWith('client.tag.');
 }
 
 /** Returns the known setting from which an unknown one differs only in its prefix, its separators or a few letters. */
-export function probablyMeant(key: string): string | undefined {
+export function findSimilarSetting(key: string): string | undefined {
   const dotted = key.replace(/[_-]|(?<=[a-z])(?=[A-Z])/g, '.').toLowerCase();
-  const { word, distance } = nearest(dotted, [...KNOWN]);
-  if (distance <= Math.min(TYPING_ERROR, dotted.length / 4)) return word;
-  const prefix = Object.keys(BY_PREFIX).find((one) => one !== '' && dotted.startsWith(one)) ?? '';
+  const { word, distance } = nearestWord(dotted, [...KNOWN_SETTINGS]);
+  if (distance <= Math.min(MAX_TYPO_DISTANCE, dotted.length / 4)) return word;
+  const prefix = Object.keys(SETTINGS_BY_PREFIX).find((one) => one !== '' && dotted.startsWith(one)) ?? '';
   const name = dotted.slice(prefix.length);
-  return [name, TOPIC_PREFIX + name].find((one) => KNOWN.has(one));
+  return [name, TOPIC_PREFIX + name].find((one) => KNOWN_SETTINGS.has(one));
 }

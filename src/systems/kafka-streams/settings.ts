@@ -1,27 +1,27 @@
 import { RUN_PATH, STATE_PATH } from './identity';
-import { isKnown, probablyMeant, TOPIC_PREFIX } from './known-settings';
-import { COMMIT_INTERVAL, Timeouts, TRANSACTION_TIMEOUT } from './timeouts';
-import { Work } from './work';
+import { isKnownSetting, findSimilarSetting, TOPIC_PREFIX } from './known-settings';
+import { COMMIT_INTERVAL_KEY, Timeouts, TRANSACTION_TIMEOUT_KEY } from './timeouts';
+import { WorkDistribution } from './work';
 import { FlowServer } from '../../core/flow';
 import { refuse, warn } from '../../core/guarantees/message';
-import { shown, writtenText } from '../../core/props/values';
+import { formatValue, formatSettingCode } from '../../core/props/values';
 import { contentHash } from '../../render/builtin/content-hash';
 
 /** The variable with the pod's name. */
 export const POD_VARIABLE = 'KAFKA_STREAMS_POD';
-const POD = `\${env:${POD_VARIABLE}}`;
+const POD_NAME_REFERENCE = `\${env:${POD_VARIABLE}}`;
 
-const PROVIDERS = {
+const CONFIG_PROVIDERS = {
   'config.providers': 'directory,env',
   'config.providers.directory.class': 'org.apache.kafka.common.config.provider.DirectoryConfigProvider',
   'config.providers.env.class': 'org.apache.kafka.common.config.provider.EnvVarConfigProvider',
 };
 
 /** The values from which the settings are derived. */
-interface Derived {
+interface SettingsInput {
   readonly applicationId: string;
   readonly topologyVersion?: string;
-  readonly work: Work;
+  readonly work: WorkDistribution;
   readonly timeouts: Timeouts;
   readonly server?: FlowServer;
   /** The domain of the pods' DNS names and the port of their HTTP server: `totals-worker.shop.svc:8080`. */
@@ -29,26 +29,30 @@ interface Derived {
 }
 
 /** Returns the settings of the program. docs/kafka-streams/README.md gives the reason for each. */
-export function settingsOf(path: string, derived: Derived, config: Record<string, string>): Record<string, string> {
+export function streamsSettings(
+  path: string,
+  input: SettingsInput,
+  config: Record<string, string>,
+): Record<string, string> {
   const {
     applicationId,
     work,
     timeouts: { sessionMs, commitMs, transactionMs },
     server,
     address,
-  } = derived;
+  } = input;
   checkConfig(path, config, server);
   return {
     'acks': 'all',
     'isolation.level': 'read_committed',
-    'client.id': POD,
+    'client.id': POD_NAME_REFERENCE,
     ...config,
-    ...(address !== undefined && { 'application.server': `${POD}.${address}` }),
+    ...(address !== undefined && { 'application.server': `${POD_NAME_REFERENCE}.${address}` }),
     ...(server && { ...server.clientSettings, 'replication.factor': String(server.copies) }),
-    ...PROVIDERS,
+    ...CONFIG_PROVIDERS,
     'application.id': applicationId,
     'group.protocol': 'classic', // the protocol `streams` refuses static members, and ignores num.standby.replicas
-    'main.consumer.group.instance.id': `${POD}.${assignmentHash(derived)}`,
+    'main.consumer.group.instance.id': `${POD_NAME_REFERENCE}.${assignmentHash(input)}`,
     'main.consumer.session.timeout.ms': String(sessionMs),
     'num.stream.threads': String(work.threads),
     'num.standby.replicas': String(work.standbys),
@@ -59,8 +63,8 @@ export function settingsOf(path: string, derived: Derived, config: Record<string
     // a folder below the mount point, because Kafka Streams changes its permissions, which only the owner may do
     'state.dir': `${work.stores > 0 ? STATE_PATH : '/tmp'}/stores`,
     'processing.guarantee': transactionMs === undefined ? 'at_least_once' : 'exactly_once_v2',
-    [COMMIT_INTERVAL]: String(commitMs),
-    ...(transactionMs !== undefined && { [TRANSACTION_TIMEOUT]: String(transactionMs) }),
+    [COMMIT_INTERVAL_KEY]: String(commitMs),
+    ...(transactionMs !== undefined && { [TRANSACTION_TIMEOUT_KEY]: String(transactionMs) }),
   };
 }
 
@@ -73,7 +77,7 @@ function assignmentHash({
   work: { stores, standbys, overZones },
   server,
   address = '',
-}: Derived): string {
+}: SettingsInput): string {
   return contentHash(
     [topologyVersion, stores, standbys, overZones, address, Object.keys(server?.partitions ?? {}).sort()],
     6,
@@ -83,7 +87,8 @@ function assignmentHash({
 /** The prefixes with which StreamsConfig passes a setting to one of its clients. */
 const CLIENT_PREFIX = /^((main\.|restore\.|global\.)?consumer|producer|admin)\./;
 
-const FROM_PLAN: [RegExp, string][] = [
+/** Settings that the library derives from props, each with the remedy for a user who sets it in `config`. */
+const DERIVED_FROM_PROPS: [RegExp, string][] = [
   [/^(application|group|transactional)\.id$/, 'write applicationId instead'],
   [/^num\.stream\.threads$/, 'write threadsPerPod instead'],
   [/^num\.standby\.replicas$/, 'write standbyReplicas instead'],
@@ -96,8 +101,9 @@ const FROM_PLAN: [RegExp, string][] = [
   ],
   [/^(group\.instance\.id|group\.protocol|state\.dir|acks|config\.providers.*)$/, 'remove it'],
 ];
-const FROM_CLUSTER = /^(bootstrap\.servers|security\.protocol|replication\.factor|sasl\..*|ssl\.(key|trust)store\..*)$/;
-const SECRET = /(^|\.)(password|secret|keystore\.key|jaas\.config|auth\.user\.info)$/;
+const DERIVED_FROM_CLUSTER =
+  /^(bootstrap\.servers|security\.protocol|replication\.factor|sasl\..*|ssl\.(key|trust)store\..*)$/;
+const SECRET_SETTING_NAME = /(^|\.)(password|secret|keystore\.key|jaas\.config|auth\.user\.info)$/;
 
 function checkConfig(path: string, config: Record<string, string>, server?: FlowServer): void {
   for (const [key, value] of Object.entries(config)) {
@@ -107,7 +113,7 @@ function checkConfig(path: string, config: Record<string, string>, server?: Flow
       refuse({
         path,
         what: 'config',
-        got: `the name ${shown(key)}`,
+        got: `the name ${formatValue(key)}`,
         expected: 'letters, digits, dots, underscores and hyphens',
         change: "write { 'max.task.idle.ms': '1000' }",
       });
@@ -116,15 +122,15 @@ function checkConfig(path: string, config: Record<string, string>, server?: Flow
       refuse({
         path,
         what,
-        got: shown(value),
+        got: formatValue(value),
         expected: 'one line of ASCII text without leading spaces',
-        change: `write '${key}': ${writtenText(value)}`,
+        change: `write '${key}': ${formatSettingCode(value)}`,
       });
     }
     const name = key.replace(CLIENT_PREFIX, '');
-    const change = declaredBy(key);
+    const change = findDerivedSettingRemedy(key);
     if (change) refuse({ path, what, problem: 'the library derives this setting', change });
-    if (server && FROM_CLUSTER.test(name)) {
+    if (server && DERIVED_FROM_CLUSTER.test(name)) {
       refuse({
         path,
         what,
@@ -137,11 +143,11 @@ function checkConfig(path: string, config: Record<string, string>, server?: Flow
         path,
         what,
         problem: 'Kafka Streams only checks this setting with its prefix',
-        change: `write '${TRANSACTION_TIMEOUT}'`,
+        change: `write '${TRANSACTION_TIMEOUT_KEY}'`,
       });
     }
     if (
-      SECRET.test(name) &&
+      SECRET_SETTING_NAME.test(name) &&
       !value.includes('${') &&
       (!name.endsWith('jaas.config') || /(password|secret)\s*=/i.test(value))
     ) {
@@ -152,19 +158,19 @@ function checkConfig(path: string, config: Record<string, string>, server?: Flow
         change: 'declare it in pods.secretVariables, and write ${env:NAME} in its place',
       });
     }
-    if (!isKnown(key)) warnOfUnknown(path, key);
+    if (!isKnownSetting(key)) warnOfUnknownSetting(path, key);
   }
 }
 
 /** Returns how to declare a setting that the library derives. */
-function declaredBy(key: string): string | undefined {
-  return FROM_PLAN.find(([names]) => names.test(key.replace(CLIENT_PREFIX, '')))?.[1];
+function findDerivedSettingRemedy(key: string): string | undefined {
+  return DERIVED_FROM_PROPS.find(([names]) => names.test(key.replace(CLIENT_PREFIX, '')))?.[1];
 }
 
-function warnOfUnknown(path: string, key: string): void {
+function warnOfUnknownSetting(path: string, key: string): void {
   const what = `config['${key}']`;
-  const meant = probablyMeant(key);
-  const correction = meant && (declaredBy(meant) ?? `write '${meant}'`);
+  const similar = findSimilarSetting(key);
+  const correction = similar && (findDerivedSettingRemedy(similar) ?? `write '${similar}'`);
   if (key.startsWith(TOPIC_PREFIX)) {
     const problem = `Apache Kafka has no topic setting '${key.slice(TOPIC_PREFIX.length)}', so the program can't create its internal topics`;
     warn({
@@ -177,7 +183,7 @@ function warnOfUnknown(path: string, key: string): void {
     warn({
       path,
       what,
-      problem: `Kafka Streams ignores it, but has a setting '${meant}'`,
+      problem: `Kafka Streams ignores it, but has a setting '${similar}'`,
       change: `${correction}, unless the program itself reads this name`,
     });
   }

@@ -3,28 +3,28 @@ import { KafkaStreamsOptions } from './kafka-streams-options';
 import { FlowServer } from '../../core/flow';
 import { refuse } from '../../core/guarantees/message';
 import { Delivery, FlowEnd } from '../../core/plan';
-import { millisIn, nearestWhole } from '../../core/props/typed-values';
-import { required, shown } from '../../core/props/values';
+import { parseDurationMillis, nearestWholeNumber } from '../../core/props/typed-values';
+import { checkInstance, formatValue } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
-export const COMMIT_INTERVAL = 'commit.interval.ms';
-export const TRANSACTION_TIMEOUT = 'producer.transaction.timeout.ms';
+export const COMMIT_INTERVAL_KEY = 'commit.interval.ms';
+export const TRANSACTION_TIMEOUT_KEY = 'producer.transaction.timeout.ms';
 
 /** Defaults of StreamsConfig 4.3.1. */
-const COMMIT_MS = 30_000,
-  TRANSACTIONAL_COMMIT_MS = 100,
-  TRANSACTION_MS = 10_000;
+const DEFAULT_COMMIT_MS = 30_000,
+  DEFAULT_EXACTLY_ONCE_COMMIT_MS = 100,
+  DEFAULT_TRANSACTION_MS = 10_000;
 /** Defaults of the brokers: GroupCoordinatorConfig and TransactionStateManagerConfig. */
-const SHORTEST_SESSION_MS = 6_000,
-  LONGEST_SESSION_MS = 1_800_000,
-  LONGEST_TRANSACTION_MS = 900_000;
+const DEFAULT_MIN_SESSION_MS = 6_000,
+  DEFAULT_MAX_SESSION_MS = 1_800_000,
+  DEFAULT_MAX_TRANSACTION_MS = 900_000;
 /** It covers the shutdown of a pod, the start of the next one, and the start of Java. */
-const SESSION = Duration.minutes(2);
+const DEFAULT_SESSION_TIMEOUT = Duration.minutes(2);
 /** The time for a rebalance after it has waited for an absent member. */
 const REBALANCE_SECONDS = 30;
 
 /** Returns how long a rebalance may take if a member is absent. */
-export function rebalanceSeconds(sessionMs: number): number {
+export function maxRebalanceSeconds(sessionMs: number): number {
   return Math.ceil(sessionMs / 1000) + REBALANCE_SECONDS;
 }
 
@@ -41,13 +41,14 @@ export interface Timeouts {
  * session timeout. A transaction that times out loses no records, but its tasks discard their stores (StateManagerUtil.closeStateManager). Without
  * stores the timeout is short, because readers wait for the open transaction of a lost pod.
  */
-export function transactionSeconds(path: string, options: KafkaStreamsOptions): number {
-  const byDefault = options.stateStores === 0 ? TRANSACTION_MS : 1000 * rebalanceSeconds(sessionMsOf(path, options));
-  const ms = milliseconds(path, options.config ?? {}, TRANSACTION_TIMEOUT) ?? byDefault;
+export function resolveTransactionSeconds(path: string, options: KafkaStreamsOptions): number {
+  const defaultMs =
+    options.stateStores === 0 ? DEFAULT_TRANSACTION_MS : 1000 * maxRebalanceSeconds(resolveSessionMs(path, options));
+  const ms = readMillisSetting(path, options.config ?? {}, TRANSACTION_TIMEOUT_KEY) ?? defaultMs;
   if (ms > 0 && ms % 1000 === 0) return ms / 1000;
   return refuse({
     path,
-    what: `config['${TRANSACTION_TIMEOUT}']`,
+    what: `config['${TRANSACTION_TIMEOUT_KEY}']`,
     got: `${ms} ms`,
     expected: 'whole seconds',
     change: `write '${Math.max(1, Math.ceil(ms / 1000))}000'`,
@@ -55,70 +56,73 @@ export function transactionSeconds(path: string, options: KafkaStreamsOptions): 
 }
 
 /** Returns the times, and checks them against each other and against the limits of the brokers. */
-export function timeoutsOf(request: StreamRequest, options: KafkaStreamsOptions, server?: FlowServer): Timeouts {
+export function resolveTimeouts(request: StreamRequest, options: KafkaStreamsOptions, server?: FlowServer): Timeouts {
   const { path, promise, flows } = request;
   const { config = {} } = options;
-  const sessionMs = session(path, sessionMsOf(path, options), server);
-  const declaredMs = milliseconds(path, config, COMMIT_INTERVAL);
+  const sessionMs = checkSessionLimits(path, resolveSessionMs(path, options), server);
+  const declaredCommitMs = readMillisSetting(path, config, COMMIT_INTERVAL_KEY);
   if (promise.delivery !== Delivery.EXACTLY_ONCE) {
-    const pointMs = 1000 * (promise.recoveryPointSeconds ?? Infinity);
-    return { sessionMs, commitMs: declaredMs ?? Math.min(COMMIT_MS, pointMs) };
+    const recoveryPointMs = 1000 * (promise.recoveryPointSeconds ?? Infinity);
+    return { sessionMs, commitMs: declaredCommitMs ?? Math.min(DEFAULT_COMMIT_MS, recoveryPointMs) };
   }
-  const commitMs = declaredMs ?? TRANSACTIONAL_COMMIT_MS;
-  const ofSinks = flows.flatMap((flow) => (flow.end === FlowEnd.TRANSACTIONAL ? (flow.transactionSeconds ?? []) : []));
-  const transactionMs = 1000 * (ofSinks.length > 0 ? Math.min(...ofSinks) : transactionSeconds(path, options));
+  const commitMs = declaredCommitMs ?? DEFAULT_EXACTLY_ONCE_COMMIT_MS;
+  const sinkTimeouts = flows.flatMap((flow) =>
+    flow.end === FlowEnd.TRANSACTIONAL ? (flow.transactionSeconds ?? []) : [],
+  );
+  const transactionMs =
+    1000 * (sinkTimeouts.length > 0 ? Math.min(...sinkTimeouts) : resolveTransactionSeconds(path, options));
   if (Math.ceil(commitMs / 1000) * 1000 >= transactionMs) {
     refuse({
       path,
-      what: `config['${COMMIT_INTERVAL}']`,
+      what: `config['${COMMIT_INTERVAL_KEY}']`,
       problem: `a transaction is open for ${commitMs} ms, but the brokers abort it after ${transactionMs} ms`,
-      change: `commit more often, or raise the transaction timeout: '${TRANSACTION_TIMEOUT}': '${Math.ceil(commitMs / 1000) * 1000 + TRANSACTION_MS}'`,
+      change: `commit more often, or raise the transaction timeout: '${TRANSACTION_TIMEOUT_KEY}': '${Math.ceil(commitMs / 1000) * 1000 + DEFAULT_TRANSACTION_MS}'`,
     });
   }
-  const longestMs = Number(server?.serverSettings['transaction.max.timeout.ms'] ?? LONGEST_TRANSACTION_MS);
-  if (server && transactionMs > longestMs) {
+  const maxTransactionMs = Number(server?.serverSettings['transaction.max.timeout.ms'] ?? DEFAULT_MAX_TRANSACTION_MS);
+  if (server && transactionMs > maxTransactionMs) {
     refuse({
       path,
       what: 'the transaction timeout',
       got: `${transactionMs / 1000} s`,
-      expected: `at most ${longestMs / 1000} s, because the brokers refuse longer transactions`,
-      change: `write config: { '${TRANSACTION_TIMEOUT}': '${Math.floor(longestMs / 1000) * 1000}' }, or raise transaction.max.timeout.ms of the cluster ${server.name}`,
+      expected: `at most ${maxTransactionMs / 1000} s, because the brokers refuse longer transactions`,
+      change: `write config: { '${TRANSACTION_TIMEOUT_KEY}': '${Math.floor(maxTransactionMs / 1000) * 1000}' }, or raise transaction.max.timeout.ms of the cluster ${server.name}`,
     });
   }
   return { sessionMs, commitMs, transactionMs };
 }
 
-function sessionMsOf(path: string, { sessionTimeout = SESSION }: KafkaStreamsOptions): number {
+function resolveSessionMs(path: string, { sessionTimeout = DEFAULT_SESSION_TIMEOUT }: KafkaStreamsOptions): number {
   return Math.round(
     1000 *
-      required(path, 'sessionTimeout', sessionTimeout, 'toSeconds', 'Duration.minutes(2)').toSeconds({
+      checkInstance(path, 'sessionTimeout', sessionTimeout, 'toSeconds', 'Duration.minutes(2)').toSeconds({
         integral: false,
       }),
   );
 }
 
-function session(path: string, ms: number, server?: FlowServer): number {
-  const least = Number(server?.serverSettings['group.min.session.timeout.ms'] ?? SHORTEST_SESSION_MS);
-  const most = Number(server?.serverSettings['group.max.session.timeout.ms'] ?? LONGEST_SESSION_MS);
-  if (ms >= least && ms <= most) return ms;
+function checkSessionLimits(path: string, ms: number, server?: FlowServer): number {
+  const minMs = Number(server?.serverSettings['group.min.session.timeout.ms'] ?? DEFAULT_MIN_SESSION_MS);
+  const maxMs = Number(server?.serverSettings['group.max.session.timeout.ms'] ?? DEFAULT_MAX_SESSION_MS);
+  if (ms >= minMs && ms <= maxMs) return ms;
   return refuse({
     path,
     what: 'sessionTimeout',
     got: `${ms / 1000} s`,
-    expected: `${least / 1000} to ${most / 1000} s, because the brokers refuse other members (group.min.session.timeout.ms, group.max.session.timeout.ms)`,
-    change: `write sessionTimeout: Duration.seconds(${ms < least ? Math.ceil(least / 1000) : Math.floor(most / 1000)})`,
+    expected: `${minMs / 1000} to ${maxMs / 1000} s, because the brokers refuse other members (group.min.session.timeout.ms, group.max.session.timeout.ms)`,
+    change: `write sessionTimeout: Duration.seconds(${ms < minMs ? Math.ceil(minMs / 1000) : Math.floor(maxMs / 1000)})`,
   });
 }
 
-function milliseconds(path: string, config: Record<string, string>, key: string): number | undefined {
+function readMillisSetting(path: string, config: Record<string, string>, key: string): number | undefined {
   const value = config[key];
   if (value === undefined) return undefined;
   if (typeof value === 'string' && /^\d{1,9}$/.test(value)) return Number(value);
   return refuse({
     path,
     what: `config['${key}']`,
-    got: shown(value),
+    got: formatValue(value),
     expected: 'a text with a number of milliseconds',
-    change: `write '${key}': '${millisIn(String(value)) ?? nearestWhole(value, 10000, 0, 999_999_999)}'`,
+    change: `write '${key}': '${parseDurationMillis(String(value)) ?? nearestWholeNumber(value, 10000, 0, 999_999_999)}'`,
   });
 }

@@ -1,6 +1,6 @@
 import { KafkaStreamsOptions } from './kafka-streams-options';
-import { rebalanceSeconds, Timeouts, TRANSACTION_TIMEOUT } from './timeouts';
-import { Work } from './work';
+import { maxRebalanceSeconds, Timeouts, TRANSACTION_TIMEOUT_KEY } from './timeouts';
+import { WorkDistribution } from './work';
 import { Problem, refuse, warn } from '../../core/guarantees/message';
 import { Delivery, Failure, ResourcePlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
@@ -8,22 +8,22 @@ import { variableNames } from '../../core/props/pod';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /** A pod needs some seconds to stop, to be created again, and to start Java. */
-const SHORTEST_RESTART_MS = 30_000;
+const MIN_RESTART_MS = 30_000;
 /** The most requests for which a producer keeps the order of its records. */
-const MOST_IN_FLIGHT = 5;
+const MAX_IN_FLIGHT_REQUESTS = 5;
 
-interface Tuned {
-  readonly work: Work;
+interface Tuning {
+  readonly work: WorkDistribution;
   readonly timeouts: Timeouts;
   readonly resources: ResourcePlan;
 }
 
-type Doubt = Omit<Problem, 'path'>;
+type TuningWarning = Omit<Problem, 'path'>;
 
 /** Refuses settings with which no pod starts, and warns of values that work against the guarantees. */
-export function checkTuning(request: StreamRequest, options: KafkaStreamsOptions, tuned: Tuned): void {
+export function checkTuning(request: StreamRequest, options: KafkaStreamsOptions, tuning: Tuning): void {
   const { path } = request;
-  const { sessionMs, transactionMs } = tuned.timeouts;
+  const { sessionMs, transactionMs } = tuning.timeouts;
   for (const [key, value] of Object.entries(options.config ?? {})) {
     const setting = { path, what: `config['${key}']`, got: value, change: 'remove it' };
     if (/^((main\.)?consumer\.)?heartbeat\.interval\.ms$/.test(key) && Number(value) >= sessionMs) {
@@ -32,34 +32,38 @@ export function checkTuning(request: StreamRequest, options: KafkaStreamsOptions
     if (
       transactionMs !== undefined &&
       /^(producer\.)?max\.in\.flight\.requests\.per\.connection$/.test(key) &&
-      Number(value) > MOST_IN_FLIGHT
+      Number(value) > MAX_IN_FLIGHT_REQUESTS
     ) {
       refuse({
         ...setting,
-        expected: `at most ${MOST_IN_FLIGHT}, because Kafka Streams refuses more with exactly-once delivery`,
+        expected: `at most ${MAX_IN_FLIGHT_REQUESTS}, because Kafka Streams refuses more with exactly-once delivery`,
       });
     }
   }
-  for (const doubt of [
-    ...ofWork(request, options, tuned),
-    ...ofSettings(request, options, tuned),
-    ...ofLosses(request, options, tuned),
+  for (const warning of [
+    ...optionWarnings(request, options, tuning),
+    ...configWarnings(request, options, tuning),
+    ...dataLossWarnings(request, options, tuning),
   ]) {
-    warn({ path, ...doubt });
+    warn({ path, ...warning });
   }
 }
 
-function* ofWork({ parallelism }: StreamRequest, { version }: KafkaStreamsOptions, tuned: Tuned): Generator<Doubt> {
+function* optionWarnings(
+  { parallelism }: StreamRequest,
+  { version }: KafkaStreamsOptions,
+  tuning: Tuning,
+): Generator<TuningWarning> {
   const {
     work: { pods, threads, stores },
     timeouts,
-  } = tuned;
+  } = tuning;
   const { sessionMs, transactionMs = Infinity } = timeouts;
   if (pods * threads !== parallelism) {
     const problem = `${pods * threads} threads run instead of ${parallelism}, because each pod has ${threads}`;
     yield { what: 'parallelism', problem, change: `write parallelism: ${pods * threads}, or another threadsPerPod` };
   }
-  if (stores > 0 && sessionMs < SHORTEST_RESTART_MS) {
+  if (stores > 0 && sessionMs < MIN_RESTART_MS) {
     const problem = `a restart usually takes longer than ${sessionMs / 1000} s, and then moves tasks and their state twice`;
     yield { what: 'sessionTimeout', problem, change: 'write sessionTimeout: Duration.minutes(1), or remove it' };
   }
@@ -70,7 +74,7 @@ function* ofWork({ parallelism }: StreamRequest, { version }: KafkaStreamsOption
     yield {
       what: 'the transaction timeout',
       problem,
-      change: `raise '${TRANSACTION_TIMEOUT}' or the timeout of the sinks to ${rebalanceSeconds(sessionMs)} s`,
+      change: `raise '${TRANSACTION_TIMEOUT_KEY}' or the timeout of the sinks to ${maxRebalanceSeconds(sessionMs)} s`,
     };
   }
   if (version.version === '4.3.0') {
@@ -82,11 +86,11 @@ function* ofWork({ parallelism }: StreamRequest, { version }: KafkaStreamsOption
   }
 }
 
-function* ofSettings(
+function* configWarnings(
   { promise, pods }: StreamRequest,
   options: KafkaStreamsOptions,
-  { resources: { heapBytes = 0 } }: Tuned,
-): Generator<Doubt> {
+  { resources: { heapBytes = 0 } }: Tuning,
+): Generator<TuningWarning> {
   const variables = [...variableNames(pods), ...(options.secretEnvironment ?? []).map(({ name }) => name)];
   for (const [key, value] of Object.entries(options.config ?? {})) {
     const what = `config['${key}']`;
@@ -122,12 +126,12 @@ function* ofSettings(
 }
 
 /** Settings with which state or records are lost, or aborted records are read. */
-function* ofLosses(
+function* dataLossWarnings(
   { promise }: StreamRequest,
   { config = {} }: KafkaStreamsOptions,
-  { work: { stores } }: Tuned,
-): Generator<Doubt> {
-  const doubt = (key: string, problem: string, change = 'remove it'): Doubt => ({
+  { work: { stores } }: Tuning,
+): Generator<TuningWarning> {
+  const settingWarning = (key: string, problem: string, change = 'remove it'): TuningWarning => ({
     what: `config['${key}']`,
     problem,
     change,
@@ -139,16 +143,16 @@ function* ofLosses(
       /^(main|restore|global)\.consumer\.isolation\.level$/.test(key) &&
       value !== 'read_committed'
     ) {
-      yield doubt(key, 'that consumer also reads records of aborted transactions, so they can count twice');
+      yield settingWarning(key, 'that consumer also reads records of aborted transactions, so they can count twice');
     }
     if (stores > 0 && key === 'topic.cleanup.policy' && value.includes('delete')) {
-      yield doubt(
+      yield settingWarning(
         key,
         'it also applies to changelogs, so state that was not updated within their retention is lost at the next restore',
       );
     }
     if (key === 'topic.retention.ms' && value !== '-1') {
-      yield doubt(
+      yield settingWarning(
         key,
         'it also applies to repartition topics, so old records can be deleted before they are processed',
       );
@@ -158,10 +162,10 @@ function* ofLosses(
       key === 'topic.unclean.leader.election.enable' &&
       value.toLowerCase() === 'true'
     ) {
-      yield doubt(key, 'the internal topics can lose committed records when a broker fails');
+      yield settingWarning(key, 'the internal topics can lose committed records when a broker fails');
     }
     if (promise.survives !== Failure.NONE && key === 'replication.factor' && value === '1') {
-      yield doubt(
+      yield settingWarning(
         key,
         'the internal topics are lost with one broker',
         "write '3', or guarantees: { survives: Failure.NONE }",

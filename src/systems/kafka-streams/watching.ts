@@ -1,9 +1,9 @@
 import { FILES_PATH, WORKER } from './identity';
-import { Work } from './work';
+import { WorkDistribution } from './work';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
 import {
-  agentOption,
+  javaAgentOption,
   AgentSetup,
   ExportedMetric,
   gauge,
@@ -14,7 +14,7 @@ import {
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
 import { AlertSeverity, ComponentPlan, MonitoringPlan } from '../../core/plan';
-import { crashLoopingAlert, laggingAlert, StreamAlert, stuckFor } from '../../workloads/stream/alerts';
+import { crashLoopingAlert, laggingAlert, StreamAlert, stuckPodsQuery } from '../../workloads/stream/alerts';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
@@ -23,65 +23,75 @@ const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/kafka-
 const PROCESSOR_LABEL = 'stream_processor';
 const MINUTE = 60;
 
-const CLIENT = 'kafka.streams:type=stream-metrics,client-id=*';
-const THREAD = 'kafka.streams:type=stream-thread-metrics,thread-id=*';
-const TASK = 'kafka.streams:type=stream-task-metrics,thread-id=*,task-id=*';
-const NODE = 'kafka.streams:type=stream-processor-node-metrics,thread-id=*,task-id=*,processor-node-id=*';
-const GROUP = 'kafka.consumer:type=consumer-coordinator-metrics,client-id=*';
-const PARTITION = 'kafka.consumer:type=consumer-fetch-manager-metrics,client-id=*,topic=*,partition=*';
+const CLIENT_BEAN = 'kafka.streams:type=stream-metrics,client-id=*';
+const THREAD_BEAN = 'kafka.streams:type=stream-thread-metrics,thread-id=*';
+const TASK_BEAN = 'kafka.streams:type=stream-task-metrics,thread-id=*,task-id=*';
+const NODE_BEAN = 'kafka.streams:type=stream-processor-node-metrics,thread-id=*,task-id=*,processor-node-id=*';
+const GROUP_BEAN = 'kafka.consumer:type=consumer-coordinator-metrics,client-id=*';
+const PARTITION_BEAN = 'kafka.consumer:type=consumer-fetch-manager-metrics,client-id=*,topic=*,partition=*';
 
-const total = (...metric: Parameters<typeof gauge>): ExportedMetric => ({ ...gauge(...metric), type: 'COUNTER' });
+const counter = (...metric: Parameters<typeof gauge>): ExportedMetric => ({ ...gauge(...metric), type: 'COUNTER' });
 
-const THREADS = gauge(
+const ALIVE_THREADS = gauge(
   'kafka_streams_alive_threads',
-  CLIENT,
+  CLIENT_BEAN,
   'Stream threads that run or take part in a rebalance.',
   'alive-stream-threads',
 );
-const FAILED = total(
+const FAILED_THREADS = counter(
   'kafka_streams_failed_threads_total',
-  CLIENT,
+  CLIENT_BEAN,
   'Stream threads that ended with an exception.',
   'failed-stream-threads',
 );
-const PROCESSED = total(
+const PROCESSED_RECORDS = counter(
   'kafka_streams_processed_records_total',
-  THREAD,
+  THREAD_BEAN,
   'Records that the thread has processed.',
   'process-total',
 );
-const UNREAD = gauge(
+const LAG_RECORDS = gauge(
   'kafka_streams_lag_records',
-  PARTITION,
+  PARTITION_BEAN,
   'Records of the partition that the consumer has not read, at its last fetch.',
   'records-lag',
 );
-const AGE = gauge(
+const RECORD_AGE = gauge(
   'kafka_streams_record_age_milliseconds',
-  NODE,
+  NODE_BEAN,
   'Average age of the records that have recently reached the node.',
   'record-e2e-latency-avg',
 );
-const EXPORTED = [
-  THREADS,
-  FAILED,
-  PROCESSED,
-  total('kafka_streams_commits_total', THREAD, 'Commits of the thread.', 'commit-total'),
-  total('kafka_streams_dropped_records_total', TASK, 'Records that the task has skipped.', 'dropped-records-total'),
-  total(
+const EXPORTED_METRICS = [
+  ALIVE_THREADS,
+  FAILED_THREADS,
+  PROCESSED_RECORDS,
+  counter('kafka_streams_commits_total', THREAD_BEAN, 'Commits of the thread.', 'commit-total'),
+  counter(
+    'kafka_streams_dropped_records_total',
+    TASK_BEAN,
+    'Records that the task has skipped.',
+    'dropped-records-total',
+  ),
+  counter(
     'kafka_streams_restored_records_total',
-    TASK,
+    TASK_BEAN,
     'Records that the task has read from changelogs, with metrics.recording.level DEBUG.',
     'restore-total',
   ),
-  total('kafka_streams_rebalances_total', GROUP, 'Rebalances that the consumer has completed.', 'rebalance-total'),
-  UNREAD,
-  AGE,
+  counter(
+    'kafka_streams_rebalances_total',
+    GROUP_BEAN,
+    'Rebalances that the consumer has completed.',
+    'rebalance-total',
+  ),
+  LAG_RECORDS,
+  RECORD_AGE,
 ];
 
-const processorOf = ({ namespaceName, name }: StreamRequest) => `${namespaceName}/${name}`;
+const processorLabelValue = ({ namespaceName, name }: StreamRequest) => `${namespaceName}/${name}`;
 const series = ({ name }: ExportedMetric, request: StreamRequest, labels = '') =>
-  `${name}{${PROCESSOR_LABEL}="${processorOf(request)}"${labels}}`;
+  `${name}{${PROCESSOR_LABEL}="${processorLabelValue(request)}"${labels}}`;
 
 /** The program loads the JMX exporter's agent through a variable that every JVM reads. */
 export function agentSetup({ ports, environment = {} }: ComponentPlan, request: StreamRequest): AgentSetup {
@@ -93,28 +103,30 @@ export function agentSetup({ ports, environment = {} }: ComponentPlan, request: 
       change: 'use another port, such as 8080',
     });
   }
-  const rules = jmxExporterFile(jmxExporterSettings(EXPORTED, { [PROCESSOR_LABEL]: processorOf(request) }));
+  const rules = jmxExporterFile(
+    jmxExporterSettings(EXPORTED_METRICS, { [PROCESSOR_LABEL]: processorLabelValue(request) }),
+  );
   return {
     environment: {
-      JAVA_TOOL_OPTIONS: `${environment.JAVA_TOOL_OPTIONS} ${agentOption(`${FILES_PATH}/${rules.name}`)}`,
+      JAVA_TOOL_OPTIONS: `${environment.JAVA_TOOL_OPTIONS} ${javaAgentOption(`${FILES_PATH}/${rules.name}`)}`,
     },
     files: [rules],
   };
 }
 
 /** Returns how the pods are scraped, and the alerts. */
-export function monitoring(request: StreamRequest, metrics: MetricsRequest, work: Work): MonitoringPlan {
+export function monitoring(request: StreamRequest, metrics: MetricsRequest, work: WorkDistribution): MonitoringPlan {
   const { collectorNamespace, scrape, runbooks = RUNBOOKS } = metrics;
   warnOfMissingDashboard(request.path, metrics, 'Kafka Streams');
   // pods that give no metrics count as pods without threads
-  const alive = `(sum(${series(THREADS, request)}) or vector(0))`;
-  const declared = work.pods * work.threads;
+  const aliveThreads = `(sum(${series(ALIVE_THREADS, request)}) or vector(0))`;
+  const declaredThreads = work.pods * work.threads;
   const alerts: StreamAlert[] = [
     {
       name: 'KafkaStreamsNotRunning',
       rule: Rule.AVAILABILITY_SINGLE_POINT.id,
       severity: AlertSeverity.CRITICAL,
-      expression: `${alive} == 0`,
+      expression: `${aliveThreads} == 0`,
       forSeconds: 5 * MINUTE,
       summary: 'no stream thread runs, or no pod gives metrics',
     },
@@ -123,12 +135,12 @@ export function monitoring(request: StreamRequest, metrics: MetricsRequest, work
       rule: Rule.AVAILABILITY_PAUSE.id,
       severity: AlertSeverity.WARNING,
       numberOf: WORKER,
-      expression: `${alive} < ${declared}`,
+      expression: `${aliveThreads} < ${declaredThreads}`,
       forSeconds: 15 * MINUTE,
-      summary: `{{ $value }} of ${declared} stream threads run`,
+      summary: `{{ $value }} of ${declaredThreads} stream threads run`,
     },
-    crashLooping(request),
-    ...lagging(request),
+    streamsCrashLoopAlert(request),
+    ...lagAlerts(request),
   ];
   return {
     port: METRICS_PORT.name,
@@ -139,26 +151,26 @@ export function monitoring(request: StreamRequest, metrics: MetricsRequest, work
 }
 
 /** Restarts are read from kube-state-metrics, because a program can exit between two scrapes. A program may also replace a failed thread itself. */
-function crashLooping(request: StreamRequest): StreamAlert {
-  const containers = `kube_pod_container_status_restarts_total{namespace="${request.namespaceName}", pod=~"${request.name}-${WORKER}-[0-9]+", container="${WORKER}"}`;
+function streamsCrashLoopAlert(request: StreamRequest): StreamAlert {
+  const containerRestarts = `kube_pod_container_status_restarts_total{namespace="${request.namespaceName}", pod=~"${request.name}-${WORKER}-[0-9]+", container="${WORKER}"}`;
   // a failed thread changes its counter twice if the program then restarts
   const restarts = (range: string) =>
-    `sum(max by (pod) (changes(${containers}[${range}]) or changes(${series(FAILED, request)}[${range}]) / 2))`;
-  const restoring = `count(max_over_time(${series(UNREAD, request)}[5m]) > 0 unless on (pod) rate(${series(PROCESSED, request)}[5m]) > 0)`;
+    `sum(max by (pod) (changes(${containerRestarts}[${range}]) or changes(${series(FAILED_THREADS, request)}[${range}]) / 2))`;
+  const restoring = `count(max_over_time(${series(LAG_RECORDS, request)}[5m]) > 0 unless on (pod) rate(${series(PROCESSED_RECORDS, request)}[5m]) > 0)`;
   return crashLoopingAlert(restarts, restoring);
 }
 
-function lagging(request: StreamRequest): StreamAlert[] {
+function lagAlerts(request: StreamRequest): StreamAlert[] {
   const { maxLagSeconds } = request;
   if (maxLagSeconds === undefined) return [];
   // The first and the last nodes of a task report an age. The lowest is that of its input, because results may wait for the end of a window.
-  const age = `max(min by (pod, task_id) (${series(AGE, request)})) / 1000`;
+  const age = `max(min by (pod, task_id) (${series(RECORD_AGE, request)})) / 1000`;
   // a pod that only fills standby replicas delays no record
-  const unread = series(UNREAD, request, ', client_id!~".*-(restore|global)-consumer"');
+  const unread = series(LAG_RECORDS, request, ', client_id!~".*-(restore|global)-consumer"');
   return [
     laggingAlert(maxLagSeconds, [
       `${age} > ${maxLagSeconds}`,
-      stuckFor(maxLagSeconds, unread, series(PROCESSED, request)),
+      stuckPodsQuery(maxLagSeconds, unread, series(PROCESSED_RECORDS, request)),
     ]),
   ];
 }

@@ -1,11 +1,11 @@
 import { KafkaStreamsOptions } from './kafka-streams-options';
 import { refuse } from '../../core/guarantees/message';
 import { Domain, Failure, PlacementPlan } from '../../core/plan';
-import { wholeNumber } from '../../core/props/values';
+import { checkWholeNumber } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /** How the work is distributed. */
-export interface Work {
+export interface WorkDistribution {
   readonly pods: number;
   readonly threads: number;
   readonly stores: number;
@@ -15,12 +15,15 @@ export interface Work {
 }
 
 /** Checks threads, stores and standby replicas, also against each other. */
-export function workOf({ path, parallelism, promise, site }: StreamRequest, options: KafkaStreamsOptions): Work {
-  const threads = wholeNumber(path, 'threadsPerPod', options.threadsPerPod ?? 1, 1);
-  const stores = wholeNumber(path, 'stateStores', options.stateStores ?? 1, 0, 1);
+export function resolveWorkDistribution(
+  { path, parallelism, promise, site }: StreamRequest,
+  options: KafkaStreamsOptions,
+): WorkDistribution {
+  const threads = checkWholeNumber(path, 'threadsPerPod', options.threadsPerPod ?? 1, 1);
+  const stores = checkWholeNumber(path, 'stateStores', options.stateStores ?? 1, 0, 1);
   const pods = Math.ceil(parallelism / threads);
-  const byDefault = stores > 0 && pods > 1 && promise.survives !== Failure.NONE ? 1 : 0;
-  const standbys = wholeNumber(path, 'standbyReplicas', options.standbyReplicas ?? byDefault, 0, 1);
+  const defaultStandbys = stores > 0 && pods > 1 && promise.survives !== Failure.NONE ? 1 : 0;
+  const standbys = checkWholeNumber(path, 'standbyReplicas', options.standbyReplicas ?? defaultStandbys, 0, 1);
   for (const what of ['standbyReplicas', 'volume'] as const) {
     if (stores === 0 && options[what]) {
       refuse({ path, what, problem: 'it has no effect with stateStores: 0', change: `remove ${what}` });
@@ -49,23 +52,23 @@ export function workOf({ path, parallelism, promise, site }: StreamRequest, opti
  * nodes. Without stores it is enough that the pods don't all run on one node. With stores, the limits don't depend on the number of pods, because
  * scaling would otherwise restart all pods during its rebalance.
  */
-export function placementOf({ promise, site }: StreamRequest, { pods, stores }: Work): PlacementPlan[] {
+export function workerPlacement({ promise, site }: StreamRequest, { pods, stores }: WorkDistribution): PlacementPlan[] {
   if (pods === 1) return [];
   const zones = site.zones.length;
   const hard = promise.survives !== Failure.NONE;
-  const overZones =
+  const zoneLimit =
     promise.survives === Failure.ZONE
       ? { atMost: Math.ceil(pods / zones), hard: true, even: true }
       : { atMost: 1, hard: false };
   return [
     { over: Domain.HOST, atMost: stores > 0 || !hard ? 1 : Math.ceil(pods / 2), hard },
-    ...(zones > 1 ? [{ over: Domain.ZONE, ...overZones }] : []),
+    ...(zones > 1 ? [{ over: Domain.ZONE, ...zoneLimit }] : []),
   ];
 }
 
 /** Returns how many pods remain after the failure in `survives`, in the worst case. */
-export function remainingPods(request: StreamRequest, work: Work): number {
-  const lost = placementOf(request, work)
+export function remainingPods(request: StreamRequest, work: WorkDistribution): number {
+  const lost = workerPlacement(request, work)
     .filter(({ hard }) => hard)
     .map(({ atMost }) => atMost);
   return Math.max(1, work.pods - Math.max(1, ...lost));

@@ -30,7 +30,7 @@ interface PasswordLogin {
   readonly passwordKey: string;
 }
 
-/** How a client reaches a cluster, in no client's notation. */
+/** The address, TLS and login with which a client connects to a cluster, independent of the client library. */
 export interface ClientConnection {
   readonly bootstrapServers: string;
   /** The folder in which `user/` and `trust/` are mounted. */
@@ -46,7 +46,7 @@ export interface ClientConnection {
 }
 
 /** Returns the connection to a declared cluster. Only a plaintext cluster has clients without credentials. */
-export function declaredConnection(
+export function declaredClusterConnection(
   bootstrapServers: string,
   folder: string,
   user?: { readonly authentication: { readonly password: boolean }; readonly _credentials: UserCredentials },
@@ -72,7 +72,7 @@ export function securityProtocol({ tls, password }: ClientConnection): string {
  */
 export function clientProperties(connection: ClientConnection): Record<string, string> {
   const { bootstrapServers, folder, caFolder, password, certificate, settings = {} } = connection;
-  const file = (key: string, subfolder = 'user') => `\${directory:${folder}/${subfolder}:${key}}`;
+  const fileReference = (key: string, subfolder = 'user') => `\${directory:${folder}/${subfolder}:${key}}`;
   const properties: Record<string, string> = { 'bootstrap.servers': bootstrapServers, 'acks': 'all' };
   if (caFolder || password || certificate || Object.values(settings).some((value) => value.includes('${directory:'))) {
     properties['config.providers'] = 'directory';
@@ -80,36 +80,39 @@ export function clientProperties(connection: ClientConnection): Record<string, s
   }
   if (caFolder) {
     properties['ssl.truststore.type'] = 'PEM';
-    properties['ssl.truststore.certificates'] = file('ca.crt', caFolder);
+    properties['ssl.truststore.certificates'] = fileReference('ca.crt', caFolder);
   }
   properties['security.protocol'] = securityProtocol(connection);
   if (password) {
     const { mechanism, username, passwordKey } = password;
     const module = mechanism === 'PLAIN' ? 'plain.PlainLoginModule' : 'scram.ScramLoginModule';
-    const name = typeof username === 'string' ? username : file(username.secretKey);
+    const name = typeof username === 'string' ? username : fileReference(username.secretKey);
     properties['sasl.mechanism'] = mechanism;
     properties['sasl.jaas.config'] =
-      `org.apache.kafka.common.security.${module} required username="${name}" password="${file(passwordKey)}";`;
+      `org.apache.kafka.common.security.${module} required username="${name}" password="${fileReference(passwordKey)}";`;
   }
   if (certificate) {
     properties['ssl.keystore.type'] = 'PEM';
-    properties['ssl.keystore.certificate.chain'] = file(certificate.certificateKey);
-    properties['ssl.keystore.key'] = file(certificate.privateKeyKey);
+    properties['ssl.keystore.certificate.chain'] = fileReference(certificate.certificateKey);
+    properties['ssl.keystore.key'] = fileReference(certificate.privateKeyKey);
   }
   return { ...properties, ...settings };
 }
 
-/** Returns the properties for a program's own use. */
-export function propertiesWith(connection: ClientConnection, options: KafkaClientOptions): Record<string, string> {
+/** Returns the result of a cluster's public `clientProperties()`, with the options `mountPath` and `escapeForSpring` applied. */
+export function clientPropertiesWithOptions(
+  connection: ClientConnection,
+  options: KafkaClientOptions,
+): Record<string, string> {
   const properties = clientProperties({ ...connection, folder: options.mountPath ?? connection.folder });
-  return options.escapeForSpring ? escapedForSpring(properties) : properties;
+  return options.escapeForSpring ? withSpringEscapes(properties) : properties;
 }
 
 /**
  * Returns properties that Spring passes on unchanged. It has an escape character only since version 6.2, so the dollar
  * sign is the default value of a property that nothing sets.
  */
-export function escapedForSpring(properties: Record<string, string>): Record<string, string> {
-  const escaped = (value: string) => value.replace(/\$\{/g, () => '${cdk8s-data.dollar:$}{');
-  return Object.fromEntries(Object.entries(properties).map(([key, value]) => [key, escaped(value)]));
+export function withSpringEscapes(properties: Record<string, string>): Record<string, string> {
+  const escapeValue = (value: string) => value.replace(/\$\{/g, () => '${cdk8s-data.dollar:$}{');
+  return Object.fromEntries(Object.entries(properties).map(([key, value]) => [key, escapeValue(value)]));
 }

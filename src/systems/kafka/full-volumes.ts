@@ -4,7 +4,11 @@ import { PromisePlan } from '../../core/plan/promise';
 import { ClusterProps } from '../../workloads/cluster/cluster-props';
 
 /** An operator starts Kafka with its own scripts, so only an alert protects the data. */
-export function warnOfUnwatchedVolumes(path: string, { operator, metrics }: ClusterProps, promise: PromisePlan): void {
+export function warnOfUnmonitoredVolumes(
+  path: string,
+  { operator, metrics }: ClusterProps,
+  promise: PromisePlan,
+): void {
   if (!operator || metrics || !promise.keepsAcknowledgedWrites) return;
   warn({
     path,

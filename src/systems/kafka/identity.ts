@@ -21,13 +21,13 @@ export const DATA_PATH = '/var/lib/kafka/data';
 export const KAFKA_USER = 1000;
 
 /** Returns a Kafka UUID (16 bytes) from namespace and name, so that the same declaration always gives the same cluster ID. */
-export function clusterIdOf(namespaceName: string, name: string): string {
+export function deriveClusterId(namespaceName: string, name: string): string {
   const bytes = createHash('sha256').update(`cdk8s-data/kafka/${namespaceName}/${name}`).digest().subarray(0, 16);
   return bytes.toString('base64url');
 }
 
 /** Checks a cluster ID that the user set. */
-export function checkedClusterId(path: string, id: string): string {
+export function checkClusterId(path: string, id: string): string {
   if (!/^[A-Za-z0-9_-]{22}$/.test(id)) {
     refuse({
       path,

@@ -1,6 +1,6 @@
 import { KafkaFlowClient } from './kafka-flow-client';
 import { FlowClient } from '../../core/flow/flow-client';
-import { message, refuse } from '../../core/guarantees/message';
+import { formatMessage, refuse } from '../../core/guarantees/message';
 
 /*
  * Kafka Streams derives its consumer group, its transactional IDs and the names of its internal topics from its application id. The names of the topics
@@ -8,7 +8,7 @@ import { message, refuse } from '../../core/guarantees/message';
  */
 
 /** Refuses a client whose consumer group another processor uses. */
-export function checkGroup(client: FlowClient, others: KafkaFlowClient[]): void {
+export function checkGroupIsUnused(client: FlowClient, others: KafkaFlowClient[]): void {
   const group = client.group ?? client.name;
   const other = others.find((one) => one.group === group && (client.internalTopics || one.client.internalTopics));
   if (!other) return;
@@ -21,7 +21,7 @@ export function checkGroup(client: FlowClient, others: KafkaFlowClient[]): void 
 }
 
 /** Returns a warning for each client whose prefix also covers declared topics, or the internal topics and transactions of another processor. */
-export function sharedPrefixes(clients: KafkaFlowClient[], topicNames: string[]): string[] {
+export function sharedPrefixWarnings(clients: KafkaFlowClient[], topicNames: string[]): string[] {
   return clients
     .filter(({ client, user }) => client.internalTopics && user)
     .flatMap(({ client, group }) => {
@@ -37,7 +37,7 @@ export function sharedPrefixes(clients: KafkaFlowClient[], topicNames: string[])
       return covered.length === 0
         ? []
         : [
-            message({
+            formatMessage({
               path: client.path,
               what: 'applicationId',
               problem: `it may write and delete all topics that begin with '${prefix}', which includes ${covered.join(' and ')}`,

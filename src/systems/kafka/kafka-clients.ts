@@ -1,26 +1,26 @@
 import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { ClientConnection, clientProperties } from './client-properties';
-import { checkGroup, sharedPrefixes } from './internal-topics';
+import { checkGroupIsUnused, sharedPrefixWarnings } from './internal-topics';
 import { KafkaFlowClient } from './kafka-flow-client';
-import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicHome } from './kafka-topic';
+import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicContext } from './kafka-topic';
 import { KafkaUser } from './kafka-user';
 import { kafkaVariables } from './kafka-variables';
-import { overlappingTransactionalIds } from './transactional-ids';
+import { transactionalIdWarnings } from './transactional-ids';
 import { FlowClient } from '../../core/flow/flow-client';
-import { refuse, warningOnce } from '../../core/guarantees/message';
+import { refuse, createWarnOnce } from '../../core/guarantees/message';
 import { PromisePlan } from '../../core/plan';
 import { IClusterOperator } from '../../render/operator/cluster-operator';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { Connection } from '../../workloads/cluster/clients/grant-values';
-import { ClusterName, copyName } from '../../workloads/cluster/clients/secret-copies';
+import { ClusterName, crossNamespaceName } from '../../workloads/cluster/clients/secret-copies';
 
-/** The facts about a cluster that its clients need. Those of an existing cluster are the user's statement. */
+/** The facts about a cluster that its clients need. For an existing cluster they come from the props, and are not verified. */
 export interface KafkaFacts {
-  /** The version of Kafka's image for its workers. */
+  /** The version of Kafka's image for Kafka Connect workers. */
   readonly version: string;
   readonly promise: PromisePlan;
-  /** The settings of the brokers that the program names. */
+  /** The broker settings that are declared in the props. */
   readonly brokerSettings: Record<string, string>;
   /** The default replication factor. */
   readonly copies: number;
@@ -29,7 +29,7 @@ export interface KafkaFacts {
   readonly hasUsers: boolean;
   /** Undefined for a declared cluster. `adopt` lets its Job update a topic that a client may have created first. */
   readonly existing?: { adopt(topicName: string): void };
-  /** The addresses under which other programs know it. */
+  /** The bootstrap addresses that clients outside of this app use. */
   externalAddresses(): string[];
   connectionOf(user?: KafkaUser): ClientConnection;
 }
@@ -40,7 +40,7 @@ export class KafkaClients {
   /** The names of the topics by their names in metrics. */
   private readonly metricNames = new Map<string, string>();
   private readonly flowClients = new Map<string, KafkaFlowClient>();
-  private readonly warnOnce = warningOnce();
+  private readonly warnOnce = createWarnOnce();
 
   constructor(
     private readonly cluster: Construct & ClusterName,
@@ -59,7 +59,7 @@ export class KafkaClients {
     return this.topics.size;
   }
 
-  public topic(name: string): KafkaTopic | undefined {
+  public findTopic(name: string): KafkaTopic | undefined {
     return this.topics.get(name);
   }
 
@@ -69,7 +69,7 @@ export class KafkaClients {
     const { brokerSettings, copies, existing, promise } = this.facts;
     if (this.topics.has(name)) {
       refuse({
-        path: path,
+        path,
         what: `addTopic('${name}')`,
         problem: 'the topic is declared twice',
         change: 'use the result of the first call',
@@ -77,23 +77,23 @@ export class KafkaClients {
     }
     // Topic.hasCollision: metric names contain underscores instead of dots
     const metricName = name.replace(/\./g, '_');
-    const rival = this.metricNames.get(metricName);
-    if (rival) {
+    const collidingTopic = this.metricNames.get(metricName);
+    if (collidingTopic) {
       refuse({
-        path: path,
+        path,
         what: `addTopic('${name}')`,
-        problem: `Kafka rejects this name, because it differs from '${rival}' only in dots and underscores`,
+        problem: `Kafka rejects this name, because it differs from '${collidingTopic}' only in dots and underscores`,
         change: 'use dots or underscores, not both',
       });
     }
-    const home: TopicHome = {
+    const context: TopicContext = {
       clusterName: this.cluster.clusterName,
-      longestTransactionSeconds: longestTransactionSeconds(brokerSettings),
+      longestTransactionSeconds: readMaxTransactionSeconds(brokerSettings),
       losesWrites: existing !== undefined && !promise.keepsAcknowledgedWrites,
-      userOf: (workload, grant, group) => this.grant(workload, grant, group),
+      connectWorkload: (workload, grant, group) => this.grant(workload, grant, group),
       clientOf: (client) => this.clientOf(client),
     };
-    const topic = KafkaTopic._of(home, name, options, options.replicationFactor ?? copies);
+    const topic = KafkaTopic._of(context, name, options, options.replicationFactor ?? copies);
     this.topics.set(name, topic);
     this.metricNames.set(metricName, name);
     return topic;
@@ -107,8 +107,8 @@ export class KafkaClients {
       connection: (user, caFile) => {
         if (options.secret !== undefined) this.checkHasPassword(workload, user);
         // `secret.caFile` replaces the usual path.
-        const isUsual = caFile === this.users.clients.caFile;
-        return this.valuesOf(user, isUsual ? this.caFile(user) : caFile, options, group);
+        const isDefaultPath = caFile === this.users.clients.caFile;
+        return this.grantConnection(user, isDefaultPath ? this.caFile(user) : caFile, options, group);
       },
     });
   }
@@ -116,40 +116,51 @@ export class KafkaClients {
   /** Connects a stream processor or Kafka Connect as a client, with a separate user, mounted files and a network policy for all its topics. */
   public clientOf(client: FlowClient): KafkaFlowClient {
     const { cluster, users, facts } = this;
-    let known = this.flowClients.get(client.path);
-    if (known) return known;
+    let flowClient = this.flowClients.get(client.path);
+    if (flowClient) return flowClient;
     const user = facts.hasUsers ? users.addForProcessor(client) : undefined;
-    checkGroup(client, [...this.flowClients.values()]);
+    checkGroupIsUnused(client, [...this.flowClients.values()]);
     const place = {
       what: `connect(${client.path})`,
       chart: Chart.of(client.peer),
       namespaceName: client.namespaceName,
     };
-    const beside = client.namespaceName === cluster.namespaceName;
-    const configMapName = beside ? `${cluster.clusterName}-${client.name}-client` : copyName(cluster, client.name);
-    known = new KafkaFlowClient(beside ? cluster : place.chart, `flow-${beside ? client.name : configMapName}`, {
-      clusterName: cluster.clusterName,
-      configMapName,
-      client,
-      user,
-      secrets: user && users.clients.copies.secretsIn(place, user),
-      properties: clientProperties(facts.connectionOf(user)),
-      cluster: { serverSettings: facts.brokerSettings, copies: facts.copies, survives: facts.promise.survives },
-      mountPath: users.clients.mountPath,
-    });
-    this.flowClients.set(client.path, known);
+    const inSameNamespace = client.namespaceName === cluster.namespaceName;
+    const configMapName = inSameNamespace
+      ? `${cluster.clusterName}-${client.name}-client`
+      : crossNamespaceName(cluster, client.name);
+    flowClient = new KafkaFlowClient(
+      inSameNamespace ? cluster : place.chart,
+      `flow-${inSameNamespace ? client.name : configMapName}`,
+      {
+        clusterName: cluster.clusterName,
+        configMapName,
+        client,
+        user,
+        secrets: user && users.clients.copies.provideSecrets(place, user),
+        properties: clientProperties(facts.connectionOf(user)),
+        cluster: { serverSettings: facts.brokerSettings, copies: facts.copies, survives: facts.promise.survives },
+        mountPath: users.clients.mountPath,
+      },
+    );
+    this.flowClients.set(client.path, flowClient);
     users.clients.admitClient(client, user);
-    return known;
+    return flowClient;
   }
 
   /** On built-in objects, the Secret of a user's certificate has the CA too. */
   public caFile(user: KafkaUser): string {
-    this.users.checkIsOwn('caFile(user)', user);
+    this.users.checkBelongsToCluster('caFile(user)', user);
     const { folder, caFolder = 'trust' } = this.facts.connectionOf(user);
     return `${folder}/${caFolder}/ca.crt`;
   }
 
-  private valuesOf(user: KafkaUser, caFile: string, { variables }: KafkaGrantOptions, group?: string): Connection {
+  private grantConnection(
+    user: KafkaUser,
+    caFile: string,
+    { variables }: KafkaGrantOptions,
+    group?: string,
+  ): Connection {
     const connection = this.facts.connectionOf(user);
     const [, host, port] = /^([^,]*?)(?::(\d+))?(?:,|$)/.exec(connection.bootstrapServers)!;
     return {
@@ -175,8 +186,8 @@ export class KafkaClients {
   private warnOfAcls(): string[] {
     const clients = [...this.flowClients.values()];
     const warnings = [
-      ...sharedPrefixes(clients, [...this.topics.keys()]),
-      ...overlappingTransactionalIds(this.cluster.node.path, this.users.all, clients),
+      ...sharedPrefixWarnings(clients, [...this.topics.keys()]),
+      ...transactionalIdWarnings(this.cluster.node.path, this.users.all, clients),
     ];
     for (const warning of warnings) this.warnOnce(warning);
     return [];
@@ -184,9 +195,9 @@ export class KafkaClients {
 }
 
 /** TransactionStateManagerConfig.TRANSACTIONS_MAX_TIMEOUT_MS_DEFAULT: 15 minutes. */
-const LONGEST_TRANSACTION_MS = 15 * 60 * 1000;
+const DEFAULT_MAX_TRANSACTION_MS = 15 * 60 * 1000;
 
 /** The longest transaction timeout. The brokers reject clients that request a longer one. */
-function longestTransactionSeconds(config: Record<string, string>): number {
-  return Math.floor(Number(config['transaction.max.timeout.ms'] ?? LONGEST_TRANSACTION_MS) / 1000);
+function readMaxTransactionSeconds(config: Record<string, string>): number {
+  return Math.floor(Number(config['transaction.max.timeout.ms'] ?? DEFAULT_MAX_TRANSACTION_MS) / 1000);
 }

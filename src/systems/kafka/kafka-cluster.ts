@@ -1,9 +1,9 @@
 import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { declaredConnection, KafkaClientOptions, propertiesWith } from './client-properties';
+import { declaredClusterConnection, KafkaClientOptions, clientPropertiesWithOptions } from './client-properties';
 import { ExistingKafka } from './existing/existing-kafka';
 import { ExistingKafkaProps } from './existing/existing-options';
-import { warnOfUnwatchedVolumes } from './full-volumes';
+import { warnOfUnmonitoredVolumes } from './full-volumes';
 import { BROKER, KAFKA_USER } from './identity';
 import { KafkaAuthentication } from './kafka-authentication';
 import { KafkaClients } from './kafka-clients';
@@ -11,21 +11,21 @@ import { KafkaEngine } from './kafka-engine';
 import { KafkaExternalAccess } from './kafka-external-access';
 import { IKafkaCluster } from './kafka-interface';
 import { KafkaOptions } from './kafka-options';
-import { checkedTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from './kafka-topic';
+import { checkTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from './kafka-topic';
 import { KafkaUser, KafkaUserOptions } from './kafka-user';
-import { kafkactlImage } from './kafkactl';
-import { checkedTopicSettings, warnOfNewerSettings } from './known-settings';
-import { CLIENTS, EXTERNAL, Listener, SCRAM } from './listeners';
-import { checkedDraining } from './rebalance';
+import { resolveKafkactlImage } from './kafkactl';
+import { checkTopicSettings, warnOfNewerSettings } from './known-settings';
+import { CLIENTS_LISTENER, EXTERNAL_LISTENER, Listener, SCRAM_LISTENER } from './listeners';
+import { resolveDrainingBrokers } from './rebalance';
 import { derivedReplication, replicationConflicts } from './replication';
 import { script } from './scripts';
 import { RESERVED_USERS } from './subjects';
-import { loginsTask, TaskHome, topicsTask, usersTask } from './tasks';
-import { message, refuse, warn, warningOnce } from '../../core/guarantees/message';
+import { loginsTask, TaskContext, topicsTask, usersTask } from './tasks';
+import { formatMessage, refuse, warn, createWarnOnce } from '../../core/guarantees/message';
 import { ConflictPlan, PromisePlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { propertiesFile } from '../../core/props/properties-file';
-import { respelled } from '../../core/props/typed-values';
+import { suggestValidSpelling } from '../../core/props/typed-values';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
 import { GrantOptions } from '../../workloads/cluster/clients/grant-options';
@@ -34,7 +34,7 @@ import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/c
 import { DataCluster } from '../../workloads/cluster/data-cluster';
 import { developmentResources, MemberSize, withDevelopmentDefaults } from '../../workloads/cluster/development';
 
-/** The smallest memory that memory.ts accepts. */
+/** The smallest memory that server/memory.ts accepts. */
 const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 768 };
 
 /**
@@ -80,11 +80,11 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   public static development(scope: Construct, id: string, props: KafkaDevelopmentProps): KafkaCluster {
-    const completed = withDevelopmentDefaults(props, DEVELOPMENT_SIZE);
-    if (completed.combined) return new KafkaCluster(scope, id, completed);
+    const withDefaults = withDevelopmentDefaults(props, DEVELOPMENT_SIZE);
+    if (withDefaults.combined) return new KafkaCluster(scope, id, withDefaults);
     // The controller is separate, as in production, because a cluster with data can't change `combined`.
-    const controllerResources = developmentResources(completed.controllerResources, DEVELOPMENT_SIZE);
-    return new KafkaCluster(scope, id, { ...completed, controllerResources });
+    const controllerResources = developmentResources(withDefaults.controllerResources, DEVELOPMENT_SIZE);
+    return new KafkaCluster(scope, id, { ...withDefaults, controllerResources });
   }
 
   /**
@@ -98,18 +98,18 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
 
   /** Its topics and clients. @internal */
   public readonly _clients: KafkaClients;
-  private readonly home: TaskHome;
+  private readonly taskContext: TaskContext;
   private readonly users: ClusterUsers<KafkaUser>;
-  private readonly revoked: string[] = [];
-  private warned = false;
-  private hasLogins = false;
-  private readonly warnOnce = warningOnce();
+  private readonly revokedPrincipals: string[] = [];
+  private warnedOfUnreachable = false;
+  private hasLoginsTask = false;
+  private readonly warnOnce = createWarnOnce();
   private readonly promise: PromisePlan;
   private readonly plaintext: boolean;
   private readonly replicas: number;
   private readonly config: Record<string, string>;
   private readonly external?: KafkaExternalAccess;
-  private readonly knowsSettings: boolean;
+  private readonly canCheckSettings: boolean;
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
@@ -118,28 +118,30 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     const engine = new KafkaEngine(props);
     super(scope, id, { ...props, engine });
     this.plaintext = props.plaintext ?? false;
-    this.replicas = props.replicas - checkedDraining(this.node.path, props.replicas, props.draining).length; // without draining brokers
+    this.replicas = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length; // without draining brokers
     this.config = props.config ?? {};
     this.promise = this.plan.promise;
     this.external = props.externalAccess;
-    this.knowsSettings = props.version.proven; // newer versions may have other settings
+    this.canCheckSettings = props.version.proven; // newer versions may have other settings
     this.users = this._manageUsers<KafkaUser>({
       serverCertificate: BROKER,
       reservedUsers: RESERVED_USERS,
       addUser: (name) => this.addUser(name),
-      port: (user) => listenerOf(user).number,
+      port: (user) => listenerForUser(user).number,
       files: (user) => ({ 'client.properties': propertiesFile(this.clientProperties(user)) }),
       rights: (user) => user._plannedRights(),
-      task: (users) => usersTask(this.home, users, this.revoked),
+      task: (users) => usersTask(this.taskContext, users, this.revokedPrincipals),
       addSecretsTask: () => {
         const { plan } = this;
         // An operator sets the passwords without this check.
-        const check = props.operator ? undefined : script('password.awk');
-        this._addTask(SECRETS_TASK, () => this.users.secrets.asTask(plan, this.home.image, KAFKA_USER, check));
+        const passwordCheck = props.operator ? undefined : script('password.awk');
+        this._addTask(SECRETS_TASK, () =>
+          this.users.secrets.asTask(plan, this.taskContext.image, KAFKA_USER, passwordCheck),
+        );
       },
     });
-    warnOfUnwatchedVolumes(this.node.path, props, this.promise);
-    this.node.addValidation({ validate: () => this.warnOfUnreachable() });
+    warnOfUnmonitoredVolumes(this.node.path, props, this.promise);
+    this.node.addValidation({ validate: () => this.warnOfUnreachableUsers() });
     this._clients = new KafkaClients(this, this.users, {
       version: this.plan.version,
       promise: this.promise,
@@ -148,17 +150,18 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       operator: props.operator,
       hasUsers: !this.plaintext,
       externalAddresses: () => (this.external ? [this.externalBootstrapServers()] : []),
-      connectionOf: (user) => declaredConnection(this.bootstrapServers(user), this.users.clients.mountPath, user),
+      connectionOf: (user) =>
+        declaredClusterConnection(this.bootstrapServers(user), this.users.clients.mountPath, user),
     });
     this.node.addValidation({ validate: () => this.warnOfRevocations() });
-    this.home = {
+    this.taskContext = {
       site: this.plan.site,
       name: this.clusterName,
       namespaceName: this.namespaceName,
       secretNames: props.certificates?._secrets,
       image: engine.image(this._imageRegistry),
       plaintext: this.plaintext,
-      kafkactlImage: kafkactlImage(this.node.path, props, this._imageRegistry),
+      kafkactlImage: resolveKafkactlImage(this.node.path, props, this._imageRegistry),
     };
   }
 
@@ -167,11 +170,12 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    * partitions or another replication factor is rejected.
    */
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
-    checkedTopic(this.node.path, name, options, this.replicas);
-    if (this.knowsSettings) checkedTopicSettings(this.node.path, `addTopic('${name}')`, options.config);
+    checkTopic(this.node.path, name, options, this.replicas);
+    if (this.canCheckSettings) checkTopicSettings(this.node.path, `addTopic('${name}')`, options.config);
     warnOfNewerSettings(this.node.path, `addTopic('${name}').config`, this.plan.version, options.config);
     const topic = this._clients.addTopic(name, options);
-    if (this._clients.topicCount === 1) this._addTask('topics', () => topicsTask(this.home, this._clients.allTopics));
+    if (this._clients.topicCount === 1)
+      this._addTask('topics', () => topicsTask(this.taskContext, this._clients.allTopics));
     this._addContent(() => topic._toPlan());
     this._addConflicts(this.topicConflicts(topic));
     return topic;
@@ -196,9 +200,9 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       successorOf,
       create: (credentials) => KafkaUser._of(this.node.path, name, authentication, credentials, successorOf),
     });
-    if (authentication.password && !this.hasLogins) {
-      this._addTask('logins', () => loginsTask(this.home, this.users.all, this.revoked));
-      this.hasLogins = true;
+    if (authentication.password && !this.hasLoginsTask) {
+      this._addTask('logins', () => loginsTask(this.taskContext, this.users.all, this.revokedPrincipals));
+      this.hasLoginsTask = true;
     }
     return user;
   }
@@ -223,7 +227,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         what: 'revoke',
         got: `'${principal}'`,
         expected: 'a principal',
-        change: `write revoke(${respelled(principal, /^User:\S+$/, 'User:shop', String(principal).replace(/^(user:)?/i, 'User:'))})`,
+        change: `write revoke(${suggestValidSpelling(principal, /^User:\S+$/, 'User:shop', String(principal).replace(/^(user:)?/i, 'User:'))})`,
       });
     }
     if (this.users.all.some((user) => user.principal === principal)) {
@@ -235,12 +239,12 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       });
     }
     this.users.addTask();
-    this.revoked.push(principal);
+    this.revokedPrincipals.push(principal);
   }
 
   /** Returns the bootstrap address for a user. Users with certificates and with passwords have different ports. */
   public bootstrapServers(user?: KafkaUser): string {
-    return `${dnsName(this.home.site, `${this.clusterName}.${this.namespaceName}.svc`)}:${listenerOf(user).number}`;
+    return `${dnsName(this.taskContext.site, `${this.clusterName}.${this.namespaceName}.svc`)}:${listenerForUser(user).number}`;
   }
 
   /**
@@ -261,11 +265,11 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       refuse({
         path: this.node.path,
         what: 'externalBootstrapServers',
-        problem: `the user '${user.userName}' has ${authenticationText(!password)}, but externalAccess requires ${authenticationText(password)}`,
-        change: `add a user with ${authenticationText(password)}, or write authentication: ${authenticationText(!password)} in externalAccess`,
+        problem: `the user '${user.userName}' has ${authenticationCode(!password)}, but externalAccess requires ${authenticationCode(password)}`,
+        change: `add a user with ${authenticationCode(password)}, or write authentication: ${authenticationCode(!password)} in externalAccess`,
       });
     }
-    return `${bootstrap.host}:${bootstrap.nodePort ?? EXTERNAL.number}`;
+    return `${bootstrap.host}:${bootstrap.nodePort ?? EXTERNAL_LISTENER.number}`;
   }
 
   /**
@@ -282,7 +286,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       });
     }
     const servers = options.external ? this.externalBootstrapServers(user) : this.bootstrapServers(user);
-    return propertiesWith(declaredConnection(servers, this.users.clients.mountPath, user), options);
+    return clientPropertiesWithOptions(declaredClusterConnection(servers, this.users.clients.mountPath, user), options);
   }
 
   /** Returns the file with the CA certificate in the containers that are connected as a user, for the values of a chart. */
@@ -297,7 +301,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
    */
   public connect(workload: IConstruct, user: KafkaUser, options: GrantOptions = {}): void {
-    this.users.checkIsOwn(`connect(${workload?.node?.path ?? 'workload'})`, user);
+    this.users.checkBelongsToCluster(`connect(${workload?.node?.path ?? 'workload'})`, user);
     this.users.grant(workload, { ...options, user });
   }
 
@@ -318,7 +322,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    * @throws if the cluster has no `secretSync`
    */
   public share(user: KafkaUser, chart: Chart, options: ShareOptions = {}): void {
-    this.users.checkIsOwn('share(user)', user);
+    this.users.checkBelongsToCluster('share(user)', user);
     this.users.clients.share(user, chart, options);
   }
 
@@ -335,16 +339,16 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
 
   /** Refuses a user of another cluster. @internal */
   public _checkUser(what: string, user: KafkaUser): void {
-    this.users.checkIsOwn(what, user);
+    this.users.checkBelongsToCluster(what, user);
   }
 
   /** Warns about users that can connect neither from outside nor from inside. This is no error, because their declaration is valid. */
-  private warnOfUnreachable(): string[] {
+  private warnOfUnreachableUsers(): string[] {
     const users = this.users.all.filter(
       (user) => this.external && user.authentication.password !== this.external._password,
     );
-    if (users.length === 0 || this.warned || this.users.clients.isOpenFor(users[0])) return [];
-    this.warned = true;
+    if (users.length === 0 || this.warnedOfUnreachable || this.users.clients.isPortOpenFor(users[0])) return [];
+    this.warnedOfUnreachable = true;
     const {
       userName,
       authentication: { password },
@@ -352,24 +356,24 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     warn({
       path: this.node.path,
       what: `addUser('${userName}')`,
-      problem: `no client can log in as this user, because externalAccess does not accept ${authenticationText(password)} and no pod is admitted for it`,
-      change: `give the user ${authenticationText(!password)}, or write authentication: ${authenticationText(password)} in externalAccess, or call admit() for the pods of the client`,
+      problem: `no client can log in as this user, because externalAccess does not accept ${authenticationCode(password)} and no pod is admitted for it`,
+      change: `give the user ${authenticationCode(!password)}, or write authentication: ${authenticationCode(password)} in externalAccess, or call admit() for the pods of the client`,
     });
     return [];
   }
 
   private warnOfRevocations(): string[] {
-    for (const warning of this.contradictedRevocations()) this.warnOnce(warning);
+    for (const warning of this.revocationWarnings()) this.warnOnce(warning);
     return [];
   }
 
-  /** `revoke()` itself refuses the users that are declared before it. */
-  private contradictedRevocations(): string[] {
+  /** Returns a warning for each user that is declared after its revocation. `revoke()` itself refuses the users that are declared before it. */
+  private revocationWarnings(): string[] {
     return this.users.all
-      .filter(({ principal }) => this.revoked.includes(principal))
+      .filter(({ principal }) => this.revokedPrincipals.includes(principal))
       .map(({ principal, userName, authentication }) => {
         const effect = authentication.password ? "keeps its ACLs, but can't log in" : 'keeps its login and its ACLs';
-        return message({
+        return formatMessage({
           path: this.node.path,
           what: `revoke('${principal}')`,
           problem: `the user '${userName}' is declared after this call, so it ${effect}`,
@@ -390,9 +394,9 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       const value = topic.options.config?.[key];
       if (value !== undefined) config[key] = value;
     }
-    const { promise, home } = this; // this.plan would list all topics again
-    const surroundings = { zones: home.site.zones.length, inherited: this.config };
-    return replicationConflicts(derivedReplication(this.replicas), promise, this.replicas, config, surroundings).map(
+    const { promise, taskContext } = this; // this.plan would list all topics again
+    const context = { zones: taskContext.site.zones.length, inherited: this.config };
+    return replicationConflicts(derivedReplication(this.replicas), promise, this.replicas, config, context).map(
       (conflict) => ({
         ...conflict,
         setting: conflict.setting.includes('replication.factor')
@@ -404,10 +408,10 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
 }
 
 /** The listener for a user's credentials. */
-function listenerOf(user?: KafkaUser): Listener {
-  return user?.authentication.password ? SCRAM : CLIENTS;
+function listenerForUser(user?: KafkaUser): Listener {
+  return user?.authentication.password ? SCRAM_LISTENER : CLIENTS_LISTENER;
 }
 
-function authenticationText(password: boolean): string {
+function authenticationCode(password: boolean): string {
   return `KafkaAuthentication.${password ? 'scram' : 'certificate'}()`;
 }

@@ -1,15 +1,22 @@
-import { fixes } from './fixes';
-import { BROKER, BROKER_ID_OFFSET, checkedClusterId, clusterIdOf, CONTROLLER, CONTROLLER_ID_OFFSET } from './identity';
-import { checkImage } from './image';
-import { checkExternalAccess, externalNames } from './kafka-external-access';
+import { ruleRemedies } from './fixes';
+import {
+  BROKER,
+  BROKER_ID_OFFSET,
+  checkClusterId,
+  deriveClusterId,
+  CONTROLLER,
+  CONTROLLER_ID_OFFSET,
+} from './identity';
+import { checkKafkaImage } from './image';
+import { checkExternalAccess, externalDnsNames } from './kafka-external-access';
 import { KafkaOptions } from './kafka-options';
 import { KafkaVersion, OLDEST_METADATA } from './kafka-version';
-import { endpoints, QUORUM } from './listeners';
+import { clientEndpoints, QUORUM_LISTENER } from './listeners';
 import { configTask } from './live-settings';
-import { Cluster, component, Member } from './members';
+import { ResolvedCluster, memberComponent, MemberGroup } from './members';
 import { BROKER_DEFAULTS, CONTROLLER_DEFAULTS, memberResources } from './memory';
 import { OPERATIONS } from './operations';
-import { checkedDraining, rebalanceTask, spread } from './rebalance';
+import { resolveDrainingBrokers, rebalanceTask, resolveRebalanceSpeed } from './rebalance';
 import {
   declaredReplication,
   derivedReplication,
@@ -18,12 +25,12 @@ import {
   replicationSettings,
   weakenedSettings,
 } from './replication';
-import { checkedConfig, commonSettings, RACK_SETTINGS } from './settings';
-import { ADMIN, principalOf } from './subjects';
+import { checkBrokerConfig, commonSettings, RACK_SETTINGS } from './settings';
+import { ADMIN_CERTIFICATE, certificatePrincipal } from './subjects';
 import { featuresTask } from './tasks';
 import { agentSetup, monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
-import { watchedComponent } from '../../core/metrics/jmx-exporter';
+import { withJmxExporter } from '../../core/metrics/jmx-exporter';
 import {
   BudgetPlan,
   CertificatePlan,
@@ -36,22 +43,22 @@ import {
 } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { GIB } from '../../core/props/bytes';
-import { checkedImage } from '../../core/props/image';
+import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { resourcesOf } from '../../core/props/resources';
-import { required, wholeNumber } from '../../core/props/values';
+import { resolveResources } from '../../core/props/resources';
+import { checkInstance, checkWholeNumber } from '../../core/props/values';
 import { majorOf } from '../../core/props/version';
-import { fullNames } from '../../render/builtin/names';
-import { ownCertificate } from '../../workloads/cluster/clients/credentials';
+import { serviceDnsNames } from '../../render/builtin/names';
+import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { storageOf } from '../../workloads/cluster/data-storage';
 import { PlanRequest, StorageRequest } from '../../workloads/cluster/engine';
-import { memberAddresses, memberNames } from '../../workloads/cluster/members/addresses';
+import { memberAddresses, memberDnsNames } from '../../workloads/cluster/members/addresses';
 import { LibraryEngine } from '../../workloads/cluster/own-engine';
 
 /** Options that only affect the files of the members and the Jobs of this library. */
 const BUILTIN_OPTIONS = ['image', 'clusterId', 'memberSubjects'] as const;
 /** The most members of one kind, because the node IDs of controllers start at 1000. */
-const MOST_MEMBERS = CONTROLLER_ID_OFFSET - BROKER_ID_OFFSET;
+const MAX_MEMBERS = CONTROLLER_ID_OFFSET - BROKER_ID_OFFSET;
 
 /**
  * Apache Kafka in KRaft mode: brokers that store partitions, and a quorum of controllers that stores the metadata.
@@ -63,7 +70,7 @@ export class KafkaEngine implements LibraryEngine {
 
   public plan(request: PlanRequest): WorkloadPlan {
     const { options } = this;
-    required(request.path, 'version', options.version, 'minor', KafkaVersion._code);
+    checkInstance(request.path, 'version', options.version, 'minor', KafkaVersion._code);
     const combined = options.combined ?? false;
     if (combined && options.controllers !== undefined) {
       refuse({
@@ -74,26 +81,26 @@ export class KafkaEngine implements LibraryEngine {
       });
     }
     this.checkExternal(request);
-    const config = checkedConfig(request.path, options.version, options.config, request.operatorName);
+    const config = checkBrokerConfig(request.path, options.version, options.config, request.operatorName);
     const derived = derivedReplication(request.replicas);
     const replication = declaredReplication(derived, config);
     const certificates = this.certificates(request, combined);
-    const cluster = this.cluster(request, certificates, combined);
-    if (request.operatorName === undefined) checkImage(request.path, { ...cluster, version: options.version });
+    const cluster = this.resolveCluster(request, certificates, combined);
+    if (request.operatorName === undefined) checkKafkaImage(request.path, { ...cluster, version: options.version });
     const settings = {
       ...commonSettings(),
       ...replicationSettings(derived),
       ...(request.site.zones.length > 1 && RACK_SETTINGS),
       ...config,
     };
-    const draining = this.draining(request, combined);
-    const members = this.members(request, settings, combined, draining);
-    const home = { ...request, image: cluster.image, plaintext: cluster.plaintext };
-    const moving = spread(request.path, options.rebalance);
+    const draining = this.drainingBrokers(request, combined);
+    const members = this.resolveMembers(request, settings, combined, draining);
+    const taskContext = { ...request, image: cluster.image, plaintext: cluster.plaintext };
+    const rebalanceSpeed = resolveRebalanceSpeed(request.path, options.rebalance);
     const tasks = [
-      configTask(home, settings),
-      featuresTask(home, cluster.metadataVersion),
-      rebalanceTask(home, request.replicas, draining, moving),
+      configTask(taskContext, settings),
+      featuresTask(taskContext, cluster.metadataVersion),
+      rebalanceTask(taskContext, request.replicas, draining, rebalanceSpeed),
     ];
     const { metrics } = request;
     const builtinOptions = BUILTIN_OPTIONS.filter((option) => options[option] !== undefined);
@@ -107,16 +114,16 @@ export class KafkaEngine implements LibraryEngine {
       promise: request.promise,
       site: request.site,
       components: members
-        .map((member) => component(cluster, member))
+        .map((member) => memberComponent(cluster, member))
         .map((planned) =>
-          metrics ? watchedComponent(planned, request, metrics, agentSetup(planned, request)) : planned,
+          metrics ? withJmxExporter(planned, request, metrics, agentSetup(planned, request)) : planned,
         ),
-      groups: groups(members, replication, request),
-      budgets: budgets(members),
-      endpoints: endpoints(cluster.plaintext, options.externalAccess),
+      groups: replicationGroups(members, replication, request),
+      budgets: disruptionBudgets(members),
+      endpoints: clientEndpoints(cluster.plaintext, options.externalAccess),
       certificates,
       tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })),
-      spread: moving,
+      spread: rebalanceSpeed,
       commonFiles: BROKER,
       ...(metrics && { monitoring: monitoring(members, request, metrics) }),
       ...(builtinOptions.length > 0 && { builtinOptions }),
@@ -126,7 +133,7 @@ export class KafkaEngine implements LibraryEngine {
         zones: request.site.zones.length,
       }),
     };
-    return { ...plan, changes: fixes(plan, options, weakenedSettings(derived, config)) };
+    return { ...plan, changes: ruleRemedies(plan, options, weakenedSettings(derived, config)) };
   }
 
   /** Returns the image of members and Jobs. */
@@ -135,26 +142,26 @@ export class KafkaEngine implements LibraryEngine {
     return image ?? imageName(IMAGES.kafka, imageRegistry, version.version);
   }
 
-  private cluster(request: PlanRequest, certificates: CertificatePlan[], combined: boolean): Cluster {
+  private resolveCluster(request: PlanRequest, certificates: CertificatePlan[], combined: boolean): ResolvedCluster {
     const { options } = this;
-    const quorum = combined ? BROKER : CONTROLLER;
-    const voters = combined ? this.brokers(request) : this.controllers(request);
+    const quorumComponent = combined ? BROKER : CONTROLLER;
+    const voterCount = combined ? this.resolveBrokerCount(request) : this.resolveControllerCount(request);
     const { clusterId } = options;
     return {
       request,
-      image: checkedImage(
+      image: checkImage(
         request.path,
         options.image === undefined ? 'imageRegistry' : 'image',
         this.image(request.imageRegistry),
       ),
       clusterId:
         clusterId === undefined
-          ? clusterIdOf(request.namespaceName, request.name)
-          : checkedClusterId(request.path, clusterId),
-      metadataVersion: this.metadataVersion(request.path),
+          ? deriveClusterId(request.namespaceName, request.name)
+          : checkClusterId(request.path, clusterId),
+      metadataVersion: this.resolveMetadataVersion(request.path),
       plaintext: options.plaintext ?? false,
-      superUsers: certificates.map((c) => this.superUser(c)),
-      bootstrapControllers: memberAddresses(request, quorum, voters, QUORUM.number),
+      superUsers: certificates.map((c) => this.superUserPrincipal(c)),
+      bootstrapControllers: memberAddresses(request, quorumComponent, voterCount, QUORUM_LISTENER.number),
       external: options.externalAccess,
     };
   }
@@ -163,7 +170,7 @@ export class KafkaEngine implements LibraryEngine {
     const { externalAccess, plaintext } = this.options;
     const { path, secretNames } = request;
     if (externalAccess === undefined) return;
-    checkExternalAccess(path, externalAccess, this.brokers(request), secretNames === undefined);
+    checkExternalAccess(path, externalAccess, this.resolveBrokerCount(request), secretNames === undefined);
     if (plaintext) {
       refuse({
         path,
@@ -174,31 +181,31 @@ export class KafkaEngine implements LibraryEngine {
     }
   }
 
-  private members(
+  private resolveMembers(
     request: PlanRequest,
     settings: Record<string, string>,
     combined: boolean,
     draining: number[],
-  ): Member[] {
+  ): MemberGroup[] {
     const { options } = this;
-    const controllers: Member = {
+    const controllers: MemberGroup = {
       name: CONTROLLER,
       roles: ['controller'],
-      replicas: combined ? 1 : this.controllers(request),
+      replicas: combined ? 1 : this.resolveControllerCount(request),
       storage: this.controllerStorage(request),
       resources: memberResources(
         request.path,
         'controllerResources',
-        resourcesOf(request.path, options.controllerResources, 'controllerResources'),
+        resolveResources(request.path, options.controllerResources, 'controllerResources'),
         CONTROLLER_DEFAULTS,
       ),
       settings,
     };
-    const brokers: Member = {
+    const brokers: MemberGroup = {
       name: BROKER,
       roles: combined ? ['broker', 'controller'] : ['broker'],
-      replicas: this.brokers(request),
-      storage: combined ? this.quorumStorage(request, 'storage', request.storage) : request.storage,
+      replicas: this.resolveBrokerCount(request),
+      storage: combined ? this.checkQuorumStorage(request, 'storage', request.storage) : request.storage,
       resources: memberResources(request.path, 'resources', request.resources, BROKER_DEFAULTS, options.heap),
       settings,
       draining,
@@ -206,8 +213,8 @@ export class KafkaEngine implements LibraryEngine {
     return combined ? [brokers] : [controllers, brokers];
   }
 
-  private draining(request: PlanRequest, combined: boolean): number[] {
-    const draining = checkedDraining(request.path, request.replicas, this.options.draining);
+  private drainingBrokers(request: PlanRequest, combined: boolean): number[] {
+    const draining = resolveDrainingBrokers(request.path, request.replicas, this.options.draining);
     if (combined && draining.length > 0) {
       refuse({
         path: request.path,
@@ -219,8 +226,8 @@ export class KafkaEngine implements LibraryEngine {
     return draining;
   }
 
-  private brokers(request: PlanRequest): number {
-    if (request.replicas > MOST_MEMBERS) {
+  private resolveBrokerCount(request: PlanRequest): number {
+    if (request.replicas > MAX_MEMBERS) {
       refuse({
         path: request.path,
         what: 'replicas',
@@ -232,35 +239,39 @@ export class KafkaEngine implements LibraryEngine {
     return request.replicas;
   }
 
-  private controllers(request: PlanRequest): number {
-    const given = this.options.controllers;
-    if (given === undefined) {
+  private resolveControllerCount(request: PlanRequest): number {
+    const count = this.options.controllers;
+    if (count === undefined) {
       return request.promise.survives === Failure.NONE && !request.promise.servesDuringMaintenance ? 1 : 3;
     }
-    if (given > MOST_MEMBERS) {
+    if (count > MAX_MEMBERS) {
       refuse({
         path: request.path,
         what: 'controllers',
-        got: String(given),
-        expected: `at most ${MOST_MEMBERS}`,
+        got: String(count),
+        expected: `at most ${MAX_MEMBERS}`,
         change: 'write controllers: 3, or 5 to tolerate the loss of two',
       });
     }
-    return wholeNumber(request.path, 'controllers', given, 1, 3);
+    return checkWholeNumber(request.path, 'controllers', count, 1, 3);
   }
 
   /** Controllers need persistent volumes even if brokers do not: without its metadata the cluster is lost. */
   private controllerStorage(request: PlanRequest): StorageRequest {
     const { controllerStorage } = this.options;
     if (controllerStorage) {
-      return this.quorumStorage(request, 'controllerStorage', storageOf(request.path, controllerStorage.toRequest()));
+      return this.checkQuorumStorage(
+        request,
+        'controllerStorage',
+        storageOf(request.path, controllerStorage.toRequest()),
+      );
     }
     const { bytes, durable, ...rest } = request.storage;
     return { ...rest, durable: true, retain: durable ? rest.retain : true, bytes: Math.min(10 * GIB, bytes) };
   }
 
   /** A member stores on its disk that it has bootstrapped the quorum. A quorum whose disks are all empty would never start again. */
-  private quorumStorage(request: PlanRequest, what: string, storage: StorageRequest): StorageRequest {
+  private checkQuorumStorage(request: PlanRequest, what: string, storage: StorageRequest): StorageRequest {
     if (!storage.durable) {
       refuse({
         path: request.path,
@@ -272,7 +283,7 @@ export class KafkaEngine implements LibraryEngine {
     return storage;
   }
 
-  private metadataVersion(path: string): string {
+  private resolveMetadataVersion(path: string): string {
     const { version, metadataVersion } = this.options;
     if (metadataVersion === undefined) return version.minor;
     if (!/^[1-9]\d*\.(0|[1-9]\d*)$/.test(metadataVersion)) {
@@ -302,39 +313,41 @@ export class KafkaEngine implements LibraryEngine {
   private certificates(request: PlanRequest, combined: boolean): CertificatePlan[] {
     if (this.options.plaintext) return [];
     const { name, namespaceName, site } = request;
-    const own = (holder: string, dnsNames: string[]) => ({
-      ...ownCertificate(request, holder, dnsNames),
+    const superUserCertificate = (holder: string, dnsNames: string[]) => ({
+      ...clusterCertificate(request, holder, dnsNames),
       logsInAs: 'a super user',
     });
     const { externalAccess } = this.options;
-    const external = externalAccess ? externalNames(externalAccess, request.replicas) : [];
+    const external = externalAccess ? externalDnsNames(externalAccess, request.replicas) : [];
     return [
-      ...(combined ? [] : [own(CONTROLLER, memberNames(request, CONTROLLER, site))]),
-      own(BROKER, [
+      ...(combined ? [] : [superUserCertificate(CONTROLLER, memberDnsNames(request, CONTROLLER, site))]),
+      superUserCertificate(BROKER, [
         name,
         `${name}.${namespaceName}`,
-        ...fullNames(`${name}.${namespaceName}.svc`, site),
-        ...memberNames(request, BROKER, site),
+        ...serviceDnsNames(`${name}.${namespaceName}.svc`, site),
+        ...memberDnsNames(request, BROKER, site),
         ...external,
       ]),
-      own(ADMIN, []),
+      superUserCertificate(ADMIN_CERTIFICATE, []),
     ];
   }
 
-  private superUser(certificate: CertificatePlan): string {
-    const given = this.options.memberSubjects?.[certificate.name];
-    return given === undefined ? principalOf(certificate) : `User:${given}`;
+  private superUserPrincipal(certificate: CertificatePlan): string {
+    const subject = this.options.memberSubjects?.[certificate.name];
+    return subject === undefined ? certificatePrincipal(certificate) : `User:${subject}`;
   }
 }
 
-function groups(members: Member[], replication: Replication, request: PlanRequest): GroupPlan[] {
+function replicationGroups(members: MemberGroup[], replication: Replication, request: PlanRequest): GroupPlan[] {
   const voters = members.find((m) => m.roles.includes('controller'))!;
   const majority = Math.floor(voters.replicas / 2) + 1;
   const overZones = request.site.zones.length > 1 ? { spreadOver: Domain.ZONE } : {};
   const common = { takeover: Takeover.SYSTEM, lossOfOne: LossEffect.NOTHING, holdsState: true };
-  const odd = Math.max(3, 2 * majority - 1);
+  const suggestedVoters = Math.max(3, 2 * majority - 1);
   const moreVoters =
-    odd > voters.replicas ? { moreBy: `write ${voters.name === BROKER ? 'replicas' : 'controllers'}: ${odd}` } : {};
+    suggestedVoters > voters.replicas
+      ? { moreBy: `write ${voters.name === BROKER ? 'replicas' : 'controllers'}: ${suggestedVoters}` }
+      : {};
   return [
     {
       ...common,
@@ -361,6 +374,6 @@ function groups(members: Member[], replication: Replication, request: PlanReques
 }
 
 /** Brokers and controllers are evicted one at a time: each eviction waits until the previous member is in sync again. A single member has no budget. */
-function budgets(members: Member[]): BudgetPlan[] {
+function disruptionBudgets(members: MemberGroup[]): BudgetPlan[] {
   return members.filter((m) => m.replicas > 1).map((m) => ({ components: [m.name], maxUnavailable: 1 }));
 }

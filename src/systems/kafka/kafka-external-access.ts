@@ -1,8 +1,8 @@
 import { KafkaAuthentication } from './kafka-authentication';
 import { refuse } from '../../core/guarantees/message';
 import { ExposedBy, ExposurePlan } from '../../core/plan';
-import { isAddressRange, rangesCode } from '../../core/props/address-range';
-import { required, shown } from '../../core/props/values';
+import { isAddressRange, addressRangesCode } from '../../core/props/address-range';
+import { checkInstance, formatValue } from '../../core/props/values';
 
 /**
  * Options of all types of external access.
@@ -77,17 +77,17 @@ export interface KafkaNodePortOptions extends KafkaExternalAccessOptions {
 }
 
 /** The placeholder for the broker's number. */
-export const ORDINAL = '{ordinal}';
-/** The longest number, because a cluster has at most 1,000 brokers. */
-const LONGEST_ORDINAL = '999';
+export const ORDINAL_PLACEHOLDER = '{ordinal}';
+/** The highest ordinal, because a cluster has at most 1,000 brokers. */
+const MAX_ORDINAL = '999';
 /** The default range of kube-apiserver, `--service-node-port-range`. */
-const [LEAST_NODE_PORT, MOST_NODE_PORT] = [30000, 32767];
+const [MIN_NODE_PORT, MAX_NODE_PORT] = [30000, 32767];
 
 /**
  * The limit for names in a certificate. A certificate and its chain are sent in one handshake message, for which Java has a limit of 32 KiB. Half of it is for the names.
  * https://github.com/openjdk/jdk/blob/master/src/java.base/share/classes/sun/security/ssl/SSLConfiguration.java (jdk.tls.maxHandshakeMessageSize)
  */
-const MOST_NAME_BYTES = 16 * 1024;
+const MAX_DNS_NAMES_BYTES = 16 * 1024;
 
 /**
  * External access to the brokers, for clients outside of the Kubernetes cluster. A Kafka client asks any broker for the addresses of all brokers, and then
@@ -105,9 +105,9 @@ export class KafkaExternalAccess {
   public static loadBalancer(options: KafkaLoadBalancerOptions): KafkaExternalAccess {
     const path = 'KafkaExternalAccess.loadBalancer';
     const { bootstrapHost, brokerHost, internet, allowedSourceRanges, loadBalancerClass } = options;
-    checkedHost(path, 'bootstrapHost', bootstrapHost, false);
-    checkedHost(path, 'brokerHost', brokerHost, true);
-    const [before, after] = brokerHost.split(ORDINAL);
+    checkHost(path, 'bootstrapHost', bootstrapHost, false);
+    checkHost(path, 'brokerHost', brokerHost, true);
+    const [before, after] = brokerHost.split(ORDINAL_PLACEHOLDER);
     if (
       bootstrapHost.startsWith(before) &&
       bootstrapHost.endsWith(after) &&
@@ -120,25 +120,25 @@ export class KafkaExternalAccess {
         change: 'use another name',
       });
     }
-    checkedRanges(path, allowedSourceRanges);
+    checkSourceRanges(path, allowedSourceRanges);
     if (loadBalancerClass !== undefined && !QUALIFIED_NAME.test(loadBalancerClass)) {
       refuse({
         path,
         what: 'loadBalancerClass',
-        got: shown(loadBalancerClass),
+        got: formatValue(loadBalancerClass),
         expected: 'the name of a class, with an optional prefix',
         change: "write loadBalancerClass: 'eks.amazonaws.com/nlb', or remove it",
       });
     }
     const exposure = {
       by: ExposedBy.LOAD_BALANCER,
-      ...common(path, options),
+      ...resolveCommonExposure(path, options),
       ...(internet && { internet }),
       sourceRanges: allowedSourceRanges,
       loadBalancerClass,
     };
     return new KafkaExternalAccess(
-      asksPassword(path, options),
+      requiresPassword(path, options),
       { ...exposure, host: bootstrapHost },
       { ...exposure, host: brokerHost },
     );
@@ -153,21 +153,21 @@ export class KafkaExternalAccess {
   public static nodePort(options: KafkaNodePortOptions): KafkaExternalAccess {
     const path = 'KafkaExternalAccess.nodePort';
     const { bootstrapHost, brokerHost = bootstrapHost, firstNodePort } = options;
-    checkedHost(path, 'bootstrapHost', bootstrapHost, false);
-    if (brokerHost !== bootstrapHost) checkedHost(path, 'brokerHost', brokerHost, true);
-    if (!Number.isInteger(firstNodePort) || firstNodePort < LEAST_NODE_PORT || firstNodePort >= MOST_NODE_PORT) {
+    checkHost(path, 'bootstrapHost', bootstrapHost, false);
+    if (brokerHost !== bootstrapHost) checkHost(path, 'brokerHost', brokerHost, true);
+    if (!Number.isInteger(firstNodePort) || firstNodePort < MIN_NODE_PORT || firstNodePort >= MAX_NODE_PORT) {
       refuse({
         path,
         what: 'firstNodePort',
-        got: shown(firstNodePort),
-        expected: `a whole number from ${LEAST_NODE_PORT} to ${MOST_NODE_PORT}, followed by enough ports for the brokers`,
-        change: `write firstNodePort: ${LEAST_NODE_PORT}`,
+        got: formatValue(firstNodePort),
+        expected: `a whole number from ${MIN_NODE_PORT} to ${MAX_NODE_PORT}, followed by enough ports for the brokers`,
+        change: `write firstNodePort: ${MIN_NODE_PORT}`,
       });
     }
-    const { publishHost, ...exposure } = { by: ExposedBy.NODE_PORT, ...common(path, options) };
+    const { publishHost, ...exposure } = { by: ExposedBy.NODE_PORT, ...resolveCommonExposure(path, options) };
     const publish = publishHost ? { publishHost } : {};
     return new KafkaExternalAccess(
-      asksPassword(path, options),
+      requiresPassword(path, options),
       { ...exposure, ...publish, host: bootstrapHost, nodePort: firstNodePort },
       // a name must only be published once
       { ...exposure, ...(brokerHost !== bootstrapHost && publish), host: brokerHost, nodePort: firstNodePort + 1 },
@@ -185,48 +185,48 @@ export class KafkaExternalAccess {
 }
 
 /** Returns the external names for the brokers' certificate. */
-export function externalNames(access: KafkaExternalAccess, replicas: number): string[] {
+export function externalDnsNames(access: KafkaExternalAccess, replicas: number): string[] {
   const brokers = Array.from({ length: replicas }, (_, ordinal) =>
-    access._brokers.host.replace(ORDINAL, String(ordinal)),
+    access._brokers.host.replace(ORDINAL_PLACEHOLDER, String(ordinal)),
   );
   return [...new Set([access._bootstrap.host, ...brokers])];
 }
 
-/** Checks limits that depend on the number of brokers. `signed`: whether the certificate is issued for the cluster, or provided by the user. */
+/** Checks limits that depend on the number of brokers. `issuesCertificate` is false if the user provides the certificate. */
 export function checkExternalAccess(
   path: string,
   access: KafkaExternalAccess,
   replicas: number,
-  signed: boolean,
+  issuesCertificate: boolean,
 ): void {
-  required(
+  checkInstance(
     path,
     'externalAccess',
     access,
     '_bootstrap',
     "KafkaExternalAccess.loadBalancer({ bootstrapHost: 'kafka.example.com', ... })",
   );
-  const first = access._brokers.nodePort;
-  if (first !== undefined && first + replicas - 1 > MOST_NODE_PORT) {
+  const firstBrokerPort = access._brokers.nodePort;
+  if (firstBrokerPort !== undefined && firstBrokerPort + replicas - 1 > MAX_NODE_PORT) {
     refuse({
       path,
       what: 'externalAccess.firstNodePort',
-      problem: `with ${first - 1}, the last of ${replicas} brokers would get the port ${first + replicas - 1}, but node ports end at ${MOST_NODE_PORT}`,
-      change: `write firstNodePort: ${MOST_NODE_PORT - replicas} or less`,
+      problem: `with ${firstBrokerPort - 1}, the last of ${replicas} brokers would get the port ${firstBrokerPort + replicas - 1}, but node ports end at ${MAX_NODE_PORT}`,
+      change: `write firstNodePort: ${MAX_NODE_PORT - replicas} or less`,
     });
   }
-  const bytes = externalNames(access, replicas).reduce((sum, name) => sum + name.length + 2, 0);
-  if (signed && bytes > MOST_NAME_BYTES) {
+  const bytes = externalDnsNames(access, replicas).reduce((sum, name) => sum + name.length + 2, 0);
+  if (issuesCertificate && bytes > MAX_DNS_NAMES_BYTES) {
     refuse({
       path,
       what: 'externalAccess.brokerHost',
-      problem: `the names of ${replicas} brokers take ${bytes} bytes in one certificate, but clients accept at most ${MOST_NAME_BYTES}`,
+      problem: `the names of ${replicas} brokers take ${bytes} bytes in one certificate, but clients accept at most ${MAX_DNS_NAMES_BYTES}`,
       change: 'use a shorter brokerHost, or provide a wildcard certificate with Certificates.secrets()',
     });
   }
 }
 
-function common(
+function resolveCommonExposure(
   path: string,
   { externalDns, annotations }: KafkaExternalAccessOptions,
 ): Pick<ExposurePlan, 'publishHost' | 'annotations'> {
@@ -235,7 +235,7 @@ function common(
       refuse({
         path,
         what: 'annotations',
-        got: `${shown(key)}: ${shown(value)}`,
+        got: `${formatValue(key)}: ${formatValue(value)}`,
         expected: 'the key of an annotation, and text',
         change: "write { 'example.com/team': 'orders' }",
       });
@@ -244,11 +244,11 @@ function common(
   return { ...(externalDns && { publishHost: true }), ...(annotations && { annotations: { ...annotations } }) };
 }
 
-function asksPassword(
+function requiresPassword(
   path: string,
   { authentication = KafkaAuthentication.certificate() }: KafkaExternalAccessOptions,
 ): boolean {
-  const { password, secretName } = required(
+  const { password, secretName } = checkInstance(
     path,
     'authentication',
     authentication,
@@ -271,40 +271,40 @@ const QUALIFIED_NAME = /^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([-
 /** A DNS name. Its last label is not a number, which excludes IP addresses. */
 const DNS_NAME = /^(?=.{1,253}$)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*(?!\d+$)[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
 
-function checkedHost(path: string, what: string, host: string, ofBroker: boolean): void {
+function checkHost(path: string, what: string, host: string, isBrokerHost: boolean): void {
   const isValid = (text: string) =>
-    DNS_NAME.test(longestHostName(text, ofBroker)) && (!ofBroker || text.includes(ORDINAL));
+    DNS_NAME.test(longestHostName(text, isBrokerHost)) && (!isBrokerHost || text.includes(ORDINAL_PLACEHOLDER));
   if (!isValid(host)) {
     const name = String(host ?? '')
       .toLowerCase()
       .replace(/^\w+:\/\/|:\d+$/g, '');
-    const prefix = ofBroker && !name.includes(ORDINAL) ? `broker-${ORDINAL}.` : '';
-    const example = `${ofBroker ? `broker-${ORDINAL}.` : ''}kafka.example.com`;
-    const meant = isValid(`${prefix}${name}`) ? `${prefix}${name}` : example;
+    const prefix = isBrokerHost && !name.includes(ORDINAL_PLACEHOLDER) ? `broker-${ORDINAL_PLACEHOLDER}.` : '';
+    const example = `${isBrokerHost ? `broker-${ORDINAL_PLACEHOLDER}.` : ''}kafka.example.com`;
+    const suggestion = isValid(`${prefix}${name}`) ? `${prefix}${name}` : example;
     refuse({
       path,
       what,
-      got: shown(host),
-      expected: `a DNS name in lower case${ofBroker ? `, with ${ORDINAL} for the broker's number` : ''}, because certificates contain names and addresses can change`,
-      change: `write ${what}: '${meant}'`,
+      got: formatValue(host),
+      expected: `a DNS name in lower case${isBrokerHost ? `, with ${ORDINAL_PLACEHOLDER} for the broker's number` : ''}, because certificates contain names and addresses can change`,
+      change: `write ${what}: '${suggestion}'`,
     });
   }
 }
 
-function longestHostName(host: unknown, ofBroker: boolean): string {
+function longestHostName(host: unknown, isBrokerHost: boolean): string {
   if (typeof host !== 'string') return '';
-  return ofBroker ? host.replace(ORDINAL, LONGEST_ORDINAL) : host;
+  return isBrokerHost ? host.replace(ORDINAL_PLACEHOLDER, MAX_ORDINAL) : host;
 }
 
-function checkedRanges(path: string, ranges?: string[]): void {
-  const wrong = ranges?.find((range) => !isAddressRange(range));
-  if (wrong !== undefined || ranges?.length === 0) {
+function checkSourceRanges(path: string, ranges?: string[]): void {
+  const invalidRange = ranges?.find((range) => !isAddressRange(range));
+  if (invalidRange !== undefined || ranges?.length === 0) {
     refuse({
       path,
       what: 'allowedSourceRanges',
-      got: ranges!.length === 0 ? 'no range' : shown(wrong),
+      got: ranges!.length === 0 ? 'no range' : formatValue(invalidRange),
       expected: 'address ranges',
-      change: `write allowedSourceRanges: ${rangesCode(ranges, "['203.0.113.0/24']")}, or remove it to allow all`,
+      change: `write allowedSourceRanges: ${addressRangesCode(ranges, "['203.0.113.0/24']")}, or remove it to allow all`,
     });
   }
 }

@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 import { KafkaUser } from './kafka-user';
 import { FlowClient, FlowConnection } from '../../core/flow/flow-client';
 import { FlowServer } from '../../core/flow/flow-server';
-import { shaded } from '../../core/flow/shaded';
+import { withShadedClassNames } from '../../core/flow/shaded';
 import { refuse } from '../../core/guarantees/message';
 import { SecretMountPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
@@ -12,7 +12,7 @@ import { propertiesFile } from '../../core/props/properties-file';
 import { ClientSecrets } from '../../workloads/cluster/clients/credentials';
 
 /** The properties of a stream processor's client. */
-interface FlowClientHome {
+interface KafkaFlowClientProps {
   readonly clusterName: string;
   readonly configMapName: string;
   readonly client: FlowClient;
@@ -46,42 +46,42 @@ export class KafkaFlowClient extends Construct {
   constructor(
     scope: Construct,
     id: string,
-    private readonly home: FlowClientHome,
+    private readonly props: KafkaFlowClientProps,
   ) {
     super(scope, id);
-    const { client, clusterName, configMapName: name, user, mountPath } = home;
+    const { client, clusterName, configMapName: name, user, mountPath } = props;
     this.user = user;
     this.group = client.group ?? client.name;
     this.transactionalIdPrefix = `${this.group}-`;
     if (client.internalTopics) user?._allowInternalTopics(`${this.group}-`);
     this.config = new ConfigMap(this, 'config', {
       metadata: { name, namespace: client.namespaceName },
-      data: { 'client.properties': propertiesFile(home.properties) },
+      data: { 'client.properties': propertiesFile(props.properties) },
     });
     this.common = {
       server: {
         system: 'kafka',
         name: clusterName,
-        clientSettings: home.properties,
+        clientSettings: props.properties,
         partitions: this.partitions,
-        ...home.cluster,
+        ...props.cluster,
       },
       configs: [{ name: `kafka-${clusterName}-config`, configMapName: name, path: `${mountPath}/config` }],
-      secrets: home.secrets ? secrets(clusterName, mountPath, home.secrets) : [],
+      secrets: props.secrets ? secretMounts(clusterName, mountPath, props.secrets) : [],
     };
   }
 
   /** The workload. */
   public get client(): FlowClient {
-    return this.home.client;
+    return this.props.client;
   }
 
   /** Adds the settings for reading a topic: the processor's consumer group, and only committed records. */
-  public readonly tellConsumer = (topicName: string, partitions: number): void => {
+  public readonly configureConsumer = (topicName: string, partitions: number): void => {
     this.partitions[topicName] = partitions;
     if (this.consumes) return;
     this.consumes = true;
-    const { acks: _, ...properties } = this.home.properties;
+    const { acks: _, ...properties } = this.props.properties;
     this.addProperties('consumer', () => ({
       ...properties,
       'group.id': this.group,
@@ -90,46 +90,46 @@ export class KafkaFlowClient extends Construct {
   };
 
   /** Adds the settings for writing, with the transaction timeout if it writes in transactions. */
-  public readonly tellProducer = (transactionSeconds?: number): void => {
-    const told = this.produces;
-    if (told === undefined) this.addProperties('producer', () => this.producerProperties());
+  public readonly configureProducer = (transactionSeconds?: number): void => {
+    const previous = this.produces;
+    if (previous === undefined) this.addProperties('producer', () => this.producerProperties());
     if (
-      told?.transactionSeconds !== undefined &&
+      previous?.transactionSeconds !== undefined &&
       transactionSeconds !== undefined &&
-      told.transactionSeconds !== transactionSeconds
+      previous.transactionSeconds !== transactionSeconds
     ) {
       refuse({
-        path: this.home.client.path,
+        path: this.props.client.path,
         what: 'writes',
-        problem: `the topics of the cluster ${this.home.clusterName} share one transaction timeout, but ${told.transactionSeconds} s and ${transactionSeconds} s are declared`,
-        change: `write Sink.transactional(topic, { timeout: Duration.seconds(${Math.max(told.transactionSeconds, transactionSeconds)}) }) for each of them`,
+        problem: `the topics of the cluster ${this.props.clusterName} share one transaction timeout, but ${previous.transactionSeconds} s and ${transactionSeconds} s are declared`,
+        change: `write Sink.transactional(topic, { timeout: Duration.seconds(${Math.max(previous.transactionSeconds, transactionSeconds)}) }) for each of them`,
       });
     }
-    this.produces = { ...told, ...withoutUndefined({ transactionSeconds }) };
+    this.produces = { ...previous, ...withoutUndefined({ transactionSeconds }) };
   };
 
   /** Adds the files of a role. They are written at synthesis, when all sinks are declared. */
   private addProperties(role: string, properties: () => Record<string, string>): void {
-    const { shadedPackage } = this.home.client;
+    const { shadedPackage } = this.props.client;
     this.config.addData(`${role}.properties`, Lazy.any({ produce: () => propertiesFile(properties()) }));
     if (shadedPackage === undefined) return;
     this.config.addData(
       `${role}-shaded.properties`,
-      Lazy.any({ produce: () => propertiesFile(shaded(properties(), shadedPackage)) }),
+      Lazy.any({ produce: () => propertiesFile(withShadedClassNames(properties(), shadedPackage)) }),
     );
   }
 
   private producerProperties(): Record<string, string> {
     const seconds = this.produces?.transactionSeconds;
     return {
-      ...this.home.properties,
+      ...this.props.properties,
       ...(seconds !== undefined && { 'transaction.timeout.ms': String(seconds * 1000) }),
     };
   }
 }
 
-/** Java trusts the public roots without a file. A declared cluster's Secrets are mounted whole, because Flink's Job can't be changed. */
-function secrets(
+/** Returns the mounts of a user's Secrets. Public CAs need none, because Java trusts them by default. A declared cluster's Secrets are mounted whole, because Flink's Job can't be changed. */
+function secretMounts(
   clusterName: string,
   mountPath: string,
   { secretName, keys, trustSecretName, trustKey }: ClientSecrets,

@@ -1,5 +1,5 @@
 import { refuse } from '../../core/guarantees/message';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 
 /**
  * An operation of a Kafka ACL: https://kafka.apache.org/43/security/authorization-and-acls/
@@ -42,12 +42,12 @@ export const WILDCARD = '*';
 export class KafkaResource {
   /** One topic. */
   public static topic(name: string): KafkaResource {
-    return KafkaResource.named('topic', 'TOPIC', name);
+    return KafkaResource.fromName('topic', 'TOPIC', name);
   }
 
   /** All topics whose names begin with a prefix. */
   public static topicPrefix(prefix: string): KafkaResource {
-    return KafkaResource.named('topicPrefix', 'TOPIC', prefix);
+    return KafkaResource.fromName('topicPrefix', 'TOPIC', prefix);
   }
 
   /** All topics, including Kafka's own. */
@@ -57,12 +57,12 @@ export class KafkaResource {
 
   /** One consumer group. */
   public static group(name: string): KafkaResource {
-    return KafkaResource.named('group', 'GROUP', name);
+    return KafkaResource.fromName('group', 'GROUP', name);
   }
 
   /** All consumer groups whose names begin with a prefix. */
   public static groupPrefix(prefix: string): KafkaResource {
-    return KafkaResource.named('groupPrefix', 'GROUP', prefix);
+    return KafkaResource.fromName('groupPrefix', 'GROUP', prefix);
   }
 
   /** All consumer groups. */
@@ -72,12 +72,12 @@ export class KafkaResource {
 
   /** One transactional ID. */
   public static transactionalId(name: string): KafkaResource {
-    return KafkaResource.named('transactionalId', 'TRANSACTIONAL_ID', name);
+    return KafkaResource.fromName('transactionalId', 'TRANSACTIONAL_ID', name);
   }
 
   /** All transactional IDs that begin with a prefix. */
   public static transactionalIdPrefix(prefix: string): KafkaResource {
-    return KafkaResource.named('transactionalIdPrefix', 'TRANSACTIONAL_ID', prefix);
+    return KafkaResource.fromName('transactionalIdPrefix', 'TRANSACTIONAL_ID', prefix);
   }
 
   /** The cluster: its brokers, their settings, and the ACLs. */
@@ -85,13 +85,13 @@ export class KafkaResource {
     return new KafkaResource('CLUSTER', 'kafka-cluster', false);
   }
 
-  private static named(factory: string, type: string, name: string): KafkaResource {
+  private static fromName(factory: string, type: string, name: string): KafkaResource {
     const path = `KafkaResource.${factory}`;
     const prefixed = factory.endsWith('Prefix');
     const what = prefixed ? 'prefix' : 'name';
     if (typeof name !== 'string' || !/^\S+$/.test(name) || name.startsWith(WILDCARD)) {
       const change = `write ${path}('orders'), or allTopics() or allGroups() for all`;
-      refuse({ path, what, got: shown(name), expected: 'a text without spaces and patterns', change });
+      refuse({ path, what, got: formatValue(name), expected: 'a text without spaces and patterns', change });
     }
     if (name.includes(WILDCARD)) {
       const change = `write ${path}${prefixed ? '' : 'Prefix'}('${name.split(WILDCARD)[0]}')`;
@@ -109,7 +109,7 @@ export class KafkaResource {
     public readonly prefixed: boolean,
   ) {}
 
-  /** The operations that Kafka has for it. @internal */
+  /** The operations that Kafka supports for this resource type. @internal */
   public get _operations(): KafkaOperation[] {
     return OPERATIONS[this.resourceType];
   }

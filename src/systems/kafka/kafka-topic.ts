@@ -7,8 +7,8 @@ import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client
 import { refuse } from '../../core/guarantees/message';
 import { ContentPlan, Delivery, FlowDirection, FlowEnd, UpstreamPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
-import { nearestWhole, respelled } from '../../core/props/typed-values';
-import { required } from '../../core/props/values';
+import { nearestWholeNumber, suggestValidSpelling } from '../../core/props/typed-values';
+import { checkInstance } from '../../core/props/values';
 import { PasswordGrantOptions } from '../../workloads/cluster/clients/grant-options';
 
 const TOPIC_NAME = /^[a-zA-Z0-9._-]{1,249}$/;
@@ -72,13 +72,14 @@ export interface KafkaConsumeOptions extends KafkaGrantOptions {
 }
 
 /** The parts of a cluster that a topic uses. */
-export interface TopicHome {
+export interface TopicContext {
   readonly clusterName: string;
   /** The longest transaction timeout in seconds. */
   readonly longestTransactionSeconds: number;
-  /** Whether sinks must assume that it loses acknowledged writes. */
+  /** Whether sinks must assume that the cluster can lose acknowledged writes. */
   readonly losesWrites: boolean;
-  userOf(workload: IConstruct, options?: KafkaGrantOptions, group?: string): KafkaUser;
+  /** Connects a workload to the cluster, and returns its user. */
+  connectWorkload(workload: IConstruct, options?: KafkaGrantOptions, group?: string): KafkaUser;
   /** Returns the client of a stream processor, which is shared by all topics of the cluster. */
   clientOf(client: FlowClient): KafkaFlowClient;
 }
@@ -90,12 +91,12 @@ export interface TopicHome {
 export class KafkaTopic implements ISource, ISink {
   /** @internal */
   public static _of(
-    home: TopicHome,
+    context: TopicContext,
     topicName: string,
     options: KafkaTopicOptions,
     replicationFactor: number,
   ): KafkaTopic {
-    return new KafkaTopic(home, topicName, options, replicationFactor);
+    return new KafkaTopic(context, topicName, options, replicationFactor);
   }
 
   /** Its name in Kafka. */
@@ -108,7 +109,7 @@ export class KafkaTopic implements ISource, ISink {
   public _upstream?: UpstreamPlan;
 
   private constructor(
-    private readonly home: TopicHome,
+    private readonly context: TopicContext,
     topicName: string,
     options: KafkaTopicOptions,
     replicationFactor: number,
@@ -120,13 +121,13 @@ export class KafkaTopic implements ISource, ISink {
 
   /** The name in messages: `events/orders`. */
   public get flowName(): string {
-    return `${this.home.clusterName}/${this.topicName}`;
+    return `${this.context.clusterName}/${this.topicName}`;
   }
 
   /** A topic can be read again, and only committed records are read. @internal */
   public _connectSource(client: FlowClient): FlowConnection {
-    const { common, user, tellConsumer, group } = this.home.clientOf(client);
-    tellConsumer(this.topicName, this.options.partitions);
+    const { common, user, configureConsumer, group } = this.context.clientOf(client);
+    configureConsumer(this.topicName, this.options.partitions);
     user?.allowConsume(this.topicName, group);
     const flow = withoutUndefined({
       name: this.flowName,
@@ -138,16 +139,16 @@ export class KafkaTopic implements ISource, ISink {
   }
 
   /** Uses transactions if exactly-once delivery is guaranteed, unless the sink declares something else. @internal */
-  public _connectSink(client: FlowClient, use: SinkUse = byDefault(client)): FlowConnection {
-    const { common, user, tellProducer, transactionalIdPrefix } = this.home.clientOf(client);
-    const { longestTransactionSeconds: longest } = this.home;
-    const { end, transactionSeconds = client.transactionSeconds ?? longest } = use;
+  public _connectSink(client: FlowClient, use: SinkUse = defaultSinkUse(client)): FlowConnection {
+    const { common, user, configureProducer, transactionalIdPrefix } = this.context.clientOf(client);
+    const { longestTransactionSeconds: maxSeconds } = this.context;
+    const { end, transactionSeconds = client.transactionSeconds ?? maxSeconds } = use;
     const transactional = end === FlowEnd.TRANSACTIONAL;
-    tellProducer(transactional ? transactionSeconds : undefined);
+    configureProducer(transactional ? transactionSeconds : undefined);
     user?.allowProduce(this.topicName, transactional ? transactionalIdPrefix : undefined);
-    const times = transactional ? { transactionSeconds, longestTransactionSeconds: longest } : {};
-    const loss = this.home.losesWrites ? { losesWrites: true } : {};
-    return { flow: { name: this.flowName, direction: FlowDirection.OUT, end, ...times, ...loss }, ...common };
+    const timeouts = transactional ? { transactionSeconds, longestTransactionSeconds: maxSeconds } : {};
+    const loss = this.context.losesWrites ? { losesWrites: true } : {};
+    return { flow: { name: this.flowName, direction: FlowDirection.OUT, end, ...timeouts, ...loss }, ...common };
   }
 
   /** The topic as part of the plan. @internal */
@@ -169,7 +170,7 @@ export class KafkaTopic implements ISource, ISink {
    * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
    */
   public grantProduce(workload: IConstruct, options: KafkaProduceOptions = {}): KafkaUser {
-    const user = this.home.userOf(workload, options);
+    const user = this.context.connectWorkload(workload, options);
     user.allowProduce(this.topicName, options.transactionalIdPrefix);
     return user;
   }
@@ -181,18 +182,18 @@ export class KafkaTopic implements ISource, ISink {
    * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
    */
   public grantConsume(workload: IConstruct, options: KafkaConsumeOptions): KafkaUser {
-    const user = this.home.userOf(workload, options, options?.group);
+    const user = this.context.connectWorkload(workload, options, options?.group);
     user.allowConsume(this.topicName, options?.group);
     return user;
   }
 }
 
-function byDefault({ delivery }: FlowClient): SinkUse {
+function defaultSinkUse({ delivery }: FlowClient): SinkUse {
   return { end: delivery === Delivery.EXACTLY_ONCE ? FlowEnd.TRANSACTIONAL : FlowEnd.PLAIN };
 }
 
 /** Checks a topic's name and numbers. `replicas`: the number of brokers, if it is known. */
-export function checkedTopic(path: string, name: string, options: KafkaTopicOptions, replicas = Infinity): void {
+export function checkTopic(path: string, name: string, options: KafkaTopicOptions, replicas = Infinity): void {
   const what = `addTopic('${name}')`;
   // org.apache.kafka.common.internals.Topic: at most 249 of these characters, and neither '.' nor '..'
   if (!TOPIC_NAME.test(name) || name === '.' || name === '..') {
@@ -201,7 +202,7 @@ export function checkedTopic(path: string, name: string, options: KafkaTopicOpti
       what,
       got: `the name '${name}'`,
       expected: '1 to 249 letters, digits, dots, underscores or hyphens',
-      change: `write addTopic(${respelled(name, TOPIC_NAME, 'orders')}, ...)`,
+      change: `write addTopic(${suggestValidSpelling(name, TOPIC_NAME, 'orders')}, ...)`,
     });
   }
   if (name.startsWith('__')) {
@@ -212,14 +213,14 @@ export function checkedTopic(path: string, name: string, options: KafkaTopicOpti
       change: `write addTopic('${name.replace(/^_+/, '')}', ...)`,
     });
   }
-  required(path, what, options, 'partitions', '{ partitions: 12 }');
+  checkInstance(path, what, options, 'partitions', '{ partitions: 12 }');
   if (!Number.isSafeInteger(options.partitions) || options.partitions < 1) {
     refuse({
       path,
       what: `${what}.partitions`,
       got: String(options.partitions),
       expected: 'a whole number of 1 or more',
-      change: `write partitions: ${nearestWhole(options.partitions, 12, 1)}`,
+      change: `write partitions: ${nearestWholeNumber(options.partitions, 12, 1)}`,
     });
   }
   const factor = options.replicationFactor;

@@ -1,10 +1,10 @@
 import { KafkaAuthentication } from './kafka-authentication';
 import { KafkaOperation, KafkaResource, WILDCARD } from './kafka-resource';
-import { principalOf } from './subjects';
+import { certificatePrincipal } from './subjects';
 import { refuse, warn } from '../../core/guarantees/message';
 import { RightPlan } from '../../core/plan';
-import { respelled } from '../../core/props/typed-values';
-import { required, shown } from '../../core/props/values';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import { checkInstance, formatValue } from '../../core/props/values';
 import { UserCredentials } from '../../workloads/cluster/clients/credentials';
 import { LoginSecret } from '../../workloads/cluster/existing/existing-props';
 
@@ -94,9 +94,9 @@ export class KafkaUser {
   /** The permissions as part of the plan. @internal */
   public _plannedRights(): RightPlan[] {
     const grouped = new Map<string, KafkaAcl[]>();
-    for (const right of this.rights) {
-      const key = [right.resourceType, right.prefixed, right.resourceName].join(' ');
-      grouped.set(key, [...(grouped.get(key) ?? []), right]);
+    for (const acl of this.rights) {
+      const key = [acl.resourceType, acl.prefixed, acl.resourceName].join(' ');
+      grouped.set(key, [...(grouped.get(key) ?? []), acl]);
     }
     return [...grouped.values()].map((acls) => ({
       resource: acls[0].resourceType,
@@ -120,8 +120,8 @@ export class KafkaUser {
    * Grants the permission to write to a topic, and to use transactions with IDs that start with a prefix.
    */
   public allowProduce(topicName: string, transactionalIdPrefix?: string): void {
-    this.warnOfStar('allowProduce', topicName, 'topicPrefix', 'WRITE');
-    this.warnOfStar('allowProduce', transactionalIdPrefix, 'transactionalIdPrefix', 'WRITE');
+    this.warnOfLiteralStar('allowProduce', topicName, 'topicPrefix', 'WRITE');
+    this.warnOfLiteralStar('allowProduce', transactionalIdPrefix, 'transactionalIdPrefix', 'WRITE');
     this.addAcls('TOPIC', topicName, false, 'DESCRIBE', 'WRITE');
     if (transactionalIdPrefix !== undefined) {
       this.addAcls('TRANSACTIONAL_ID', transactionalIdPrefix, true, 'DESCRIBE', 'WRITE');
@@ -138,11 +138,11 @@ export class KafkaUser {
         what: `grantConsume('${topicName}').group`,
         got: JSON.stringify(group) ?? 'nothing',
         expected: 'the name of a consumer group',
-        change: `write { group: ${respelled(group, /^\S+$/, 'billing')} }`,
+        change: `write { group: ${suggestValidSpelling(group, /^\S+$/, 'billing')} }`,
       });
     }
-    this.warnOfStar('allowConsume', topicName, 'topicPrefix', 'READ');
-    this.warnOfStar('allowConsume', group, 'groupPrefix', 'READ');
+    this.warnOfLiteralStar('allowConsume', topicName, 'topicPrefix', 'READ');
+    this.warnOfLiteralStar('allowConsume', group, 'groupPrefix', 'READ');
     this.addAcls('TOPIC', topicName, false, 'DESCRIBE', 'READ');
     this.addAcls('GROUP', group, false, 'READ');
   }
@@ -157,15 +157,15 @@ export class KafkaUser {
       resourceType,
       resourceName,
       prefixed,
-      _operations: known,
-    } = required(this.path, what, resource, '_operations', "KafkaResource.topicPrefix('orders-')");
-    if (!Array.isArray(operations) || operations.length === 0 || !operations.every((one) => known.includes(one))) {
+      _operations: supported,
+    } = checkInstance(this.path, what, resource, '_operations', "KafkaResource.topicPrefix('orders-')");
+    if (!Array.isArray(operations) || operations.length === 0 || !operations.every((one) => supported.includes(one))) {
       refuse({
         path: this.path,
         what,
-        got: `the operations ${shown(operations)}`,
-        expected: `some of ${known.join(', ')} for a resource of the type ${resourceType}`,
-        change: `write [KafkaOperation.${known[0]}]`,
+        got: `the operations ${formatValue(operations)}`,
+        expected: `some of ${supported.join(', ')} for a resource of the type ${resourceType}`,
+        change: `write [KafkaOperation.${supported[0]}]`,
       });
     }
     this.addAcls(resourceType, resourceName, prefixed, ...operations);
@@ -228,8 +228,8 @@ export class KafkaUser {
     for (const group of groups) for (const name of topicNames) this.allowConsume(name, group);
   }
 
-  /** A star alone is Kafka's wildcard, unless it is a prefix. */
-  private warnOfStar(method: string, name: string | undefined, factory: string, operation: string): void {
+  /** Warns of a `*` in a name, which Kafka matches literally. A star alone is Kafka's wildcard, unless it is a prefix. */
+  private warnOfLiteralStar(method: string, name: string | undefined, factory: string, operation: string): void {
     const isPrefix = factory === 'transactionalIdPrefix';
     if (typeof name !== 'string' || !name.includes(WILDCARD) || (name === WILDCARD && !isPrefix)) return;
     const prefix = name.split(WILDCARD)[0] || `${this.userName}-`;
@@ -266,5 +266,5 @@ export class KafkaUser {
 }
 
 function declaredPrincipal({ issued, systemName }: UserCredentials, { password }: KafkaAuthentication): string {
-  return issued ? principalOf(issued) : `User:${password ? '' : 'CN='}${systemName}`;
+  return issued ? certificatePrincipal(issued) : `User:${password ? '' : 'CN='}${systemName}`;
 }

@@ -1,4 +1,4 @@
-import { ClientConnection, clientProperties, escapedForSpring, securityProtocol } from './client-properties';
+import { ClientConnection, clientProperties, withSpringEscapes, securityProtocol } from './client-properties';
 import { ClientVariables } from '../../workloads/cluster/clients/client-variables';
 
 /**
@@ -30,10 +30,10 @@ export function kafkaVariables(
 ): ClientVariables {
   const consumer: Record<string, string> = group === undefined ? {} : { 'group.id': group };
   if (kind === KafkaVariables.LIBRDKAFKA) {
-    return named({ ...librdkafkaSettings(connection, caFile), ...consumer }, (key) => `kafka.${key}`);
+    return withVariableNames({ ...librdkafkaSettings(connection, caFile), ...consumer }, (key) => `kafka.${key}`);
   }
-  const properties = escapedForSpring({ ...clientProperties(connection), ...consumer });
-  const variables = named(properties, (key) => `spring.kafka.${SPRING_NAMES[key] ?? `properties.${key}`}`);
+  const properties = withSpringEscapes({ ...clientProperties(connection), ...consumer });
+  const variables = withVariableNames(properties, (key) => `spring.kafka.${SPRING_NAMES[key] ?? `properties.${key}`}`);
   // By default a listener stops for good if it starts before the Job has created its login and ACLs.
   if (group !== undefined) variables.SPRING_KAFKA_LISTENER_AUTH_EXCEPTION_RETRY_INTERVAL = '10s';
   return variables;
@@ -59,7 +59,7 @@ function librdkafkaSettings(connection: ClientConnection, caFile: string): Clien
   return settings;
 }
 
-function named(settings: ClientVariables, fullName: (key: string) => string): ClientVariables {
+function withVariableNames(settings: ClientVariables, fullName: (key: string) => string): ClientVariables {
   const variableName = (key: string) => fullName(key).toUpperCase().replace(/\W/g, '_');
   return Object.fromEntries(Object.entries(settings).map(([key, value]) => [variableName(key), value]));
 }

@@ -1,5 +1,5 @@
 import {
-  checkedVersion,
+  resolveVersion,
   compareMinors,
   majorOf,
   minorOf,
@@ -64,7 +64,7 @@ export class KafkaVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    this.version = checkedVersion(version, SUPPORTED);
+    this.version = resolveVersion(version, SUPPORTED);
     this.minor = minorOf(this.version);
     this.proven = TESTED_KAFKA_MINORS.includes(this.minor);
   }

@@ -2,17 +2,17 @@ import { script } from './scripts';
 import { refuse } from '../../core/guarantees/message';
 import { TaskPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { checkedImage } from '../../core/props/image';
+import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 
 /*
  * kafkactl (Apache License 2.0) is a static program, which the Job copies from its image: https://github.com/deviceinsight/kafkactl
  */
 
-const PROGRAM = '/opt/kafkactl/kafkactl';
+const KAFKACTL_PATH = '/opt/kafkactl/kafkactl';
 
-/** Returns the image of kafkactl, if the cluster asks for it. */
-export function kafkactlImage(
+/** Returns the image of kafkactl, if the prop `kafkactl` is set. */
+export function resolveKafkactlImage(
   path: string,
   { kafkactl, operator }: { readonly kafkactl?: { readonly image?: string }; readonly operator?: unknown },
   imageRegistry?: string,
@@ -26,16 +26,16 @@ export function kafkactlImage(
       change: 'remove kafkactl',
     });
   }
-  return checkedImage(path, 'kafkactl.image', kafkactl.image ?? imageName(IMAGES.kafkactl, imageRegistry));
+  return checkImage(path, 'kafkactl.image', kafkactl.image ?? imageName(IMAGES.kafkactl, imageRegistry));
 }
 
-/** Gives a task the program, if there is an image. */
+/** Adds the kafkactl binary and its script to a task. Without an image, the task is unchanged. */
 export function withKafkactl(task: TaskPlan, image?: string): TaskPlan {
   if (image === undefined) return task;
   return {
     ...task,
-    environment: { ...task.environment, KAFKACTL: PROGRAM },
+    environment: { ...task.environment, KAFKACTL: KAFKACTL_PATH },
     files: [...task.files, script('kafkactl.sh')],
-    borrowed: [{ name: 'kafkactl', image, source: '/usr/local/bin/kafkactl', path: PROGRAM, bytes: 128 * MIB }],
+    borrowed: [{ name: 'kafkactl', image, source: '/usr/local/bin/kafkactl', path: KAFKACTL_PATH, bytes: 128 * MIB }],
   };
 }

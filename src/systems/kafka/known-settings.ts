@@ -1,7 +1,7 @@
 import { ADDED_SETTINGS, BROKER_SETTINGS, TOPIC_SETTINGS } from './setting-definitions';
 import { refuse, warn } from '../../core/guarantees/message';
-import { nearest } from '../../core/guarantees/nearest';
-import { bytesIn, millisIn } from '../../core/props/typed-values';
+import { nearestWord } from '../../core/guarantees/nearest';
+import { parseSizeBytes, parseDurationMillis } from '../../core/props/typed-values';
 import { compareMinors } from '../../core/props/version';
 
 /**
@@ -10,93 +10,95 @@ import { compareMinors } from '../../core/props/version';
  * or an invalid value is rejected.
  */
 
-interface Kind {
+interface ValueType {
   /** The valid values, in words. */
   readonly expected: string;
-  fits(value: string): boolean;
+  accepts(value: string): boolean;
 }
 
-const TEXT: Kind = { expected: 'text', fits: () => true };
-const BOOLEAN: Kind = { expected: 'true or false', fits: (value) => /^(true|false)$/i.test(value) };
+const TEXT: ValueType = { expected: 'text', accepts: () => true };
+const BOOLEAN: ValueType = { expected: 'true or false', accepts: (value) => /^(true|false)$/i.test(value) };
 
-function whole(bits: number, least?: number, most?: number): Kind {
-  const [from, to] = [least ?? -(2n ** BigInt(bits - 1)), most ?? 2n ** BigInt(bits - 1) - 1n];
-  const hasOnlyMinimum = least !== undefined && most === undefined;
+function integerType(bits: number, min?: number, max?: number): ValueType {
+  const [from, to] = [min ?? -(2n ** BigInt(bits - 1)), max ?? 2n ** BigInt(bits - 1) - 1n];
+  const hasOnlyMinimum = min !== undefined && max === undefined;
   const range = hasOnlyMinimum ? `of ${from} or more, up to ${to}` : `from ${from} to ${to}`;
   return {
     expected: `a whole number ${range}`,
-    fits: (value) => /^[+-]?\d+$/.test(value) && BigInt(value) >= from && BigInt(value) <= to,
+    accepts: (value) => /^[+-]?\d+$/.test(value) && BigInt(value) >= from && BigInt(value) <= to,
   };
 }
 
-function double(least = -Infinity, most = Infinity): Kind {
-  const range = least === -Infinity ? '' : ` from ${least} to ${most}`;
+function doubleType(min = -Infinity, max = Infinity): ValueType {
+  const range = min === -Infinity ? '' : ` from ${min} to ${max}`;
   return {
     expected: `a number${range}`,
-    fits: (value) =>
-      /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value) && Number(value) >= least && Number(value) <= most,
+    accepts: (value) =>
+      /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value) && Number(value) >= min && Number(value) <= max,
   };
 }
 
-const oneOf = (...words: string[]): Kind => ({
-  expected: `one of ${words.join(', ')}`,
-  fits: (value) => words.includes(value),
+const oneOf = (...choices: string[]): ValueType => ({
+  expected: `one of ${choices.join(', ')}`,
+  accepts: (value) => choices.includes(value),
 });
-const someOf = (...words: string[]): Kind => ({
-  expected: `some of ${words.join(', ')}, separated by commas`,
-  fits: (value) => value === '' || value.split(',').every((each) => words.includes(each.trim())),
+const someOf = (...choices: string[]): ValueType => ({
+  expected: `some of ${choices.join(', ')}, separated by commas`,
+  accepts: (value) => value === '' || value.split(',').every((each) => choices.includes(each.trim())),
 });
 
 const BITS: Readonly<Record<string, number>> = { SHORT: 16, INT: 32, LONG: 64 };
 
 /** Parses a line of the definitions, such as `compression.lz4.level INT [1,...,17]`. */
-function kindOf(line: string): Kind {
+function parseValueType(line: string): ValueType {
   const [, type, bounds = ''] = line.split(' ');
-  const [least, most] = (/^\[(-?[\d.]+),\.\.\.(?:,([\d.]+))?\]$/.exec(bounds) ?? [])
+  const [min, max] = (/^\[(-?[\d.]+),\.\.\.(?:,([\d.]+))?\]$/.exec(bounds) ?? [])
     .slice(1)
     .map((end) => (end === undefined ? undefined : Number(end)));
-  const words = least === undefined && bounds !== '' ? bounds.slice(1, -1).split(',') : undefined;
-  if (type in BITS) return whole(BITS[type], least, most);
-  if (type === 'DOUBLE') return double(least, most);
+  const choices = min === undefined && bounds !== '' ? bounds.slice(1, -1).split(',') : undefined;
+  if (type in BITS) return integerType(BITS[type], min, max);
+  if (type === 'DOUBLE') return doubleType(min, max);
   if (type === 'BOOLEAN') return BOOLEAN;
-  if (words === undefined) return TEXT;
-  return type === 'LIST' ? someOf(...words) : oneOf(...words);
+  if (choices === undefined) return TEXT;
+  return type === 'LIST' ? someOf(...choices) : oneOf(...choices);
 }
 
 /** A program uses few of the settings, so a definition is only parsed when it is needed. */
-function kinds(definitions: readonly string[]): ReadonlyMap<string, () => Kind> {
-  return new Map(definitions.map((line) => [line.slice(0, line.indexOf(' ')), () => kindOf(line)]));
+function indexValueTypes(definitions: readonly string[]): ReadonlyMap<string, () => ValueType> {
+  return new Map(definitions.map((line) => [line.slice(0, line.indexOf(' ')), () => parseValueType(line)]));
 }
 
-const KNOWN = kinds(BROKER_SETTINGS);
-const OF_TOPICS = kinds(TOPIC_SETTINGS);
+const BROKER_VALUE_TYPES = indexValueTypes(BROKER_SETTINGS);
+const TOPIC_VALUE_TYPES = indexValueTypes(TOPIC_SETTINGS);
 
 /** The names of all settings. */
-export const KNOWN_SETTINGS: readonly string[] = [...KNOWN.keys()];
+export const KNOWN_SETTINGS: readonly string[] = [...BROKER_VALUE_TYPES.keys()];
 
 /** Settings that name classes. Such plugins may read settings that Kafka does not know. */
-const PLUGINS = BROKER_SETTINGS.filter((line) => / CLASS\b|\.(class|class\.name|reporters|assignors) /.test(line)).map(
-  (line) => line.split(' ')[0],
-);
+const PLUGIN_SETTINGS = BROKER_SETTINGS.filter((line) =>
+  / CLASS\b|\.(class|class\.name|reporters|assignors) /.test(line),
+).map((line) => line.split(' ')[0]);
 
 /** Names that differ in more letters are not treated as typing errors. */
-const TYPING_ERROR = 2;
+const MAX_TYPO_DISTANCE = 2;
 
 /** Rejects misspelled names of settings, and values that Kafka can't read. */
-export function checkedSetting(path: string, key: string, value: string): void {
-  const kind = KNOWN.get(key)?.();
-  if (!kind) {
-    const meant = KNOWN.has(`log.${key}`) ? { word: `log.${key}`, distance: 0 } : nearest(key, KNOWN_SETTINGS);
-    if (meant.distance > TYPING_ERROR) return;
+export function checkBrokerSetting(path: string, key: string, value: string): void {
+  const valueType = BROKER_VALUE_TYPES.get(key)?.();
+  if (!valueType) {
+    const suggestion = BROKER_VALUE_TYPES.has(`log.${key}`)
+      ? { word: `log.${key}`, distance: 0 }
+      : nearestWord(key, KNOWN_SETTINGS);
+    if (suggestion.distance > MAX_TYPO_DISTANCE) return;
     return refuse({
       path,
       what: 'config',
       problem: `brokers ignore '${key}', because Kafka has no such setting`,
-      change: `write ${inOtherUnit(key, value, KNOWN) ?? `'${meant.word}': '${value}'`}`,
+      change: `write ${findSettingInOtherUnit(key, value, BROKER_VALUE_TYPES) ?? `'${suggestion.word}': '${value}'`}`,
     });
   }
-  const { expected, fits } = kind;
-  if (!fits(value.trim())) {
+  const { expected, accepts } = valueType;
+  if (!accepts(value.trim())) {
     refuse({
       path,
       what: `config['${key}']`,
@@ -110,16 +112,16 @@ export function checkedSetting(path: string, key: string, value: string): void {
  * Warnings about settings that brokers ignore. With a plugin in the configuration there are none, because it may read them. Settings that begin
  * with the name of the operator belong to the brokers of its vendor.
  */
-export function ignoredSettings(config: Record<string, string>, operatorName?: string): string[] {
-  if (PLUGINS.some((key) => config[key])) return [];
+export function ignoredSettingWarnings(config: Record<string, string>, operatorName?: string): string[] {
+  if (PLUGIN_SETTINGS.some((key) => config[key])) return [];
   return Object.keys(config)
-    .filter((key) => !KNOWN.has(key) && key.split('.')[0] !== operatorName)
+    .filter((key) => !BROKER_VALUE_TYPES.has(key) && key.split('.')[0] !== operatorName)
     .map((key) => {
-      const { word, distance } = nearest(key, KNOWN_SETTINGS);
-      const converted = inOtherUnit(key, config[key], KNOWN);
-      const meant = converted ?? (distance > key.length / 3 ? undefined : `the nearest name: '${word}'`);
-      const instead = meant === undefined ? '' : `, or write ${meant}`;
-      return `config: brokers ignore '${key}', because Kafka has no such setting. Remove it${instead}`;
+      const { word, distance } = nearestWord(key, KNOWN_SETTINGS);
+      const converted = findSettingInOtherUnit(key, config[key], BROKER_VALUE_TYPES);
+      const suggestion = converted ?? (distance > key.length / 3 ? undefined : `the nearest name: '${word}'`);
+      const alternative = suggestion === undefined ? '' : `, or write ${suggestion}`;
+      return `config: brokers ignore '${key}', because Kafka has no such setting. Remove it${alternative}`;
     });
 }
 
@@ -142,18 +144,18 @@ export function warnOfNewerSettings(
 }
 
 /** Rejects settings with which Kafka can't create a topic. `what`: the call, which the message contains. */
-export function checkedTopicSettings(path: string, what: string, config: Record<string, string> = {}): void {
+export function checkTopicSettings(path: string, what: string, config: Record<string, string> = {}): void {
   for (const [key, value] of Object.entries(config)) {
-    const kind = OF_TOPICS.get(key)?.();
-    if (!kind) {
+    const valueType = TOPIC_VALUE_TYPES.get(key)?.();
+    if (!valueType) {
       const problem = `Kafka has no topic setting '${key}'`;
       refuse({ path, what: `${what}.config`, problem, change: topicSettingHint(key, value) });
     }
-    if (!kind.fits(value)) {
+    if (!valueType.accepts(value)) {
       refuse({
         path,
         what: `${what}.config['${key}']`,
-        problem: `Kafka rejects '${value}', because the value must be ${kind.expected}`,
+        problem: `Kafka rejects '${value}', because the value must be ${valueType.expected}`,
         change: `${valueHint(key, value)}, or remove it to use the cluster's value`,
       });
     }
@@ -163,16 +165,16 @@ export function checkedTopicSettings(path: string, what: string, config: Record<
 /** Brokers have the defaults of topics under names that begin with `log.`. */
 function topicSettingHint(key: string, value: string): string {
   const name = key.replace(/^log\./, '');
-  const converted = inOtherUnit(name, value, OF_TOPICS);
+  const converted = findSettingInOtherUnit(name, value, TOPIC_VALUE_TYPES);
   if (converted !== undefined) return `write ${converted}, or remove it`;
-  const { word, distance } = nearest(name, [...OF_TOPICS.keys()]);
+  const { word, distance } = nearestWord(name, [...TOPIC_VALUE_TYPES.keys()]);
   return distance > name.length / 3 ? 'remove it' : `write '${word}', or remove it`;
 }
 
 /** Returns a known setting with the same time or size, for a name that ends in another unit: `'retention.ms': '86400000'` for `retention.hours`. */
-function inOtherUnit(key: string, value: string, known: ReadonlyMap<string, unknown>): string | undefined {
+function findSettingInOtherUnit(key: string, value: string, known: ReadonlyMap<string, unknown>): string | undefined {
   const [, stem, unit] = /^(.+)\.(\w+)$/.exec(key) ?? [];
-  const amounts = { ms: millisIn(`${value}${unit}`), bytes: bytesIn(`${value}${unit}`) };
+  const amounts = { ms: parseDurationMillis(`${value}${unit}`), bytes: parseSizeBytes(`${value}${unit}`) };
   for (const [ending, amount] of Object.entries(amounts)) {
     const name = [`${stem}.${ending}`, `log.${stem}.${ending}`].find((candidate) => known.has(candidate));
     if (name !== undefined && amount !== undefined) return `'${name}': '${amount}'`;
@@ -182,7 +184,7 @@ function inOtherUnit(key: string, value: string, known: ReadonlyMap<string, unkn
 
 /** Kafka reads no units, so the hint for `7d` or `1Gi` has the number. */
 function valueHint(key: string, value: string): string {
-  const millis = key.endsWith('.ms') ? millisIn(String(value)) : undefined;
-  const amount = key.endsWith('.bytes') ? bytesIn(String(value)) : millis;
+  const millis = key.endsWith('.ms') ? parseDurationMillis(String(value)) : undefined;
+  const amount = key.endsWith('.bytes') ? parseSizeBytes(String(value)) : millis;
   return amount === undefined ? 'use such a value' : `write '${key}': '${amount}'`;
 }

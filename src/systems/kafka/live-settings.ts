@@ -1,5 +1,5 @@
-import { MIN_IN_SYNC, UNCLEAN } from './replication';
-import { exclusiveTask, lines, TaskHome } from './tasks';
+import { MIN_IN_SYNC_KEY, UNCLEAN_ELECTION_KEY } from './replication';
+import { exclusiveTask, joinLines, TaskContext } from './tasks';
 import { Duty, TaskPlan } from '../../core/plan';
 
 /**
@@ -72,18 +72,18 @@ const THREADS = 'can only be doubled or halved in one step, and a restarted brok
 const FROM_THE_START = 'must apply before any Job has run';
 /** Throttles. Tools that move data set and remove them; brokers don't read them from their file. */
 const THROTTLE = 'a throttle that tools for moving data set and remove';
-/** The Job has one list for all versions. */
+/** Settings that Kafka 4.4 added. They are excluded because the Job uses the same list for all versions. */
 const SINCE_4_4 = 'is unknown to older brokers';
 
 /** Cluster-wide settings that the Job does not apply, with the reasons. Those that users may set stay in the file, and a change restarts the members. */
-export const KEPT_SETTINGS: Readonly<Record<string, string>> = {
+export const EXCLUDED_LIVE_SETTINGS: Readonly<Record<string, string>> = {
   'background.threads': THREADS,
   'config.providers': 'defines where the values of other settings come from',
   'follower.replication.throttled.rate': THROTTLE,
   'leader.replication.throttled.rate': THROTTLE,
   'log.cleaner.threads': THREADS,
   'metric.reporters': 'names classes, whose own settings are in the file',
-  [MIN_IN_SYNC]: FROM_THE_START,
+  [MIN_IN_SYNC_KEY]: FROM_THE_START,
   'num.io.threads': THREADS,
   'num.network.threads': THREADS,
   'num.recovery.threads.per.data.dir': THREADS,
@@ -93,7 +93,7 @@ export const KEPT_SETTINGS: Readonly<Record<string, string>> = {
   'remote.log.manager.follower.thread.pool.size': THREADS,
   'remote.log.reader.threads': THREADS,
   'replica.alter.log.dirs.io.max.bytes.per.second': THROTTLE,
-  [UNCLEAN]: FROM_THE_START,
+  [UNCLEAN_ELECTION_KEY]: FROM_THE_START,
   'errors.deadletterqueue.auto.create.topics.enable': SINCE_4_4,
   'errors.deadletterqueue.topic.name.prefix': SINCE_4_4,
   'group.consumer.assignor.offload.enable': SINCE_4_4,
@@ -104,32 +104,32 @@ export const KEPT_SETTINGS: Readonly<Record<string, string>> = {
   'max.decompressed.message.bytes': SINCE_4_4,
 };
 
-const live = new Set(LIVE_SETTINGS);
+const liveNames = new Set(LIVE_SETTINGS);
 
 /** Returns the settings that are written into the file of every member. */
 export function fileSettings(settings: Record<string, string>): Record<string, string> {
-  return Object.fromEntries(Object.entries(settings).filter(([key]) => !live.has(key)));
+  return Object.fromEntries(Object.entries(settings).filter(([key]) => !liveNames.has(key)));
 }
 
 /**
  * Returns the Job that applies cluster-wide settings. Settings that guarantees depend on are in the files. Cluster-wide values have priority over the files,
  * so the Job also corrects such values if they exist.
  */
-export function configTask(home: TaskHome, settings: Record<string, string>): TaskPlan {
-  const declared = [MIN_IN_SYNC, UNCLEAN, ...LIVE_SETTINGS].filter((key) => key in settings);
-  const environment = { SETTINGS: lines(declared.map((key) => `${key}=${settings[key]}`)) };
-  return exclusiveTask(home, 'config', Duty.SETTINGS, environment, [
-    { name: 'live-settings.txt', content: wrapped(LIVE_SETTINGS) },
+export function configTask(context: TaskContext, settings: Record<string, string>): TaskPlan {
+  const declared = [MIN_IN_SYNC_KEY, UNCLEAN_ELECTION_KEY, ...LIVE_SETTINGS].filter((key) => key in settings);
+  const environment = { SETTINGS: joinLines(declared.map((key) => `${key}=${settings[key]}`)) };
+  return exclusiveTask(context, 'config', Duty.SETTINGS, environment, [
+    { name: 'live-settings.txt', content: wrapWords(LIVE_SETTINGS) },
   ]);
 }
 
 /** Wraps words to lines that fit on a screen. */
-function wrapped(words: readonly string[]): string {
+function wrapWords(words: readonly string[]): string {
   const rows = [''];
   for (const word of words) {
     const row = rows[rows.length - 1];
     if (row !== '' && row.length + word.length > 150) rows.push(word);
     else rows[rows.length - 1] = row === '' ? word : `${row} ${word}`;
   }
-  return lines(rows);
+  return joinLines(rows);
 }

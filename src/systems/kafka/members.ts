@@ -1,26 +1,26 @@
 import { BROKER_ID_OFFSET, CONTROLLER, CONTROLLER_ID_OFFSET, DATA_PATH, KAFKA_USER } from './identity';
-import { KafkaExternalAccess, ORDINAL } from './kafka-external-access';
+import { KafkaExternalAccess, ORDINAL_PLACEHOLDER } from './kafka-external-access';
 import {
   brokerListeners,
   brokerPorts,
-  EXTERNAL,
-  INTERNAL,
+  EXTERNAL_LISTENER,
+  INTERNAL_LISTENER,
   Listener,
-  QUORUM,
+  QUORUM_LISTENER,
   quorumListener,
   quorumPort,
 } from './listeners';
 import { fileSettings } from './live-settings';
 import { commonScript, script } from './scripts';
 import { addressSettings, ADMIN_TLS_PATH, MEMBER_TLS_PATH } from './settings';
-import { ADMIN } from './subjects';
-import { MEMBER_TEMPORARY } from './temporary';
+import { ADMIN_CERTIFICATE } from './subjects';
+import { MEMBER_TMP_BYTES } from './temporary';
 import { ComponentLife, ComponentPlan, FilePlan, ResourcePlan, SecretMountPlan, UpdateOrder } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { propertiesFile } from '../../core/props/properties-file';
-import { tlsSecret } from '../../workloads/cluster/clients/credentials';
+import { tlsSecretName } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest, StorageRequest } from '../../workloads/cluster/engine';
-import { headlessName } from '../../workloads/cluster/members/addresses';
+import { headlessDnsName } from '../../workloads/cluster/members/addresses';
 import { dataVolume } from '../../workloads/cluster/members/data-volume';
 import { heapOptions } from '../../workloads/cluster/members/java-heap';
 import { memberPlacement } from '../../workloads/cluster/members/placement';
@@ -29,8 +29,8 @@ import { memberPlacement } from '../../workloads/cluster/members/placement';
  * The components of a Kafka cluster: brokers and controllers.
  */
 
-/** A type of members, from which a component is created. */
-export interface Member {
+/** The brokers or the controllers of a cluster. Each group becomes a component. */
+export interface MemberGroup {
   readonly name: string;
   readonly roles: string[];
   readonly replicas: number;
@@ -41,7 +41,7 @@ export interface Member {
 }
 
 /** The properties that all members of a cluster share. */
-export interface Cluster {
+export interface ResolvedCluster {
   readonly request: PlanRequest;
   readonly image: string;
   readonly clusterId: string;
@@ -62,8 +62,8 @@ const RUN_PATH = '/run/member';
  * `guards.rollout` the API server makes rolling restarts wait without a limit.
  */
 const BROKER_STOP = { waitSeconds: 240, stopSeconds: 330, graceSeconds: 600 };
-/** A single broker can't move its leaderships. Without this shorter limit, its shutdown would wait 300 s for a controller that may have been deleted at the same time. */
-const ALONE = { 'controlled.shutdown.enable': 'false' };
+/** A single broker can't move its leaderships. With a controlled shutdown, it would wait 300 s for a controller that may have been deleted at the same time. */
+const SINGLE_BROKER_SETTINGS = { 'controlled.shutdown.enable': 'false' };
 /** A controller only transfers its leadership. */
 const CONTROLLER_STOP = { waitSeconds: 120, stopSeconds: 30, graceSeconds: 180 };
 
@@ -72,7 +72,7 @@ const CONTROLLER_STOP = { waitSeconds: 120, stopSeconds: 30, graceSeconds: 180 }
  * 2 s on an idle core. On a node where six members started at once on two cores, calls with a limit of 20 s never
  * completed and slowed each other down (observed). The kubelet runs only one probe of a pod at a time, so a long limit has no cost.
  */
-const CHECK_SECONDS = 60;
+const TOOL_TIMEOUT_SECONDS = 60;
 
 /** How long the readiness probe waits for the socket of a starting process, in seconds. Otherwise each start would also wait for the next probe. */
 const LISTEN_SECONDS = 20;
@@ -86,27 +86,27 @@ const LIVENESS = { everySeconds: 15, timeoutSeconds: 30, failures: 4, graceSecon
 /** The segments of the metadata log. They stay empty until a controller has joined a quorum. */
 const METADATA_LOG = `${DATA_PATH}/log/__cluster_metadata-0/*.log`;
 
-/** Returns a member type as a component of the plan. */
-export function component(cluster: Cluster, member: Member): ComponentPlan {
+/** Returns the component of the plan for the brokers or the controllers. */
+export function memberComponent(cluster: ResolvedCluster, group: MemberGroup): ComponentPlan {
   const { request, plaintext } = cluster;
-  const broker = member.roles.includes('broker');
-  const controller = member.roles.includes('controller');
-  const external = broker ? cluster.external : undefined;
-  const zones = request.site.zones.length > 1;
-  const stop = broker ? BROKER_STOP : CONTROLLER_STOP;
+  const isBroker = group.roles.includes('broker');
+  const isController = group.roles.includes('controller');
+  const external = isBroker ? cluster.external : undefined;
+  const isMultiZone = request.site.zones.length > 1;
+  const stop = isBroker ? BROKER_STOP : CONTROLLER_STOP;
   return {
-    name: member.name,
+    name: group.name,
     life: ComponentLife.MEMBER,
-    replicas: member.replicas,
+    replicas: group.replicas,
     image: cluster.image,
     command: ['bash', `${RUN_PATH}/files/${external ? 'external.sh' : 'start.sh'}`],
     user: KAFKA_USER,
-    resources: member.resources,
-    ports: [...(broker ? brokerPorts(plaintext, external) : []), ...(controller ? [quorumPort(broker)] : [])],
-    environment: environment(cluster, member, stop.waitSeconds),
-    settings: member.settings,
+    resources: group.resources,
+    ports: [...(isBroker ? brokerPorts(plaintext, external) : []), ...(isController ? [quorumPort(isBroker)] : [])],
+    environment: memberEnvironment(cluster, group, stop.waitSeconds),
+    settings: group.settings,
     files: [
-      serverProperties(cluster, member),
+      serverProperties(cluster, group),
       // only read when the disk of the first member is formatted, so a change needs no restart
       { name: 'metadata-version', content: `${cluster.metadataVersion}\n`, rolls: false },
       commonScript('member.sh'),
@@ -123,29 +123,29 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
       ].map(script),
     ],
     prepare: {
-      ...(zones && { zones: request.site.zones }),
-      ...(controller && { founderVolume: 'data', joinedFiles: METADATA_LOG }),
+      ...(isMultiZone && { zones: request.site.zones }),
+      ...(isController && { founderVolume: 'data', joinedFiles: METADATA_LOG }),
     },
     runPath: RUN_PATH,
-    temporaryBytes: MEMBER_TEMPORARY,
-    volumes: [dataVolume(DATA_PATH, member.storage)],
+    temporaryBytes: MEMBER_TMP_BYTES,
+    volumes: [dataVolume(DATA_PATH, group.storage)],
     secrets: plaintext
       ? []
       : [
-          tls('member-tls', tlsSecret(request, member.name), MEMBER_TLS_PATH),
-          tls('admin-tls', tlsSecret(request, ADMIN), ADMIN_TLS_PATH),
+          secretMount('member-tls', tlsSecretName(request, group.name), MEMBER_TLS_PATH),
+          secretMount('admin-tls', tlsSecretName(request, ADMIN_CERTIFICATE), ADMIN_TLS_PATH),
         ],
     gate: {
       command: ['bash', `${RUN_PATH}/files/ready.sh`],
       everySeconds: 10,
-      timeoutSeconds: LISTEN_SECONDS + member.roles.length * CHECK_SECONDS + 5,
+      timeoutSeconds: LISTEN_SECONDS + group.roles.length * TOOL_TIMEOUT_SECONDS + 5,
       failures: 3,
     },
     alive: { command: ['bash', `${RUN_PATH}/files/alive.sh`], ...LIVENESS },
     farewell: { command: ['bash', `${RUN_PATH}/files/stop.sh`], ...stop },
-    placement: memberPlacement(request.promise, request.site, member.replicas),
+    placement: memberPlacement(request.promise, request.site, group.replicas),
     update: { order: UpdateOrder.SERIAL, settleSeconds: 10 },
-    ...(member.draining?.length && { draining: member.draining }),
+    ...(group.draining?.length && { draining: group.draining }),
     ...(request.drainsFirst && { drainsFirst: true }),
     pod: request.pods,
   };
@@ -153,57 +153,58 @@ export function component(cluster: Cluster, member: Member): ComponentPlan {
 
 /** Returns the settings that are written into a file. */
 function serverProperties(
-  { plaintext, superUsers, bootstrapControllers: voters, external }: Cluster,
-  member: Member,
+  { plaintext, superUsers, bootstrapControllers: voters, external }: ResolvedCluster,
+  group: MemberGroup,
 ): FilePlan {
-  const broker = member.roles.includes('broker');
+  const isBroker = group.roles.includes('broker');
   return {
-    ...(broker ? { name: 'server.properties' } : { name: 'controller.properties', formerName: 'server.properties' }),
+    ...(isBroker ? { name: 'server.properties' } : { name: 'controller.properties', formerName: 'server.properties' }),
     content: propertiesFile({
-      ...(broker && member.replicas === 1 && ALONE),
-      ...fileSettings(ofRoles(member)),
-      ...addressSettings(member.roles, voters, plaintext, superUsers, broker ? external : undefined),
+      ...(isBroker && group.replicas === 1 && SINGLE_BROKER_SETTINGS),
+      ...fileSettings(settingsForRoles(group)),
+      ...addressSettings(group.roles, voters, plaintext, superUsers, isBroker ? external : undefined),
     }),
   };
 }
 
 /** Controllers apply the default replication factor of topics. A broker with this setting logs a warning that it is ignored (observed with 4.3.1). */
-function ofRoles({ roles, settings }: Member): Record<string, string> {
+function settingsForRoles({ roles, settings }: MemberGroup): Record<string, string> {
   const { 'default.replication.factor': factor, ...rest } = settings;
   return roles.includes('controller') ? settings : rest;
 }
 
 /** The variables for the scripts kafka-member.sh, start.sh and external.sh, which document them. */
-function environment(cluster: Cluster, member: Member, waitSeconds: number): Record<string, string> {
+function memberEnvironment(cluster: ResolvedCluster, group: MemberGroup, waitSeconds: number): Record<string, string> {
   const { request, plaintext } = cluster;
-  const broker = member.roles.includes('broker');
-  const controller = member.roles.includes('controller');
+  const isBroker = group.roles.includes('broker');
+  const isController = group.roles.includes('controller');
   const advertised: Listener[] = [
-    ...(broker ? brokerListeners(plaintext) : []),
-    ...(controller ? [quorumListener(plaintext)] : []),
+    ...(isBroker ? brokerListeners(plaintext) : []),
+    ...(isController ? [quorumListener(plaintext)] : []),
   ];
   return {
     ADVERTISED: advertised.map((l) => `${l.name}:${l.number}`).join(' '),
-    ...(broker && { BROKER_PORT: String(INTERNAL.number) }),
-    ...(controller && { CONTROLLER_PORT: String(QUORUM.number), FOUNDING_DIR: `${DATA_PATH}/founding` }),
+    ...(isBroker && { BROKER_PORT: String(INTERNAL_LISTENER.number) }),
+    ...(isController && { CONTROLLER_PORT: String(QUORUM_LISTENER.number), FOUNDING_DIR: `${DATA_PATH}/founding` }),
     CLUSTER_ID: cluster.clusterId,
-    ...(broker && cluster.external && externalAddress(cluster.external)),
-    HEADLESS: dnsName(request.site, headlessName(request, member.name)),
-    KAFKA_HEAP_OPTS: heapOptions(member.resources),
-    NODE_ID_OFFSET: String(member.name === CONTROLLER ? CONTROLLER_ID_OFFSET : BROKER_ID_OFFSET),
+    ...(isBroker && cluster.external && externalAddressVariables(cluster.external)),
+    HEADLESS: dnsName(request.site, headlessDnsName(request, group.name)),
+    KAFKA_HEAP_OPTS: heapOptions(group.resources),
+    NODE_ID_OFFSET: String(group.name === CONTROLLER ? CONTROLLER_ID_OFFSET : BROKER_ID_OFFSET),
     ...(waitSeconds !== BROKER_STOP.waitSeconds && { STOP_WAIT_SECONDS: String(waitSeconds) }),
     TLS: String(!plaintext),
   };
 }
 
 /** The variables are the same for all brokers, except for the ordinal, so that adding a broker does not restart the others. */
-function externalAddress({ _brokers: brokers }: KafkaExternalAccess): Record<string, string> {
+function externalAddressVariables({ _brokers: brokers }: KafkaExternalAccess): Record<string, string> {
   return {
     EXTERNAL_HOST: brokers.host,
-    EXTERNAL_PORT: brokers.nodePort === undefined ? String(EXTERNAL.number) : `${brokers.nodePort}+${ORDINAL}`,
+    EXTERNAL_PORT:
+      brokers.nodePort === undefined ? String(EXTERNAL_LISTENER.number) : `${brokers.nodePort}+${ORDINAL_PLACEHOLDER}`,
   };
 }
 
-function tls(name: string, secretName: string, path: string): SecretMountPlan {
+function secretMount(name: string, secretName: string, path: string): SecretMountPlan {
   return { name, secretName, path };
 }

@@ -3,16 +3,16 @@ import { refuse } from '../../core/guarantees/message';
 import { ResourcePlan } from '../../core/plan';
 import { GIB, MIB } from '../../core/props/bytes';
 import { requestedCpuMillis, ResourceRequest } from '../../core/props/resources';
-import { halfOf } from '../../workloads/cluster/members/java-heap';
+import { halfOfMemory } from '../../workloads/cluster/members/java-heap';
 
 /**
  * The smallest memory of a member. Half of it is the server's heap. The rest must be enough for the JVM's other memory and for the tools of the readiness probe and the preStop hook,
  * which may run at the same time. The heap of a tool may use an eighth of the container's memory (kafka-member.sh), here 96 MiB, which is enough for 7,000
  * topics (measured with 4.3.1).
  */
-const LEAST_MEMORY = 768 * MIB;
+const MIN_MEMORY_BYTES = 768 * MIB;
 /** Kafka's hardware guide recommends a heap of 4 to 6 GB, and the remaining memory for the page cache. */
-const MOST_HEAP = 6 * GIB;
+const MAX_HEAP_BYTES = 6 * GIB;
 
 /** Returns memory, CPU and heap of a member. `what`: the prop that contains the resources, for messages. */
 export function memberResources(
@@ -23,16 +23,16 @@ export function memberResources(
   heap?: Size,
 ): ResourcePlan {
   const memoryBytes = request.memoryBytes ?? defaults.memoryBytes;
-  if (memoryBytes < LEAST_MEMORY) {
+  if (memoryBytes < MIN_MEMORY_BYTES) {
     refuse({
       path,
       what: `${what}.memory`,
       got: `${memoryBytes / MIB} MiB`,
-      expected: `at least ${LEAST_MEMORY / MIB} MiB for the heap, the page cache and the JVM of the readiness probe`,
+      expected: `at least ${MIN_MEMORY_BYTES / MIB} MiB for the heap, the page cache and the JVM of the readiness probe`,
       change: `write ${what}: { memory: { limit: Size.gibibytes(${defaults.memoryBytes / GIB}) } }`,
     });
   }
-  const heapBytes = heap ? heap.toKibibytes() * 1024 : halfOf(memoryBytes, MOST_HEAP);
+  const heapBytes = heap ? heap.toKibibytes() * 1024 : halfOfMemory(memoryBytes, MAX_HEAP_BYTES);
   return {
     cpuMillis: requestedCpuMillis(request, defaults.cpuMillis),
     cpuLimitMillis: request.cpuLimitMillis,

@@ -16,14 +16,14 @@ import { FilePlan } from '../../core/plan';
  * (`records-lag-max`) or of tools that compare offsets.
  */
 
-type Told = Omit<ExportedMetric, 'type' | 'attribute'>;
+type HistogramMetric = Omit<ExportedMetric, 'type' | 'attribute'>;
 
 /** The attributes of a histogram, over its recent samples. */
-const quantiles = (told: Told): ExportedMetric[] =>
+const quantiles = (histogram: HistogramMetric): ExportedMetric[] =>
   [
     ['0.5', '50thPercentile'],
     ['0.99', '99thPercentile'],
-  ].map(([quantile, attribute]) => ({ ...told, type: 'GAUGE', attribute, labels: { quantile } }));
+  ].map(([quantile, attribute]) => ({ ...histogram, type: 'GAUGE', attribute, labels: { quantile } }));
 
 export const ACTIVE_CONTROLLERS = gauge(
   'kafka_controller_kafkacontroller_activecontrollercount',
@@ -153,7 +153,7 @@ export const BROKER_APPLY_ERRORS = gauge(
 );
 
 /** All metrics. The exporter uses the first matching rule, so the most frequent MBeans come first. */
-export const EXPORTED: readonly ExportedMetric[] = [
+export const EXPORTED_METRICS: readonly ExportedMetric[] = [
   LOG_SIZE,
   ...REQUEST_TIME,
   FOLLOWER_FETCHES,
@@ -188,11 +188,11 @@ export const CERTIFICATE_END = 'kafka_server_certificate_not_after_timestamp_sec
 export const CLUSTER_LABEL = 'kafka_cluster';
 
 /** The request types with an exported latency. Of about eighty types, these transfer messages. */
-const REQUESTS = ['Produce', 'FetchConsumer', 'FetchFollower'];
+const TIMED_REQUEST_TYPES = ['Produce', 'FetchConsumer', 'FetchFollower'];
 
 /** Returns the content of `exporterRules` as data, for operators that write the exporter's configuration themselves. */
 export function exporterSettings(cluster: string): ExporterSettings {
-  return jmxExporterSettings(EXPORTED, { [CLUSTER_LABEL]: cluster }, { request: REQUESTS });
+  return jmxExporterSettings(EXPORTED_METRICS, { [CLUSTER_LABEL]: cluster }, { request: TIMED_REQUEST_TYPES });
 }
 
 /** Returns the configuration of the JMX exporter. */

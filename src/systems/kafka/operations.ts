@@ -2,8 +2,8 @@ import { Automation, OperationPlan } from '../../core/plan';
 
 const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
 const PROOF = 'docs/reference/proof.md#kafka';
-const SCALED = 'docs/reference/proof.md#kafka-day-two';
-const UPKEEP = 'docs/reference/proof.md#kafka-upkeep';
+const SCALING_PROOF = 'docs/reference/proof.md#kafka-day-two';
+const UPKEEP_PROOF = 'docs/reference/proof.md#kafka-upkeep';
 const PAGE = 'docs/kafka/changes.md';
 
 /** The operations on Kafka with built-in objects. docs/kafka/operations.md describes each. */
@@ -36,31 +36,31 @@ export const OPERATIONS: OperationPlan[] = [
     name: 'data to new brokers',
     automation: HELPER,
     how: 'a Job moves partitions with a throttle, and considers racks and sizes',
-    source: SCALED,
+    source: SCALING_PROOF,
   },
   {
     name: 'brokers emptied before they go',
     automation: HELPER,
     how: 'two commits: draining, then fewer replicas',
-    source: SCALED,
+    source: SCALING_PROOF,
   },
   {
     name: 'upgrade',
     automation: HELPER,
     how: 'members restart with the new binaries, one at a time; then a Job raises the metadata version',
-    source: UPKEEP,
+    source: UPKEEP_PROOF,
   },
   {
     name: 'settings',
     automation: HELPER,
     how: 'a Job applies settings that Kafka can change at run time; others restart the members',
-    source: UPKEEP,
+    source: UPKEEP_PROOF,
   },
   {
     name: 'certificates',
     automation: HELPER,
     how: 'cert-manager renews them, and the members restart themselves, one at a time',
-    source: UPKEEP,
+    source: UPKEEP_PROOF,
   },
   {
     name: 'topics',

@@ -1,4 +1,4 @@
-import { clusterOf, freeSpace, of, Watched } from './alerts';
+import { clusterLabelValue, freeSpaceRatio, clusterSeries, MonitoredCluster } from './alerts';
 import {
   ACTIVE_CONTROLLERS,
   BROKER_LAG,
@@ -18,7 +18,7 @@ import {
   UNDER_MIN_ISR,
   UNDER_REPLICATED,
 } from './metrics';
-import { each, lines, stat } from '../../core/metrics/panels';
+import { queryPerLabel, timeSeriesPanel, statPanel } from '../../core/metrics/panels';
 import { DashboardPlan } from '../../core/plan';
 
 /**
@@ -26,99 +26,126 @@ import { DashboardPlan } from '../../core/plan';
  */
 
 /** Kafka's documentation on monitoring: request handlers and network threads should be idle for more than 0.3 of the time. */
-const LEAST_IDLE = 0.3;
+const MIN_IDLE_RATIO = 0.3;
 
 /** Returns the dashboard of a cluster. */
-export function dashboard(watched: Watched): DashboardPlan {
-  const members = watched.members.reduce((sum, { replicas }) => sum + replicas, 0);
+export function dashboard(cluster: MonitoredCluster): DashboardPlan {
+  const memberCount = cluster.members.reduce((sum, { replicas }) => sum + replicas, 0);
   return {
-    title: `Kafka ${clusterOf(watched)}`,
+    title: `Kafka ${clusterLabelValue(cluster)}`,
     panels: [
-      stat(
+      statPanel(
         'Members',
-        `Brokers and controllers that give metrics, of ${members}.`,
-        `count(${of(QUORUM_LEADER, watched)}) or vector(0)`,
-        { goodFrom: members },
+        `Brokers and controllers that give metrics, of ${memberCount}.`,
+        `count(${clusterSeries(QUORUM_LEADER, cluster)}) or vector(0)`,
+        { goodFrom: memberCount },
       ),
-      stat('Active controllers', 'Exactly one.', `sum(${of(ACTIVE_CONTROLLERS, watched)}) or vector(0)`, {
-        goodFrom: 1,
-        badFrom: 2,
-      }),
-      stat('Brokers fenced', '0, except while a broker restarts.', `max(${of(FENCED_BROKERS, watched)})`, {
-        badFrom: 1,
-      }),
-      stat(
+      statPanel(
+        'Active controllers',
+        'Exactly one.',
+        `sum(${clusterSeries(ACTIVE_CONTROLLERS, cluster)}) or vector(0)`,
+        {
+          goodFrom: 1,
+          badFrom: 2,
+        },
+      ),
+      statPanel(
+        'Brokers fenced',
+        '0, except while a broker restarts.',
+        `max(${clusterSeries(FENCED_BROKERS, cluster)})`,
+        {
+          badFrom: 1,
+        },
+      ),
+      statPanel(
         'Offline partitions',
         'Should be 0: clients cannot read or write them.',
-        `max(${of(OFFLINE_PARTITIONS, watched)})`,
+        `max(${clusterSeries(OFFLINE_PARTITIONS, cluster)})`,
         {
           badFrom: 1,
         },
       ),
-      stat(
+      statPanel(
         'Below min ISR',
         'Should be 0: these partitions refuse writes with acks=all.',
-        `sum(${of(UNDER_MIN_ISR, watched)})`,
+        `sum(${clusterSeries(UNDER_MIN_ISR, cluster)})`,
         {
           badFrom: 1,
         },
       ),
-      stat('Under-replicated', '0, except while a broker restarts.', `sum(${of(UNDER_REPLICATED, watched)})`, {
-        badFrom: 1,
-      }),
+      statPanel(
+        'Under-replicated',
+        '0, except while a broker restarts.',
+        `sum(${clusterSeries(UNDER_REPLICATED, cluster)})`,
+        {
+          badFrom: 1,
+        },
+      ),
 
-      lines('Bytes in', 'Bytes per second that clients write to each broker.', 'Bps', [
-        each(`rate(${of(BYTES_IN, watched)}[5m])`),
+      timeSeriesPanel('Bytes in', 'Bytes per second that clients write to each broker.', 'Bps', [
+        queryPerLabel(`rate(${clusterSeries(BYTES_IN, cluster)}[5m])`),
       ]),
-      lines('Bytes out', 'Bytes per second that clients read from each broker.', 'Bps', [
-        each(`rate(${of(BYTES_OUT, watched)}[5m])`),
+      timeSeriesPanel('Bytes out', 'Bytes per second that clients read from each broker.', 'Bps', [
+        queryPerLabel(`rate(${clusterSeries(BYTES_OUT, cluster)}[5m])`),
       ]),
-      lines(
+      timeSeriesPanel(
         'Request time',
         "The slowest broker's median and 99th percentile, from the arrival of a request to its answer. A fetch waits for messages.",
         'ms',
         [
           {
-            expression: `max by (request, quantile) (${of(REQUEST_TIME[0], watched)})`,
+            expression: `max by (request, quantile) (${clusterSeries(REQUEST_TIME[0], cluster)})`,
             legend: '{{request}} {{quantile}}',
           },
         ],
       ),
-      lines(
+      timeSeriesPanel(
         'Copies in and out of sync',
         'Copies per second that fell out of sync, and that came back: none, but while a broker restarts.',
         'cps',
         [
-          { expression: `sum(rate(${of(ISR_SHRINKS, watched)}[5m]))`, legend: 'out' },
-          { expression: `sum(rate(${of(ISR_EXPANDS, watched)}[5m]))`, legend: 'in' },
+          { expression: `sum(rate(${clusterSeries(ISR_SHRINKS, cluster)}[5m]))`, legend: 'out' },
+          { expression: `sum(rate(${clusterSeries(ISR_EXPANDS, cluster)}[5m]))`, legend: 'in' },
         ],
       ),
-      lines('Request handlers idle', 'Ideally more than 0.3.', 'percentunit', [each(of(HANDLERS_IDLE, watched))], {
-        goodFrom: LEAST_IDLE,
-      }),
-      lines('Network threads idle', 'Ideally more than 0.3.', 'percentunit', [each(of(NETWORK_IDLE, watched))], {
-        goodFrom: LEAST_IDLE,
-      }),
-      lines('Metadata lag', 'Age of the last metadata record that a member applied: below a second.', 'ms', [
-        each(of(CONTROLLER_LAG, watched)),
-        each(of(BROKER_LAG, watched)),
+      timeSeriesPanel(
+        'Request handlers idle',
+        'Ideally more than 0.3.',
+        'percentunit',
+        [queryPerLabel(clusterSeries(HANDLERS_IDLE, cluster))],
+        {
+          goodFrom: MIN_IDLE_RATIO,
+        },
+      ),
+      timeSeriesPanel(
+        'Network threads idle',
+        'Ideally more than 0.3.',
+        'percentunit',
+        [queryPerLabel(clusterSeries(NETWORK_IDLE, cluster))],
+        {
+          goodFrom: MIN_IDLE_RATIO,
+        },
+      ),
+      timeSeriesPanel('Metadata lag', 'Age of the last metadata record that a member applied: below a second.', 'ms', [
+        queryPerLabel(clusterSeries(CONTROLLER_LAG, cluster)),
+        queryPerLabel(clusterSeries(BROKER_LAG, cluster)),
       ]),
-      lines(
+      timeSeriesPanel(
         'Metadata commits',
         'Committed metadata records per second: about the same on all members, and never 0.',
         'cps',
-        [each(`rate(${of(HIGH_WATERMARK, watched)}[5m])`)],
+        [queryPerLabel(`rate(${clusterSeries(HIGH_WATERMARK, cluster)}[5m])`)],
       ),
-      lines(
+      timeSeriesPanel(
         'Log size',
         'Bytes of all replicas on each broker: about the same if the partitions are balanced.',
         'bytes',
-        [each(`sum by (pod, instance) (${of(LOG_SIZE, watched)})`)],
+        [queryPerLabel(`sum by (pod, instance) (${clusterSeries(LOG_SIZE, cluster)})`)],
       ),
-      ...(watched.members.some(({ durable }) => durable)
+      ...(cluster.members.some(({ durable }) => durable)
         ? [
-            lines('Volume free', "Part of each volume that is free. The kubelet's metric.", 'percentunit', [
-              { expression: freeSpace(watched), legend: '{{persistentvolumeclaim}}' },
+            timeSeriesPanel('Volume free', "Part of each volume that is free. The kubelet's metric.", 'percentunit', [
+              { expression: freeSpaceRatio(cluster), legend: '{{persistentvolumeclaim}}' },
             ]),
           ]
         : []),

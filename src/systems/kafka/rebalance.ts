@@ -1,30 +1,30 @@
 import { KafkaRebalanceOptions } from './kafka-options';
 import { derivedReplication } from './replication';
 import { script } from './scripts';
-import { exclusiveTask, TaskHome } from './tasks';
+import { exclusiveTask, TaskContext } from './tasks';
 import { refuse } from '../../core/guarantees/message';
 import { Duty, SpreadPlan, TaskPlan } from '../../core/plan';
-import { wholeNumber } from '../../core/props/values';
+import { checkWholeNumber } from '../../core/props/values';
 import { drainingOrdinals } from '../../workloads/cluster/members/draining';
 
 /** Kafka, Basic operations, "Limiting bandwidth usage during data migration": https://kafka.apache.org/43/operations/basic-kafka-operations/ */
-const BYTES_PER_SECOND = 50_000_000;
+const DEFAULT_BYTES_PER_SECOND = 50_000_000;
 /** Cruise Control, Configurations, num.concurrent.partition.movements.per.broker. */
-const PARTITIONS_AT_ONCE = 5;
-const MOST_AT_ONCE = 100;
+const DEFAULT_PARTITIONS_AT_ONCE = 5;
+const MAX_PARTITIONS_AT_ONCE = 100;
 
 /** Returns the speed of a rebalance. */
-export function spread(path: string, options: KafkaRebalanceOptions = {}): SpreadPlan {
-  const { bytesPerSecond = BYTES_PER_SECOND, partitionsAtOnce = PARTITIONS_AT_ONCE } = options;
-  wholeNumber(path, 'rebalance.bytesPerSecond', bytesPerSecond, 1000);
-  wholeNumber(path, 'rebalance.partitionsAtOnce', partitionsAtOnce, 1);
-  if (partitionsAtOnce > MOST_AT_ONCE) {
+export function resolveRebalanceSpeed(path: string, options: KafkaRebalanceOptions = {}): SpreadPlan {
+  const { bytesPerSecond = DEFAULT_BYTES_PER_SECOND, partitionsAtOnce = DEFAULT_PARTITIONS_AT_ONCE } = options;
+  checkWholeNumber(path, 'rebalance.bytesPerSecond', bytesPerSecond, 1000);
+  checkWholeNumber(path, 'rebalance.partitionsAtOnce', partitionsAtOnce, 1);
+  if (partitionsAtOnce > MAX_PARTITIONS_AT_ONCE) {
     refuse({
       path,
       what: 'rebalance.partitionsAtOnce',
       got: String(partitionsAtOnce),
-      expected: `at most ${MOST_AT_ONCE}`,
-      change: `write ${PARTITIONS_AT_ONCE}, or remove it`,
+      expected: `at most ${MAX_PARTITIONS_AT_ONCE}`,
+      change: `write ${DEFAULT_PARTITIONS_AT_ONCE}, or remove it`,
     });
   }
   return {
@@ -36,21 +36,21 @@ export function spread(path: string, options: KafkaRebalanceOptions = {}): Sprea
 
 /** Returns the Job that moves partitions. Its name depends on the brokers that hold partitions, and on the speed. */
 export function rebalanceTask(
-  home: TaskHome,
+  context: TaskContext,
   replicas: number,
   draining: number[],
   { bytesPerSecond, piecesAtOnce }: SpreadPlan,
 ): TaskPlan {
   const ids = Array.from({ length: replicas }, (_, ordinal) => ordinal);
   const rebalance = exclusiveTask(
-    home,
+    context,
     'rebalance',
     Duty.SPREAD,
     {
       BROKERS: ids.filter((id) => !draining.includes(id)).join(' '),
       ...(draining.length > 0 && { DRAINING: draining.join(' ') }),
-      ...(piecesAtOnce !== PARTITIONS_AT_ONCE && { MOVES: String(piecesAtOnce) }),
-      ...(bytesPerSecond !== BYTES_PER_SECOND && { THROTTLE: String(bytesPerSecond) }),
+      ...(piecesAtOnce !== DEFAULT_PARTITIONS_AT_ONCE && { MOVES: String(piecesAtOnce) }),
+      ...(bytesPerSecond !== DEFAULT_BYTES_PER_SECOND && { THROTTLE: String(bytesPerSecond) }),
     },
     [script('rebalance.awk')],
   );
@@ -58,17 +58,17 @@ export function rebalanceTask(
 }
 
 /** Checks the ordinals of draining brokers, and returns them in ascending order. */
-export function checkedDraining(path: string, replicas: number, given: readonly number[] = []): number[] {
-  const draining = drainingOrdinals(path, 'brokers', replicas, given);
+export function resolveDrainingBrokers(path: string, replicas: number, ordinals: readonly number[] = []): number[] {
+  const draining = drainingOrdinals(path, 'brokers', replicas, ordinals);
   if (draining.length === 0) return draining;
-  const stay = replicas - draining.length;
+  const remainingBrokers = replicas - draining.length;
   const { factor, minInSync } = derivedReplication(replicas);
-  const left = stay < 1 ? undefined : derivedReplication(stay);
-  if (left?.factor !== factor || left.minInSync !== minInSync) {
+  const replicationAfter = remainingBrokers < 1 ? undefined : derivedReplication(remainingBrokers);
+  if (replicationAfter?.factor !== factor || replicationAfter.minInSync !== minInSync) {
     refuse({
       path,
       what: 'draining',
-      problem: `without [${given.join(', ')}], ${stay} of ${replicas} brokers would be left, but the copies of each partition need ${factor}`,
+      problem: `without [${ordinals.join(', ')}], ${remainingBrokers} of ${replicas} brokers would be left, but the copies of each partition need ${factor}`,
       change: 'drain fewer brokers, or create a smaller cluster and move to it',
     });
   }

@@ -1,12 +1,12 @@
 import { KafkaExternalAccess } from './kafka-external-access';
 import { KafkaVersion } from './kafka-version';
-import { checkedSetting, ignoredSettings, warnOfNewerSettings } from './known-settings';
-import { brokerListeners, INTERNAL, Listener, QUORUM, quorumListener } from './listeners';
+import { checkBrokerSetting, ignoredSettingWarnings, warnOfNewerSettings } from './known-settings';
+import { brokerListeners, INTERNAL_LISTENER, Listener, QUORUM_LISTENER, quorumListener } from './listeners';
 import { refuse, warn } from '../../core/guarantees/message';
-import { writtenText } from '../../core/props/values';
+import { formatSettingCode } from '../../core/props/values';
 
 /** Prefixes of settings that carry addresses, identity or security. */
-const OWNED = [
+const RESERVED_PREFIXES = [
   'node.id',
   'broker.id',
   'process.roles',
@@ -32,12 +32,12 @@ const OWNED = [
 ];
 
 /** Returns the prefix by which a setting is reserved for the library, if there is one. */
-function ownerOf(setting: string): string | undefined {
-  return OWNED.find((prefix) => setting.startsWith(prefix));
+function findReservedPrefix(setting: string): string | undefined {
+  return RESERVED_PREFIXES.find((prefix) => setting.startsWith(prefix));
 }
 
-export function isOwned(setting: string): boolean {
-  return ownerOf(setting) !== undefined;
+export function isReservedSetting(setting: string): boolean {
+  return findReservedPrefix(setting) !== undefined;
 }
 
 /**
@@ -63,7 +63,7 @@ export function commonSettings(): Record<string, string> {
 /** Lets clients read from a copy in their own zone, if zones are known. */
 export const RACK_SETTINGS = { 'replica.selector.class': 'org.apache.kafka.common.replica.RackAwareReplicaSelector' };
 
-/** The folder in which start.sh stores the key and certificates of the member. */
+/** The file in which start.sh stores the key and certificates of the member. */
 const KEYSTORE = '/run/member/keystore.pem';
 /** The folder in which the trusted certificates are mounted. */
 export const MEMBER_TLS_PATH = '/etc/kafka/tls/member';
@@ -77,25 +77,25 @@ export function addressSettings(
   superUsers: string[],
   external?: KafkaExternalAccess,
 ): Record<string, string> {
-  const broker = roles.includes('broker');
-  const controller = roles.includes('controller');
-  const ofBrokers = broker ? brokerListeners(plaintext, external) : [];
-  const own: Listener[] = [...ofBrokers, ...(controller ? [quorumListener(plaintext)] : [])];
-  const spoken: Listener[] = [...ofBrokers, quorumListener(plaintext)];
+  const isBroker = roles.includes('broker');
+  const isController = roles.includes('controller');
+  const brokerSideListeners = isBroker ? brokerListeners(plaintext, external) : [];
+  const boundListeners: Listener[] = [...brokerSideListeners, ...(isController ? [quorumListener(plaintext)] : [])];
+  const usedListeners: Listener[] = [...brokerSideListeners, quorumListener(plaintext)];
   return {
     'process.roles': roles.join(','),
     'controller.quorum.bootstrap.servers': bootstrapControllers.join(','),
     // a controller with an empty disk has a new directory ID, and Kafka replaces its old entry automatically (KIP-1186)
-    ...(controller && { 'controller.quorum.auto.join.enable': 'true' }),
-    'controller.listener.names': QUORUM.name,
-    'listeners': own.map((l) => `${l.name}://:${l.number}`).join(','),
-    'listener.security.protocol.map': spoken.map((l) => `${l.name}:${l.protocol}`).join(','),
-    ...(broker && { 'inter.broker.listener.name': INTERNAL.name }),
-    ...(!plaintext && securitySettings(own, superUsers)),
+    ...(isController && { 'controller.quorum.auto.join.enable': 'true' }),
+    'controller.listener.names': QUORUM_LISTENER.name,
+    'listeners': boundListeners.map((l) => `${l.name}://:${l.number}`).join(','),
+    'listener.security.protocol.map': usedListeners.map((l) => `${l.name}:${l.protocol}`).join(','),
+    ...(isBroker && { 'inter.broker.listener.name': INTERNAL_LISTENER.name }),
+    ...(!plaintext && securitySettings(boundListeners, superUsers)),
   };
 }
 
-function securitySettings(own: Listener[], superUsers: string[]): Record<string, string> {
+function securitySettings(listeners: Listener[], superUsers: string[]): Record<string, string> {
   const settings: Record<string, string> = {
     'ssl.keystore.type': 'PEM',
     'ssl.keystore.location': KEYSTORE,
@@ -105,11 +105,11 @@ function securitySettings(own: Listener[], superUsers: string[]): Record<string,
     'allow.everyone.if.no.acl.found': 'false',
     'super.users': superUsers.join(';'),
   };
-  for (const listener of own) {
+  for (const listener of listeners) {
     const prefix = `listener.name.${listener.name.toLowerCase()}`;
-    const password = listener.protocol === 'SASL_SSL';
-    settings[`${prefix}.ssl.client.auth`] = password ? 'none' : 'required';
-    if (password) {
+    const usesPassword = listener.protocol === 'SASL_SSL';
+    settings[`${prefix}.ssl.client.auth`] = usesPassword ? 'none' : 'required';
+    if (usesPassword) {
       settings['sasl.enabled.mechanisms'] = 'SCRAM-SHA-512';
       settings[`${prefix}.scram-sha-512.sasl.jaas.config`] =
         'org.apache.kafka.common.security.scram.ScramLoginModule required;';
@@ -119,19 +119,19 @@ function securitySettings(own: Listener[], superUsers: string[]): Record<string,
 }
 
 /** Rejects settings that are reserved for the library, and invalid values. */
-export function checkedConfig(
+export function checkBrokerConfig(
   path: string,
   version: KafkaVersion,
   config: Record<string, string> = {},
   operatorName?: string,
 ): Record<string, string> {
   for (const [key, value] of Object.entries(config)) {
-    const owner = ownerOf(key);
-    if (owner) {
+    const reservedPrefix = findReservedPrefix(key);
+    if (reservedPrefix) {
       refuse({
         path,
         what: `config['${key}']`,
-        problem: `settings that start with '${owner}' can't be set, because the library derives them from names, certificates and the platform`,
+        problem: `settings that start with '${reservedPrefix}' can't be set, because the library derives them from names, certificates and the platform`,
         change: 'remove it',
       });
     }
@@ -151,12 +151,12 @@ export function checkedConfig(
         what: `config['${key}']`,
         got: JSON.stringify(value) ?? 'nothing',
         expected: 'one line of ASCII text without leading spaces',
-        change: `write '${key}': ${writtenText(value)}`,
+        change: `write '${key}': ${formatSettingCode(value)}`,
       });
     }
-    if (version.proven) checkedSetting(path, key, value); // newer versions may have other settings
+    if (version.proven) checkBrokerSetting(path, key, value); // newer versions may have other settings
   }
   warnOfNewerSettings(path, 'config', version.version, config);
-  if (version.proven) for (const warning of ignoredSettings(config, operatorName)) warn(`${path}: ${warning}`);
+  if (version.proven) for (const warning of ignoredSettingWarnings(config, operatorName)) warn(`${path}: ${warning}`);
   return config;
 }

@@ -2,23 +2,23 @@ import { BROKER, KAFKA_USER } from './identity';
 import { KafkaTopic } from './kafka-topic';
 import { KafkaUser } from './kafka-user';
 import { withKafkactl } from './kafkactl';
-import { INTERNAL } from './listeners';
+import { INTERNAL_LISTENER } from './listeners';
 import { commonScript, script } from './scripts';
 import { ADMIN_TLS_PATH } from './settings';
-import { ADMIN } from './subjects';
-import { TASK_TEMPORARY } from './temporary';
+import { ADMIN_CERTIFICATE } from './subjects';
+import { TASK_TMP_BYTES } from './temporary';
 import { Duty, FilePlan, SecretMountPlan, SitePlan, TaskPlan, TaskWhen } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { contentHash } from '../../render/builtin/content-hash';
-import { Owner, tlsSecret } from '../../workloads/cluster/clients/credentials';
-import { headlessName } from '../../workloads/cluster/members/addresses';
+import { CertificateOwner, tlsSecretName } from '../../workloads/cluster/clients/credentials';
+import { headlessDnsName } from '../../workloads/cluster/members/addresses';
 
 /**
  * The tasks of a cluster, including those for topics, users and permissions. Each can be repeated at any time without further effect.
  */
 
 /** The properties that all tasks of a cluster share. */
-export interface TaskHome extends Owner {
+export interface TaskContext extends CertificateOwner {
   readonly site: SitePlan;
   readonly image: string;
   readonly plaintext: boolean;
@@ -32,17 +32,22 @@ const JOB = 'sync';
  * The memory of a task. The heap of a tool may use 60 % of it (kafka-task.sh). `kafka-topics --describe` for 20,000 topics needs a heap of 280 MB and 340 MB
  * in total. With 230 MB it runs out of memory (measured with 4.3.1).
  */
-const TASK_MEMORY = 512 * 1024 * 1024;
+const TASK_MEMORY_BYTES = 512 * 1024 * 1024;
 /**
  * The CPU request of a task. Each tool starts a JVM, which takes 2 s of a core. Without a request, calls took 40 to 60 s and timed out on two cores that were busy with
  * six members (observed).
  */
-const TASK_CPU = 100;
+const TASK_CPU_MILLIS = 100;
 /** The exit code of the scripts if the declaration can't be applied and a retry is useless. */
-const REFUSED = 3;
+const REFUSED_EXIT_CODE = 3;
 
-/** Returns the properties of each task that runs Kafka's tools. `more`: additional files for the script. */
-export function toolTask(name: string, image: string, environment: Record<string, string>, more: FilePlan[]): TaskPlan {
+/** Returns the properties of each task that runs Kafka's tools. */
+export function toolTask(
+  name: string,
+  image: string,
+  environment: Record<string, string>,
+  extraFiles: FilePlan[],
+): TaskPlan {
   return {
     name,
     when: TaskWhen.ONCE,
@@ -50,63 +55,65 @@ export function toolTask(name: string, image: string, environment: Record<string
     image,
     command: ['bash', `/etc/task/files/${name}.sh`],
     user: KAFKA_USER,
-    memoryBytes: TASK_MEMORY,
-    cpuMillis: TASK_CPU,
-    temporaryBytes: TASK_TEMPORARY,
+    memoryBytes: TASK_MEMORY_BYTES,
+    cpuMillis: TASK_CPU_MILLIS,
+    temporaryBytes: TASK_TMP_BYTES,
     environment: { MEMBER_DIR: '/run/task', ...environment },
     files: [
       commonScript('member.sh'),
       script('kafka-member.sh'),
       script('kafka-task.sh'),
       script(`${name}.sh`),
-      ...more,
+      ...extraFiles,
     ],
-    fatalExitCodes: [REFUSED],
+    fatalExitCodes: [REFUSED_EXIT_CODE],
     closed: true,
   };
 }
 
 /** Returns a task of a declared cluster. */
-function task(
-  home: TaskHome,
+function clusterTask(
+  context: TaskContext,
   name: string,
   duty: Duty,
   environment: Record<string, string>,
   secrets: SecretMountPlan[] = [],
-  more: FilePlan[] = [],
+  extraFiles: FilePlan[] = [],
 ): TaskPlan {
-  const brokers = {
-    BOOTSTRAP: `${dnsName(home.site, headlessName(home, BROKER))}:${INTERNAL.number}`,
-    TLS: String(!home.plaintext),
+  const connectionVariables = {
+    BOOTSTRAP: `${dnsName(context.site, headlessDnsName(context, BROKER))}:${INTERNAL_LISTENER.number}`,
+    TLS: String(!context.plaintext),
   };
   return {
-    ...toolTask(name, home.image, { ...brokers, ...environment }, more),
+    ...toolTask(name, context.image, { ...connectionVariables, ...environment }, extraFiles),
     duty,
     secrets: [
-      ...(home.plaintext ? [] : [{ name: 'admin-tls', secretName: tlsSecret(home, ADMIN), path: ADMIN_TLS_PATH }]),
+      ...(context.plaintext
+        ? []
+        : [{ name: 'admin-tls', secretName: tlsSecretName(context, ADMIN_CERTIFICATE), path: ADMIN_TLS_PATH }]),
       ...secrets,
     ],
-    uses: [INTERNAL.port],
+    uses: [INTERNAL_LISTENER.port],
   };
 }
 
 /** Returns a task of which only the newest version may run. */
 export function exclusiveTask(
-  home: TaskHome,
+  context: TaskContext,
   name: string,
   duty: Duty,
   environment: Record<string, string>,
-  more: FilePlan[] = [],
+  extraFiles: FilePlan[] = [],
 ): TaskPlan {
   return {
-    ...task(home, name, duty, { CURRENT_FILE: '/etc/task/current/name', ...environment }, [], more),
+    ...clusterTask(context, name, duty, { CURRENT_FILE: '/etc/task/current/name', ...environment }, [], extraFiles),
     exclusive: true,
   };
 }
 
 /** Returns a task that reads lists of any length. `planner`: the awk program that its script calls. */
 function bulkTask(
-  home: TaskHome,
+  context: TaskContext,
   name: string,
   duty: Duty,
   planner: string,
@@ -114,75 +121,75 @@ function bulkTask(
   secrets: SecretMountPlan[] = [],
 ): TaskPlan {
   const files = [script('bulk-task.sh'), script(planner)];
-  const withLists = { ...task(home, name, duty, lists, secrets, files), listVariables: Object.keys(lists) };
-  return withKafkactl(withLists, home.kafkactlImage);
+  const withLists = { ...clusterTask(context, name, duty, lists, secrets, files), listVariables: Object.keys(lists) };
+  return withKafkactl(withLists, context.kafkactlImage);
 }
 
 /** Creates and updates the declared topics. */
-export function topicsTask(home: TaskHome, topics: KafkaTopic[]): TaskPlan {
-  return bulkTask(home, 'topics', Duty.CONTENTS, 'topic-calls.awk', { TOPICS: topicLines(topics) });
+export function topicsTask(context: TaskContext, topics: KafkaTopic[]): TaskPlan {
+  return bulkTask(context, 'topics', Duty.CONTENTS, 'topic-calls.awk', { TOPICS: topicLines(topics) });
 }
 
 /** Returns the variable TOPICS. */
 export function topicLines(topics: KafkaTopic[]): string {
-  const records = topics.map((t) =>
+  const records = topics.map((topic) =>
     [
-      t.topicName,
-      t.options.partitions,
-      t.replicationFactor,
-      ...Object.keys(t.options.config ?? {})
+      topic.topicName,
+      topic.options.partitions,
+      topic.replicationFactor,
+      ...Object.keys(topic.options.config ?? {})
         .sort()
-        .map((key) => `${key}=${t.options.config![key]}`),
+        .map((key) => `${key}=${topic.options.config![key]}`),
     ].join(' '),
   );
-  return lines(records);
+  return joinLines(records);
 }
 
 /** Revokes principals, and sets the ACLs of the declared users. */
-export function usersTask(home: TaskHome, users: KafkaUser[], revoked: string[]): TaskPlan {
-  return bulkTask(home, 'users', Duty.PRINCIPALS, 'acl-calls.awk', {
+export function usersTask(context: TaskContext, users: KafkaUser[], revoked: string[]): TaskPlan {
+  return bulkTask(context, 'users', Duty.PRINCIPALS, 'acl-calls.awk', {
     ACLS: aclLines(users),
-    PRINCIPALS: lines(users.map((u) => u.principal)),
-    ...(revoked.length > 0 && { REVOKED: lines(revoked) }),
+    PRINCIPALS: joinLines(users.map((u) => u.principal)),
+    ...(revoked.length > 0 && { REVOKED: joinLines(revoked) }),
   });
 }
 
 /** Returns the variable ACLS. */
 export function aclLines(users: KafkaUser[]): string {
   const acls = users.flatMap(({ rights, principal }) =>
-    rights.map((r) =>
-      [r.operation, r.resourceType, r.prefixed ? 'PREFIXED' : 'LITERAL', r.resourceName, principal].join(' '),
+    rights.map((acl) =>
+      [acl.operation, acl.resourceType, acl.prefixed ? 'PREFIXED' : 'LITERAL', acl.resourceName, principal].join(' '),
     ),
   );
-  return lines(acls);
+  return joinLines(acls);
 }
 
 /** Sets the passwords of the declared users. It starts a JVM for each, so the other tasks run first. */
-export function loginsTask(home: TaskHome, users: KafkaUser[], revoked: string[]): TaskPlan {
+export function loginsTask(context: TaskContext, users: KafkaUser[], revoked: string[]): TaskPlan {
   const withPassword = users.filter((user) => user.authentication.password && !revoked.includes(user.principal));
-  const lists = { SCRAM_USERS: lines(withPassword.map(({ userName, secretName }) => `${userName} ${secretName}`)) };
+  const lists = { SCRAM_USERS: joinLines(withPassword.map(({ userName, secretName }) => `${userName} ${secretName}`)) };
   const secrets = withPassword.map(({ userName, secretName }) => ({
-    name: passwordVolume(userName),
+    name: passwordVolumeName(userName),
     secretName,
     path: `/etc/kafka/users/${userName}`,
     // a required Secret that is missing would keep the pod from starting, and so block all revocations
     optional: true,
   }));
-  return { ...bulkTask(home, 'logins', Duty.PRINCIPALS, 'password.awk', lists, secrets), takesLong: true };
+  return { ...bulkTask(context, 'logins', Duty.PRINCIPALS, 'password.awk', lists, secrets), takesLong: true };
 }
 
-/** The names of volumes and of users both have up to 63 characters. */
-function passwordVolume(userName: string): string {
+/** Shortens a long name with a hash, because the user name alone may take all 63 characters of a volume's name. */
+function passwordVolumeName(userName: string): string {
   const name = `user-${userName}`;
   return name.length <= 63 ? name : `${name.slice(0, 52)}-${contentHash(userName, 10)}`;
 }
 
 /** Formats one record per line. */
-export function lines(records: string[]): string {
+export function joinLines(records: string[]): string {
   return records.map((r) => `${r}\n`).join('');
 }
 
 /** The Job that raises the metadata version and the features of a release, when all members support them. */
-export function featuresTask(home: TaskHome, metadataVersion: string): TaskPlan {
-  return exclusiveTask(home, 'features', Duty.STATE_VERSION, { METADATA_VERSION: metadataVersion });
+export function featuresTask(context: TaskContext, metadataVersion: string): TaskPlan {
+  return exclusiveTask(context, 'features', Duty.STATE_VERSION, { METADATA_VERSION: metadataVersion });
 }

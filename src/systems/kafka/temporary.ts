@@ -8,6 +8,6 @@ import { MIB } from '../../core/props/bytes';
  */
 
 /** For a member: space for more than 150 killed processes. */
-export const MEMBER_TEMPORARY = 256 * MIB;
+export const MEMBER_TMP_BYTES = 256 * MIB;
 /** For a Job, which runs several tools one after the other. */
-export const TASK_TEMPORARY = 64 * MIB;
+export const TASK_TMP_BYTES = 64 * MIB;

@@ -1,5 +1,5 @@
-import { alerts, clusterOf, Watched } from './alerts';
-import { Member } from './members';
+import { alerts, clusterLabelValue, MonitoredCluster } from './alerts';
+import { MemberGroup } from './members';
 import { exporterRules } from './metrics';
 import { dashboard } from './panels';
 import { script } from './scripts';
@@ -17,12 +17,12 @@ export function agentSetup({ runPath, command = [] }: ComponentPlan, request: Pl
   return {
     command: ['bash', `${runPath}/files/start-watched.sh`, ...command],
     environment: { METRICS_AGENT: AGENT_PATH, METRICS_PORT: String(METRICS_PORT.number) },
-    files: [script('start-watched.sh'), exporterRules(clusterOf(request))],
+    files: [script('start-watched.sh'), exporterRules(clusterLabelValue(request))],
   };
 }
 
-export function monitoring(members: Member[], request: PlanRequest, metrics: MetricsRequest): MonitoringPlan {
-  const watched: Watched = {
+export function monitoring(members: MemberGroup[], request: PlanRequest, metrics: MetricsRequest): MonitoringPlan {
+  const cluster: MonitoredCluster = {
     name: request.name,
     namespaceName: request.namespaceName,
     claimPrefix: request.claimPrefix ?? `data-${request.name}-`,
@@ -32,8 +32,8 @@ export function monitoring(members: Member[], request: PlanRequest, metrics: Met
     port: METRICS_PORT.name,
     collectorNamespace: metrics.collectorNamespace,
     scrape: metrics.scrape,
-    exporterRules: exporterRules(clusterOf(request)).content,
-    alerts: alerts(watched, metrics.runbooks),
-    ...(metrics.dashboard && { dashboard: dashboard(watched) }),
+    exporterRules: exporterRules(clusterLabelValue(request)).content,
+    alerts: alerts(cluster, metrics.runbooks),
+    ...(metrics.dashboard && { dashboard: dashboard(cluster) }),
   };
 }

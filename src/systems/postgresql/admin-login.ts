@@ -1,25 +1,25 @@
-import { hostName, PRIMARY, SETUP_ROLE, SUPERUSER } from './identity';
+import { serviceHostName, PRIMARY, SETUP_ROLE, SUPERUSER } from './identity';
 import { Certificates } from '../../core/certificates/certificates';
 import { warn } from '../../core/guarantees/message';
 import { CertificatePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 
 /** How a Job logs in. */
-type Login = Required<Pick<TaskPlan, 'environment' | 'secrets' | 'secretVariables'>>;
+type JobLogin = Required<Pick<TaskPlan, 'environment' | 'secrets' | 'secretVariables'>>;
 
-/** The scripts read the certificate there. */
-const TLS = '/etc/postgresql/tls';
+/** The folder from which the scripts read the certificate. */
+const TLS_PATH = '/etc/postgresql/tls';
 
-/** Returns the certificate that logs in as the superuser. It is the server's only if `Certificates.secrets()` names no other. */
+/** Returns the certificate that logs in as the superuser. If `Certificates.secrets()` names none for that, it is the server's certificate. */
 export function superuserCertificate({ certificates }: WorkloadPlan): CertificatePlan {
   return certificates.find(({ name }) => name === SUPERUSER) ?? certificates[0];
 }
 
 /** Without an operator, Jobs log in as the superuser with a certificate. */
-export function adminLogin(plan: WorkloadPlan): Login {
+export function adminLogin(plan: WorkloadPlan): JobLogin {
   return {
-    environment: { PGHOST: dnsName(plan.site, hostName(plan, PRIMARY)), PGUSER: 'postgres' },
-    secrets: [{ name: 'tls', secretName: superuserCertificate(plan).secretName, path: TLS }],
+    environment: { PGHOST: dnsName(plan.site, serviceHostName(plan, PRIMARY)), PGUSER: 'postgres' },
+    secrets: [{ name: 'tls', secretName: superuserCertificate(plan).secretName, path: TLS_PATH }],
     secretVariables: [],
   };
 }
@@ -42,10 +42,10 @@ export function warnOfSuperuserAccess(
 }
 
 /** CloudNativePG creates one role with a database of the same name, and keeps its password in the Secret `<cluster>-app`. The setup Job uses that role. */
-export function setupLogin(plan: WorkloadPlan): Login {
+export function setupLogin(plan: WorkloadPlan): JobLogin {
   return {
-    environment: { PGHOST: dnsName(plan.site, hostName(plan, PRIMARY)), PGUSER: SETUP_ROLE },
-    secrets: [{ name: 'tls', secretName: plan.certificates[0].secretName, path: TLS, key: 'ca.crt' }],
+    environment: { PGHOST: dnsName(plan.site, serviceHostName(plan, PRIMARY)), PGUSER: SETUP_ROLE },
+    secrets: [{ name: 'tls', secretName: plan.certificates[0].secretName, path: TLS_PATH, key: 'ca.crt' }],
     secretVariables: [{ name: 'PGPASSWORD', secretName: `${plan.name}-app`, key: 'password' }],
   };
 }

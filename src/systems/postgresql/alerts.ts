@@ -1,7 +1,7 @@
-import { exported } from './exporter';
+import { exporterSeries } from './exporter';
 import { SERVER } from './identity';
 import { Rule } from '../../core/guarantees/rule';
-import { Alert, MINUTE, volumeFilling } from '../../core/metrics/alerts';
+import { Alert, MINUTE, volumeFillingAlert } from '../../core/metrics/alerts';
 import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -12,28 +12,28 @@ import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 const { CRITICAL, WARNING } = AlertSeverity;
 
 /** The wait events of writes to the WAL and to tables. Version 17 spells them `Wal`, and earlier ones `WAL`. */
-export const DISK_WRITES = '(Wal|WAL)(Init)?(Write|Sync)|DataFile(Extend|Write)';
+export const DISK_WRITE_EVENTS = '(Wal|WAL)(Init)?(Write|Sync)|DataFile(Extend|Write)';
 
-/** Selects the claim of the instance. */
-export function claimsOf({ name, namespaceName }: WorkloadPlan): string {
+/** Returns the PromQL selector of the instance's PVC. */
+export function pvcSelector({ name, namespaceName }: WorkloadPlan): string {
   return `{namespace="${namespaceName}", persistentvolumeclaim=~"data-${name}-${SERVER}-[0-9]+"}`;
 }
 
 /** Returns the share of the connections that clients use, 0 to 1. Those that are reserved for the superuser don't count as available. */
-export function usedConnections(plan: WorkloadPlan): string {
-  const setting = (name: string) => `max(${exported(plan, `pg_settings_${name}`)})`;
+export function usedConnectionsRatio(plan: WorkloadPlan): string {
+  const setting = (name: string) => `max(${exporterSeries(plan, `pg_settings_${name}`)})`;
   // The exporter omits its own connection, so a server without clients has no such series.
-  const used = `(sum(${exported(plan, 'pg_stat_activity_count', 'backend_type="client backend"')}) or vector(0))`;
+  const used = `(sum(${exporterSeries(plan, 'pg_stat_activity_count', 'backend_type="client backend"')}) or vector(0))`;
   return `${used} / (${setting('max_connections')} - ${setting('superuser_reserved_connections')})`;
 }
 
-/** `waited`: the expression for the age in seconds of the oldest transaction that waits for a write. */
-export function diskStalled(waited: string, pod: string): Alert {
+/** `waitSeconds`: the expression for the age of the oldest transaction that waits for a write. */
+export function diskStalledAlert(waitSeconds: string, pod: string): Alert {
   return {
     name: 'PostgresDiskStalled',
     rule: Rule.STORAGE_DURABLE.id,
     severity: CRITICAL,
-    expression: `${waited} > ${MINUTE}`,
+    expression: `${waitSeconds} > ${MINUTE}`,
     forSeconds: 2 * MINUTE,
     summary: `The disk of ${pod} hangs or is saturated: transactions wait for its writes.`,
   };
@@ -45,7 +45,7 @@ export function serverAlerts(plan: WorkloadPlan): Alert[] {
       name: 'PostgresNoPrimary',
       rule: Rule.AVAILABILITY_SINGLE_POINT.id,
       severity: CRITICAL,
-      expression: `absent(${exported(plan, 'pg_up')} == 1)`,
+      expression: `absent(${exporterSeries(plan, 'pg_up')} == 1)`,
       // two scrapes, and longer than a restart
       forSeconds: 2 * MINUTE,
       summary: 'The server accepts no connection, or its exporter is not scraped.',
@@ -54,14 +54,14 @@ export function serverAlerts(plan: WorkloadPlan): Alert[] {
       name: 'PostgresConnectionsNearLimit',
       rule: Rule.AVAILABILITY_SINGLE_POINT.id,
       severity: WARNING,
-      expression: `${usedConnections(plan)} > 0.9`,
+      expression: `${usedConnectionsRatio(plan)} > 0.9`,
       forSeconds: 5 * MINUTE,
       summary: 'Clients use {{ $value | humanizePercentage }} of the connections that the server allows.',
     },
-    diskStalled(
-      `max(${exported(plan, 'pg_stat_activity_max_tx_duration', `wait_event=~"${DISK_WRITES}"`)})`,
+    diskStalledAlert(
+      `max(${exporterSeries(plan, 'pg_stat_activity_max_tx_duration', `wait_event=~"${DISK_WRITE_EVENTS}"`)})`,
       `${plan.name}-${SERVER}-0`,
     ),
-    volumeFilling('Postgres', claimsOf(plan), 'The server stops when it is full.'),
+    volumeFillingAlert('Postgres', pvcSelector(plan), 'The server stops when it is full.'),
   ];
 }

@@ -1,27 +1,27 @@
 import { adminLogin } from './admin-login';
-import { initializedSecret, newestBackupMap, PORT } from './identity';
+import { initializedSecret, newestBackupConfigMap, PORT } from './identity';
 import { script } from './scripts';
 import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 import {
   newestBackupTask,
-  questionHash,
+  backupSearchHash,
   scheduledBackupTask,
   withRestoreClient,
 } from '../../workloads/cluster/backup-tasks';
 import { BackupRequest } from '../../workloads/cluster/rclone';
 
-/** backup.sh ends with it if a database allows no connections. A retry would only repeat the other dumps. */
-const DATABASE_OMITTED = 70;
+/** The exit code of backup.sh if a database allows no connections. A retry would only repeat the other dumps. */
+const EXIT_DATABASE_OMITTED = 70;
 
 /** Returns the task that dumps all databases into the store, and the one that finds the newest dump. */
 export function backupTasks(request: BackupRequest, plan: WorkloadPlan, initializeAgain?: string): TaskPlan[] {
   if (!plan.backup) return [];
   const { environment, secrets } = adminLogin(plan);
-  const configMapName = newestBackupMap(plan.name);
+  const configMapName = newestBackupConfigMap(plan.name);
   return [
     scheduledBackupTask(request, plan, {
       script: script('backup.sh'),
-      fatalExitCodes: [DATABASE_OMITTED],
+      fatalExitCodes: [EXIT_DATABASE_OMITTED],
       memoryMebibytes: 384,
       minDeadlineSeconds: 12 * 3600,
       initializeAgain,
@@ -34,7 +34,7 @@ export function backupTasks(request: BackupRequest, plan: WorkloadPlan, initiali
       image: plan.components[0].image,
       configMapName,
       initializeAgain,
-      environment: { NEWEST_BACKUP: configMapName, QUESTION: questionHash(request, plan.backup, initializeAgain) },
+      environment: { NEWEST_BACKUP: configMapName, QUESTION: backupSearchHash(request, plan.backup, initializeAgain) },
       secrets: [
         {
           name: 'initialized',
@@ -47,9 +47,9 @@ export function backupTasks(request: BackupRequest, plan: WorkloadPlan, initiali
   ];
 }
 
-/** The file with the key of the newest backup's name. Only an empty volume needs it, so a change restarts nothing. */
-export function backupQuestion(request: BackupRequest, backup: BackupPlan, again?: string): FilePlan {
-  return { name: 'backup-question', content: questionHash(request, backup, again), rolls: false };
+/** Returns the file with the ConfigMap key under which the server looks up the name of its newest backup. Only an empty volume needs it, so a change restarts nothing. */
+export function backupSearchFile(request: BackupRequest, backup: BackupPlan, initializeAgain?: string): FilePlan {
+  return { name: 'backup-question', content: backupSearchHash(request, backup, initializeAgain), rolls: false };
 }
 
 /** Makes the server fill an empty volume from a backup. */

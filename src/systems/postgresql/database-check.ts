@@ -1,12 +1,12 @@
-import { otherImage } from './images';
-import { contentsOf, LOCALES, runsOfficialImage } from './official-image';
+import { extensionImageHint } from './images';
+import { findImageContents, OFFICIAL_IMAGE_LOCALES, runsOfficialImage } from './official-image';
 import { PostgresDatabaseOptions } from './postgres-database';
 import { PostgresOptions } from './postgres-options';
 import { refuse, warn } from '../../core/guarantees/message';
-import { shown, written } from '../../core/props/values';
+import { formatValue, formatPropCode } from '../../core/props/values';
 
 /** @throws if a database of this name is declared */
-export function checkIsNew(path: string, name: string, databases: readonly { databaseName: string }[]): void {
+export function checkDatabaseIsNew(path: string, name: string, databases: readonly { databaseName: string }[]): void {
   if (!databases.some(({ databaseName }) => databaseName === name)) return;
   refuse({
     path,
@@ -22,13 +22,14 @@ export function checkDatabaseOptions(path: string, name: string, options: Postgr
   const { extensions = [], initSql = [], locale } = options;
   const check = (option: string, valid: boolean, got: unknown, expected: string, example: string) => {
     const what = `addDatabase('${name}').${option}`;
-    if (!valid) refuse({ path, what, got: shown(got), expected, change: `write ${written(what, example)}` });
+    if (!valid)
+      refuse({ path, what, got: formatValue(got), expected, change: `write ${formatPropCode(what, example)}` });
   };
-  const texts = (list: unknown, pattern: RegExp) =>
+  const isListMatching = (list: unknown, pattern: RegExp) =>
     Array.isArray(list) && list.every((item) => typeof item === 'string' && pattern.test(item));
   check(
     'extensions',
-    texts(extensions, /^[a-z][a-z0-9_-]*$/),
+    isListMatching(extensions, /^[a-z][a-z0-9_-]*$/),
     extensions,
     'a list of names in lower case',
     "['pg_trgm']",
@@ -42,12 +43,12 @@ export function checkDatabaseOptions(path: string, name: string, options: Postgr
   );
   check(
     'locale',
-    locale === undefined || texts([locale], /^[\w.@-]+$/),
+    locale === undefined || isListMatching([locale], /^[\w.@-]+$/),
     locale,
     'the name of a locale',
     "'en_US.utf8'",
   );
-  if (!texts(initSql, /\S/)) {
+  if (!isListMatching(initSql, /\S/)) {
     // without the value, which may be long or contain a password
     refuse({
       path,
@@ -85,17 +86,17 @@ export function checkDatabase(
       change: 'add it to that setting',
     });
   }
-  const contents = contentsOf(cluster, operated);
+  const contents = findImageContents(cluster, operated);
   if (contents === undefined) return;
   const report = runsOfficialImage(cluster, operated) ? refuse : warn;
-  if (!operated && !LOCALES.test(locale ?? 'C')) {
+  if (!operated && !OFFICIAL_IMAGE_LOCALES.test(locale ?? 'C')) {
     const what = `addDatabase('${name}').locale`;
     report({
       path,
       what,
-      got: shown(locale),
+      got: formatValue(locale),
       expected: 'one of the official image: C.UTF-8, C or en_US.utf8',
-      change: `write ${written(what, "'en_US.utf8'")}`,
+      change: `write ${formatPropCode(what, "'en_US.utf8'")}`,
     });
   }
   for (const missing of extensions.filter((extension) => !contents.extensions.includes(extension))) {
@@ -103,7 +104,7 @@ export function checkDatabase(
       path,
       what: `addDatabase('${name}').extensions`,
       problem: `${contents.name} does not contain '${missing}'`,
-      change: otherImage(missing, cluster.version, operated),
+      change: extensionImageHint(missing, cluster.version, operated),
     });
   }
 }

@@ -1,59 +1,59 @@
 import { localeProvider } from './locale';
 import { PostgresDatabase } from './postgres-database';
 import { PostgresUser } from './postgres-user';
-import { raise, sqlFile } from './sql-file';
+import { raiseSql, sqlFile } from './sql-file';
 import { FilePlan } from '../../core/plan';
 
 /*
  * The SQL that the setup Jobs of declared and existing servers run in each database.
  */
 
-/** The differences between servers. */
-export interface Server {
-  /** Returns the end of a query with the columns `member` and `name`: the users of the program among the roles of a query, if the Job may change them. */
+/** The parts of the SQL that differ between declared and existing servers. */
+export interface ServerVariant {
+  /** Returns the FROM and WHERE clauses of a query with the columns `member` and `name`. They select the program's users among the roles that `query` returns, if the Job may change them. */
   readonly usersAmong: (query: string) => string;
-  /** Whether a database may be closed until its import. Each one then sets `:is_open`. */
+  /** Whether a database may be closed until its import. The SQL of each database then sets `:is_open`. */
   readonly hasImports: boolean;
 }
 
 /** The comment that records that `initSql` has run. A dump contains it too. */
-const INITIALIZED = 'cdk8s-data has run initSql';
+const INIT_SQL_COMMENT = 'cdk8s-data has run initSql';
 
-/** Returns the statement that creates a database unless it exists. `options`: further clauses, each after a space. */
-export function createDatabase(
+/** Returns the statement that creates a database unless it exists. Each of the `extraClauses` begins with a space. */
+export function createDatabaseSql(
   { databaseName: name, _options: { locale } }: PostgresDatabase,
   major: number,
-  options = '',
+  extraClauses = '',
 ): string {
   const localeClauses =
     locale === undefined
       ? ''
       : ` TEMPLATE template0 LOCALE_PROVIDER ${localeProvider(locale, major)} LOCALE ''${locale}''`;
-  return `SELECT 'CREATE DATABASE ${name}${options}${localeClauses}' WHERE '${name}' NOT IN (SELECT datname FROM pg_database) \\gexec`;
+  return `SELECT 'CREATE DATABASE ${name}${extraClauses}${localeClauses}' WHERE '${name}' NOT IN (SELECT datname FROM pg_database) \\gexec`;
 }
 
-export function createExtensions({ _options: { extensions = [] } }: PostgresDatabase): string[] {
+export function createExtensionsSql({ _options: { extensions = [] } }: PostgresDatabase): string[] {
   return extensions.map((extension) => `CREATE EXTENSION IF NOT EXISTS "${extension}" SCHEMA public CASCADE;`);
 }
 
 /** Returns the roles of the users that have one of a database's groups. */
-export function membersOf(database: PostgresDatabase, group: string, users: readonly PostgresUser[]): string[] {
+export function groupMembers(database: PostgresDatabase, group: string, users: readonly PostgresUser[]): string[] {
   return users.filter((user) => database._groups.get(user) === group).map(({ roleName }) => roleName);
 }
 
 /** Returns the variables that the included files read. */
-export function setVariables(database: PostgresDatabase, users: readonly PostgresUser[]): string[] {
+export function setVariablesSql(database: PostgresDatabase, users: readonly PostgresUser[]): string[] {
   const { ownerRole, readerRole, writerRole } = database;
   return [
     `\\set owner ${ownerRole}`,
     `\\set reader ${readerRole}`,
-    `\\set owners ${[ownerRole, ...membersOf(database, ownerRole, users)]}`,
-    `\\set writers '${membersOf(database, writerRole, users)}'`,
+    `\\set owners ${[ownerRole, ...groupMembers(database, ownerRole, users)]}`,
+    `\\set writers '${groupMembers(database, writerRole, users)}'`,
   ];
 }
 
 /** Returns the statements that set the permissions in a database, and run its `initSql`. */
-export function applyGrants(database: PostgresDatabase, isSuperuser: boolean): string[] {
+export function applyGrantsSql(database: PostgresDatabase, isSuperuser: boolean): string[] {
   return [
     '\\ir rights.sql',
     ...(hasDataGrant(database) ? [`\\set writer ${database.writerRole}`, '\\ir data-rights.sql'] : []),
@@ -61,7 +61,7 @@ export function applyGrants(database: PostgresDatabase, isSuperuser: boolean): s
   ];
 }
 
-export function warnOfDefinerFunctions(database: PostgresDatabase): string[] {
+export function definerWarningSql(database: PostgresDatabase): string[] {
   return hasReadGrant(database) ? ['\\ir definer-functions.sql'] : [];
 }
 
@@ -73,19 +73,19 @@ interface IncludedFiles {
   readonly initSql: FilePlan[];
 }
 
-/** `beforeRights`: further statements at the beginning of rights.sql. */
+/** `privilegesPreamble`: further statements at the beginning of rights.sql. */
 export function includedFiles(
   databases: readonly PostgresDatabase[],
-  server: Server,
-  beforeRights: string[],
+  server: ServerVariant,
+  privilegesPreamble: string[],
 ): IncludedFiles {
   return {
-    rights: databases.length > 0 ? [sqlFile('rights.sql', [...beforeRights, ...rights(server)])] : [],
+    rights: databases.length > 0 ? [sqlFile('rights.sql', [...privilegesPreamble, ...privilegesSql(server)])] : [],
     definerFunctions: databases.some(hasReadGrant)
       ? [sqlFile('definer-functions.sql', [WARN_OF_DEFINER_FUNCTIONS])]
       : [],
-    dataRights: databases.some(hasDataGrant) ? [sqlFile('data-rights.sql', dataRights(server))] : [],
-    // on a separate line, because the text may end with a comment
+    dataRights: databases.some(hasDataGrant) ? [sqlFile('data-rights.sql', writerPrivilegesSql(server))] : [],
+    // The semicolon is on a separate line, because the text may end with a comment.
     initSql: databases.filter(hasInitSql).map(({ databaseName, _options }) =>
       sqlFile(
         `${databaseName}.init.sql`,
@@ -107,7 +107,7 @@ export function hasDataGrant({ _roles, writerRole }: PostgresDatabase): boolean 
   return _roles.includes(writerRole);
 }
 
-function ifOpen(hasImports: boolean, statement: string): string[] {
+function ifDatabaseOpen(hasImports: boolean, statement: string): string[] {
   return hasImports ? ['\\if :is_open', statement, '\\endif'] : [statement];
 }
 
@@ -129,18 +129,18 @@ const WITH_ROLE_SETTING = `SELECT unnest(string_to_array(:'owners', ','))::regro
  * objects. A session can leave that role, so each of them also passes the permissions for its own objects on to the groups.
  * https://www.postgresql.org/docs/17/sql-alterdefaultprivileges.html
  */
-function rights({ usersAmong, hasImports }: Server): string[] {
+function privilegesSql({ usersAmong, hasImports }: ServerVariant): string[] {
   return [
     'REVOKE ALL ON DATABASE :DBNAME FROM PUBLIC;',
     // exporters of metrics connect to all databases
-    ...ifOpen(hasImports, 'GRANT CONNECT ON DATABASE :DBNAME TO :reader, pg_monitor;'),
+    ...ifDatabaseOpen(hasImports, 'GRANT CONNECT ON DATABASE :DBNAME TO :reader, pg_monitor;'),
     ...[
       ['TABLES', 'SELECT'],
       ['SEQUENCES', 'SELECT'],
       ['SCHEMAS', 'USAGE'],
-    ].flatMap(([objects, read]) => [
+    ].flatMap(([objects, readPrivilege]) => [
       `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ALL ON ${objects} TO :owner;`,
-      `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ${read} ON ${objects} TO :reader;`,
+      `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ${readPrivilege} ON ${objects} TO :reader;`,
     ]),
     // REASSIGN OWNED would also move whole databases, so their owners are omitted. Users with a grant for data keep their temporary tables and large objects.
     `
@@ -170,18 +170,18 @@ SELECT format('GRANT ALL ON SCHEMA %1$I TO %2$s; GRANT USAGE ON SCHEMA %1$I TO %
 
 /** By default all roles may call a function. Applications may rely on that, so the Job only reports it. */
 const WARN_OF_DEFINER_FUNCTIONS = `
-SELECT ${raise('WARNING', 'readers of %s can call %s with the privileges of its owner: if it changes data, revoke EXECUTE on it from PUBLIC', ":'DBNAME', oid::regprocedure")}
+SELECT ${raiseSql('WARNING', 'readers of %s can call %s with the privileges of its owner: if it changes data, revoke EXECUTE on it from PUBLIC', ":'DBNAME', oid::regprocedure")}
   FROM pg_proc
   WHERE prosecdef AND proowner = :'owner'::regrole AND prorettype <> 'trigger'::regtype
     AND has_function_privilege('public', oid, 'EXECUTE') \\gexec`;
 
 /** Without TRUNCATE, which ignores row-level security. */
-const ON_ROWS = 'SELECT, INSERT, UPDATE, DELETE';
+const ROW_PRIVILEGES = 'SELECT, INSERT, UPDATE, DELETE';
 
 /** Gives the group `:writer` its permissions on the objects that `:owners` have. */
 export const GRANT_EXISTING_DATA = [
   `
-SELECT format('GRANT %s ON %s TO %s', CASE relkind WHEN 'S' THEN 'USAGE, SELECT' ELSE '${ON_ROWS}' END, oid::regclass, :'writer')
+SELECT format('GRANT %s ON %s TO %s', CASE relkind WHEN 'S' THEN 'USAGE, SELECT' ELSE '${ROW_PRIVILEGES}' END, oid::regclass, :'writer')
   FROM pg_class
   WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relpersistence <> 't'
     AND relowner::regrole::text = ANY (string_to_array(:'owners', ',')) \\gexec`,
@@ -191,13 +191,13 @@ SELECT format('GRANT USAGE ON SCHEMA %I TO %s', nspname, :'writer')
   WHERE nspowner::regrole::text = ANY (string_to_array(:'owners', ',')) \\gexec`,
 ];
 
-/** The permissions of the group for data. Existing objects get them only the first time, so that permissions that people revoke stay revoked. */
-function dataRights({ hasImports }: Server): string[] {
+/** The privileges of the group `:writer`. Existing objects get them only the first time, so that privileges that people revoke stay revoked. */
+function writerPrivilegesSql({ hasImports }: ServerVariant): string[] {
   return [
     'BEGIN;',
-    ...ifOpen(hasImports, 'GRANT CONNECT, TEMPORARY ON DATABASE :DBNAME TO :writer;'),
+    ...ifDatabaseOpen(hasImports, 'GRANT CONNECT, TEMPORARY ON DATABASE :DBNAME TO :writer;'),
     "SELECT NOT EXISTS (SELECT FROM pg_default_acl, aclexplode(defaclacl) WHERE grantee = :'writer'::regrole) AS is_new_group \\gset",
-    `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ${ON_ROWS} ON TABLES TO :writer;`,
+    `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ${ROW_PRIVILEGES} ON TABLES TO :writer;`,
     'ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT USAGE, SELECT ON SEQUENCES TO :writer;',
     'ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT USAGE ON SCHEMAS TO :writer;',
     '\\if :is_new_group',
@@ -216,10 +216,10 @@ function runInitSql({ databaseName: name, ownerRole }: PostgresDatabase, isSuper
     ? [`ROLE ${ownerRole}`, `'${ownerRole}'::regrole`, 'pg_authid']
     : [`DATABASE ${name}`, `(SELECT oid FROM pg_database WHERE datname = '${name}')`, 'pg_database'];
   return [
-    `SELECT shobj_description(${oid}, '${catalog}') IS DISTINCT FROM '${INITIALIZED}' AS cdk8s_data_first \\gset`,
+    `SELECT shobj_description(${oid}, '${catalog}') IS DISTINCT FROM '${INIT_SQL_COMMENT}' AS cdk8s_data_first \\gset`,
     '\\if :cdk8s_data_first',
     'BEGIN;',
-    `COMMENT ON ${object} IS '${INITIALIZED}';`,
+    `COMMENT ON ${object} IS '${INIT_SQL_COMMENT}';`,
     `SET LOCAL ROLE ${ownerRole};`,
     'SET LOCAL search_path = public;',
     `\\ir ${name}.init.sql`,

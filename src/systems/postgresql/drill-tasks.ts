@@ -6,7 +6,7 @@ import { script } from './scripts';
 import { refuse } from '../../core/guarantees/message';
 import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 import { drillTask } from '../../workloads/cluster/drill';
 import { BackupRequest } from '../../workloads/cluster/rclone';
 
@@ -14,10 +14,10 @@ import { BackupRequest } from '../../workloads/cluster/rclone';
 const HEARTBEAT_MINUTES = [30, 15, 5, 1];
 /** An allowance for the start of a heartbeat's pod. */
 const HEARTBEAT_START_SECONDS = 30;
-/** The age that a drill accepts without `recoveryPoint`. */
-const DEFAULT_OLDEST_SECONDS = 3600;
+/** The age of the restored data that a drill accepts without `recoveryPoint`. */
+const DEFAULT_MAX_AGE_SECONDS = 3600;
 
-/** Returns the drill of a plan, and with an operator its heartbeat. The check runs in `postgres` until `inDatabase` changes that. */
+/** Returns the drill of a plan, and with an operator its heartbeat. The check runs in `postgres` unless the options or `withDrillDatabase` name another database. */
 export function drillTasks(request: BackupRequest, plan: WorkloadPlan, options?: PostgresDrillOptions): TaskPlan[] {
   if (!plan.backup?.drill) return [];
   const { database = 'postgres' } = options!;
@@ -26,7 +26,7 @@ export function drillTasks(request: BackupRequest, plan: WorkloadPlan, options?:
     refuse({
       path: request.path,
       what: 'backup.drill.database',
-      got: shown(database),
+      got: formatValue(database),
       expected: 'the name of a database',
       change: "write backup: { drill: { database: 'orders' } }",
     });
@@ -44,7 +44,7 @@ export function drillTasks(request: BackupRequest, plan: WorkloadPlan, options?:
       }),
     ];
   }
-  const { minutes, oldestSeconds } = heartbeatsOf(plan);
+  const { minutes, oldestSeconds } = chooseHeartbeatInterval(plan);
   const scripts = ['drill-archive.sh', 'drill-server.sh'].map(script);
   const drill = drillTask(request, plan, { ...common, folder: archiveFolder(plan, plan.name), scripts, oldestSeconds });
   // The second site replays the heartbeats of the primary one.
@@ -52,16 +52,16 @@ export function drillTasks(request: BackupRequest, plan: WorkloadPlan, options?:
 }
 
 /** Returns the drill with another database for its check. */
-export function inDatabase(drill: TaskPlan, database?: string): TaskPlan {
+export function withDrillDatabase(drill: TaskPlan, database?: string): TaskPlan {
   return database === undefined ? drill : { ...drill, environment: { ...drill.environment, DATABASE: database } };
 }
 
-/** Returns the rarest heartbeats with which the archive of an idle database meets `recoveryPoint`. If none do, the drill accepts the difference. */
-function heartbeatsOf({ promise, backup }: WorkloadPlan): { minutes: number; oldestSeconds: number } {
-  const { recoveryPointSeconds = DEFAULT_OLDEST_SECONDS } = promise;
-  const ageWith = (minutes: number) => minutes * 60 + HEARTBEAT_START_SECONDS + backup!.losesSeconds;
-  const minutes = HEARTBEAT_MINUTES.find((each) => ageWith(each) <= recoveryPointSeconds) ?? 1;
-  return { minutes, oldestSeconds: Math.max(recoveryPointSeconds, ageWith(minutes)) };
+/** Returns the longest interval of heartbeats with which the archive of an idle database meets `recoveryPoint`. If no interval does, the drill accepts data that is older by the difference. */
+function chooseHeartbeatInterval({ promise, backup }: WorkloadPlan): { minutes: number; oldestSeconds: number } {
+  const { recoveryPointSeconds = DEFAULT_MAX_AGE_SECONDS } = promise;
+  const maxAgeAtInterval = (minutes: number) => minutes * 60 + HEARTBEAT_START_SECONDS + backup!.losesSeconds;
+  const minutes = HEARTBEAT_MINUTES.find((each) => maxAgeAtInterval(each) <= recoveryPointSeconds) ?? 1;
+  return { minutes, oldestSeconds: Math.max(recoveryPointSeconds, maxAgeAtInterval(minutes)) };
 }
 
 /**
@@ -79,7 +79,7 @@ function heartbeatTask(plan: WorkloadPlan, minutes: number): TaskPlan {
     deadlineSeconds: 300,
     image,
     user,
-    // An enforcer of NetworkPolicies admits a new pod late, and each retry would be a new pod. The deadline limits the wait.
+    // A network plugin that enforces NetworkPolicies admits a new pod with a delay, and each retry would be a new pod. The deadline limits the wait.
     command: [
       'bash',
       '-c',

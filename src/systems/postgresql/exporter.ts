@@ -1,4 +1,4 @@
-import { hostName, METRICS, METRICS_ROLE, metricsSecret, PORT, PRIMARY } from './identity';
+import { serviceHostName, METRICS, METRICS_ROLE, metricsSecret, PORT, PRIMARY } from './identity';
 import {
   Audience,
   CheckPlan,
@@ -9,7 +9,7 @@ import {
   WorkloadPlan,
 } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { checkedImage } from '../../core/props/image';
+import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { withoutAddedContainers } from '../../core/props/pod';
 import { PlanRequest } from '../../workloads/cluster/engine';
@@ -20,20 +20,20 @@ import { PlanRequest } from '../../workloads/cluster/engine';
  */
 
 /** `nobody`, as in the image. */
-const USER = 65534;
-const TLS = '/etc/postgresql/tls';
+const USER_ID = 65534;
+const TLS_PATH = '/etc/postgresql/tls';
 
 export const METRICS_PORT: PortPlan = { name: 'metrics', number: 9187, audience: Audience.MONITORING };
 
 /** The page at the root does not depend on the server. */
-const ANSWERS: CheckPlan = {
+const HTTP_PROBE: CheckPlan = {
   command: [],
   http: { path: '/', port: METRICS_PORT.name },
   everySeconds: 10,
   timeoutSeconds: 5,
 };
 
-/** Collectors that are on by default, but need more rights, or only see the tables of the database `postgres`. */
+/** Collectors that are on by default, but need more privileges, or only see the tables of the database `postgres`. */
 const UNUSED_COLLECTORS = ['wal', 'stat_user_tables', 'statio_user_tables'];
 
 /** Returns the server, which admits the exporter, and the exporter. */
@@ -46,42 +46,46 @@ export function withExporter(
   const ports = server.ports.map((port) =>
     port.name === PORT.name ? { ...port, peers: [...(port.peers ?? []), METRICS] } : port,
   );
-  return [{ ...server, ports }, exporter(request, plan, image)];
+  return [{ ...server, ports }, exporterComponent(request, plan, image)];
 }
 
-function exporter({ path, imageRegistry, pods }: PlanRequest, plan: WorkloadPlan, image?: string): ComponentPlan {
+function exporterComponent(
+  { path, imageRegistry, pods }: PlanRequest,
+  plan: WorkloadPlan,
+  image?: string,
+): ComponentPlan {
   // These additions are meant for the server's container.
   const { mounts: _, environment: __, secretVariables: ___, ...pod } = withoutAddedContainers(pods);
   return {
     name: METRICS,
     life: ComponentLife.STATELESS,
     replicas: 1,
-    image: checkedImage(path, 'exporterImage', image ?? imageName(IMAGES.postgresExporter, imageRegistry)),
+    image: checkImage(path, 'exporterImage', image ?? imageName(IMAGES.postgresExporter, imageRegistry)),
     command: [
       '/bin/postgres_exporter',
       '--config.file=/dev/null',
       '--collection-timeout=8s',
       ...UNUSED_COLLECTORS.map((name) => `--no-collector.${name}`),
     ],
-    user: USER,
+    user: USER_ID,
     resources: { cpuMillis: 20, memoryBytes: 64 * MIB },
     temporaryBytes: MIB,
     ports: [METRICS_PORT],
     environment: {
-      DATA_SOURCE_URI: `${hostName(plan, PRIMARY)}:${PORT.number}/postgres?sslmode=verify-full&sslrootcert=${TLS}/ca.crt&connect_timeout=3`,
+      DATA_SOURCE_URI: `${serviceHostName(plan, PRIMARY)}:${PORT.number}/postgres?sslmode=verify-full&sslrootcert=${TLS_PATH}/ca.crt&connect_timeout=3`,
       DATA_SOURCE_USER: METRICS_ROLE,
     },
     secretVariables: [{ name: 'DATA_SOURCE_PASS', secretName: metricsSecret(plan.name), key: 'password' }],
-    secrets: [{ name: 'tls', secretName: plan.certificates[0].secretName, path: TLS, key: 'ca.crt' }],
-    gate: ANSWERS,
-    alive: ANSWERS,
+    secrets: [{ name: 'tls', secretName: plan.certificates[0].secretName, path: TLS_PATH, key: 'ca.crt' }],
+    gate: HTTP_PROBE,
+    alive: HTTP_PROBE,
     // two exporters would count everything twice
     update: { order: UpdateOrder.ALL_AT_ONCE },
     ...(pods && { pod }),
   };
 }
 
-/** Selects a metric of the exporter, such as `pg_up`. `more`: further matchers. The name of a long Deployment's pod lacks the last hyphen. */
-export function exported({ name, namespaceName }: WorkloadPlan, metric: string, ...more: string[]): string {
-  return `${metric}{${[`namespace="${namespaceName}"`, `pod=~"${name}-${METRICS}-[a-z0-9]*-?[a-z0-9]{5}"`, ...more].join(', ')}}`;
+/** Returns the PromQL selector for a metric of the exporter, such as `pg_up`. If a Deployment has a long name, the names of its pods lack the last hyphen. */
+export function exporterSeries({ name, namespaceName }: WorkloadPlan, metric: string, ...matchers: string[]): string {
+  return `${metric}{${[`namespace="${namespaceName}"`, `pod=~"${name}-${METRICS}-[a-z0-9]*-?[a-z0-9]{5}"`, ...matchers].join(', ')}}`;
 }

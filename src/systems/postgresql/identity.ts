@@ -71,8 +71,8 @@ export function isGrantsRole(name: string): boolean {
 }
 
 /** The Secret that records that the volume has data. */
-export function initializedSecret(clusterName: string, again?: string): string {
-  return `${clusterName}-initialized${again === undefined ? '' : `-${again}`}`;
+export function initializedSecret(clusterName: string, initializeAgain?: string): string {
+  return `${clusterName}-initialized${initializeAgain === undefined ? '' : `-${initializeAgain}`}`;
 }
 
 /** The Secret with the password of the exporter. Those of users have another suffix. */
@@ -81,17 +81,17 @@ export function metricsSecret(clusterName: string): string {
 }
 
 /** The ConfigMap in which a server with an empty volume finds the name of its newest backup. */
-export function newestBackupMap(clusterName: string): string {
+export function newestBackupConfigMap(clusterName: string): string {
   return `${clusterName}-newest-backup`;
 }
 
 /** The ConfigMap that records the import of a database. */
-export function importRecord(clusterName: string, database: string): string {
+export function importRecordName(clusterName: string, database: string): string {
   return `${clusterName}-imported-${database.replace(/_/g, '-')}`;
 }
 
 /** The comment on the roles that a program has created on an existing server. Its Job changes no other roles. */
-export function roleMark(kind: 'user' | 'group', programName: string): string {
+export function managedRoleComment(kind: 'user' | 'group', programName: string): string {
   return `cdk8s-data manages this ${kind} for ${programName}`;
 }
 
@@ -101,7 +101,7 @@ export function capturePrefix(programName: string): string {
 }
 
 /** The host name of one of the cluster's Services. */
-export function hostName(
+export function serviceHostName(
   { name, namespaceName }: { readonly name: string; readonly namespaceName: string },
   suffix: string,
 ): string {

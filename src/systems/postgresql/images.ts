@@ -8,7 +8,7 @@ import { compareVersions } from '../../core/props/version';
  */
 
 /** Versions before 0.8.3 can corrupt HNSW indexes: https://github.com/pgvector/pgvector/blob/master/CHANGELOG.md */
-const OLDEST_SOUND_PGVECTOR = '0.8.3';
+const MIN_SAFE_PGVECTOR_VERSION = '0.8.3';
 
 /** The source of an extension that the official image lacks. */
 interface ExtensionSource {
@@ -28,7 +28,7 @@ const EXTENSION_SOURCES: Readonly<Record<string, ExtensionSource>> = {
 };
 
 /** Returns a hint how to get an extension or a library that the official image lacks. */
-export function otherImage(
+export function extensionImageHint(
   name: string,
   { version, major }: { readonly version: string; readonly major: number },
   operated = false,
@@ -52,12 +52,12 @@ export interface ImageFamily {
   readonly base?: string;
 }
 
-export function familyOf(image: string): ImageFamily {
-  const { name, tag } = partsOf(image);
+export function imageFamily(image: string): ImageFamily {
+  const { name, tag } = parseImageNameAndTag(image);
   return { name, base: /bullseye|bookworm|trixie|forky|alpine|ubi\d+/.exec(tag)?.[0] };
 }
 
-function partsOf(image: string): { name: string; tag: string } {
+function parseImageNameAndTag(image: string): { name: string; tag: string } {
   const [name, tag = ''] = image.replace(/@.*/, '').replace(/.*\//, '').split(':');
   return { name, tag };
 }
@@ -68,28 +68,28 @@ export function warnOfHarmfulImage(
   image: string,
   version: { readonly version: string; readonly major: number },
 ): void {
-  const { name, tag } = partsOf(image);
+  const { name, tag } = parseImageNameAndTag(image);
   const what = 'image';
   if (name === 'postgis' && /^1[5-7]-3\.\d+$/.test(tag)) {
     warn({
       path,
       what,
       problem: `'${image}' is based on Debian bullseye, whose C library sorts text differently, so a change to or from it corrupts indexes, and it can't restore newer backups`,
-      change: `${otherImage('postgis', version)}; if the cluster has data, run REINDEX DATABASE in each database after the change, before clients write`,
+      change: `${extensionImageHint('postgis', version)}; if the cluster has data, run REINDEX DATABASE in each database after the change, before clients write`,
     });
   }
   const pgvector = name === 'pgvector' ? /^\d+\.\d+\.\d+/.exec(tag)?.[0] : undefined;
-  if (pgvector !== undefined && compareVersions(pgvector, OLDEST_SOUND_PGVECTOR) < 0) {
+  if (pgvector !== undefined && compareVersions(pgvector, MIN_SAFE_PGVECTOR_VERSION) < 0) {
     warn({
       path,
       what,
       problem: `pgvector ${pgvector} has bugs that can corrupt HNSW indexes`,
-      change: otherImage('vector', version),
+      change: extensionImageHint('vector', version),
     });
   }
 }
 
 /** Returns the major version with which the tag of an image for CloudNativePG begins, as the operator demands. */
-export function majorOf(image: string): number | undefined {
-  return parseInt(partsOf(image).tag, 10) || undefined;
+export function parseImageMajor(image: string): number | undefined {
+  return parseInt(parseImageNameAndTag(image).tag, 10) || undefined;
 }

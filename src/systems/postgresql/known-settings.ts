@@ -1,4 +1,4 @@
-/** The kind of a setting's value. Choices from a list count as texts. */
+/** The kind of a setting's value. Enums count as texts. */
 export type SettingKind = 'flag' | 'number' | 'size' | 'time' | 'text';
 
 /** The settings of PostgreSQL 17: `SELECT lower(name), vartype, unit FROM pg_settings WHERE context <> 'internal' ORDER BY 1`. */
@@ -78,7 +78,7 @@ const NAMES_SINCE_18: Record<SettingKind, string> = {
   text: 'extension_control_path file_copy_method io_method log_connections oauth_validator_libraries ssl_groups ssl_tls13_ciphers',
 };
 
-function withKinds(namesByKind: Record<SettingKind, string>): [string, SettingKind][] {
+function parseSettingKinds(namesByKind: Record<SettingKind, string>): [string, SettingKind][] {
   return Object.entries(namesByKind).flatMap(([kind, names]) =>
     names
       .trim()
@@ -89,11 +89,11 @@ function withKinds(namesByKind: Record<SettingKind, string>): [string, SettingKi
 
 /** Returns the settings of a major version with their kinds. Untested versions get those of the nearest tested one. */
 export function knownSettings(major: number): ReadonlyMap<string, SettingKind> {
-  return new Map([...withKinds(NAMES), ...(major >= 18 ? withKinds(NAMES_SINCE_18) : [])]);
+  return new Map([...parseSettingKinds(NAMES), ...(major >= 18 ? parseSettingKinds(NAMES_SINCE_18) : [])]);
 }
 
-/** All values of the choices that people often set. Many other choices also accept words that `pg_settings.enumvals` omits. */
-export const CHOICES: Readonly<Record<string, string[]>> = {
+/** All values of the enum settings that people often set. Many other enums also accept values that `pg_settings.enumvals` omits. */
+export const ENUM_VALUES: Readonly<Record<string, string[]>> = {
   default_transaction_isolation: ['serializable', 'repeatable read', 'read committed', 'read uncommitted'],
   log_error_verbosity: ['terse', 'default', 'verbose'],
   log_statement: ['none', 'ddl', 'mod', 'all'],

@@ -1,6 +1,6 @@
 import { readerRole, userRole } from './identity';
 import { refuse } from '../../core/guarantees/message';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 
 /** Key words that can't be names without quotes: the categories R and T of `pg_get_keywords()`. */
 const KEY_WORDS = new Set(
@@ -14,14 +14,14 @@ const KEY_WORDS = new Set(
 );
 
 /** Names of PostgreSQL's own roles and databases, of CloudNativePG's roles, and of this library's roles. */
-const TAKEN =
+const RESERVED_NAMES =
   /^(postgres|public|none|template[01]|replication|streaming_replica|pgbouncer)$|^(pg|cnpg|cdk8s_data)(_|$)/;
 
 /** PostgreSQL cuts names after 63 bytes, and the names of a database's groups are longer than its own. */
-const LONGEST_DATABASE = 63 - readerRole('').length;
+const MAX_DATABASE_NAME_LENGTH = 63 - readerRole('').length;
 
 /** Returns why a name can't be used unchanged, or undefined. */
-function objection(name: string): string | undefined {
+function findNameProblem(name: string): string | undefined {
   if (/[A-Z]/.test(name)) {
     return 'PostgreSQL folds capital letters to lower case unless every statement quotes the name';
   }
@@ -29,33 +29,36 @@ function objection(name: string): string | undefined {
     return 'a name without quotes has letters and digits with underscores between them, and begins with a letter';
   }
   if (KEY_WORDS.has(name)) return 'it is a key word of SQL, so every statement would have to quote it';
-  return TAKEN.test(name) ? 'PostgreSQL, CloudNativePG or this library uses such names' : undefined;
+  return RESERVED_NAMES.test(name) ? 'PostgreSQL, CloudNativePG or this library uses such names' : undefined;
 }
 
-function mended(name: string): string {
-  const plain = name
+function suggestValidName(name: string): string {
+  const snakeCase = name
     .replace(/([a-z])([A-Z])/g, '$1_$2')
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '_')
     .slice(0, 40)
     .replace(/^_|_$/g, '');
-  if (plain === '') return 'orders';
-  return objection(plain) === undefined ? plain : `app_${plain}`;
+  if (snakeCase === '') return 'orders';
+  return findNameProblem(snakeCase) === undefined ? snakeCase : `app_${snakeCase}`;
 }
 
 /** @throws if the name of a database needs quotes, is taken, or is too long */
 export function checkDatabaseName(path: string, name: string): void {
-  const what = `addDatabase(${shown(name)})`;
+  const what = `addDatabase(${formatValue(name)})`;
   if (typeof name !== 'string') {
-    refuse({ path, what, got: shown(name), expected: 'a name', change: "write addDatabase('orders')" });
+    refuse({ path, what, got: formatValue(name), expected: 'a name', change: "write addDatabase('orders')" });
   }
-  const why = name.length > LONGEST_DATABASE ? `it has more than ${LONGEST_DATABASE} characters` : objection(name);
-  if (why !== undefined) {
+  const reason =
+    name.length > MAX_DATABASE_NAME_LENGTH
+      ? `it has more than ${MAX_DATABASE_NAME_LENGTH} characters`
+      : findNameProblem(name);
+  if (reason !== undefined) {
     refuse({
       path,
       what,
-      problem: `the name can't be used, because ${why}`,
-      change: `write addDatabase('${mended(name)}')`,
+      problem: `the name can't be used, because ${reason}`,
+      change: `write addDatabase('${suggestValidName(name)}')`,
     });
   }
 }
@@ -63,19 +66,19 @@ export function checkDatabaseName(path: string, name: string): void {
 /** @throws if the role of a user needs quotes or is taken */
 export function checkUserRole(path: string, userName: string): void {
   const role = userRole(userName);
-  const why = objection(role);
-  if (why === undefined) return;
-  const other = mended(role).replace(/_/g, '-');
+  const reason = findNameProblem(role);
+  if (reason === undefined) return;
+  const suggestion = suggestValidName(role).replace(/_/g, '-');
   refuse({
     path,
     what: `user '${userName}'`,
-    problem: `the role ${role} can't be used, because ${why}`,
-    change: `write addUser('${other}'), and pass it to grants as { user }`,
+    problem: `the role ${role} can't be used, because ${reason}`,
+    change: `write addUser('${suggestion}'), and pass it to grants as { user }`,
   });
 }
 
-/** @throws if the role of a user is one of a database's groups, whose rights the user would get */
-export function checkNoGroup(path: string, userName: string, database: string, groups: readonly string[]): void {
+/** @throws if the role of a user is one of a database's groups, whose privileges the user would get */
+export function checkUserIsNotGroup(path: string, userName: string, database: string, groups: readonly string[]): void {
   if (!groups.includes(userRole(userName))) return;
   refuse({
     path,

@@ -1,5 +1,5 @@
 import { PostgresOptions } from './postgres-options';
-import { taggedVersion } from '../../core/props/image';
+import { findVersionInTag } from '../../core/props/image';
 import { IMAGES } from '../../core/props/known-images';
 
 /* The contents of the official images of PostgreSQL, and of those of CloudNativePG. */
@@ -14,7 +14,7 @@ const EXTENSIONS = `
   .split(/\s+/);
 
 /** The extensions that other major versions have in addition. */
-const OF_OTHER_MAJORS: Readonly<Record<number, readonly string[]>> = {
+const EXTRA_EXTENSIONS_BY_MAJOR: Readonly<Record<number, readonly string[]>> = {
   15: ['adminpack', 'old_snapshot'],
   16: ['adminpack', 'old_snapshot'],
   17: [],
@@ -22,7 +22,7 @@ const OF_OTHER_MAJORS: Readonly<Record<number, readonly string[]>> = {
 };
 
 /** The additions of the variant `standard`: docker-bake.hcl of https://github.com/cloudnative-pg/postgres-containers */
-const OF_OPERATOR = ['pgaudit', 'vector'];
+const OPERATOR_IMAGE_EXTENSIONS = ['pgaudit', 'vector'];
 
 /** The libraries without SQL objects. */
 const MODULES = ['auth_delay', 'auto_explain', 'basebackup_to_shell', 'passwordcheck', 'sepgsql'];
@@ -37,10 +37,14 @@ export interface ImageContents {
 }
 
 /** Returns the contents of the server's image, or undefined for a custom image or a newer version. */
-export function contentsOf({ image, version }: PostgresOptions, operated: boolean): ImageContents | undefined {
-  const isKnown = image === undefined || (!operated && taggedVersion(image, IMAGES.postgres) !== undefined);
-  if (!isKnown || !Object.hasOwn(OF_OTHER_MAJORS, version.major)) return undefined;
-  const extensions = [...EXTENSIONS, ...OF_OTHER_MAJORS[version.major], ...(operated ? OF_OPERATOR : [])];
+export function findImageContents({ image, version }: PostgresOptions, operated: boolean): ImageContents | undefined {
+  const isKnown = image === undefined || (!operated && findVersionInTag(image, IMAGES.postgres) !== undefined);
+  if (!isKnown || !Object.hasOwn(EXTRA_EXTENSIONS_BY_MAJOR, version.major)) return undefined;
+  const extensions = [
+    ...EXTENSIONS,
+    ...EXTRA_EXTENSIONS_BY_MAJOR[version.major],
+    ...(operated ? OPERATOR_IMAGE_EXTENSIONS : []),
+  ];
   const libraries = [...extensions, ...MODULES];
   if (version.major >= 18) libraries.push('pg_overexplain');
   if (operated) libraries.push('pg_failover_slots');
@@ -48,7 +52,7 @@ export function contentsOf({ image, version }: PostgresOptions, operated: boolea
 }
 
 /** The image generates only this locale, besides those of the C library. */
-export const LOCALES = /^(POSIX|C|(C|en_US)\.(utf8|UTF-8))$/;
+export const OFFICIAL_IMAGE_LOCALES = /^(POSIX|C|(C|en_US)\.(utf8|UTF-8))$/;
 
 /** Whether the server runs the default image, in a version whose contents tests have confirmed. */
 export function runsOfficialImage({ image, version }: PostgresOptions, operated: boolean): boolean {

@@ -1,6 +1,6 @@
-import { claimsOf, usedConnections } from './alerts';
-import { exported } from './exporter';
-import { each, lines, stat } from '../../core/metrics/panels';
+import { pvcSelector, usedConnectionsRatio } from './alerts';
+import { exporterSeries } from './exporter';
+import { queryPerLabel, timeSeriesPanel, statPanel } from '../../core/metrics/panels';
 import { DashboardPlan, PanelPlan, WorkloadPlan } from '../../core/plan';
 import { backupPanels, freeVolumePanel } from '../../workloads/cluster/panels';
 
@@ -12,16 +12,16 @@ interface PostgresSeries {
   readonly databaseBytes: string;
   /** The bytes of the write-ahead log that each replication slot keeps. */
   readonly slotBytes: string;
-  /** The selector of the claims. */
+  /** The PromQL selector of the PVCs. */
   readonly claims: string;
   /** Selects a column of `pg_stat_database`, which both export with the label `datname`. */
   statistic(column: string): string;
 }
 
-/** Returns a dashboard that begins with the panels in `state`. */
-export function dashboardOf(
+/** Returns a dashboard that begins with `statusPanels`. */
+export function postgresDashboard(
   { name, namespaceName }: WorkloadPlan,
-  state: PanelPlan[],
+  statusPanels: PanelPlan[],
   series: PostgresSeries,
 ): DashboardPlan {
   const perSecond = (column: string) => `sum(rate(${series.statistic(column)}[5m]))`;
@@ -30,42 +30,42 @@ export function dashboardOf(
   return {
     title: `PostgreSQL ${namespaceName}/${name}`,
     panels: [
-      ...state,
-      lines('Connections', 'Connections by their state. Few should be idle in a transaction.', 'short', [
-        each(`sum by (state) (${series.connections})`, 'state'),
+      ...statusPanels,
+      timeSeriesPanel('Connections', 'Connections by their state. Few should be idle in a transaction.', 'short', [
+        queryPerLabel(`sum by (state) (${series.connections})`, 'state'),
       ]),
-      lines(
+      timeSeriesPanel(
         'Transactions',
         'Transactions per second.',
         'ops',
         rates({ 'committed': 'xact_commit', 'rolled back': 'xact_rollback' }),
       ),
-      lines(
+      timeSeriesPanel(
         'Changed rows',
         'Rows per second.',
         'rowsps',
         rates({ inserted: 'tup_inserted', updated: 'tup_updated', deleted: 'tup_deleted' }),
       ),
-      lines(
+      timeSeriesPanel(
         'Blocks',
         'Blocks per second from shared_buffers, and from the page cache or the disk.',
         'ops',
         rates({ hit: 'blks_hit', read: 'blks_read' }),
       ),
-      lines('Longest transaction', "Vacuum can't remove rows that an open transaction may still see.", 's', [
+      timeSeriesPanel('Longest transaction', "Vacuum can't remove rows that an open transaction may still see.", 's', [
         { expression: `max(${series.longestTransaction})`, legend: 'age' },
       ]),
-      lines(
+      timeSeriesPanel(
         'Deadlocks and temporary files',
         'Per second. A sort that exceeds work_mem writes a temporary file.',
         'ops',
         rates({ deadlocks: 'deadlocks', files: 'temp_files' }),
       ),
-      lines('Databases', 'The size of each database.', 'bytes', [
-        each(`max by (datname) (${series.databaseBytes})`, 'datname'),
+      timeSeriesPanel('Databases', 'The size of each database.', 'bytes', [
+        queryPerLabel(`max by (datname) (${series.databaseBytes})`, 'datname'),
       ]),
-      lines('Replication slots', 'The write-ahead log (WAL) that each slot keeps on the volume.', 'bytes', [
-        each(`max by (slot_name) (${series.slotBytes})`, 'slot_name'),
+      timeSeriesPanel('Replication slots', 'The write-ahead log (WAL) that each slot keeps on the volume.', 'bytes', [
+        queryPerLabel(`max by (slot_name) (${series.slotBytes})`, 'slot_name'),
       ]),
       freeVolumePanel(series.claims),
     ],
@@ -73,29 +73,34 @@ export function dashboardOf(
 }
 
 /** Returns the dashboard on built-in objects. */
-export function dashboard(plan: WorkloadPlan): DashboardPlan {
-  return dashboardOf(
+export function builtinDashboard(plan: WorkloadPlan): DashboardPlan {
+  return postgresDashboard(
     plan,
     [
-      stat('Primary', '1 while the server accepts connections.', `max(${exported(plan, 'pg_up')}) or vector(0)`, {
-        goodFrom: 1,
-      }),
-      stat(
+      statPanel(
+        'Primary',
+        '1 while the server accepts connections.',
+        `max(${exporterSeries(plan, 'pg_up')}) or vector(0)`,
+        {
+          goodFrom: 1,
+        },
+      ),
+      statPanel(
         'Connections used',
         'The share of the connections that clients may open.',
-        usedConnections(plan),
+        usedConnectionsRatio(plan),
         { badFrom: 0.9 },
         'percentunit',
       ),
       ...backupPanels(plan),
     ],
     {
-      statistic: (column) => exported(plan, `pg_stat_database_${column}`),
-      connections: exported(plan, 'pg_stat_activity_count'),
-      longestTransaction: exported(plan, 'pg_stat_activity_max_tx_duration'),
-      databaseBytes: exported(plan, 'pg_database_size_bytes'),
-      slotBytes: exported(plan, 'pg_replication_slots_pg_wal_lsn_diff'),
-      claims: claimsOf(plan),
+      statistic: (column) => exporterSeries(plan, `pg_stat_database_${column}`),
+      connections: exporterSeries(plan, 'pg_stat_activity_count'),
+      longestTransaction: exporterSeries(plan, 'pg_stat_activity_max_tx_duration'),
+      databaseBytes: exporterSeries(plan, 'pg_database_size_bytes'),
+      slotBytes: exporterSeries(plan, 'pg_replication_slots_pg_wal_lsn_diff'),
+      claims: pvcSelector(plan),
     },
   );
 }

@@ -3,9 +3,9 @@ import { PostgresPoolerOptions, PostgresPoolMode } from './postgres-options';
 import { refuse } from '../../core/guarantees/message';
 import { Audience, ComponentLife, ComponentPlan, GroupPlan, LossEffect, Takeover, UpdateOrder } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { checkedImage } from '../../core/props/image';
+import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { shown, wholeNumber, writtenText } from '../../core/props/values';
+import { formatValue, checkWholeNumber, formatSettingCode } from '../../core/props/values';
 import { PlanRequest } from '../../workloads/cluster/engine';
 import { memberPlacement } from '../../workloads/cluster/members/placement';
 
@@ -13,15 +13,19 @@ import { memberPlacement } from '../../workloads/cluster/members/placement';
 const RESERVED_CONNECTIONS = 10;
 
 /** The pods of PgBouncer. */
-export function pooler(request: PlanRequest, options: PostgresPoolerOptions, server: ComponentPlan): ComponentPlan {
+export function poolerComponent(
+  request: PlanRequest,
+  options: PostgresPoolerOptions,
+  server: ComponentPlan,
+): ComponentPlan {
   const { replicas = 2, mode = PostgresPoolMode.SESSION, config = {} } = options;
   const { path, promise, site, pods } = request;
-  wholeNumber(path, 'pooler.replicas', replicas, 1, 2);
+  checkWholeNumber(path, 'pooler.replicas', replicas, 1, 2);
   if (!Object.values(PostgresPoolMode).includes(mode)) {
     refuse({
       path,
       what: 'pooler.mode',
-      got: shown(mode),
+      got: formatValue(mode),
       expected: 'PostgresPoolMode.SESSION or PostgresPoolMode.TRANSACTION',
       change: 'write one of them',
     });
@@ -37,11 +41,17 @@ export function pooler(request: PlanRequest, options: PostgresPoolerOptions, ser
       });
     }
     if (typeof value !== 'string') {
-      refuse({ path, what, got: shown(value), expected: 'a text', change: `write ${name}: ${writtenText(value)}` });
+      refuse({
+        path,
+        what,
+        got: formatValue(value),
+        expected: 'a text',
+        change: `write ${name}: ${formatSettingCode(value)}`,
+      });
     }
   }
   // Each session holds a connection of the pool. With PgBouncer's default of 20, further clients would wait although the server has room for them.
-  const sessions = Math.max(
+  const sessionsPerPod = Math.max(
     1,
     Math.floor(((Number(server.settings!.max_connections) || 100) - RESERVED_CONNECTIONS) / replicas),
   );
@@ -49,13 +59,13 @@ export function pooler(request: PlanRequest, options: PostgresPoolerOptions, ser
     name: POOLER,
     life: ComponentLife.STATELESS,
     replicas,
-    image: checkedImage(path, 'pooler.image', options.image ?? imageName(IMAGES.pgbouncer, request.imageRegistry)),
+    image: checkImage(path, 'pooler.image', options.image ?? imageName(IMAGES.pgbouncer, request.imageRegistry)),
     user: 998,
     resources: { cpuMillis: 100, memoryBytes: 256 * MIB },
     ports: [{ ...PORT, audience: Audience.CLIENTS }],
     settings: {
       max_client_conn: '1000',
-      ...(mode === PostgresPoolMode.SESSION && { default_pool_size: String(sessions) }),
+      ...(mode === PostgresPoolMode.SESSION && { default_pool_size: String(sessionsPerPod) }),
       ...config,
       pool_mode: mode,
     },

@@ -2,16 +2,16 @@ import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { warnOfSuperuserAccess } from './admin-login';
 import { Captures } from './capture/captures';
-import { Address, userUrl } from './connection';
-import { checkDatabase, checkIsNew } from './database-check';
-import { inDatabase } from './drill-tasks';
+import { ServerAddress, userUrl } from './connection';
+import { checkDatabase, checkDatabaseIsNew } from './database-check';
+import { withDrillDatabase } from './drill-tasks';
 import { ExistingPostgres } from './existing/existing-postgres';
 import { ExistingPostgresProps } from './existing/existing-postgres-props';
 import {
   CREATORS,
   DECLARED_USERS,
   grantsRole,
-  hostName,
+  serviceHostName,
   POOLER,
   PORT,
   PRIMARY,
@@ -19,23 +19,23 @@ import {
   SETUP,
   SETUP_ROLE,
 } from './identity';
-import { importSource } from './import/source';
+import { resolveImportSource } from './import/source';
 import { importTask } from './import/task';
-import { checkDatabaseName, checkNoGroup, checkUserRole } from './names';
+import { checkDatabaseName, checkUserIsNotGroup, checkUserRole } from './names';
 import { IPostgresCluster } from './postgres-cluster-interface';
 import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
 import { PostgresEngine } from './postgres-engine';
 import { PostgresOptions } from './postgres-options';
 import { PostgresUser, PostgresUserOptions } from './postgres-user';
-import { grantedGroups, groupsOf } from './setup-sql';
+import { grantedGroups, allUserGroups } from './setup-sql';
 import { setupTask } from './setup-task';
-import { atSite } from './sites/pair-plan';
+import { resolveSiteOptions } from './sites/pair-plan';
 import { PostgresSite } from './sites/postgres-sites';
 import { Credentials } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { withResolvedTokens } from '../../core/props/tokens';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
-import { passwordOf } from '../../workloads/cluster/clients/credentials';
+import { passwordAuthentication } from '../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../workloads/cluster/clients/share-options';
 import { checkPlaintext } from '../../workloads/cluster/clients/url';
 import { ClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
@@ -114,14 +114,14 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   constructor(scope: Construct, id: string, props: PostgresClusterProps) {
-    const options = atSite([scope.node.path, id].filter(Boolean).join('/'), props, props.site);
+    const options = resolveSiteOptions([scope.node.path, id].filter(Boolean).join('/'), props, props.site);
     // the plan contains a hash of the backups' address
     const backup = withResolvedTokens(scope, options.backup);
     const engine = new PostgresEngine({ ...options, backup }, { setup: false }, props.site);
     super(scope, id, { ...props, engine });
     const { plan } = this;
     const operated = props.operator !== undefined;
-    this.host = dnsName(plan.site, hostName(plan, props.pooler ? POOLER : PRIMARY));
+    this.host = dnsName(plan.site, serviceHostName(plan, props.pooler ? POOLER : PRIMARY));
     this.props = props;
     this.keepsAcknowledgedWrites = plan.promise.keepsAcknowledgedWrites;
     if (!operated) warnOfSuperuserAccess(plan, this.node.path, props.certificates);
@@ -138,7 +138,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
       principal: (user) => ({
         name: user.roleName,
         passwordSecret: user.secretName,
-        memberOf: groupsOf(
+        memberOf: allUserGroups(
           user,
           this.hasGrantsRole(user) ? [grantsRole(user.roleName)] : grantedGroups(user, this.databases),
         ),
@@ -152,7 +152,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
       major: props.version.major,
       operated,
       addUser: (name) => this.addUser(name),
-      prepareServer: () => this.decodeLog(),
+      prepareServer: () => this.enableLogicalDecoding(),
       addTask: (name, produce) => this._addTask(name, produce),
     });
     if (props.allowsCaptures) this.captures.enable({ path: this.node.path, what: 'allowsCaptures' });
@@ -163,15 +163,15 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
         ...this.databases.map(({ ownerRole }) => ownerRole),
         ...this.users.all.map(({ roleName }) => roleName),
       ];
-      // To drop a slot, it must end the session of a reader that is no longer declared.
-      const forSlots = () =>
+      // To drop a slot, the setup Job must end the session of a reader that is no longer declared.
+      const slotPrivileges = () =>
         this.captures.enabled && { replicates: true, memberOf: [...memberOf(), 'pg_signal_backend'] };
       this._addPrincipal(() => ({
         name: SETUP_ROLE,
         credentials: Credentials.PASSWORD,
         rights: [],
         memberOf: memberOf(),
-        ...forSlots(),
+        ...slotPrivileges(),
       }));
     }
     const { initializeAgain } = props;
@@ -184,12 +184,19 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
         users: this.users.all,
         captures: captures(),
       });
-    this._addTask(SETUP, () => this.users.secrets.addedTo(setup()));
+    this._addTask(SETUP, () => this.users.secrets.extendTask(setup()));
     const { drill } = engine;
     if (drill) {
-      this._addTask(drill.name, () => inDatabase(drill, backup?.drill?.database ?? this.databases[0]?.databaseName));
+      this._addTask(drill.name, () =>
+        withDrillDatabase(drill, backup?.drill?.database ?? this.databases[0]?.databaseName),
+      );
     }
-    props.site?._clusters.add({ scope: this, site: props.site, plan, declared: () => this.declared() });
+    props.site?._clusters.add({
+      scope: this,
+      site: props.site,
+      plan,
+      describeDeclarations: () => this.describeDeclarations(),
+    });
   }
 
   /** The file with the CA certificate in the containers of a grant, for the values of a chart: `/etc/postgresql/db/trust/ca.crt`. */
@@ -205,7 +212,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   public addDatabase(name: string, options: PostgresDatabaseOptions = {}): PostgresDatabase {
     const { path } = this.node;
     checkDatabaseName(path, name);
-    checkIsNew(path, name, this.databases);
+    checkDatabaseIsNew(path, name, this.databases);
     checkDatabase(path, name, options, this.props, this.props.operator !== undefined);
     if (options.importFrom !== undefined) this.addImport(name, options);
     const preparesTransactions = Number(this.props.config?.max_prepared_transactions) > 0;
@@ -246,10 +253,10 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     const { path } = this.node;
     checkUserRole(path, name);
     return this.users.add(name, {
-      authentication: passwordOf(path, name, options),
+      authentication: passwordAuthentication(path, name, options),
       successorOf: options.successorOf,
       create: (credentials) => {
-        for (const { databaseName, _roles } of this.databases) checkNoGroup(path, name, databaseName, _roles);
+        for (const { databaseName, _roles } of this.databases) checkUserIsNotGroup(path, name, databaseName, _roles);
         const user = PostgresUser._of(name, credentials, options);
         if (user._createsDatabases && !this.users.all.some(({ _createsDatabases }) => _createsDatabases)) {
           this.addGroup(CREATORS);
@@ -269,7 +276,7 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
    * @throws if the cluster has no `secretSync`
    */
   public share(user: PostgresUser, chart: Chart, options: ShareOptions = {}): void {
-    this.users.checkIsOwn('share(user)', user);
+    this.users.checkBelongsToCluster('share(user)', user);
     this.users.clients.share(user, chart, options);
   }
 
@@ -282,22 +289,22 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     this.users.clients.admit(peer);
   }
 
-  private get address(): Address {
+  private get address(): ServerAddress {
     return { host: this.host, port: this.port, sslMode: 'verify-full' };
   }
 
   /** A replica site gets the data from its primary. */
   private addImport(database: string, options: PostgresDatabaseOptions): void {
     const { plan } = this;
-    const source = importSource(this, plan, this._imageRegistry, database, options);
+    const source = resolveImportSource(this, plan, this._imageRegistry, database, options);
     if (plan.pair?.isPrimary === false) return;
     const { operator, initializeAgain } = this.props;
     const task = importTask(plan, { database, options, source, operated: operator !== undefined, initializeAgain });
     this._addTask(task.name, () => task);
   }
 
-  /** The parts that both sites must have. */
-  private declared(): string[] {
+  /** Returns a phrase for each database, user and grant. Both sites must declare the same ones. */
+  private describeDeclarations(): string[] {
     return [
       ...this.databases.map(({ databaseName }) => `the database ${databaseName}`),
       ...this.users.all.map(({ userName }) => `the user ${userName}`),
@@ -309,8 +316,8 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     ];
   }
 
-  /** An operator's renderer derives its settings from the roles that replicate. */
-  private decodeLog(): void {
+  /** Sets `wal_level` on built-in objects. An operator's renderer derives its settings from the roles that replicate. */
+  private enableLogicalDecoding(): void {
     if (this.props.operator !== undefined || this.props.config?.wal_level !== undefined) return;
     this._changePods(SERVER, (server) => ({ ...server, command: [...server.command!, '--wal_level=logical'] }));
   }

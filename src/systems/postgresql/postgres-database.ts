@@ -1,8 +1,8 @@
 import { IConstruct } from 'constructs';
-import { Address, connection, dialectsOf } from './connection';
+import { ServerAddress, connection, supportedDialects } from './connection';
 import { ownerRole, readerRole, writerRole } from './identity';
 import { PostgresImport } from './import/postgres-import';
-import { checkNoGroup } from './names';
+import { checkUserIsNotGroup } from './names';
 import { PostgresUser } from './postgres-user';
 import { DatabaseFlow, ICaptureSource, ISink, ISource } from '../../core/flow';
 import { CaptureConnection, CaptureReader } from '../../core/flow/capture';
@@ -10,7 +10,7 @@ import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { databaseFlow } from '../../workloads/cluster/clients/database-flow';
 import { UrlGrantOptions } from '../../workloads/cluster/clients/grant-options';
-import { dialectOf } from '../../workloads/cluster/clients/url';
+import { resolveUrlDialect } from '../../workloads/cluster/clients/url';
 import { UserGrants } from '../../workloads/cluster/clients/user-grants';
 
 /**
@@ -57,10 +57,10 @@ export interface PostgresGrantOptions extends UrlGrantOptions {
 }
 
 /** The parts of a declared or existing cluster that its databases use. */
-interface Home {
+interface DatabaseContext {
   readonly path: string;
   readonly clusterName: string;
-  readonly address: Address;
+  readonly address: ServerAddress;
   readonly keepsAcknowledgedWrites: boolean;
   /** The reason why it has no two-phase commits, and the fix: https://www.postgresql.org/docs/17/sql-prepare-transaction.html */
   readonly withoutTransactions?: { readonly because: string; readonly change: string };
@@ -78,8 +78,12 @@ interface Home {
  */
 export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   /** @internal */
-  public static _of(home: Home, databaseName: string, options: PostgresDatabaseOptions): PostgresDatabase {
-    return new PostgresDatabase(home, databaseName, options);
+  public static _of(
+    context: DatabaseContext,
+    databaseName: string,
+    options: PostgresDatabaseOptions,
+  ): PostgresDatabase {
+    return new PostgresDatabase(context, databaseName, options);
   }
 
   /** The group that owns the database. Users with `grantReadWrite()` are its members. */
@@ -94,7 +98,7 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   public readonly _groups = new UserGrants();
 
   private constructor(
-    private readonly home: Home,
+    private readonly context: DatabaseContext,
     /** Its name. */
     public readonly databaseName: string,
     /** @internal */
@@ -109,12 +113,12 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
 
   /** The name in messages: `db/orders`. */
   public get flowName(): string {
-    return `${this.home.clusterName}/${this.databaseName}`;
+    return `${this.context.clusterName}/${this.databaseName}`;
   }
 
   /** Returns the database for `reads` or `writes`, with options for the grant: `orders.withOptions({ url: 'JDBC_URL', urlDialect: UrlDialect.JDBC })`. */
   public withOptions(options: PostgresGrantOptions): DatabaseFlow {
-    const { keepsAcknowledgedWrites, withoutTransactions } = this.home;
+    const { keepsAcknowledgedWrites, withoutTransactions } = this.context;
     return databaseFlow({
       flowName: this.flowName,
       keepsAcknowledgedWrites,
@@ -136,7 +140,7 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
 
   /** @internal */
   public _connectCapture(reader: CaptureReader): CaptureConnection {
-    return this.home.captures.add(this, reader);
+    return this.context.captures.add(this, reader);
   }
 
   /**
@@ -175,34 +179,35 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
 
   /** Gives write access to a user whose clients are not declared in this program. */
   public allowReadWrite(user: PostgresUser): void {
-    this.home.users.checkIsOwn('allowReadWrite(user)', user);
+    this.context.users.checkBelongsToCluster('allowReadWrite(user)', user);
     this._groups.set(user, this.ownerRole);
   }
 
   /** Gives the access of `grantReadWriteData()` to a user whose clients are not declared in this program. */
   public allowReadWriteData(user: PostgresUser): void {
-    this.home.users.checkIsOwn('allowReadWriteData(user)', user);
+    this.context.users.checkBelongsToCluster('allowReadWriteData(user)', user);
     if (!this._roles.includes(this.writerRole)) this.addGroup(this.writerRole);
     if (this._groups.get(user) !== this.ownerRole) this._groups.set(user, this.writerRole);
   }
 
   /** Gives read access to a user whose clients are not declared in this program. */
   public allowRead(user: PostgresUser): void {
-    this.home.users.checkIsOwn('allowRead(user)', user);
+    this.context.users.checkBelongsToCluster('allowRead(user)', user);
     if (!this._groups.has(user)) this._groups.set(user, this.readerRole);
   }
 
   private addGroup(role: string): void {
-    for (const { userName } of this.home.users.all) checkNoGroup(this.home.path, userName, this.databaseName, [role]);
+    for (const { userName } of this.context.users.all)
+      checkUserIsNotGroup(this.context.path, userName, this.databaseName, [role]);
     this._roles.push(role);
-    this.home.addGroup?.(role);
+    this.context.addGroup?.(role);
   }
 
   private connect(workload: IConstruct, options: PostgresGrantOptions, ofFlow = false): PostgresUser {
-    const { path, address, users } = this.home;
+    const { path, address, users } = this.context;
     if (workload instanceof PostgresUser) users.refuseAsWorkload(workload);
-    this.home.checkPlaintext(options);
-    const dialect = dialectOf(path, options, dialectsOf(address));
+    this.context.checkPlaintext(options);
+    const dialect = resolveUrlDialect(path, options, supportedDialects(address));
     const login = {
       ...address,
       ...(options.plaintext === true && { sslMode: 'disable' as const }),

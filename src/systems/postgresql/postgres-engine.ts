@@ -2,13 +2,13 @@ import { backupTasks, withRestore } from './backup-tasks';
 import { backupPlan } from './backups';
 import { drillTasks } from './drill-tasks';
 import { withExporter } from './exporter';
-import { hostName, POOLER, PORT, PRIMARY, SERVER, SUPERUSER, SYSTEM } from './identity';
+import { serviceHostName, POOLER, PORT, PRIMARY, SERVER, SUPERUSER, SYSTEM } from './identity';
 import { OPERATIONS } from './operations';
-import { pooler, poolerGroup } from './pooler';
+import { poolerComponent, poolerGroup } from './pooler';
 import { PostgresOptions } from './postgres-options';
 import { PostgresVersion } from './postgres-version';
-import { checkReplication, fixes, replication } from './replication';
-import { server } from './server';
+import { checkReplication, remedies, replicationGroup } from './replication';
+import { serverComponent } from './server';
 import { settingConflicts } from './settings-check';
 import { setupTask } from './setup-task';
 import { singleServer } from './single-server';
@@ -18,11 +18,11 @@ import { monitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { CertificatePlan, Credentials, EndpointRole, RoleTold, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
-import { required } from '../../core/props/values';
-import { fullNames } from '../../render/builtin/names';
+import { checkInstance } from '../../core/props/values';
+import { serviceDnsNames } from '../../render/builtin/names';
 import { restorePlan } from '../../workloads/cluster/backups';
-import { ownCertificate } from '../../workloads/cluster/clients/credentials';
-import { DRILL } from '../../workloads/cluster/drill';
+import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
+import { DRILL_TASK } from '../../workloads/cluster/drill';
 import { PlanRequest } from '../../workloads/cluster/engine';
 import { LibraryEngine } from '../../workloads/cluster/own-engine';
 import { BackupRequest } from '../../workloads/cluster/rclone';
@@ -31,7 +31,7 @@ import { BackupRequest } from '../../workloads/cluster/rclone';
 export class PostgresEngine implements LibraryEngine {
   public readonly isOfLibrary = true;
 
-  /** The drill, if the plan omits it together with the setup task, because its database is declared later. */
+  /** The drill task, if the plan omits the setup task. `PostgresCluster` then adds both, because the drill's database is declared later. */
   public drill?: TaskPlan;
 
   constructor(
@@ -42,7 +42,7 @@ export class PostgresEngine implements LibraryEngine {
 
   public plan(request: PlanRequest): WorkloadPlan {
     const { version, rcloneImage } = this.options;
-    required(request.path, 'version', version, 'major', PostgresVersion._code);
+    checkInstance(request.path, 'version', version, 'major', PostgresVersion._code);
     checkReplication(request);
     const options = this.site
       ? { ...this.options, config: { ...siteSettings(request), ...this.options.config } }
@@ -58,12 +58,12 @@ export class PostgresEngine implements LibraryEngine {
       });
     }
     const operated = request.operatorName !== undefined;
-    const storing = { ...request, rcloneImage };
-    const complete = this.withDrill(
-      storing,
-      operated ? this.withOperator(request, plan) : this.withoutOperator(storing, plan),
+    const backupRequest = { ...request, rcloneImage };
+    const completePlan = this.withDrill(
+      backupRequest,
+      operated ? this.operatorPlan(request, plan) : this.builtinPlan(backupRequest, plan),
     );
-    return metrics ? { ...complete, monitoring: monitoring(complete, metrics, operated) } : complete;
+    return metrics ? { ...completePlan, monitoring: monitoring(completePlan, metrics, operated) } : completePlan;
   }
 
   private withDrill(request: BackupRequest, plan: WorkloadPlan): WorkloadPlan {
@@ -71,18 +71,18 @@ export class PostgresEngine implements LibraryEngine {
       ...task,
       ...withoutUndefined({ pod: request.pods }),
     }));
-    this.drill = this.includes.setup ? undefined : tasks.find(({ name }) => name === DRILL);
+    this.drill = this.includes.setup ? undefined : tasks.find(({ name }) => name === DRILL_TASK);
     return { ...plan, tasks: [...plan.tasks, ...tasks.filter((task) => task !== this.drill)] };
   }
 
-  private withoutOperator(request: BackupRequest, common: WorkloadPlan): WorkloadPlan {
+  private builtinPlan(request: BackupRequest, common: WorkloadPlan): WorkloadPlan {
     const { initializeAgain } = this.options;
     if (this.options.pooler !== undefined) {
       refuse({
         path: request.path,
         what: 'pooler',
         problem: 'the official image does not contain the program for it',
-        change: `remove pooler, or ${fixes(request).operator}`,
+        change: `remove pooler, or ${remedies(request).operator}`,
       });
     }
     const component = singleServer(request, common, initializeAgain);
@@ -99,7 +99,7 @@ export class PostgresEngine implements LibraryEngine {
     return { ...plan, tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })) };
   }
 
-  private withOperator(request: PlanRequest, common: WorkloadPlan): WorkloadPlan {
+  private operatorPlan(request: PlanRequest, common: WorkloadPlan): WorkloadPlan {
     const { path } = request;
     if (this.options.initializeAgain !== undefined) {
       refuse({
@@ -109,12 +109,12 @@ export class PostgresEngine implements LibraryEngine {
         change: 'remove initializeAgain',
       });
     }
-    const pool = this.options.pooler && pooler(request, this.options.pooler, common.components[0]);
-    const components = [...common.components, ...(pool ? [pool] : [])];
+    const pooler = this.options.pooler && poolerComponent(request, this.options.pooler, common.components[0]);
+    const components = [...common.components, ...(pooler ? [pooler] : [])];
     return {
       ...common,
       components,
-      groups: [...common.groups, ...(pool ? [poolerGroup(pool)] : [])],
+      groups: [...common.groups, ...(pooler ? [poolerGroup(pooler)] : [])],
       budgets: components
         .filter(({ replicas }) => replicas > 1)
         .map(({ name }) => ({ components: [name], maxUnavailable: 1 })),
@@ -135,8 +135,8 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
     ...(!version.proven && { unproven: `${SYSTEM} ${version.major}` }),
     promise: request.promise,
     site: request.site,
-    components: [server(request, options)],
-    groups: [replication(request)],
+    components: [serverComponent(request, options)],
+    groups: [replicationGroup(request)],
     budgets: [],
     endpoints: [
       {
@@ -153,14 +153,14 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
     certificates: [
       serverCertificate(request),
       ...(hasSuperuserCertificate(request)
-        ? [{ ...ownCertificate(request, SUPERUSER, []), logsInAs: 'the superuser' }]
+        ? [{ ...clusterCertificate(request, SUPERUSER, []), logsInAs: 'the superuser' }]
         : []),
     ],
     tasks: [],
     backup,
     restore,
     changes: {
-      ...fixes(request, backup !== undefined).byRule,
+      ...remedies(request, backup !== undefined).byRule,
       ...(options.acceptsPlaintext && { 'security/encrypted': 'remove acceptsPlaintext' }),
     },
     acceptedRisks: request.acceptedRisks,
@@ -173,13 +173,16 @@ function hasSuperuserCertificate({ operatorName, secretNames }: PlanRequest): bo
   return operatorName === undefined && (secretNames === undefined || Object.hasOwn(secretNames, SUPERUSER));
 }
 
-/** An operator also has Services for standbys, for all instances and for a pooler, which all show this certificate. */
+/** An operator also has Services for standbys, for all instances and for a pooler, which all present this certificate. */
 function serverCertificate(request: PlanRequest): CertificatePlan {
   const operated = request.operatorName !== undefined;
   const names = (operated ? [PRIMARY, 'ro', 'r', POOLER] : [PRIMARY]).flatMap((suffix) => [
     `${request.name}-${suffix}`,
-    ...fullNames(hostName(request, suffix), request.site),
+    ...serviceDnsNames(serviceHostName(request, suffix), request.site),
   ]);
   // https://cloudnative-pg.io/docs/1.30/certificates
-  return { ...ownCertificate(request, SERVER, names), ...(operated && { secretLabels: { 'cnpg.io/reload': 'true' } }) };
+  return {
+    ...clusterCertificate(request, SERVER, names),
+    ...(operated && { secretLabels: { 'cnpg.io/reload': 'true' } }),
+  };
 }

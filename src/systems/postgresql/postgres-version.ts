@@ -1,4 +1,4 @@
-import { checkedVersion, majorOf, SupportedVersions, versionCode } from '../../core/props/version';
+import { resolveVersion, majorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The oldest major version that the library accepts. */
 export const OLDEST_POSTGRES = 15;
@@ -47,7 +47,7 @@ export class PostgresVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    this.version = checkedVersion(version, SUPPORTED);
+    this.version = resolveVersion(version, SUPPORTED);
     this.major = majorOf(this.version);
     this.proven = TESTED_POSTGRES_MAJORS.includes(this.major);
   }

@@ -2,21 +2,24 @@ import { SERVER } from './identity';
 import { FAILOVER } from './operations';
 import { evenShare } from '../../core/guarantees/arithmetic';
 import { refuse } from '../../core/guarantees/message';
-import { constant } from '../../core/guarantees/words';
+import { formatEnumConstant } from '../../core/guarantees/words';
 import { Failure, GroupPlan, LossEffect, Takeover } from '../../core/plan';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
-const ONE_INSTANCE = 'guarantees: { survives: Failure.NONE }';
+const SURVIVES_NONE_CODE = 'guarantees: { survives: Failure.NONE }';
 
-/** Hints how to mend a declaration: the line that adds the operator, and a hint for each rule. */
-export function fixes(request: PlanRequest, hasBackup = false): { operator: string; byRule: Record<string, string> } {
+/** Returns hints how to fix a declaration: the line that adds the operator, and a hint for each rule. */
+export function remedies(
+  request: PlanRequest,
+  hasBackup = false,
+): { operator: string; byRule: Record<string, string> } {
   const { namespaceName, operatorName, replicas } = request;
   const operator = `add operator: CloudNativePg.existing({ version: '1.30.2', watches: ['${namespaceName}'] })`;
-  const three = `write replicas: 3${operatorName === undefined ? ` and ${operator}` : ''}`;
+  const useThreeReplicas = `write replicas: 3${operatorName === undefined ? ` and ${operator}` : ''}`;
   return {
     operator,
     byRule: {
-      ...(replicas === 1 && { 'availability/single-point': `write ${ONE_INSTANCE}, or ${three}` }),
+      ...(replicas === 1 && { 'availability/single-point': `write ${SURVIVES_NONE_CODE}, or ${useThreeReplicas}` }),
       'replication/copies':
         'use three zones with 3, 5 or more replicas, so that a zone has less than half of them, or write keepsAcknowledgedWrites: false',
       ...(!hasBackup && { 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" }),
@@ -24,10 +27,10 @@ export function fixes(request: PlanRequest, hasBackup = false): { operator: stri
   };
 }
 
-/** @throws for more than built-in objects can do, and for synchronous replication that one lost instance would stop */
+/** @throws if built-in objects can't provide the replicas or guarantees, or if one lost instance would stop synchronous replication */
 export function checkReplication(request: PlanRequest): void {
   const { path, replicas, promise, operatorName } = request;
-  const { operator } = fixes(request);
+  const { operator } = remedies(request);
   if (operatorName !== undefined && operatorName !== 'cloudnative-pg') {
     refuse({
       path,
@@ -42,15 +45,15 @@ export function checkReplication(request: PlanRequest): void {
       path,
       what: 'replicas',
       problem: `${replicas} instances need an operator, because ${because}`,
-      change: `${operator}, or write replicas: 1 and ${ONE_INSTANCE}`,
+      change: `${operator}, or write replicas: 1 and ${SURVIVES_NONE_CODE}`,
     });
   }
   if (operatorName === undefined && promise.survives !== Failure.NONE) {
     refuse({
       path,
       what: 'guarantees.survives',
-      problem: `${constant('Failure', promise.survives)}${promise.survives === Failure.NODE ? ', the default,' : ''} needs an operator, because ${because}`,
-      change: `write replicas: 3 and ${operator}, or write ${ONE_INSTANCE}`,
+      problem: `${formatEnumConstant('Failure', promise.survives)}${promise.survives === Failure.NODE ? ', the default,' : ''} needs an operator, because ${because}`,
+      change: `write replicas: 3 and ${operator}, or write ${SURVIVES_NONE_CODE}`,
     });
   }
   if (replicas === 2 && promise.keepsAcknowledgedWrites) {
@@ -65,13 +68,11 @@ export function checkReplication(request: PlanRequest): void {
   }
 }
 
-/**
- * The instances as a group. A commit waits for as many standbys as the failure can take instances, so that one copy remains. That is also the least number
- * with which CloudNativePG's quorum check (R + W > N) permits the fail-over: https://cloudnative-pg.io/docs/1.30/failover
- */
-export function replication({ replicas, promise, site }: PlanRequest): GroupPlan {
-  const lost = promise.survives === Failure.ZONE && site.zones.length > 1 ? evenShare(replicas, site.zones.length) : 1;
-  const acknowledgedBy = replicas > 1 && promise.keepsAcknowledgedWrites ? lost + 1 : 1;
+/** Returns the instances as a group. If the declared failure can take down n instances, a commit waits for n standbys, so that one copy remains. That is also the smallest number with which CloudNativePG's quorum check (R + W > N) permits the failover: https://cloudnative-pg.io/docs/1.30/failover */
+export function replicationGroup({ replicas, promise, site }: PlanRequest): GroupPlan {
+  const lostInstances =
+    promise.survives === Failure.ZONE && site.zones.length > 1 ? evenShare(replicas, site.zones.length) : 1;
+  const acknowledgedBy = replicas > 1 && promise.keepsAcknowledgedWrites ? lostInstances + 1 : 1;
   return {
     name: 'instances',
     components: [SERVER],

@@ -1,10 +1,10 @@
 import { join } from 'path';
 import { FilePlan } from '../../core/plan';
-import { plainScriptFolder } from '../../core/script/script-folder';
+import { strippedScriptReader } from '../../core/script/script-folder';
 
-const read = plainScriptFolder(join(__dirname, 'scripts'));
+const readScript = strippedScriptReader(join(__dirname, 'scripts'));
 
 /** Returns a script of this folder without comments. */
 export function script(name: string): FilePlan {
-  return { name, content: read(name) };
+  return { name, content: readScript(name) };
 }

@@ -1,12 +1,12 @@
 import { PORT, SERVER, SYSTEM, VOLUME_PATH } from './identity';
 import { warnOfHarmfulImage } from './images';
 import { PostgresOptions } from './postgres-options';
-import { settings } from './settings';
+import { serverSettings } from './settings';
 import { checkSettings } from './settings-check';
 import { refuse } from '../../core/guarantees/message';
 import { Audience, ComponentLife, ComponentPlan, UpdateOrder } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { checkedImage } from '../../core/props/image';
+import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { requestedCpuMillis } from '../../core/props/resources';
 import { hasToken } from '../../core/props/tokens';
@@ -14,49 +14,50 @@ import { majorOf } from '../../core/props/version';
 import { PlanRequest } from '../../workloads/cluster/engine';
 import { dataVolume } from '../../workloads/cluster/members/data-volume';
 import { memberPlacement } from '../../workloads/cluster/members/placement';
-import { databaseOf } from '../database-images';
+import { parseDatabaseImage } from '../database-images';
 
 /** The default images, with their users. The operator's process runs in the same container as the server, and needs memory too. */
-const OFFICIAL = { image: IMAGES.postgres, user: 999, leastMebibytes: 128 };
-const OPERATED = { image: IMAGES.operatedPostgres, user: 26, leastMebibytes: 256 };
+const OFFICIAL_IMAGE = { image: IMAGES.postgres, user: 999, minMebibytes: 128 };
+const OPERATOR_IMAGE = { image: IMAGES.operatedPostgres, user: 26, minMebibytes: 256 };
 
 /** The longest time for the last checkpoint. If the server is killed, it replays the write-ahead log at its next start. */
 const STOP_SECONDS = 300;
 /** An empty cluster has 40 MiB, and each file of the write-ahead log 16 MiB. */
-const LEAST_STORAGE = 512 * MIB;
+const MIN_STORAGE_BYTES = 512 * MIB;
 
 /** Returns the parts of the instances that are the same with and without an operator. */
-export function server(request: PlanRequest, options: PostgresOptions): ComponentPlan {
+export function serverComponent(request: PlanRequest, options: PostgresOptions): ComponentPlan {
   const { path, resources, storage, pods, promise, site, replicas } = request;
-  const kind = request.operatorName === undefined ? OFFICIAL : OPERATED;
+  const defaults = request.operatorName === undefined ? OFFICIAL_IMAGE : OPERATOR_IMAGE;
   const memoryBytes = resources.memoryBytes ?? 2048 * MIB;
-  if (memoryBytes < kind.leastMebibytes * MIB) {
+  if (memoryBytes < defaults.minMebibytes * MIB) {
     refuse({
       path,
       what: 'resources.memory',
       got: `${Math.floor(memoryBytes / MIB)} MiB`,
-      expected: `${kind.leastMebibytes} MiB or more for the server's processes and their shared memory`,
-      change: `write resources: { memory: { limit: Size.mebibytes(${kind.leastMebibytes}) } }`,
+      expected: `${defaults.minMebibytes} MiB or more for the server's processes and their shared memory`,
+      change: `write resources: { memory: { limit: Size.mebibytes(${defaults.minMebibytes}) } }`,
     });
   }
   checkStorage(request);
   checkNoPassword(request, options);
   checkSettings(request, options, memoryBytes);
-  if (typeof options.image === 'string' && kind === OFFICIAL) warnOfHarmfulImage(path, options.image, options.version);
+  if (typeof options.image === 'string' && defaults === OFFICIAL_IMAGE)
+    warnOfHarmfulImage(path, options.image, options.version);
   return {
     name: SERVER,
     life: ComponentLife.MEMBER,
     replicas,
     image:
       options.image === undefined
-        ? imageName(kind.image, request.imageRegistry, options.version.version)
-        : ownImage(request, options.image, options.version.major),
-    user: kind.user,
+        ? imageName(defaults.image, request.imageRegistry, options.version.version)
+        : checkCustomImage(request, options.image, options.version.major),
+    user: defaults.user,
     resources: { ...resources, cpuMillis: requestedCpuMillis(resources, 500), memoryBytes },
     ports: [{ ...PORT, audience: Audience.CLIENTS }],
-    settings: settings(request, memoryBytes, options),
+    settings: serverSettings(request, memoryBytes, options),
     volumes: [dataVolume(VOLUME_PATH, storage)],
-    // The program of that name in /usr/bin is a wrapper in Perl.
+    // /usr/bin/pg_isready is a wrapper in Perl.
     gate: {
       command: [`/usr/lib/postgresql/${options.version.major}/bin/pg_isready`],
       everySeconds: 5,
@@ -90,26 +91,26 @@ function checkStorage({ path, storage }: PlanRequest): void {
   if (!storage.durable) {
     refuse({ path, what: 'storage', problem: 'a new pod would start without the databases and users', change });
   }
-  if (storage.bytes < LEAST_STORAGE) {
+  if (storage.bytes < MIN_STORAGE_BYTES) {
     refuse({
       path,
       what: 'storage',
       got: `${Math.floor(storage.bytes / MIB)} MiB`,
-      expected: `${LEAST_STORAGE / MIB} MiB or more for the data and the write-ahead log (WAL)`,
+      expected: `${MIN_STORAGE_BYTES / MIB} MiB or more for the data and the write-ahead log (WAL)`,
       change,
     });
   }
 }
 
-function ownImage({ path, operatorName }: PlanRequest, image: string, major: number): string {
-  if (hasToken(checkedImage(path, 'image', image))) return image;
-  const known = databaseOf(image);
-  const contained = known?.system === SYSTEM ? majorOf(known.version) : major;
-  if (contained !== major) {
+function checkCustomImage({ path, operatorName }: PlanRequest, image: string, major: number): string {
+  if (hasToken(checkImage(path, 'image', image))) return image;
+  const known = parseDatabaseImage(image);
+  const imageMajor = known?.system === SYSTEM ? majorOf(known.version) : major;
+  if (imageMajor !== major) {
     refuse({
       path,
       what: 'image',
-      problem: `'${image}' contains PostgreSQL ${contained}, which can't read the data of version ${major}`,
+      problem: `'${image}' contains PostgreSQL ${imageMajor}, which can't read the data of version ${major}`,
       change: `use an image of version ${major}, or migrate the data as docs/postgresql/README.md describes and change version too`,
     });
   }
@@ -121,8 +122,8 @@ function ownImage({ path, operatorName }: PlanRequest, image: string, major: num
       change: `write a tag with the version ${major}`,
     });
   }
-  const ofOtherKind = operatorName === undefined ? /cloudnative-pg\// : /^(docker\.io\/)?(library\/)?postgres:/;
-  if (/:.*alpine|(^|\/)bitnami\w*\//.test(image) || ofOtherKind.test(image)) {
+  const incompatibleImages = operatorName === undefined ? /cloudnative-pg\// : /^(docker\.io\/)?(library\/)?postgres:/;
+  if (/:.*alpine|(^|\/)bitnami\w*\//.test(image) || incompatibleImages.test(image)) {
     refuse({
       path,
       what: 'image',

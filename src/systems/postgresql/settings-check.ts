@@ -1,13 +1,13 @@
-import { otherImage } from './images';
-import { CHOICES, knownSettings, SettingKind } from './known-settings';
-import { contentsOf, runsOfficialImage } from './official-image';
+import { extensionImageHint } from './images';
+import { ENUM_VALUES, knownSettings, SettingKind } from './known-settings';
+import { findImageContents, runsOfficialImage } from './official-image';
 import { PostgresOptions } from './postgres-options';
 import { refuse, warn } from '../../core/guarantees/message';
-import { nearest } from '../../core/guarantees/nearest';
+import { nearestWord } from '../../core/guarantees/nearest';
 import { ConflictPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { bytesIn, millisIn } from '../../core/props/typed-values';
-import { shown, writtenText } from '../../core/props/values';
+import { parseSizeBytes, parseDurationMillis } from '../../core/props/typed-values';
+import { formatValue, formatSettingCode } from '../../core/props/values';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /*
@@ -16,7 +16,7 @@ import { PlanRequest } from '../../workloads/cluster/engine';
  */
 
 /** Settings that the library or the operator must choose, with the reason or the prop that changes them. */
-const OWNED: [RegExp, string][] = [
+const MANAGED_SETTINGS: [RegExp, string][] = [
   [
     /^(port|listen_addresses|unix_socket_\w+|(config|hba|ident|external_pid)_file|data_directory)$/,
     'the manifests and scripts depend on it',
@@ -37,7 +37,7 @@ const OWNED: [RegExp, string][] = [
 
 const OFF = /^(off?|f(a|al|als|alse)?|no?|0)$/i;
 const ON = /^(on|t(r|ru|rue)?|y(e|es)?|1)$/i;
-const UNITS: Record<string, number> = { B: 1, kB: 1024, MB: MIB, GB: 1024 * MIB, TB: 1024 * 1024 * MIB };
+const SIZE_UNITS: Record<string, number> = { B: 1, kB: 1024, MB: MIB, GB: 1024 * MIB, TB: 1024 * 1024 * MIB };
 const TIME_UNITS: Record<string, number> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
 
 function isNumber(text: string): boolean {
@@ -45,7 +45,7 @@ function isNumber(text: string): boolean {
 }
 
 /** The valid values of each kind. */
-const KINDS: Record<SettingKind, { valid: (value: string) => boolean; expected: string; example: string }> = {
+const SYNTAX_BY_KIND: Record<SettingKind, { valid: (value: string) => boolean; expected: string; example: string }> = {
   flag: { valid: (value) => ON.test(value) || OFF.test(value), expected: 'on or off', example: 'on' },
   number: { valid: isNumber, expected: 'a number', example: '100' },
   size: {
@@ -75,7 +75,7 @@ export function checkSettings(request: PlanRequest, options: PostgresOptions, me
     checkSetting(path, name, value, known.get(name));
     // Settings of extensions have a dot in their names.
     if (!version.proven || name.includes('.') || known.has(name)) continue;
-    const { word } = nearest(name, [...known.keys()]);
+    const { word } = nearestWord(name, [...known.keys()]);
     (official ? refuse : warn)({
       path,
       what: `config['${name}']`,
@@ -104,31 +104,31 @@ export function checkSettings(request: PlanRequest, options: PostgresOptions, me
 }
 
 /** Libraries whose settings begin with their name, and have no effect unless the library is loaded. CloudNativePG loads some of them itself. */
-const PRELOADED = ['auth_delay', 'auto_explain', 'passwordcheck', 'pg_prewarm', 'pg_stat_statements', 'pgaudit'];
+const NEEDS_PRELOADING = ['auth_delay', 'auto_explain', 'passwordcheck', 'pg_prewarm', 'pg_stat_statements', 'pgaudit'];
 const PRELOADED_BY_OPERATOR = ['auto_explain', 'pg_stat_statements', 'pgaudit'];
 
 function checkLibraries(path: string, options: PostgresOptions, operated: boolean): void {
   const { config = {}, version } = options;
-  const namesIn = (list = '') => list.split(',').flatMap((name) => name.trim() || []);
-  const preloaded = namesIn(config.shared_preload_libraries);
-  const contents = contentsOf(options, operated);
+  const parseNames = (list = '') => list.split(',').flatMap((name) => name.trim() || []);
+  const preloaded = parseNames(config.shared_preload_libraries);
+  const contents = findImageContents(options, operated);
   for (const library of preloaded.filter((name) => contents && !contents.libraries.includes(name))) {
     (runsOfficialImage(options, operated) ? refuse : warn)({
       path,
       what: "config['shared_preload_libraries']",
       problem: `${contents!.name} does not contain '${library}'`,
-      change: otherImage(library, version, operated),
+      change: extensionImageHint(library, version, operated),
     });
   }
   // Without that setting, the start script loads pg_stat_statements.
   const implied = !operated && config.shared_preload_libraries === undefined ? ['pg_stat_statements'] : [];
   const loaded = [
     ...preloaded,
-    ...namesIn(config.session_preload_libraries),
+    ...parseNames(config.session_preload_libraries),
     ...implied,
     ...(operated ? PRELOADED_BY_OPERATOR : []),
   ];
-  for (const library of PRELOADED.filter((name) => !loaded.includes(name))) {
+  for (const library of NEEDS_PRELOADING.filter((name) => !loaded.includes(name))) {
     const setting = Object.keys(config).find((name) => name.startsWith(`${library}.`));
     if (setting === undefined) continue;
     warn({
@@ -146,7 +146,7 @@ function checkSetting(path: string, name: string, value: string, kind: SettingKi
     refuse({
       path,
       what,
-      got: shown(name),
+      got: formatValue(name),
       expected: 'the name of a setting in lower case',
       change: `write '${name.toLowerCase().replace(/[^a-z0-9_.]/g, '_')}'`,
     });
@@ -155,39 +155,40 @@ function checkSetting(path: string, name: string, value: string, kind: SettingKi
     refuse({
       path,
       what,
-      got: shown(value),
+      got: formatValue(value),
       expected: 'one line of text',
-      change: `write ${name}: ${writtenText(value)}`,
+      change: `write ${name}: ${formatSettingCode(value)}`,
     });
   }
-  const owned = OWNED.find(([pattern]) => pattern.test(name));
-  if (owned) refuse({ path, what, problem: `it can't be set, because ${owned[1]}`, change: 'remove it' });
-  const { valid, expected, example } = KINDS[kind];
+  const managed = MANAGED_SETTINGS.find(([pattern]) => pattern.test(name));
+  if (managed) refuse({ path, what, problem: `it can't be set, because ${managed[1]}`, change: 'remove it' });
+  const { valid, expected, example } = SYNTAX_BY_KIND[kind];
   if (!valid(value)) {
-    const meant = inServerSyntax(kind, value);
-    const change = meant === undefined ? `write a value such as ${name}: '${example}'` : `write ${name}: '${meant}'`;
-    refuse({ path, what, got: shown(value), expected, change });
+    const corrected = toServerSyntax(kind, value);
+    const change =
+      corrected === undefined ? `write a value such as ${name}: '${example}'` : `write ${name}: '${corrected}'`;
+    refuse({ path, what, got: formatValue(value), expected, change });
   }
-  const choices = Object.hasOwn(CHOICES, name) ? CHOICES[name] : undefined;
+  const choices = Object.hasOwn(ENUM_VALUES, name) ? ENUM_VALUES[name] : undefined;
   if (choices && !choices.includes(value.toLowerCase())) {
     refuse({
       path,
       what,
-      got: shown(value),
+      got: formatValue(value),
       expected: `one of ${choices.join(', ')}`,
-      change: `write ${name}: '${nearest(value.toLowerCase(), choices).word}'`,
+      change: `write ${name}: '${nearestWord(value.toLowerCase(), choices).word}'`,
     });
   }
 }
 
 /** Returns a value as the server reads it: `512MB` for `512Mi`, `5min` for `5m`. */
-function inServerSyntax(kind: SettingKind, value: string): string | undefined {
-  if (kind === 'size') return inLargestUnit(bytesIn(value), UNITS);
-  if (kind === 'time') return inLargestUnit(millisIn(value), TIME_UNITS);
+function toServerSyntax(kind: SettingKind, value: string): string | undefined {
+  if (kind === 'size') return formatInLargestUnit(parseSizeBytes(value), SIZE_UNITS);
+  if (kind === 'time') return formatInLargestUnit(parseDurationMillis(value), TIME_UNITS);
   return kind === 'text' ? value.slice(1, -1) : undefined;
 }
 
-function inLargestUnit(amount: number | undefined, units: Record<string, number>): string | undefined {
+function formatInLargestUnit(amount: number | undefined, units: Record<string, number>): string | undefined {
   if (amount === undefined) return undefined;
   const [name, size] = Object.entries(units)
     .reverse()
@@ -195,24 +196,24 @@ function inLargestUnit(amount: number | undefined, units: Record<string, number>
   return `${amount / size}${name}`;
 }
 
-/** Returns the bytes of a size. `plain`: the bytes that a number without a unit counts. */
-export function settingBytes(value: string, plain: number): number {
-  return parseFloat(value) * (UNITS[/[kMGT]?B$/.exec(value)?.[0] ?? ''] ?? plain);
+/** Returns the bytes of a size. `defaultUnitBytes` applies to a number without a unit. */
+export function parseSettingBytes(value: string, defaultUnitBytes: number): number {
+  return parseFloat(value) * (SIZE_UNITS[/[kMGT]?B$/.exec(value)?.[0] ?? ''] ?? defaultUnitBytes);
 }
 
 function checkSizes({ path, storage }: PlanRequest, config: Record<string, string>, memoryBytes: number): void {
-  const bytesOf = (name: string, plain: number) => settingBytes(config[name], plain);
+  const settingBytes = (name: string, defaultUnitBytes: number) => parseSettingBytes(config[name], defaultUnitBytes);
   const memory = `the memory limit of ${Math.floor(memoryBytes / MIB)} MiB`;
-  if (bytesOf('shared_buffers', 8192) > (memoryBytes * 3) / 4) {
+  if (settingBytes('shared_buffers', 8192) > (memoryBytes * 3) / 4) {
     refuse({
       path,
       what: "config['shared_buffers']",
-      got: shown(config.shared_buffers),
+      got: formatValue(config.shared_buffers),
       expected: `at most three quarters of ${memory}, because the server is killed when it exceeds the limit`,
       change: 'remove it to get a quarter, or raise resources.memory.limit',
     });
   }
-  for (const name of ['work_mem', 'maintenance_work_mem'].filter((one) => bytesOf(one, 1024) > memoryBytes / 2)) {
+  for (const name of ['work_mem', 'maintenance_work_mem'].filter((one) => settingBytes(one, 1024) > memoryBytes / 2)) {
     warn({
       path,
       what: `config['${name}']`,
@@ -220,7 +221,7 @@ function checkSizes({ path, storage }: PlanRequest, config: Record<string, strin
       change: 'lower it',
     });
   }
-  if (bytesOf('max_wal_size', MIB) > storage.bytes / 2) {
+  if (settingBytes('max_wal_size', MIB) > storage.bytes / 2) {
     warn({
       path,
       what: "config['max_wal_size']",
@@ -236,10 +237,10 @@ export function settingConflicts(
   config: Record<string, string> = {},
 ): ConflictPlan[] {
   if (!promise.keepsAcknowledgedWrites) return [];
-  const unsafe = (name: string) =>
+  const isUnsafe = (name: string) =>
     OFF.test(config[name] ?? '') ||
     (replicas > 1 && name === 'synchronous_commit' && /^(local|remote_write)$/i.test(config[name] ?? ''));
-  return ['fsync', 'full_page_writes', 'synchronous_commit'].filter(unsafe).map((name) => ({
+  return ['fsync', 'full_page_writes', 'synchronous_commit'].filter(isUnsafe).map((name) => ({
     setting: `config['${name}']`,
     got: config[name],
     expected: 'on',

@@ -1,40 +1,40 @@
-import { archiveSeconds } from './backups';
+import { archiveTimeoutSeconds } from './backups';
 import { PostgresOptions } from './postgres-options';
 import { MIB } from '../../core/props/bytes';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
-function between(least: number, value: number, most: number): number {
-  return Math.floor(Math.min(most, Math.max(least, value)));
+function clampToInteger(min: number, value: number, max: number): number {
+  return Math.floor(Math.min(max, Math.max(min, value)));
 }
 
 /**
  * Returns the settings of the server: those that follow from its resources, and the user's.
  * https://www.postgresql.org/docs/17/runtime-config-resource.html, https://www.postgresql.org/docs/17/runtime-config-wal.html
  */
-export function settings(
+export function serverSettings(
   request: PlanRequest,
   memoryBytes: number,
   { config = {}, backup }: PostgresOptions,
 ): Record<string, string> {
-  const [memory, disk] = [memoryBytes / MIB, request.storage.bytes / MIB];
+  const [memoryMebibytes, diskMebibytes] = [memoryBytes / MIB, request.storage.bytes / MIB];
   const connections = Number(config.max_connections) || 100;
   const operated = request.operatorName !== undefined;
   return {
     // PostgreSQL's manual suggests a quarter. The page cache uses what the processes leave.
-    shared_buffers: `${Math.floor(memory / 4)}MB`,
-    effective_cache_size: `${Math.floor((memory * 3) / 4)}MB`,
+    shared_buffers: `${Math.floor(memoryMebibytes / 4)}MB`,
+    effective_cache_size: `${Math.floor((memoryMebibytes * 3) / 4)}MB`,
     // Another quarter if all connections sort at the same time.
-    work_mem: `${between(1, memory / 4 / connections, 64)}MB`,
+    work_mem: `${clampToInteger(1, memoryMebibytes / 4 / connections, 64)}MB`,
     // Each of the three autovacuum workers may use this much.
-    maintenance_work_mem: `${between(8, memory / 16, 1024)}MB`,
+    maintenance_work_mem: `${clampToInteger(8, memoryMebibytes / 16, 1024)}MB`,
     // The server stops if the write-ahead log fills the volume.
-    max_wal_size: `${between(128, disk / 8, 4096)}MB`,
+    max_wal_size: `${clampToInteger(128, diskMebibytes / 8, 4096)}MB`,
     // Without a limit, the slot of a lost standby or of a forgotten subscriber keeps the log until the volume is full.
-    max_slot_wal_keep_size: `${Math.floor(disk / 4)}MB`,
+    max_slot_wal_keep_size: `${Math.floor(diskMebibytes / 4)}MB`,
     // A query whose sort is larger fails, instead of filling the volume. The limit applies to each process.
-    temp_file_limit: `${Math.floor(disk / 4)}MB`,
-    ...(operated && { wal_keep_size: `${between(32, disk / 16, 512)}MB` }),
-    ...(operated && backup && { archive_timeout: `${archiveSeconds(request.promise)}s` }),
+    temp_file_limit: `${Math.floor(diskMebibytes / 4)}MB`,
+    ...(operated && { wal_keep_size: `${clampToInteger(32, diskMebibytes / 16, 512)}MB` }),
+    ...(operated && backup && { archive_timeout: `${archiveTimeoutSeconds(request.promise)}s` }),
     ...config,
   };
 }

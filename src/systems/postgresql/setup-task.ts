@@ -1,20 +1,28 @@
 import { adminLogin, setupLogin } from './admin-login';
-import { initializedSecret, METRICS, METRICS_ROLE, metricsSecret, newestBackupMap, PORT, SETUP } from './identity';
+import {
+  initializedSecret,
+  METRICS,
+  METRICS_ROLE,
+  metricsSecret,
+  newestBackupConfigMap,
+  PORT,
+  SETUP,
+} from './identity';
 import { PostgresDatabase } from './postgres-database';
 import { PostgresUser } from './postgres-user';
 import { script } from './scripts';
-import { Declared, setupFiles } from './setup-sql';
+import { SetupDeclarations, setupFiles } from './setup-sql';
 import { FilePlan, PermissionPlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { majorOf } from '../../core/props/version';
 import { contentHash } from '../../render/builtin/content-hash';
-import { OPENSSL_API, replacingJobs } from '../../render/builtin/replace-jobs';
+import { OPENSSL_API_SCRIPT, jobReplacement } from '../../render/builtin/replace-jobs';
 import { isLongList } from '../../render/builtin/task-lists';
 
-const WITH_LISTS = 'setup-with-lists.sh';
+const LONG_LISTS_SCRIPT = 'setup-with-lists.sh';
 
 /** The declarations that the setup task applies. */
-interface Setup extends Declared {
+interface SetupOptions extends SetupDeclarations {
   readonly initializeAgain?: string;
 }
 
@@ -22,16 +30,16 @@ interface Setup extends Declared {
  * The task that creates passwords and sets the permissions in each database. Without an operator it also creates roles, databases and extensions,
  * and records that the volume has data.
  */
-export function setupTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
-  return plan.pair?.isPrimary === false ? replicaTask(plan, setup) : primaryTask(plan, setup);
+export function setupTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
+  return plan.pair?.isPrimary === false ? replicaSiteTask(plan, setup) : primarySiteTask(plan, setup);
 }
 
 /**
  * A replica site only needs the Secrets, and the operator creates the password of this task when it promotes the site. The task keeps the files
  * with SQL, from which `check` reads the databases.
  */
-function replicaTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
-  const task = primaryTask(plan, setup);
+function replicaSiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
+  const task = primarySiteTask(plan, setup);
   return {
     ...task,
     environment: { ...task.environment, OTHER_SITE: plan.pair!.otherName },
@@ -56,7 +64,7 @@ export type SetupServer = Required<Pick<TaskPlan, 'image' | 'user' | 'environmen
   readonly createdSecrets?: string[];
 };
 
-function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
+function primarySiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
   const { operated, databases, initializeAgain } = setup;
   const hasExporter = plan.components.some(({ name }) => name === METRICS);
   const users = [
@@ -65,11 +73,16 @@ function primaryTask(plan: WorkloadPlan, setup: Setup): TaskPlan {
   ];
   const [{ image, user }] = plan.components;
   const sql = setupFiles({ ...setup, hasExporter }, majorOf(plan.version));
-  const server = { image, user, sql, ...(operated ? withOperator(plan) : withoutOperator(plan, initializeAgain)) };
+  const server = {
+    image,
+    user,
+    sql,
+    ...(operated ? operatorSetupServer(plan) : builtinSetupServer(plan, initializeAgain)),
+  };
   return { ...setupScriptTask(plan, server, databases, users), uses: [PORT.name] };
 }
 
-function withOperator(plan: WorkloadPlan): Omit<SetupServer, 'image' | 'user' | 'sql'> {
+function operatorSetupServer(plan: WorkloadPlan): Omit<SetupServer, 'image' | 'user' | 'sql'> {
   const login = setupLogin(plan);
   return {
     ...login,
@@ -79,15 +92,15 @@ function withOperator(plan: WorkloadPlan): Omit<SetupServer, 'image' | 'user' | 
   };
 }
 
-/** A cluster that is created again from a backup needs new Jobs. */
+/** Returns a variable that changes with `restore`, because a cluster that is created again from a backup needs new Jobs. */
 export function restoreVariable({ restore, backup }: WorkloadPlan): Record<string, string> {
   return restore ? { RESTORE: contentHash([restore, backup?.store], 10) } : {};
 }
 
-function withoutOperator(plan: WorkloadPlan, initializeAgain?: string): Omit<SetupServer, 'image' | 'user' | 'sql'> {
+function builtinSetupServer(plan: WorkloadPlan, initializeAgain?: string): Omit<SetupServer, 'image' | 'user' | 'sql'> {
   const login = adminLogin(plan);
   const initialized = initializedSecret(plan.name, initializeAgain);
-  const newestBackup = newestBackupMap(plan.name);
+  const newestBackup = newestBackupConfigMap(plan.name);
   return {
     ...login,
     environment: { ...login.environment, INITIALIZED: initialized, NEWEST_BACKUP: newestBackup },
@@ -105,30 +118,30 @@ export function setupScriptTask(
   users: readonly PasswordUser[],
 ): TaskPlan {
   const { image, user, setsPasswords, opening, permissions = [], createdSecrets = [] } = server;
-  const replacing = replacingJobs(plan, SETUP);
-  const passwords = users.map(({ roleName, secretName }, at) => ({
-    name: `password-${at}`,
+  const replacement = jobReplacement(plan, SETUP);
+  const passwords = users.map(({ roleName, secretName }, index) => ({
+    name: `password-${index}`,
     secretName,
     path: `/etc/postgresql/users/${roleName}`,
-    // A pod that waits for a Secret revokes nothing.
+    // Otherwise a missing Secret would block the pod, and the Job would revoke no privileges.
     optional: true,
   }));
-  const withGenerated = users.filter(({ _hasOwnSecret }) => !_hasOwnSecret);
-  const generated = listSecrets(withGenerated);
-  const ownSecrets = setsPasswords ? listSecrets(users.filter(({ _hasOwnSecret }) => _hasOwnSecret)) : '';
+  const generatedUsers = users.filter(({ _hasOwnSecret }) => !_hasOwnSecret);
+  const generated = formatSecretList(generatedUsers);
+  const ownSecrets = setsPasswords ? formatSecretList(users.filter(({ _hasOwnSecret }) => _hasOwnSecret)) : '';
   const hasLongList = [generated, ownSecrets].some(isLongList);
   return {
     name: SETUP,
     when: TaskWhen.ONCE,
     image,
     user,
-    command: ['bash', `/etc/task/files/${hasLongList ? WITH_LISTS : 'setup.sh'}`],
+    command: ['bash', `/etc/task/files/${hasLongList ? LONG_LISTS_SCRIPT : 'setup.sh'}`],
     memoryBytes: 64 * MIB,
     cpuMillis: 50,
     temporaryBytes: 16 * MIB,
     environment: {
       ...server.environment,
-      ...replacing.environment,
+      ...replacement.environment,
       ...(databases.length > 0 && { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') }),
       ...(generated !== '' && { GENERATED: generated }),
       ...(ownSecrets !== '' && { OWN_SECRETS: ownSecrets }),
@@ -138,26 +151,26 @@ export function setupScriptTask(
     secretVariables: server.secretVariables,
     files: [
       script('setup.sh'),
-      ...(hasLongList ? [script(WITH_LISTS)] : []),
+      ...(hasLongList ? [script(LONG_LISTS_SCRIPT)] : []),
       ...(opening === undefined ? [] : [{ ...script(opening), name: 'open-cluster.sh' }]),
-      OPENSSL_API,
+      OPENSSL_API_SCRIPT,
       ...server.sql,
     ],
     permissions: [
       // `create` can't be limited to names, but it does not allow reading or changing Secrets
       { apiGroup: '', resource: 'secrets', verbs: ['create'] },
       ...permissions,
-      ...replacing.permissions,
+      ...replacement.permissions,
     ],
-    createdSecrets: [...withGenerated.map(({ secretName }) => secretName), ...createdSecrets],
+    createdSecrets: [...generatedUsers.map(({ secretName }) => secretName), ...createdSecrets],
     exclusive: true,
     closed: true,
   };
 }
 
 /** A long list has an entry on each line, so that it can be split into ConfigMaps. */
-function listSecrets(users: readonly PasswordUser[]): string {
+function formatSecretList(users: readonly PasswordUser[]): string {
   const entries = users.map(({ roleName, secretName }) => `${roleName}=${secretName}`);
-  const words = entries.join(' ');
-  return isLongList(words) ? `${entries.join('\n')}\n` : words;
+  const singleLine = entries.join(' ');
+  return isLongList(singleLine) ? `${entries.join('\n')}\n` : singleLine;
 }

@@ -1,17 +1,17 @@
 import { superuserCertificate } from './admin-login';
-import { backupQuestion } from './backup-tasks';
-import { CREATORS, DATA_PATH, DECLARED_USERS, initializedSecret, newestBackupMap } from './identity';
+import { backupSearchFile } from './backup-tasks';
+import { CREATORS, DATA_PATH, DECLARED_USERS, initializedSecret, newestBackupConfigMap } from './identity';
 import { script } from './scripts';
 import { ComponentPlan, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { runAddedScript } from '../../core/script/added-script';
+import { optionalScriptCommand } from '../../core/script/added-script';
 import { checkInitializeAgain } from '../../workloads/cluster/backups';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
-const FILES = '/etc/postgresql/files';
+const FILES_PATH = '/etc/postgresql/files';
 
 /** The longest time that alive.sh waits for the server, with a margin. */
-const ANSWER_SECONDS = 30;
+const LIVENESS_TIMEOUT_SECONDS = 30;
 /** The same for stop.sh. */
 const STOP_WAIT_SECONDS = 60;
 
@@ -19,9 +19,9 @@ const HOST_RULES = [
   'local all postgres peer',
   // The superuser has no password. Jobs log in with a certificate, whose whole subject must match, because other clusters may have the same issuer.
   'hostssl all postgres all cert clientname=DN map=admin',
-  // Test runners create their databases from there.
+  // Test runners connect to the database `postgres` to create their databases.
   `hostssl postgres +${CREATORS} all scram-sha-256`,
-  // From there another user could drop its database, as `rails db:reset` does, but could not create it again.
+  // From these databases another user could drop its own, as `rails db:reset` does, but could not create it again.
   `hostssl postgres,template1 +${DECLARED_USERS} all reject`,
   'hostssl all all all scram-sha-256',
 ];
@@ -34,7 +34,7 @@ const PLAINTEXT_RULES = [
 ];
 
 /** The single instance without an operator: its start script, files and Secrets. */
-export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: string): ComponentPlan {
+export function singleServer(request: PlanRequest, plan: WorkloadPlan, initializeAgain?: string): ComponentPlan {
   const {
     components: [server],
     certificates: [certificate],
@@ -43,26 +43,30 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: s
   } = plan;
   const superuser = superuserCertificate(plan);
   const { graceSeconds } = server.farewell!;
-  checkInitializeAgain(request.path, again);
+  checkInitializeAgain(request.path, initializeAgain);
   return {
     ...server,
     // Settings on the command line win over ALTER SYSTEM, so the manifests show what applies.
     command: [
       'bash',
-      `${FILES}/start.sh`,
+      `${FILES_PATH}/start.sh`,
       ...Object.entries(server.settings!).map(([name, value]) => `--${name}=${value}`),
     ],
     environment: { CLUSTER: request.name, PGDATA: DATA_PATH },
-    alive: { command: runAddedScript(`${FILES}/alive.sh`), everySeconds: 15, timeoutSeconds: ANSWER_SECONDS },
+    alive: {
+      command: optionalScriptCommand(`${FILES_PATH}/alive.sh`),
+      everySeconds: 15,
+      timeoutSeconds: LIVENESS_TIMEOUT_SECONDS,
+    },
     farewell: {
-      command: runAddedScript(`${FILES}/stop.sh`),
+      command: optionalScriptCommand(`${FILES_PATH}/stop.sh`),
       waitSeconds: STOP_WAIT_SECONDS,
       stopSeconds: graceSeconds - STOP_WAIT_SECONDS,
       graceSeconds,
     },
     // initdb and peer authentication look it up
     userName: 'postgres',
-    filesPath: FILES,
+    filesPath: FILES_PATH,
     files: [
       script('start.sh'),
       script('alive.sh'),
@@ -72,7 +76,7 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: s
         content: [...HOST_RULES, ...(endpoint.encrypted ? [] : PLAINTEXT_RULES)].map((line) => `${line}\n`).join(''),
       },
       { name: 'pg_ident.conf', content: `admin "CN=${superuser.commonName},O=${superuser.organization}" postgres\n` },
-      ...(backup ? [backupQuestion(request, backup, again)] : []),
+      ...(backup ? [backupSearchFile(request, backup, initializeAgain)] : []),
     ],
     // the folder of the socket
     runPath: '/run/postgresql',
@@ -92,7 +96,7 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: s
       { name: 'tls', secretName: certificate.secretName, path: '/etc/postgresql/tls' },
       {
         name: 'initialized',
-        secretName: initializedSecret(request.name, again),
+        secretName: initializedSecret(request.name, initializeAgain),
         path: '/etc/postgresql/initialized',
         optional: true,
       },
@@ -101,7 +105,7 @@ export function singleServer(request: PlanRequest, plan: WorkloadPlan, again?: s
     configs: [
       {
         name: 'newest-backup',
-        configMapName: newestBackupMap(request.name),
+        configMapName: newestBackupConfigMap(request.name),
         path: '/etc/postgresql/newest-backup',
         optional: true,
       },

@@ -6,7 +6,7 @@ export function sqlFile(name: string, parts: string[]): FilePlan {
 }
 
 /** Returns an expression for `\gexec` that reports a message. It quotes the values, which users may choose. */
-export function raise(level: 'WARNING' | 'EXCEPTION', message: string, values: string): string {
+export function raiseSql(level: 'WARNING' | 'EXCEPTION', message: string, values: string): string {
   return `format('DO %L', format('BEGIN RAISE ${level} USING MESSAGE = %L; END',
     format('${message}', ${values})))`;
 }

@@ -1,14 +1,14 @@
 import { serverAlerts } from './alerts';
 import { METRICS_PORT } from './exporter';
 import { SERVER, SUPERUSER } from './identity';
-import { dashboard } from './panels';
-import { manualPage, withRunbooks } from '../../core/metrics/alerts';
+import { builtinDashboard } from './panels';
+import { manualPageUrl, withRunbooks } from '../../core/metrics/alerts';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { MonitoringPlan, WorkloadPlan } from '../../core/plan';
-import { certificateNotRenewed } from '../../workloads/cluster/certificate-alert';
+import { certificateNotRenewedAlert } from '../../workloads/cluster/certificate-alert';
 import { taskAlerts } from '../../workloads/cluster/task-alerts';
 
-const RUNBOOKS = manualPage('postgresql/alerts.md');
+const RUNBOOKS = manualPageUrl('postgresql/alerts.md');
 
 /**
  * Returns the monitoring of a plan that has its components, backups and tasks. An operator has its own exporter, so its renderer adds the alerts that
@@ -18,7 +18,7 @@ export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, operated
   const { collectorNamespace, scrape, runbooks } = metrics;
   const alerts = [
     ...(operated ? [] : serverAlerts(plan)),
-    certificateNotRenewed('Postgres', plan, [SERVER, SUPERUSER]),
+    certificateNotRenewedAlert('Postgres', plan, [SERVER, SUPERUSER]),
     ...taskAlerts('Postgres', plan),
   ];
   return {
@@ -27,6 +27,6 @@ export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, operated
     scrape,
     alerts: withRunbooks(alerts, runbooks ?? RUNBOOKS),
     runbooks,
-    ...(metrics.dashboard && { dashboard: dashboard(plan) }),
+    ...(metrics.dashboard && { dashboard: builtinDashboard(plan) }),
   };
 }

@@ -2,62 +2,62 @@ import { refuse } from '../../core/guarantees/message';
 import { BatchRequest } from '../../workloads/batch';
 
 /** The ways to run Spark. */
-export type Way = 'built-in objects' | 'spark-operator';
+export type SparkRunner = 'built-in objects' | 'spark-operator';
 
-/** Something that a batch job can ask for, and that only one way supports. */
-interface Ability {
+/** A feature of a batch job that only one runner supports. */
+interface RunnerFeature {
   /** The prop that asks for it. */
   readonly prop: string;
-  readonly isAsked: (request: BatchRequest) => boolean;
-  /** The way that supports it. */
-  readonly way: Way;
-  /** Why the other way does not, as one sentence. */
-  readonly otherwise: string;
+  readonly isRequested: (request: BatchRequest) => boolean;
+  /** The runner that supports it. */
+  readonly runner: SparkRunner;
+  /** Why the other runner does not, as one sentence. */
+  readonly unsupportedBecause: string;
 }
 
 /** docs/spark/README.md has the same table. */
-export const ABILITIES: Ability[] = [
+export const RUNNER_FEATURES: RunnerFeature[] = [
   {
     prop: 'queue',
-    isAsked: ({ queue }) => queue !== undefined,
-    way: 'spark-operator',
-    otherwise: "a queue would only count the driver's Job, and not the executors that the driver creates",
+    isRequested: ({ queue }) => queue !== undefined,
+    runner: 'spark-operator',
+    unsupportedBecause: "a queue would only count the driver's Job, and not the executors that the driver creates",
   },
   {
     prop: 'deadline',
-    isAsked: ({ deadlineSeconds }) => deadlineSeconds !== undefined,
-    way: 'built-in objects',
-    otherwise: 'a SparkApplication has no limit for the time of a run',
+    isRequested: ({ deadlineSeconds }) => deadlineSeconds !== undefined,
+    runner: 'built-in objects',
+    unsupportedBecause: 'a SparkApplication has no limit for the time of a run',
   },
   {
     prop: 'guarantees.recoveryPoint',
-    isAsked: ({ recoveryPointSeconds }) => recoveryPointSeconds !== undefined,
-    way: 'built-in objects',
-    otherwise: 'it needs a deadline, which a SparkApplication lacks',
+    isRequested: ({ recoveryPointSeconds }) => recoveryPointSeconds !== undefined,
+    runner: 'built-in objects',
+    unsupportedBecause: 'it needs a deadline, which a SparkApplication lacks',
   },
   {
     prop: 'after',
-    isAsked: ({ after }) => after !== undefined,
-    way: 'built-in objects',
-    otherwise: 'the operator starts a SparkApplication as soon as it exists',
+    isRequested: ({ after }) => after !== undefined,
+    runner: 'built-in objects',
+    unsupportedBecause: 'the operator starts a SparkApplication as soon as it exists',
   },
 ];
 
-const TO_USE: Record<Way, string> = {
+const SWITCH_HINTS: Record<SparkRunner, string> = {
   'built-in objects': 'remove operator',
   'spark-operator': 'write operator: SparkOperator.existing({ ... })',
 };
 
-/** @throws if the job asks for something that its way does not support; the error names the way that does */
-export function checkAbilities(request: BatchRequest): void {
-  const own: Way = request.operatorName === undefined ? 'built-in objects' : 'spark-operator';
-  for (const { prop, isAsked, way, otherwise } of ABILITIES) {
-    if (way === own || !isAsked(request)) continue;
+/** @throws if the job needs a feature that its runner does not support; the error names the runner that does */
+export function checkRunnerFeatures(request: BatchRequest): void {
+  const currentRunner: SparkRunner = request.operatorName === undefined ? 'built-in objects' : 'spark-operator';
+  for (const { prop, isRequested, runner, unsupportedBecause } of RUNNER_FEATURES) {
+    if (runner === currentRunner || !isRequested(request)) continue;
     refuse({
       path: request.path,
       what: prop,
-      problem: `it is not supported with ${own}, because ${otherwise}`,
-      change: `${TO_USE[way]}, or remove ${prop}`,
+      problem: `it is not supported with ${currentRunner}, because ${unsupportedBecause}`,
+      change: `${SWITCH_HINTS[runner]}, or remove ${prop}`,
     });
   }
 }

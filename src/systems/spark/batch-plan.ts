@@ -1,8 +1,8 @@
-import { checkAbilities } from './abilities';
+import { checkRunnerFeatures } from './abilities';
 import { Application, sparkPlan } from './components';
 import { DRIVER, EXECUTOR } from './identity';
 import { BATCH_OPERATIONS } from './operations';
-import { checkOverwriteMode, COMMITTER, warnOfRenames } from './s3-commits';
+import { checkOverwriteMode, COMMITTER, warnOfS3Renames } from './s3-commits';
 import { batchMonitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import {
@@ -15,19 +15,19 @@ import {
   UpdateOrder,
   WorkloadPlan,
 } from '../../core/plan';
-import { STAYING } from '../../core/props/nodes';
+import { DO_NOT_DISRUPT } from '../../core/props/nodes';
 import { withNativeSidecars } from '../../core/props/pod-spec';
 import { BatchRequest } from '../../workloads/batch';
 
 /** An eviction costs the whole attempt, so neither Karpenter nor the cluster autoscaler removes the driver's node. */
-const KEPT = { ...STAYING, 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
-const TO_CHANGE = 'write a new name in run, which runs the changed job from its beginning';
+const DRIVER_ANNOTATIONS = { ...DO_NOT_DISRUPT, 'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false' };
+const NEW_RUN_REMEDY = 'write a new name in run, which runs the changed job from its beginning';
 
 /** Returns the plan of a batch job. Its driver runs to completion. */
 export function batchPlan(request: BatchRequest, application: Application): WorkloadPlan {
   const { path, workName, schedule, after, attempts, deadlineSeconds, suspended, queue } = request;
   const pods = request.pods && withNativeSidecars(request.pods);
-  checkAbilities(request);
+  checkRunnerFeatures(request);
   if (pods?.sidecars?.length) {
     refuse({
       path,
@@ -44,17 +44,17 @@ export function batchPlan(request: BatchRequest, application: Application): Work
       monitoring: batchMonitoring(request),
       driver: {
         life: ComponentLife.RUN_TO_COMPLETION,
-        update: { order: UpdateOrder.REPLACE, ...(!schedule && { asks: TO_CHANGE }) },
+        update: { order: UpdateOrder.REPLACE, ...(!schedule && { asks: NEW_RUN_REMEDY }) },
         finish: { doneWhen: DoneWhen.ANY, attempts, deadlineSeconds, suspended, schedule, after },
         podVariables: { RUN_ID: PodFact.JOB },
-        pod: { ...pods, annotations: { ...KEPT, ...pods?.annotations } },
+        pod: { ...pods, annotations: { ...DRIVER_ANNOTATIONS, ...pods?.annotations } },
       },
     },
     application,
   );
   const sinks = (request.stores ?? []).filter(({ written }) => written).map(({ store }) => store);
   checkOverwriteMode(path, sinks, application.options);
-  if (request.delivery !== undefined) warnOfRenames(path, sinks, COMMITTER, application.options.config);
+  if (request.delivery !== undefined) warnOfS3Renames(path, sinks, COMMITTER, application.options.config);
   const group = { servesWith: 1, takeover: Takeover.NOT_NEEDED, holdsState: false };
   return {
     ...plan,

@@ -1,11 +1,20 @@
-import { checkedConfig } from './config';
-import { executorPods, graceSecondsOf, localVolume } from './executor-pods';
-import { BLOCKS_PORT, DRIVER, EVENT_LOGS_PATH, EXECUTOR, RPC_PORT, SPARK_USER, UI, UI_PORT } from './identity';
+import { checkSparkConfig } from './config';
+import { executorPods, executorGraceSeconds, localVolume } from './executor-pods';
+import {
+  BLOCKS_PORT,
+  DRIVER,
+  EVENT_LOGS_PATH,
+  EXECUTOR,
+  RPC_PORT,
+  SPARK_USER,
+  UI_PORT_NAME,
+  UI_PORT,
+} from './identity';
 import { memorySettings, podMemory } from './memory';
 import { defaultSettings, driverPermissions, executorSettings, FIXED_SETTINGS } from './settings';
 import { SparkOptions } from './spark-options';
-import { EXECUTOR_POD, SCRIPT_VARIABLES, startOf } from './start';
-import { kmsSettings, storeSettings, uriOf, warnOfPodIdentity } from './stores';
+import { EXECUTOR_POD, SCRIPT_VARIABLES, driverStartFields } from './start';
+import { kmsSettings, storeSettings, hadoopUri, warnOfPodIdentity } from './stores';
 import { METRICS_SETTINGS } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import {
@@ -21,16 +30,16 @@ import {
   WorkloadPlan,
 } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
-import { cpuLimitOf, warnOfDiskLimit } from '../../core/platform/limits';
+import { effectiveCpuLimitMillis, warnOfDiskLimit } from '../../core/platform/limits';
 import { MIB } from '../../core/props/bytes';
 import { selectsSpotNodes } from '../../core/props/nodes';
 import { IDENTITY_FIELDS } from '../../core/props/pod';
-import { requestedCpuMillis, resourcesOf } from '../../core/props/resources';
-import { required, wholeNumber } from '../../core/props/values';
-import { accessTo } from '../../core/store/access';
+import { requestedCpuMillis, resolveResources } from '../../core/props/resources';
+import { checkInstance, checkWholeNumber } from '../../core/props/values';
+import { resolveStoreCredentials } from '../../core/store/access';
 import { caMounts } from '../../core/store/encryption';
 import { storeExample } from '../../core/store/example';
-import { claimsOf, dataPath, mountsOf, Place, placeOf } from '../../core/store/places';
+import { sharedClaimPlans, dataMountPath, sharedVolumePlans, StoreMount, storeMount } from '../../core/store/places';
 import { BatchRequest } from '../../workloads/batch';
 
 /*
@@ -45,7 +54,7 @@ export interface Application {
 }
 
 /** The declaration of a batch job or a stream processor. */
-interface Work extends Pick<
+interface SparkRequest extends Pick<
   BatchRequest,
   | 'path'
   | 'name'
@@ -63,66 +72,74 @@ interface Work extends Pick<
   | 'acceptedRisks'
 > {
   /** The store with the checkpoints of a stream. */
-  readonly checkpoints?: Place;
+  readonly checkpoints?: StoreMount;
   readonly settings?: Record<string, string>;
   readonly monitoring?: MonitoringPlan;
   /** The workload type of the driver, and its further fields. */
   readonly driver: Pick<ComponentPlan, 'life' | 'update'> & Partial<ComponentPlan>;
 }
 
-const DRIVER_BYTES = 2048 * MIB;
-const EXECUTOR_BYTES = 4096 * MIB;
-const BLOCKS: PortPlan = { name: 'blocks', number: BLOCKS_PORT, audience: Audience.PEERS, peers: [DRIVER, EXECUTOR] };
+const DEFAULT_DRIVER_BYTES = 2048 * MIB;
+const DEFAULT_EXECUTOR_BYTES = 4096 * MIB;
+const BLOCK_MANAGER_PORT: PortPlan = {
+  name: 'blocks',
+  number: BLOCKS_PORT,
+  audience: Audience.PEERS,
+  peers: [DRIVER, EXECUTOR],
+};
 const DRIVER_PORTS: PortPlan[] = [
   { name: 'rpc', number: RPC_PORT, audience: Audience.PEERS, peers: [EXECUTOR] },
-  { ...BLOCKS, peers: [EXECUTOR] },
-  // it has no authentication and can end jobs, so only kubectl port-forward and, with metrics, Prometheus reach it
-  { name: UI, number: UI_PORT, audience: Audience.PEERS },
+  { ...BLOCK_MANAGER_PORT, peers: [EXECUTOR] },
+  // The web UI has no authentication and can end jobs, so only kubectl port-forward and, with metrics, Prometheus reach it.
+  { name: UI_PORT_NAME, number: UI_PORT, audience: Audience.PEERS },
 ];
 
 /** Returns the number of tasks that an executor runs at the same time. */
-export function coresOf(path: string, { coresPerExecutor = 1 }: SparkOptions): number {
-  return wholeNumber(path, 'coresPerExecutor', coresPerExecutor, 1);
+export function resolveExecutorCores(path: string, { coresPerExecutor = 1 }: SparkOptions): number {
+  return checkWholeNumber(path, 'coresPerExecutor', coresPerExecutor, 1);
 }
 
 /** Returns the plan without guarantees and groups. */
-export function sparkPlan(work: Work, application: Application): Omit<WorkloadPlan, 'promise' | 'groups'> {
-  const { path, name, namespaceName, site, flows, monitoring, acceptedRisks } = work;
+export function sparkPlan(request: SparkRequest, application: Application): Omit<WorkloadPlan, 'promise' | 'groups'> {
+  const { path, name, namespaceName, site, flows, monitoring, acceptedRisks } = request;
   const { options, program } = application;
   const { version, image } = options;
-  checkWork(work, options);
-  const { data, logs } = placesOf(work, options);
-  const places = [...data, ...logs];
-  const objects = places.flatMap(({ store }) => store.objects ?? []);
-  const { secretVariables, identity } = accessTo(path, site, objects);
-  const hasOwnIdentity = IDENTITY_FIELDS.some((field) => work.pods?.[field] !== undefined);
-  if (!hasOwnIdentity) warnOfPodIdentity(path, site, version, objects, options.config);
-  const javaAuthorities = caMounts(objects);
-  const cores = coresOf(path, options);
-  const [driver, executor] = [sized(path, DRIVER, 1, application), sized(path, EXECUTOR, cores, application)];
+  checkRequest(request, options);
+  const { data, logs } = dataAndLogStores(request, options);
+  const allStores = [...data, ...logs];
+  const objectStores = allStores.flatMap(({ store }) => store.objects ?? []);
+  const { secretVariables, identity } = resolveStoreCredentials(path, site, objectStores);
+  const hasOwnIdentity = IDENTITY_FIELDS.some((field) => request.pods?.[field] !== undefined);
+  if (!hasOwnIdentity) warnOfPodIdentity(path, site, version, objectStores, options.config);
+  const javaAuthorities = caMounts(objectStores);
+  const cores = resolveExecutorCores(path, options);
+  const [driver, executor] = [
+    resolvePodResources(path, DRIVER, 1, application),
+    resolvePodResources(path, EXECUTOR, cores, application),
+  ];
   const { volume, diskBytes } = localVolume(path, options);
   if (volume.bytes === undefined) warnOfDiskLimit(path, site, 'executorResources', 'shuffle data');
-  const graceSeconds = graceSecondsOf(site);
-  const config = checkedConfig(path, options.config, monitoring ? METRICS_SETTINGS : {});
+  const graceSeconds = executorGraceSeconds(site);
+  const config = checkSparkConfig(path, options.config, monitoring ? METRICS_SETTINGS : {});
   const settings = {
     ...defaultSettings(version, graceSeconds),
-    ...storeSettings(path, version, objects, config),
-    ...kmsSettings(path, places),
+    ...storeSettings(path, version, objectStores, config),
+    ...kmsSettings(path, allStores),
     // Spark replaces the policy in the pod templates
-    ...withoutUndefined({ 'spark.kubernetes.container.image.pullPolicy': work.pods?.pullImages }),
+    ...withoutUndefined({ 'spark.kubernetes.container.image.pullPolicy': request.pods?.pullImages }),
     ...config,
     ...FIXED_SETTINGS,
     ...(monitoring && METRICS_SETTINGS),
     ...driver.settings,
     ...executor.settings,
-    ...executorSettings(work.executors, work.maxExecutors, cores, {
+    ...executorSettings(request.executors, request.maxExecutors, cores, {
       ...executor.resources,
-      cpuLimitMillis: cpuLimitOf(site, executor.resources),
+      cpuLimitMillis: effectiveCpuLimitMillis(site, executor.resources),
     }),
-    ...(logs.length > 0 && { 'spark.eventLog.dir': uriOf(logs[0]), 'spark.eventLog.enabled': 'true' }),
-    ...work.settings,
+    ...(logs.length > 0 && { 'spark.eventLog.dir': hadoopUri(logs[0]), 'spark.eventLog.enabled': 'true' }),
+    ...request.settings,
   };
-  const start = startOf({ name, namespaceName, image, program, settings, scheduled: !!work.schedule });
+  const start = driverStartFields({ name, namespaceName, image, program, settings, scheduled: !!request.schedule });
   const common = {
     image,
     user: SPARK_USER,
@@ -131,10 +148,10 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
     workingDirectory: '/tmp',
     environment: { HOME: '/tmp', ...options.environment },
     secretVariables: [...secretVariables, ...(options.secretEnvironment ?? [])],
-    secrets: work.secrets,
-    configs: work.configs,
+    secrets: request.secrets,
+    configs: request.configs,
     identity,
-    stores: objects,
+    stores: objectStores,
     ...(javaAuthorities.length > 0 && { javaAuthorities }),
   };
   const components: ComponentPlan[] = [
@@ -147,29 +164,29 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
       settings,
       resources: driver.resources,
       ports: DRIVER_PORTS,
-      shared: mountsOf(places),
+      shared: sharedVolumePlans(allStores),
       permissions: driverPermissions(settings),
       steady: true,
-      pod: work.pods,
-      ...work.driver,
-      environment: { ...common.environment, ...start.environment, ...work.driver.environment },
-      podVariables: { ...start.podVariables, ...work.driver.podVariables },
+      pod: request.pods,
+      ...request.driver,
+      environment: { ...common.environment, ...start.environment, ...request.driver.environment },
+      podVariables: { ...start.podVariables, ...request.driver.podVariables },
     },
     {
       ...common,
       name: EXECUTOR,
       life: ComponentLife.STATELESS,
       launchedBy: { component: DRIVER, variable: EXECUTOR_POD },
-      replicas: work.maxExecutors ?? work.executors,
+      replicas: request.maxExecutors ?? request.executors,
       resources: { ...executor.resources, diskBytes },
-      ports: [BLOCKS],
+      ports: [BLOCK_MANAGER_PORT],
       volumes: [volume],
-      shared: mountsOf(data),
+      shared: sharedVolumePlans(data),
       interruptible: options.spot ?? false,
       // Spark adds the preStop hook
       farewell: { waitSeconds: 0, stopSeconds: 0, graceSeconds },
       update: { order: UpdateOrder.ALL_AT_ONCE },
-      pod: executorPods(path, site, options, work.pods),
+      pod: executorPods(path, site, options, request.pods),
     },
   ];
   return {
@@ -181,9 +198,9 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
     site,
     // the driver is last, so that the objects of its executors are applied before it starts
     components: components.reverse(),
-    claims: claimsOf(path, places),
+    claims: sharedClaimPlans(path, allStores),
     flows,
-    // A budget would only delay drains: the driver has no standby, and evicted executors move their data.
+    // A PDB would only delay drains: the driver has no standby, and evicted executors move their data.
     budgets: [],
     endpoints: [],
     certificates: [],
@@ -195,14 +212,19 @@ export function sparkPlan(work: Work, application: Application): Omit<WorkloadPl
 }
 
 /** Returns the resources of a pod. They have no `heapBytes`, because Spark's own factors leave less beside the heap than the rule memory/heap. */
-function sized(path: string, role: typeof DRIVER | typeof EXECUTOR, cores: number, { options, python }: Application) {
+function resolvePodResources(
+  path: string,
+  role: typeof DRIVER | typeof EXECUTOR,
+  cores: number,
+  { options, python }: Application,
+) {
   const declared =
     role === DRIVER ? options.driverResources : { ...options.executorResources, ephemeralStorage: undefined };
-  const request = resourcesOf(path, declared, `${role}Resources`, 'remove it: only executors keep data on disk');
+  const request = resolveResources(path, declared, `${role}Resources`, 'remove it: only executors keep data on disk');
   const memory = podMemory(
     path,
     role,
-    request.memoryBytes ?? (role === DRIVER ? DRIVER_BYTES : EXECUTOR_BYTES),
+    request.memoryBytes ?? (role === DRIVER ? DEFAULT_DRIVER_BYTES : DEFAULT_EXECUTOR_BYTES),
     python,
     options.memory,
   );
@@ -215,23 +237,23 @@ function sized(path: string, role: typeof DRIVER | typeof EXECUTOR, cores: numbe
 }
 
 /** Returns the stores of all pods, and the store for event logs, which only the driver writes. */
-function placesOf(
-  { path, workName, site, stores = [], checkpoints }: Work,
+function dataAndLogStores(
+  { path, workName, site, stores = [], checkpoints }: SparkRequest,
   { eventLogs }: SparkOptions,
-): { data: Place[]; logs: Place[] } {
+): { data: StoreMount[]; logs: StoreMount[] } {
   const logs =
-    eventLogs && required(path, 'eventLogs', eventLogs, 'toRequest', storeExample(site.platform)).toRequest();
+    eventLogs && checkInstance(path, 'eventLogs', eventLogs, 'toRequest', storeExample(site.platform)).toRequest();
   return {
     data: [
       ...(checkpoints ? [checkpoints] : []),
-      ...stores.map(({ store, written }) => placeOf(store, `${workName}-data`, dataPath, !written)),
+      ...stores.map(({ store, written }) => storeMount(store, `${workName}-data`, dataMountPath, !written)),
     ],
-    logs: logs ? [placeOf(logs, `${workName}-event-logs`, () => EVENT_LOGS_PATH)] : [],
+    logs: logs ? [storeMount(logs, `${workName}-event-logs`, () => EVENT_LOGS_PATH)] : [],
   };
 }
 
 /** Variables that the library, the image's entry point or the driver sets. */
-const OWN_VARIABLES = [
+const RESERVED_VARIABLES = [
   ...SCRIPT_VARIABLES,
   'CHECKPOINT_DIR',
   'CHECKPOINT_EVERY_SECONDS',
@@ -241,17 +263,17 @@ const OWN_VARIABLES = [
   'SPARK_LOCAL_DIRS',
 ];
 
-function checkWork(
-  { path, site, pods, flows }: Work,
+function checkRequest(
+  { path, site, pods, flows }: SparkRequest,
   { environment = {}, secretEnvironment = [] }: SparkOptions,
 ): void {
   const names = [...Object.keys(environment), ...secretEnvironment.map(({ name }) => name)];
-  const wrong = names.find((name) => !/^[A-Za-z_]\w*$/.test(name) || OWN_VARIABLES.includes(name));
-  if (wrong !== undefined) {
+  const invalidName = names.find((name) => !/^[A-Za-z_]\w*$/.test(name) || RESERVED_VARIABLES.includes(name));
+  if (invalidName !== undefined) {
     refuse({
       path,
       what: 'environment',
-      got: `the name '${wrong}'`,
+      got: `the name '${invalidName}'`,
       expected: 'letters, digits and underscores, and no name that the library or Spark sets',
       change: 'rename it',
     });

@@ -1,9 +1,9 @@
 import { refuse, warn } from '../../core/guarantees/message';
 import { embedsPassword } from '../../core/props/embedded-password';
-import { shown, writtenText } from '../../core/props/values';
+import { formatValue, formatSettingCode } from '../../core/props/values';
 
 /** Settings that users can't write, with the reason and the fix. The first match applies. */
-const REFUSED: [keys: RegExp, problem: string, change: string][] = [
+const REFUSED_SETTINGS: [keys: RegExp, problem: string, change: string][] = [
   [
     /^(master|remote|submit\.deployMode|kubernetes\.(driver\.master|context))$/,
     'the driver runs in a pod, and creates its executors in the same Kubernetes cluster',
@@ -88,21 +88,21 @@ const REFUSED: [keys: RegExp, problem: string, change: string][] = [
 ];
 
 /** Settings for the processes of YARN and Mesos. */
-const OF_OTHER_MANAGERS = /^spark\.(mesos\.|yarn\.(am\.|appMasterEnv\.|executor\.|queue$|maxAppAttempts$))/;
+const YARN_AND_MESOS_SETTINGS = /^spark\.(mesos\.|yarn\.(am\.|appMasterEnv\.|executor\.|queue$|maxAppAttempts$))/;
 
 /** The OAuth2 client of a REST catalog, as `id:secret`. */
 const CREDENTIAL = /\.credential$/;
 /** Iceberg's REST catalog reads `env:NAME` with any Spark. Only newer versions of Spark replace `${env:NAME}` in the options of catalogs. */
-const SECRET_OF_CATALOG = /^env:\w+$|\$\{env:\w+\}$/;
+const CATALOG_ENV_REFERENCE = /^env:\w+$|\$\{env:\w+\}$/;
 
 /** A value that only refers to an environment variable contains no secret. */
-const REFERENCE = /^\$\{env[.:]\w+\}$/;
+const ENV_REFERENCE = /^\$\{env[.:]\w+\}$/;
 
-/** Returns the user's settings. `ofMetrics`: the settings for `metrics`. @throws for settings that the library derives, and for secrets */
-export function checkedConfig(
+/** Returns the user's settings. They must not contradict `metricsSettings`. @throws for settings that the library derives, and for secrets */
+export function checkSparkConfig(
   path: string,
   config: Record<string, string> = {},
-  ofMetrics: Record<string, string> = {},
+  metricsSettings: Record<string, string> = {},
 ): Record<string, string> {
   for (const [key, value] of Object.entries(config)) {
     const what = `config['${key}']`;
@@ -115,7 +115,13 @@ export function checkedConfig(
       });
     }
     if (typeof value !== 'string') {
-      refuse({ path, what, got: shown(value), expected: 'a text', change: `write '${key}': ${writtenText(value)}` });
+      refuse({
+        path,
+        what,
+        got: formatValue(value),
+        expected: 'a text',
+        change: `write '${key}': ${formatSettingCode(value)}`,
+      });
     }
     if (/JavaOptions$/.test(key) && /(^|\s)-Xmx/.test(value)) {
       refuse({
@@ -125,18 +131,18 @@ export function checkedConfig(
         change: 'remove it, and write driverResources or executorResources',
       });
     }
-    if ((ofMetrics[key] ?? value) !== value) {
+    if ((metricsSettings[key] ?? value) !== value) {
       refuse({
         path,
         what,
-        problem: `metrics needs the value ${ofMetrics[key]}`,
+        problem: `metrics needs the value ${metricsSettings[key]}`,
         change: 'remove it, or remove metrics',
       });
     }
-    const rules = REFERENCE.test(value) ? REFUSED.slice(0, -1) : REFUSED;
+    const rules = ENV_REFERENCE.test(value) ? REFUSED_SETTINGS.slice(0, -1) : REFUSED_SETTINGS;
     const [, problem, change] = rules.find(([keys]) => keys.test(key.slice('spark.'.length))) ?? [];
     if (problem && change) refuse({ path, what, problem, change });
-    if (OF_OTHER_MANAGERS.test(key)) {
+    if (YARN_AND_MESOS_SETTINGS.test(key)) {
       warn({
         path,
         what,
@@ -152,7 +158,7 @@ export function checkedConfig(
         change: 'declare it in pods.secretVariables, and read the variable in the program',
       });
     }
-    if (CREDENTIAL.test(key) && !SECRET_OF_CATALOG.test(value)) {
+    if (CREDENTIAL.test(key) && !CATALOG_ENV_REFERENCE.test(value)) {
       warn({
         path,
         what,

@@ -1,24 +1,24 @@
 import { SparkOptions } from './spark-options';
 import { refuse } from '../../core/guarantees/message';
 import { PodPlan, SitePlan, VolumePlan } from '../../core/plan';
-import { spotNodes } from '../../core/props/nodes';
-import { checkedPods, IDENTITY_FIELDS, mergedPods, refusePodFields } from '../../core/props/pod';
-import { diskBytesOf } from '../../core/props/resources';
-import { required } from '../../core/props/values';
+import { spotNodePlacement } from '../../core/props/nodes';
+import { checkPodsProp, IDENTITY_FIELDS, mergePodOptions, refusePodFields } from '../../core/props/pod';
+import { resolveDiskBytes } from '../../core/props/resources';
+import { checkInstance } from '../../core/props/values';
 
 /** Spark keeps shuffle data and spills in the volumes whose names begin with `spark-local-dir-` (LocalDirsFeatureStep). */
-const LOCAL = { name: 'spark-local-dir-0', path: '/var/data/spark' };
-const LEAST_KIB = 1024 * 1024;
+const LOCAL_DIR = { name: 'spark-local-dir-0', path: '/var/data/spark' };
+const MIN_LOCAL_DISK_KIB = 1024 * 1024;
 /** The longest notice of spot nodes, and enough to move the shuffle data of most executors. */
-const GRACE_SECONDS = 120;
+const MAX_GRACE_SECONDS = 120;
 
 /** Returns the volume for shuffle data, and the space on the node's disk that it needs. */
 export function localVolume(
   path: string,
   { localDisk, executorResources }: SparkOptions,
 ): { volume: VolumePlan; diskBytes?: number } {
-  const diskBytes = diskBytesOf(path, executorResources, 'executorResources');
-  if (localDisk === undefined) return { volume: { ...LOCAL, durable: false, bytes: diskBytes }, diskBytes };
+  const diskBytes = resolveDiskBytes(path, executorResources, 'executorResources');
+  if (localDisk === undefined) return { volume: { ...LOCAL_DIR, durable: false, bytes: diskBytes }, diskBytes };
   if (diskBytes !== undefined) {
     refuse({
       path,
@@ -27,9 +27,9 @@ export function localVolume(
       change: 'remove one of them',
     });
   }
-  const { size, storageClass } = required(path, 'localDisk', localDisk, 'size', '{ size: Size.gibibytes(100) }');
-  const kib = required(path, 'localDisk.size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes();
-  if (!(kib >= LEAST_KIB)) {
+  const { size, storageClass } = checkInstance(path, 'localDisk', localDisk, 'size', '{ size: Size.gibibytes(100) }');
+  const kib = checkInstance(path, 'localDisk.size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes();
+  if (!(kib >= MIN_LOCAL_DISK_KIB)) {
     refuse({
       path,
       what: 'localDisk.size',
@@ -38,24 +38,27 @@ export function localVolume(
       change: 'write localDisk: { size: Size.gibibytes(100) }',
     });
   }
-  return { volume: { ...LOCAL, durable: true, retain: false, bytes: kib * 1024, storageClass } };
+  return { volume: { ...LOCAL_DIR, durable: true, retain: false, bytes: kib * 1024, storageClass } };
 }
 
 /** Returns the seconds in which an evicted executor ends its tasks and moves its data. */
-export function graceSecondsOf({ drainSeconds = Infinity }: SitePlan): number {
-  return Math.min(GRACE_SECONDS, drainSeconds);
+export function executorGraceSeconds({ drainSeconds = Infinity }: SitePlan): number {
+  return Math.min(MAX_GRACE_SECONDS, drainSeconds);
 }
 
 /** Returns the additions to the executors: those for all pods, those for spot nodes, and their own. */
 export function executorPods(
   path: string,
   site: SitePlan,
-  { spot, executorPods: own }: SparkOptions,
-  all: PodPlan = {},
+  { spot, executorPods: executorOnly }: SparkOptions,
+  commonPods: PodPlan = {},
 ): PodPlan {
-  refusePodFields(path, own, ['pullImages', ...IDENTITY_FIELDS], {
+  refusePodFields(path, executorOnly, ['pullImages', ...IDENTITY_FIELDS], {
     problem: 'the driver and the executors share it, but it is in executorPods',
     change: 'move it to pods',
   });
-  return mergedPods(mergedPods(all, spot ? spotNodes(path, site) : {}), checkedPods(path, own));
+  return mergePodOptions(
+    mergePodOptions(commonPods, spot ? spotNodePlacement(path, site) : {}),
+    checkPodsProp(path, executorOnly),
+  );
 }

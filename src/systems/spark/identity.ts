@@ -12,7 +12,7 @@ export const RPC_PORT = 7078;
 export const BLOCKS_PORT = 7079;
 export const UI_PORT = 4040;
 /** The name of the port with the web UI and the metrics. */
-export const UI = 'ui';
+export const UI_PORT_NAME = 'ui';
 
 /** The mount path of a shared volume with checkpoints. */
 export const CHECKPOINTS_PATH = '/checkpoints';

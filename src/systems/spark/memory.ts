@@ -1,6 +1,6 @@
 import { SparkMemoryOptions } from './spark-options';
 import { refuse } from '../../core/guarantees/message';
-import { required, shown } from '../../core/props/values';
+import { checkInstance, formatValue } from '../../core/props/values';
 
 /*
  * Spark gives a pod the sum of heap, overhead and off-heap memory (ResourceProfile.getResourcesForClusterManager). Users declare that sum, so this
@@ -10,9 +10,9 @@ import { required, shown } from '../../core/props/values';
 const KIB_IN_MIB = 1024;
 const JVM_FACTOR = 0.1;
 const PYTHON_FACTOR = 0.4;
-const LEAST_OVERHEAD_MIB = 384;
+const MIN_OVERHEAD_MIB = 384;
 /** Spark refuses less than 450 MiB (UnifiedMemoryManager), and a JVM reports less than its `-Xmx`. */
-const LEAST_HEAP_MIB = 512;
+const MIN_HEAP_MIB = 512;
 
 /** The memory of a pod in MiB. */
 interface PodMemory {
@@ -32,32 +32,33 @@ export function podMemory(
 ): PodMemory {
   const { overheadFactor: factor = python ? PYTHON_FACTOR : JVM_FACTOR } = options;
   if (typeof factor !== 'number' || !(factor > 0 && factor < Infinity)) {
-    const typed = Number(factor);
+    const asNumber = Number(factor);
     refuse({
       path,
       what: 'memory.overheadFactor',
-      got: shown(factor),
+      got: formatValue(factor),
       expected: 'a number above 0',
-      change: `write memory: { overheadFactor: ${typed > 0 && typed < Infinity ? typed : 0.25} }`,
+      change: `write memory: { overheadFactor: ${asNumber > 0 && asNumber < Infinity ? asNumber : 0.25} }`,
     });
   }
-  const declared = role === 'executor' && options.offHeap;
-  const offHeap = declared
+  const declaredOffHeap = role === 'executor' && options.offHeap;
+  const offHeap = declaredOffHeap
     ? Math.ceil(
-        required(path, 'memory.offHeap', declared, 'toKibibytes', 'Size.gibibytes(2)').toKibibytes() / KIB_IN_MIB,
+        checkInstance(path, 'memory.offHeap', declaredOffHeap, 'toKibibytes', 'Size.gibibytes(2)').toKibibytes() /
+          KIB_IN_MIB,
       )
     : 0;
   const total = Math.floor(bytes / 1024 / KIB_IN_MIB);
-  const heap = Math.min(Math.floor((total - offHeap) / (1 + factor)), total - offHeap - LEAST_OVERHEAD_MIB);
-  if (heap < LEAST_HEAP_MIB) {
-    const overhead = Math.max(LEAST_OVERHEAD_MIB, Math.ceil(LEAST_HEAP_MIB * factor));
-    const least = LEAST_HEAP_MIB + overhead + offHeap;
+  const heap = Math.min(Math.floor((total - offHeap) / (1 + factor)), total - offHeap - MIN_OVERHEAD_MIB);
+  if (heap < MIN_HEAP_MIB) {
+    const overhead = Math.max(MIN_OVERHEAD_MIB, Math.ceil(MIN_HEAP_MIB * factor));
+    const minTotal = MIN_HEAP_MIB + overhead + offHeap;
     refuse({
       path,
       what: `${role}Resources.memory`,
       got: `${total} MiB`,
-      expected: `at least ${least} MiB: ${LEAST_HEAP_MIB} for the heap, ${overhead} of overhead${offHeap > 0 ? `, ${offHeap} off the heap` : ''}`,
-      change: `write ${role}Resources: { memory: { limit: Size.mebibytes(${least}) } }`,
+      expected: `at least ${minTotal} MiB: ${MIN_HEAP_MIB} for the heap, ${overhead} of overhead${offHeap > 0 ? `, ${offHeap} off the heap` : ''}`,
+      change: `write ${role}Resources: { memory: { limit: Size.mebibytes(${minTotal}) } }`,
     });
   }
   return { total, heap, overhead: total - offHeap - heap, offHeap };

@@ -15,7 +15,7 @@ interface Replacement {
   readonly part: string;
 }
 
-const CLOUD = 'org.apache.spark.internal.io.cloud';
+const CLOUD_PACKAGE = 'org.apache.spark.internal.io.cloud';
 const COMMITTER_NAME = 'spark.hadoop.fs.s3a.committer.name';
 const OVERWRITE_MODE = 'spark.sql.sources.partitionOverwriteMode';
 const PROTOCOL = 'spark.sql.sources.commitProtocolClass';
@@ -24,17 +24,19 @@ export const COMMITTER: Replacement = {
   part: 'committer',
   settings: {
     [COMMITTER_NAME]: 'magic',
-    'spark.sql.parquet.output.committer.class': `${CLOUD}.BindingParquetOutputCommitter`,
-    [PROTOCOL]: `${CLOUD}.PathOutputCommitProtocol`,
+    'spark.sql.parquet.output.committer.class': `${CLOUD_PACKAGE}.BindingParquetOutputCommitter`,
+    [PROTOCOL]: `${CLOUD_PACKAGE}.PathOutputCommitProtocol`,
   },
 };
 export const CHECKPOINT_MANAGER: Replacement = {
   part: 'writer of checkpoints',
-  settings: { 'spark.sql.streaming.checkpointFileManagerClass': `${CLOUD}.AbortableStreamBasedCheckpointFileManager` },
+  settings: {
+    'spark.sql.streaming.checkpointFileManagerClass': `${CLOUD_PACKAGE}.AbortableStreamBasedCheckpointFileManager`,
+  },
 };
 
 /** Warns if a guarantee of delivery depends on renames in S3. Any value of the setting counts as the user's choice. */
-export function warnOfRenames(
+export function warnOfS3Renames(
   path: string,
   stores: StoreRequest[],
   { settings, part }: Replacement,
@@ -42,14 +44,14 @@ export function warnOfRenames(
 ): void {
   const bucket = stores.find(({ objects }) => objects?.kind === ObjectStoreKind.S3)?.objects?.bucket;
   if (bucket === undefined || Object.keys(settings)[0] in config) return;
-  const written = Object.entries(settings)
+  const settingsCode = Object.entries(settings)
     .map(([key, value]) => `'${key}': '${value}'`)
     .join(', ');
   warn({
     path,
     what: 'guarantees.delivery',
     problem: `Spark's default ${part} renames files, which is not atomic in the bucket ${bucket}`,
-    change: `add spark-hadoop-cloud to the image, and write config: { ${written} }`,
+    change: `add spark-hadoop-cloud to the image, and write config: { ${settingsCode} }`,
   });
 }
 
@@ -71,7 +73,7 @@ export function checkOverwriteMode(path: string, sinks: StoreRequest[], { versio
     what: `config['${OVERWRITE_MODE}']`,
     change: 'remove it, and overwrite only the folder of the partition, such as <root>/day=<day>',
   };
-  const hasTables = Object.keys(config).some(
+  const usesTableFormat = Object.keys(config).some(
     (key) => key.startsWith('spark.sql.catalog.') || key === 'spark.sql.extensions',
   );
   if (protocol === COMMITTER.settings[PROTOCOL] && committer !== undefined) {
@@ -79,9 +81,13 @@ export function checkOverwriteMode(path: string, sinks: StoreRequest[], { versio
       ...complaint,
       problem: `the ${committer} committer fails when Spark overwrites partitions of files in the dynamic mode`,
     };
-    if (committer === 'magic' && !hasTables) refuse(failure);
+    if (committer === 'magic' && !usesTableFormat) refuse(failure);
     warn(failure);
-  } else if (!hasTables && version._isAtLeast(4, 1) && [undefined, COMMITTER.settings[PROTOCOL]].includes(protocol)) {
+  } else if (
+    !usesTableFormat &&
+    version._isAtLeast(4, 1) &&
+    [undefined, COMMITTER.settings[PROTOCOL]].includes(protocol)
+  ) {
     warn({
       ...complaint,
       problem:

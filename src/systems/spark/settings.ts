@@ -33,7 +33,7 @@ export function defaultSettings(version: SparkVersion, graceSeconds: number): Se
   };
 }
 
-/** The ports that the network policies allow, and the settings with which the driver needs no permission for Services, claims and ConfigMaps. */
+/** The ports that the network policies allow, and the settings with which the driver needs no permission for Services, PVCs and ConfigMaps. */
 export const FIXED_SETTINGS: Settings = {
   'spark.blockManager.port': String(BLOCKS_PORT),
   'spark.driver.port': String(RPC_PORT),
@@ -44,18 +44,18 @@ export const FIXED_SETTINGS: Settings = {
 
 /** Returns the settings for the number and the CPU of executors. */
 export function executorSettings(
-  least: number,
-  most: number | undefined,
+  minExecutors: number,
+  maxExecutors: number | undefined,
   cores: number,
   { cpuMillis, cpuLimitMillis }: ResourcePlan,
 ): Settings {
   return {
-    ...(most === undefined
-      ? { 'spark.executor.instances': String(least) }
+    ...(maxExecutors === undefined
+      ? { 'spark.executor.instances': String(minExecutors) }
       : {
           'spark.dynamicAllocation.enabled': 'true',
-          'spark.dynamicAllocation.maxExecutors': String(most),
-          'spark.dynamicAllocation.minExecutors': String(least),
+          'spark.dynamicAllocation.maxExecutors': String(maxExecutors),
+          'spark.dynamicAllocation.minExecutors': String(minExecutors),
           'spark.dynamicAllocation.shuffleTracking.enabled': 'true',
         }),
     'spark.executor.cores': String(cores),
@@ -71,14 +71,14 @@ export function keepsExecutors(settings: Settings): boolean {
 
 /** Returns the permissions of the driver. It changes the labels and annotations of executors only with some settings. */
 export function driverPermissions(settings: Settings): PermissionPlan[] {
-  const marks =
+  const patchesExecutors =
     keepsExecutors(settings) ||
     ['decommissionLabel', 'podDeletionCost'].some((key) => `spark.kubernetes.executor.${key}` in settings);
   return [
     {
       apiGroup: '',
       resource: 'pods',
-      verbs: ['create', 'delete', 'deletecollection', 'get', 'list', ...(marks ? ['patch'] : []), 'watch'],
+      verbs: ['create', 'delete', 'deletecollection', 'get', 'list', ...(patchesExecutors ? ['patch'] : []), 'watch'],
     },
   ];
 }

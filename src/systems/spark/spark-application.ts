@@ -6,11 +6,11 @@ import { checkStreamProps, streamPlan } from './stream-plan';
 import { FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { WorkloadPlan } from '../../core/plan';
-import { checkedImage, warnOfOtherVersion } from '../../core/props/image';
+import { checkImage, warnOfImageVersionMismatch } from '../../core/props/image';
 import { IMAGES } from '../../core/props/known-images';
-import { checkedArguments, checkedClass, fileInImage } from '../../core/props/program';
-import { respelled } from '../../core/props/typed-values';
-import { required, shown } from '../../core/props/values';
+import { checkProgramArguments, checkEntryClass, suggestPathInImage } from '../../core/props/program';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import { checkInstance, formatValue } from '../../core/props/values';
 import { BatchRequest, IBatchApplication } from '../../workloads/batch';
 import { IStreamApplication, StreamProcessorProps, StreamRequest } from '../../workloads/stream';
 
@@ -42,8 +42,8 @@ export class SparkApplication implements IBatchApplication, IStreamApplication {
    */
   public static jar(options: SparkJarOptions): SparkApplication {
     const path = 'SparkApplication.jar';
-    const archive = checkedFile(path, 'jar', options.jar, 'jar');
-    return new SparkApplication(applicationOf(path, options, archive, checkedClass(path, options.entryClass)));
+    const archive = checkProgramFile(path, 'jar', options.jar, 'jar');
+    return new SparkApplication(resolveApplication(path, options, archive, checkEntryClass(path, options.entryClass)));
   }
 
   /**
@@ -52,7 +52,7 @@ export class SparkApplication implements IBatchApplication, IStreamApplication {
    */
   public static python(options: SparkPythonOptions): SparkApplication {
     const path = 'SparkApplication.python';
-    return new SparkApplication(applicationOf(path, options, checkedFile(path, 'file', options.file, 'py')));
+    return new SparkApplication(resolveApplication(path, options, checkProgramFile(path, 'file', options.file, 'py')));
   }
 
   /** The system's name, `spark`. */
@@ -77,12 +77,11 @@ export class SparkApplication implements IBatchApplication, IStreamApplication {
   }
 }
 
-function applicationOf(path: string, options: SparkOptions, archive: string, entry?: string): Application {
-  required(path, 'version', options.version, 'minor', SparkVersion._code);
-  const [, tagged] =
-    /^(?:docker\.io\/)?(?:apache\/|library\/)?spark:(\d+\.\d+)\./.exec(checkedImage(path, 'image', options.image)) ??
-    [];
-  if (tagged !== undefined && tagged !== options.version.minor) {
+function resolveApplication(path: string, options: SparkOptions, archive: string, entry?: string): Application {
+  checkInstance(path, 'version', options.version, 'minor', SparkVersion._code);
+  const [, taggedVersion] =
+    /^(?:docker\.io\/)?(?:apache\/|library\/)?spark:(\d+\.\d+)\./.exec(checkImage(path, 'image', options.image)) ?? [];
+  if (taggedVersion !== undefined && taggedVersion !== options.version.minor) {
     refuse({
       path,
       what: 'version',
@@ -92,26 +91,26 @@ function applicationOf(path: string, options: SparkOptions, archive: string, ent
     });
   }
   for (const repository of [IMAGES.spark.repository, 'library/spark']) {
-    warnOfOtherVersion(path, options.image, { ...IMAGES.spark, repository }, options.version.minor);
+    warnOfImageVersionMismatch(path, options.image, { ...IMAGES.spark, repository }, options.version.minor);
   }
   const program = {
     archive,
     entry,
-    arguments: checkedArguments(path, options.arguments ?? []),
+    arguments: checkProgramArguments(path, options.arguments ?? []),
   };
   return { options, program, python: entry === undefined };
 }
 
-function checkedFile(path: string, what: string, file: string, ending: string): string {
+function checkProgramFile(path: string, what: string, file: string, extension: string): string {
   const isValid = (text: string) =>
-    /^local:\/\/(\/[\w.+-]+)+$/.test(text) && text.endsWith(`.${ending}`) && !text.startsWith('local:///tmp/');
+    /^local:\/\/(\/[\w.+-]+)+$/.test(text) && text.endsWith(`.${extension}`) && !text.startsWith('local:///tmp/');
   if (typeof file === 'string' && isValid(file)) return file;
-  const inImage = `local://${fileInImage(file, '/app').replace(/^\/tmp\//, '/app/')}`;
+  const inImage = `local://${suggestPathInImage(file, '/app').replace(/^\/tmp\//, '/app/')}`;
   return refuse({
     path,
     what,
-    got: shown(file),
-    expected: `a .${ending} file in the image and outside of /tmp, as local:// and its absolute path, because a file that each start downloads can change`,
-    change: `copy it into the image, and write ${what}: ${respelled(file, isValid, `local:///app/report.${ending}`, inImage)}`,
+    got: formatValue(file),
+    expected: `a .${extension} file in the image and outside of /tmp, as local:// and its absolute path, because a file that each start downloads can change`,
+    change: `copy it into the image, and write ${what}: ${suggestValidSpelling(file, isValid, `local:///app/report.${extension}`, inImage)}`,
   });
 }

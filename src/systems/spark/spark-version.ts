@@ -1,14 +1,14 @@
-import { checkedVersion, compareMinors, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
+import { resolveVersion, compareMinors, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The oldest version that the library accepts. */
-export const OLDEST_SPARK = '3.5.0';
+export const MIN_SPARK_VERSION = '3.5.0';
 /** Minor versions that this library's tests run on a real cluster. */
 export const TESTED_SPARK_MINORS = ['4.3'];
 
 const SUPPORTED: SupportedVersions = {
   factory: 'SparkVersion.of',
   suggested: ['4.3.0'],
-  oldest: OLDEST_SPARK,
+  oldest: MIN_SPARK_VERSION,
   older: {
     because: 'older drivers replace failing executors without a limit',
     change: 'build the image with a newer Spark, and write its version',
@@ -45,7 +45,7 @@ export class SparkVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    this.version = checkedVersion(version, SUPPORTED);
+    this.version = resolveVersion(version, SUPPORTED);
     this.minor = minorOf(this.version);
     this.proven = TESTED_SPARK_MINORS.includes(this.minor);
   }

@@ -3,7 +3,7 @@ import { EXECUTOR } from './identity';
 import { keepsExecutors } from './settings';
 import { sortedKeys } from '../../core/manifests/value';
 import { ComponentPlan, PodFact, ProgramPlan } from '../../core/plan';
-import { documentedFolder, scriptFolder, withoutComments } from '../../core/script/script-folder';
+import { documentedFolder, scriptReader, withoutComments } from '../../core/script/script-folder';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 
 /*
@@ -11,7 +11,7 @@ import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../render/builti
  */
 
 const SCRIPTS = join(__dirname, 'scripts');
-const script = scriptFolder(SCRIPTS);
+const script = scriptReader(SCRIPTS);
 
 /** The variable with the manifest of the executors. */
 export const EXECUTOR_POD = 'EXECUTOR_POD';
@@ -21,7 +21,7 @@ export const EARLIER_EXECUTORS = 'EARLIER_EXECUTORS';
 export const SCRIPT_VARIABLES = [EARLIER_EXECUTORS, EXECUTOR_POD, 'POD_NAME', 'SPARK_DRIVER_BIND_ADDRESS'];
 
 /** A driver to start. */
-interface Start {
+interface DriverStart {
   readonly name: string;
   readonly namespaceName: string;
   readonly image: string;
@@ -32,17 +32,19 @@ interface Start {
 }
 
 /** Returns the command of the driver, and the variables of its scripts. */
-export function startOf(start: Start): Required<Pick<ComponentPlan, 'command' | 'environment' | 'podVariables'>> {
+export function driverStartFields(
+  start: DriverStart,
+): Required<Pick<ComponentPlan, 'command' | 'environment' | 'podVariables'>> {
   const {
     name,
     namespaceName,
     image,
-    program: { archive, entry, arguments: words },
+    program: { archive, entry, arguments: programArguments },
     scheduled,
   } = start;
-  const deletes = !keepsExecutors(start.settings);
+  const deletesExecutors = !keepsExecutors(start.settings);
   const scripts = [
-    ...(deletes ? ['delete-executors.sh'] : []),
+    ...(deletesExecutors ? ['delete-executors.sh'] : []),
     ...(scheduled ? ['scheduled-time.sh'] : []),
     'start-driver.sh',
   ];
@@ -54,28 +56,28 @@ export function startOf(start: Start): Required<Pick<ComponentPlan, 'command' | 
   };
   return {
     command: [
-      ...bash(scripts),
+      ...inlineScriptsCommand(scripts),
       '--master=k8s://https://kubernetes.default.svc',
       ...sortedKeys(settings).map((key) => `--conf=${key}=${settings[key]}`),
       ...(entry === undefined ? [] : [`--class=${entry}`]),
       archive!,
-      ...words,
+      ...programArguments,
     ],
-    environment: deletes ? { [EARLIER_EXECUTORS]: earlierExecutors(start) } : {},
+    environment: deletesExecutors ? { [EARLIER_EXECUTORS]: earlierExecutorsApiPath(start) } : {},
     podVariables: { POD_NAME: PodFact.NAME, SPARK_DRIVER_BIND_ADDRESS: PodFact.ADDRESS },
   };
 }
 
 /** Returns the command of a driver that Spark creates in cluster mode. It deletes the executors of earlier drivers, and keeps Spark's arguments. */
-export function cleaningCommand(): string[] {
-  return bash(['delete-executors.sh', 'entry-point.sh']);
+export function cleanupAndStartCommand(): string[] {
+  return inlineScriptsCommand(['delete-executors.sh', 'entry-point.sh']);
 }
 
-function bash(scripts: string[]): string[] {
+function inlineScriptsCommand(scripts: string[]): string[] {
   return ['bash', '-c', withoutComments(scripts.map(script).join(''), documentedFolder(SCRIPTS)), 'start-driver'];
 }
 
-function earlierExecutors({ name, namespaceName, scheduled }: Start): string {
+function earlierExecutorsApiPath({ name, namespaceName, scheduled }: DriverStart): string {
   const labels = `${NAME_LABEL}=spark,${INSTANCE_LABEL}=${name},${COMPONENT_LABEL}=${EXECUTOR}`;
   return `/api/v1/namespaces/${namespaceName}/pods?labelSelector=${labels}${scheduled ? '&fieldSelector=status.phase!=Pending,status.phase!=Running' : ''}`;
 }

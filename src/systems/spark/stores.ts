@@ -2,23 +2,23 @@ import { SparkVersion } from './spark-version';
 import { refuse, warn } from '../../core/guarantees/message';
 import { ObjectStoreKind, ObjectStoreRequest, SitePlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
-import { agree } from '../../core/store/access';
+import { checkSameInAllStores } from '../../core/store/access';
 import { hadoopKmsSettings } from '../../core/store/encryption';
-import { Place } from '../../core/store/places';
+import { StoreMount } from '../../core/store/places';
 
-const PROVIDERS = 'aws.credentials.provider';
+const CREDENTIAL_PROVIDERS_KEY = 'aws.credentials.provider';
 
 /** Returns the URI by which Hadoop's file systems find a folder of a store. */
-export function uriOf({ store: { objects }, mount }: Place, folder = ''): string {
-  const under = (...parts: string[]) => parts.filter((part) => part !== '').join('/');
-  if (!objects) return `file://${under(mount, folder)}`;
+export function hadoopUri({ store: { objects }, mount }: StoreMount, folder = ''): string {
+  const joinPath = (...parts: string[]) => parts.filter((part) => part !== '').join('/');
+  if (!objects) return `file://${joinPath(mount, folder)}`;
   const { kind, bucket, host, path } = objects;
   const root = {
     [ObjectStoreKind.S3]: `s3a://${bucket}`,
     [ObjectStoreKind.GCS]: `gs://${bucket}`,
     [ObjectStoreKind.ABFS]: `abfss://${bucket}@${host}`,
   }[kind];
-  return `${root}/${under(path, folder)}`;
+  return `${root}/${joinPath(path, folder)}`;
 }
 
 /**
@@ -43,20 +43,21 @@ export function storeSettings(
   }
   const settings: Record<string, string> = {};
   for (const [key, value] of stores.flatMap((store) => Object.entries(hadoopSettings(path, version, store)))) {
-    agree(path, key, settings[`spark.hadoop.${key}`], value);
+    checkSameInAllStores(path, key, settings[`spark.hadoop.${key}`], value);
     settings[`spark.hadoop.${key}`] = value;
   }
   return Object.fromEntries(
     Object.entries(settings).filter(
-      ([key]) => !(key.endsWith(`.${PROVIDERS}`) && `spark.hadoop.fs.s3a.${PROVIDERS}` in config),
+      ([key]) =>
+        !(key.endsWith(`.${CREDENTIAL_PROVIDERS_KEY}`) && `spark.hadoop.fs.s3a.${CREDENTIAL_PROVIDERS_KEY}` in config),
     ),
   );
 }
 
 /** Returns the settings for the KMS keys of the written stores. */
-export function kmsSettings(path: string, places: Place[]): Record<string, string> {
-  const written = places.flatMap(({ store, readOnly }) => (readOnly ? [] : (store.objects ?? [])));
-  return renamed(hadoopKmsSettings(path, written), (key) => `spark.hadoop.${key}`);
+export function kmsSettings(path: string, places: StoreMount[]): Record<string, string> {
+  const writtenStores = places.flatMap(({ store, readOnly }) => (readOnly ? [] : (store.objects ?? [])));
+  return withRenamedKeys(hadoopKmsSettings(path, writtenStores), (key) => `spark.hadoop.${key}`);
 }
 
 /**
@@ -75,7 +76,7 @@ export function warnOfPodIdentity(
     site.platform !== 'eks' ||
     !withoutRole ||
     version._isAtLeast(4, 0) ||
-    `spark.hadoop.fs.s3a.${PROVIDERS}` in config
+    `spark.hadoop.fs.s3a.${CREDENTIAL_PROVIDERS_KEY}` in config
   ) {
     return;
   }
@@ -91,16 +92,16 @@ export function warnOfPodIdentity(
 function hadoopSettings(path: string, version: SparkVersion, store: ObjectStoreRequest): Record<string, string> {
   switch (store.kind) {
     case ObjectStoreKind.S3:
-      return renamed(s3Settings(version, store), (key) => `fs.s3a.bucket.${store.bucket}.${key}`);
+      return withRenamedKeys(s3Settings(version, store), (key) => `fs.s3a.bucket.${store.bucket}.${key}`);
     case ObjectStoreKind.ABFS:
-      return renamed(abfsSettings(path, version), (key) => `fs.azure.account.${key}.${store.host}`);
+      return withRenamedKeys(abfsSettings(path, version), (key) => `fs.azure.account.${key}.${store.host}`);
     case ObjectStoreKind.GCS:
       return {};
   }
 }
 
-function renamed(settings: Record<string, string>, name: (key: string) => string): Record<string, string> {
-  return Object.fromEntries(Object.entries(settings).map(([key, value]) => [name(key), value]));
+function withRenamedKeys(settings: Record<string, string>, renameKey: (key: string) => string): Record<string, string> {
+  return Object.fromEntries(Object.entries(settings).map(([key, value]) => [renameKey(key), value]));
 }
 
 /**
@@ -112,7 +113,7 @@ function s3Settings(version: SparkVersion, { endpoint, region, keys }: ObjectSto
     ? 'software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider'
     : 'com.amazonaws.auth.DefaultAWSCredentialsProviderChain';
   return {
-    ...(!keys && { [PROVIDERS]: providers }),
+    ...(!keys && { [CREDENTIAL_PROVIDERS_KEY]: providers }),
     ...(endpoint !== undefined && { endpoint, 'endpoint.region': 'us-east-1', 'path.style.access': 'true' }),
     ...withoutUndefined({ 'endpoint.region': region }),
   };

@@ -1,18 +1,18 @@
-import { Application, coresOf, sparkPlan } from './components';
+import { Application, resolveExecutorCores, sparkPlan } from './components';
 import { checkpointFolder, CHECKPOINTS_PATH, DRIVER, EXECUTOR } from './identity';
 import { STREAM_OPERATIONS } from './operations';
-import { CHECKPOINT_MANAGER, warnOfRenames } from './s3-commits';
-import { uriOf } from './stores';
+import { CHECKPOINT_MANAGER, warnOfS3Renames } from './s3-commits';
+import { hadoopUri } from './stores';
 import { streamMonitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';
 import { ComponentLife, Failure, GroupPlan, LossEffect, Takeover, UpdateOrder, WorkloadPlan } from '../../core/plan';
-import { checkedPods } from '../../core/props/pod';
+import { checkPodsProp } from '../../core/props/pod';
 import { storeExample } from '../../core/store/example';
-import { placeOf } from '../../core/store/places';
+import { storeMount } from '../../core/store/places';
 import { StreamProcessorProps, StreamRequest } from '../../workloads/stream';
 
 /** Platforms that delete the Node object of a machine that is gone. */
-const DELETE_LOST_NODES = ['aks', 'eks', 'gke'];
+const PLATFORMS_DELETING_LOST_NODES = ['aks', 'eks', 'gke'];
 
 /** Refuses props that Spark has no use for. */
 export function checkStreamProps(path: string, props: StreamProcessorProps): void {
@@ -49,13 +49,13 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
       change: `write state: ${storeExample(site.platform)}`,
     });
   }
-  const checkpoints = placeOf(state, `${name}-state`, () => CHECKPOINTS_PATH);
-  const location = uriOf(checkpoints, checkpointFolder(namespaceName, name));
-  const executors = Math.ceil(request.parallelism / coresOf(path, application.options));
+  const checkpoints = storeMount(state, `${name}-state`, () => CHECKPOINTS_PATH);
+  const location = hadoopUri(checkpoints, checkpointFolder(namespaceName, name));
+  const executors = Math.ceil(request.parallelism / resolveExecutorCores(path, application.options));
   const plan = sparkPlan(
     {
       ...request,
-      pods: checkedPods(path, request.pods),
+      pods: checkPodsProp(path, request.pods),
       workName: name,
       executors,
       checkpoints,
@@ -71,8 +71,8 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
     },
     application,
   );
-  if (promise.delivery !== undefined) warnOfRenames(path, [state], CHECKPOINT_MANAGER, application.options.config);
-  const work: GroupPlan = {
+  if (promise.delivery !== undefined) warnOfS3Renames(path, [state], CHECKPOINT_MANAGER, application.options.config);
+  const executorGroup: GroupPlan = {
     name: 'work',
     components: [EXECUTOR],
     copies: executors,
@@ -82,23 +82,23 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
     holdsState: false,
     progress: { keptOutside: true, everySeconds: checkpointSeconds },
   };
-  return { ...plan, promise, groups: [driverGroup(request), work], operations: STREAM_OPERATIONS };
+  return { ...plan, promise, groups: [driverGroup(request), executorGroup], operations: STREAM_OPERATIONS };
 }
 
 /** A pod of a StatefulSet on a lost node is replaced when the Node object is deleted. During the outage of a zone, no platform guarantees that. */
 function driverGroup({ site, promise }: StreamRequest): GroupPlan {
-  const replaced =
+  const isDriverReplaced =
     promise.survives === Failure.NONE ||
-    (promise.survives === Failure.NODE && DELETE_LOST_NODES.includes(site.platform));
+    (promise.survives === Failure.NODE && PLATFORMS_DELETING_LOST_NODES.includes(site.platform));
   return {
     name: DRIVER,
     components: [DRIVER],
     copies: 1,
     servesWith: 1,
-    takeover: replaced ? Takeover.NOT_NEEDED : Takeover.SAME_POD,
+    takeover: isDriverReplaced ? Takeover.NOT_NEEDED : Takeover.SAME_POD,
     lossOfOne: LossEffect.PAUSE,
     holdsState: false,
-    moreBy: DELETE_LOST_NODES.includes(site.platform)
+    moreBy: PLATFORMS_DELETING_LOST_NODES.includes(site.platform)
       ? 'write survives: Failure.NODE, because the platform replaces lost nodes but not those of a lost zone'
       : 'use a platform that deletes the Node objects of lost machines, so that the driver is replaced',
   };

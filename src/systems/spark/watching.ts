@@ -1,14 +1,14 @@
-import { DRIVER, UI } from './identity';
+import { DRIVER, UI_PORT_NAME } from './identity';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { failedJobs, failedStarts, missedSchedule } from '../../core/metrics/job-outcomes';
+import { failedJobsCondition, failedCronJobCondition, missedScheduleCondition } from '../../core/metrics/job-outcomes';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
 import { AlertPlan, AlertSeverity, MonitoringPlan } from '../../core/plan';
 import { starterName } from '../../render/builtin/starter';
 import { BatchRequest } from '../../workloads/batch';
 import { StreamRequest } from '../../workloads/stream';
-import { crashLoopingAlert, laggingAlert, stuckFor } from '../../workloads/stream/alerts';
+import { crashLoopingAlert, laggingAlert, stuckPodsQuery } from '../../workloads/stream/alerts';
 
 /*
  * The metrics and alerts of Spark. The alerts read the driver's PrometheusServlet (https://spark.apache.org/docs/latest/monitoring.html#metrics) and
@@ -17,22 +17,22 @@ import { crashLoopingAlert, laggingAlert, stuckFor } from '../../workloads/strea
 
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/spark-alerts.md';
 /** Since Spark 4.0, another servlet has the path /metrics. */
-const PATH = '/metrics/prometheus';
+const METRICS_PATH = '/metrics/prometheus';
 const MINUTE = 60;
 const HALF_AN_HOUR = 30 * MINUTE;
 /** Drained nodes cause fewer restarts in half an hour. Kubernetes restarts a container that always fails at least every five minutes. */
-const RESTARTS = 4;
+const RESTART_THRESHOLD = 4;
 /** Kubernetes shortens the name of a Job to this length in the names of its pods. */
-const KEPT_CHARACTERS = 58;
+const MAX_POD_PREFIX_LENGTH = 58;
 /** A CronJob ends the names of its Jobs with the time in minutes. */
-const TIME_CHARACTERS = '29712345-'.length;
+const TIME_SUFFIX_LENGTH = '29712345-'.length;
 const { CRITICAL, WARNING } = AlertSeverity;
 
 /** The settings with which the driver serves its metrics. */
 export const METRICS_SETTINGS: Record<string, string> = {
   'spark.metrics.appStatusSource.enabled': 'true',
   'spark.metrics.conf.driver.sink.prometheusServlet.class': 'org.apache.spark.metrics.sink.PrometheusServlet',
-  'spark.metrics.conf.driver.sink.prometheusServlet.path': PATH,
+  'spark.metrics.conf.driver.sink.prometheusServlet.path': METRICS_PATH,
   // by default the names contain the ID of the application, which changes with each start
   'spark.metrics.namespace': 'spark',
   'spark.sql.streaming.metricsEnabled': 'true',
@@ -49,10 +49,10 @@ export function batchMonitoring(request: BatchRequest): MonitoringPlan | undefin
   if (!metrics) return undefined;
   const operated = request.operatorName !== undefined;
   // The operator adds the time to the name of a scheduled run.
-  const pods = operated ? `${name}${schedule ? '-[0-9]+' : ''}-${DRIVER}` : podsOfJobs(request);
+  const pods = operated ? `${name}${schedule ? '-[0-9]+' : ''}-${DRIVER}` : driverPodPattern(request);
   const drivers = `namespace="${namespaceName}", pod=~"${pods}"`;
   return monitoring(path, metrics, [
-    ...(operated ? [driverFailed(drivers)] : outcomes(request)),
+    ...(operated ? [driverFailedAlert(drivers)] : jobOutcomeAlerts(request)),
     {
       name: 'SparkDriverPending',
       severity: WARNING,
@@ -60,20 +60,20 @@ export function batchMonitoring(request: BatchRequest): MonitoringPlan | undefin
       forSeconds: HALF_AN_HOUR,
       summary: 'the driver {{ $labels.pod }} has been pending for 30 minutes',
     },
-    stalled(drivers),
+    stalledAlert(drivers),
   ]);
 }
 
-function podsOfJobs({ name, schedule }: BatchRequest): string {
+function driverPodPattern({ name, schedule }: BatchRequest): string {
   const prefix = `${name}-${DRIVER}-`;
-  const shortened = prefix.length + (schedule ? TIME_CHARACTERS : 0) > KEPT_CHARACTERS;
+  const shortened = prefix.length + (schedule ? TIME_SUFFIX_LENGTH : 0) > MAX_POD_PREFIX_LENGTH;
   return shortened
-    ? `${prefix.slice(0, KEPT_CHARACTERS)}[a-z0-9]+`
+    ? `${prefix.slice(0, MAX_POD_PREFIX_LENGTH)}[a-z0-9]+`
     : `${prefix}${schedule ? '[0-9]+-' : ''}[a-z0-9]{5}`;
 }
 
 /** The operator creates no Job. It deletes a failed driver before the next attempt, and keeps that of the last one. */
-function driverFailed(drivers: string): Alert {
+function driverFailedAlert(drivers: string): Alert {
   return {
     name: 'SparkRunFailed',
     severity: CRITICAL,
@@ -83,16 +83,18 @@ function driverFailed(drivers: string): Alert {
   };
 }
 
-function outcomes({ name, namespaceName, schedule, after, deadlineSeconds }: BatchRequest): Alert[] {
+function jobOutcomeAlerts({ name, namespaceName, schedule, after, deadlineSeconds }: BatchRequest): Alert[] {
   const job = `${name}-${DRIVER}`,
     common = { severity: CRITICAL, forSeconds: 5 * MINUTE };
   const failed = { ...common, name: 'SparkRunFailed', summary: 'the Job {{ $labels.job_name }} has failed' };
   if (!schedule) {
-    return [{ ...failed, expression: failedJobs(namespaceName, after ? `${job}|${starterName({ name })}` : job) }];
+    return [
+      { ...failed, expression: failedJobsCondition(namespaceName, after ? `${job}|${starterName({ name })}` : job) },
+    ];
   }
-  const { expression, seconds } = missedSchedule(namespaceName, job, schedule, deadlineSeconds);
+  const { expression, seconds } = missedScheduleCondition(namespaceName, job, schedule, deadlineSeconds);
   return [
-    { ...failed, expression: failedStarts(namespaceName, job) },
+    { ...failed, expression: failedCronJobCondition(namespaceName, job) },
     { ...common, name: 'SparkScheduleMissed', expression, summary: `no run has succeeded in ${seconds} s` },
   ];
 }
@@ -104,8 +106,8 @@ export function streamMonitoring(request: StreamRequest): MonitoringPlan | undef
   // the pod of the operator has no ordinal
   const driver = `namespace="${namespaceName}", pod=~"${name}-${DRIVER}(-0)?"`;
   // Each active query has this gauge, with the milliseconds of its last micro-batch.
-  const latency = `max(${ofQueries('latency', driver)})`;
-  const slow = Math.max(MINUTE, 2 * checkpointSeconds);
+  const latency = `max(${queryGaugeSeries('latency', driver)})`;
+  const slowSeconds = Math.max(MINUTE, 2 * checkpointSeconds);
   return monitoring(path, metrics, [
     {
       name: 'SparkStreamNotRunning',
@@ -119,42 +121,42 @@ export function streamMonitoring(request: StreamRequest): MonitoringPlan | undef
       severity: CRITICAL,
       // Kubernetes restarts the container, and the operator replaces the pod
       expression:
-        `max(changes(kube_pod_container_status_restarts_total{${driver}}[30m])) >= ${RESTARTS} ` +
-        `or changes(max(kube_pod_created{${driver}})[30m:1m]) >= ${RESTARTS}`,
+        `max(changes(kube_pod_container_status_restarts_total{${driver}}[30m])) >= ${RESTART_THRESHOLD} ` +
+        `or changes(max(kube_pod_created{${driver}})[30m:1m]) >= ${RESTART_THRESHOLD}`,
       forSeconds: 0,
       summary: 'the driver restarted {{ $value }} times in 30 minutes',
     },
     {
       name: 'SparkStreamSlow',
       severity: WARNING,
-      expression: `${latency} / 1000 > ${slow}`,
+      expression: `${latency} / 1000 > ${slowSeconds}`,
       forSeconds: HALF_AN_HOUR,
       summary: `a micro-batch takes {{ $value }} s, expected one every ${checkpointSeconds} s`,
     },
-    stalled(driver),
-    crashLooping(request, driver),
-    ...lagging(request, driver),
+    stalledAlert(driver),
+    driverCrashLoopAlert(request, driver),
+    ...lagAlerts(request, driver),
   ]);
 }
 
 /** Returns the name of a gauge that each active query has. Spark puts the query's name into it. */
 const queryGauge = (gauge: string, query = '.+') => `metrics_spark_driver_spark_streaming_${query}_${gauge}_Value`;
-const ofQueries = (gauge: string, driver: string) => `{__name__=~"${queryGauge(gauge)}", ${driver}}`;
+const queryGaugeSeries = (gauge: string, driver: string) => `{__name__=~"${queryGauge(gauge)}", ${driver}}`;
 
-function crashLooping({ name, namespaceName }: StreamRequest, driver: string): Alert {
+function driverCrashLoopAlert({ name, namespaceName }: StreamRequest, driver: string): Alert {
   // Kubernetes restarts the container, and the operator replaces the pod. A new pod of the StatefulSet is a release or an eviction.
-  const replaced = `max(kube_pod_created{namespace="${namespaceName}", pod="${name}-${DRIVER}"})`;
+  const podCreationTime = `max(kube_pod_created{namespace="${namespaceName}", pod="${name}-${DRIVER}"})`;
   const restarts = (range: string) =>
-    `max(changes(kube_pod_container_status_restarts_total{${driver}}[${range}]) or changes(${replaced}[${range}:1m]))`;
+    `max(changes(kube_pod_container_status_restarts_total{${driver}}[${range}]) or changes(${podCreationTime}[${range}:1m]))`;
   // the latency of a query is 0 until it has completed its first micro-batch
-  return crashLoopingAlert(restarts, `(min(${ofQueries('latency', driver)}) or vector(0)) == 0`);
+  return crashLoopingAlert(restarts, `(min(${queryGaugeSeries('latency', driver)}) or vector(0)) == 0`);
 }
 
 /**
  * Spark exports no lag. A micro-batch without a limit reads all waiting records, so its duration is the time that they wait. With a limit, only the
  * watermark shows a backlog. It stands still without input, and is 0 in queries that have none.
  */
-function lagging({ path, maxLagSeconds, checkpointSeconds = 0 }: StreamRequest, driver: string): Alert[] {
+function lagAlerts({ path, maxLagSeconds, checkpointSeconds = 0 }: StreamRequest, driver: string): Alert[] {
   if (maxLagSeconds === undefined) return [];
   if (maxLagSeconds <= 2 * checkpointSeconds) {
     refuse({
@@ -166,27 +168,31 @@ function lagging({ path, maxLagSeconds, checkpointSeconds = 0 }: StreamRequest, 
     });
   }
   const byQuery = (gauge: string) =>
-    `label_replace(${ofQueries(gauge, driver)}, "query", "$1", "__name__", "${queryGauge(gauge, '(.+)')}")`;
+    `label_replace(${queryGaugeSeries(gauge, driver)}, "query", "$1", "__name__", "${queryGauge(gauge, '(.+)')}")`;
   const watermark = `min(${byQuery('eventTime_watermark')} > 0 and ${byQuery('processingRate_total')} > 0)`;
-  const of = (metric: string) => `metrics_spark_driver_${metric}{${driver}}`;
+  const series = (metric: string) => `metrics_spark_driver_${metric}{${driver}}`;
   return [
     laggingAlert(maxLagSeconds, [
-      `max(${ofQueries('latency', driver)}) / 1000 > ${maxLagSeconds}`,
+      `max(${queryGaugeSeries('latency', driver)}) / 1000 > ${maxLagSeconds}`,
       `time() - ${watermark} / 1000 > ${maxLagSeconds}`,
-      stuckFor(maxLagSeconds, of('DAGScheduler_job_activeJobs_Value'), of('appStatus_jobs_succeededJobs_Count')),
+      stuckPodsQuery(
+        maxLagSeconds,
+        series('DAGScheduler_job_activeJobs_Value'),
+        series('appStatus_jobs_succeededJobs_Count'),
+      ),
     ]),
   ];
 }
 
 /** The range is longer than two scrapes. A stream without input has no active job. */
-function stalled(drivers: string): Alert {
-  const of = (metric: string) => `metrics_spark_driver_${metric}{${drivers}}`;
+function stalledAlert(drivers: string): Alert {
+  const series = (metric: string) => `metrics_spark_driver_${metric}{${drivers}}`;
   return {
     name: 'SparkStalled',
     severity: WARNING,
     expression:
-      `max by (pod) (changes(${of('appStatus_tasks_completedTasks_Count')}[150s])) == 0 ` +
-      `and max by (pod) (${of('DAGScheduler_job_activeJobs_Value')}) > 0`,
+      `max by (pod) (changes(${series('appStatus_tasks_completedTasks_Count')}[150s])) == 0 ` +
+      `and max by (pod) (${series('DAGScheduler_job_activeJobs_Value')}) > 0`,
     forSeconds: HALF_AN_HOUR,
     summary: '{{ $labels.pod }} has completed no task in 30 minutes',
   };
@@ -204,9 +210,9 @@ function monitoring(path: string, metrics: MetricsRequest, alerts: Alert[]): Mon
   }
   warnOfMissingDashboard(path, metrics, 'Spark');
   return {
-    port: UI,
+    port: UI_PORT_NAME,
     // without the slash, Spark answers with a redirect
-    path: `${PATH}/`,
+    path: `${METRICS_PATH}/`,
     collectorNamespace,
     scrape,
     alerts: alerts.map((alert) => ({

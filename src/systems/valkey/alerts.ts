@@ -1,8 +1,8 @@
-import { exported } from './exporter';
+import { exporterSeries } from './exporter';
 import { PLAIN, SERVER } from './identity';
 import { ValkeyEviction } from './valkey-options';
 import { Rule } from '../../core/guarantees/rule';
-import { Alert, MINUTE, volumeFilling } from '../../core/metrics/alerts';
+import { Alert, MINUTE, volumeFillingAlert } from '../../core/metrics/alerts';
 import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 
 /*
@@ -12,58 +12,60 @@ import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 const { CRITICAL, WARNING } = AlertSeverity;
 
 /** Selects the servers that are primaries. */
-export function primaries(plan: WorkloadPlan): string {
-  return exported(plan, 'redis_instance_info', 'role="master"');
+export function primarySeries(plan: WorkloadPlan): string {
+  return exporterSeries(plan, 'redis_instance_info', 'role="master"');
 }
 
 /** Returns the number of replicas that have copied the primary and follow it. */
 export function onlineReplicas(plan: WorkloadPlan): string {
-  return `(max(count by (pod) (${exported(plan, 'redis_connected_slave_offset_bytes', 'slave_state="online"')})) or vector(0))`;
+  return `(max(count by (pod) (${exporterSeries(plan, 'redis_connected_slave_offset_bytes', 'slave_state="online"')})) or vector(0))`;
 }
 
 /** Returns the share of `maxmemory` that each server uses. */
-export function usedMemory(plan: WorkloadPlan): string {
-  return `${exported(plan, 'redis_memory_used_bytes')} / ${exported(plan, 'redis_memory_max_bytes')}`;
+export function usedMemoryRatio(plan: WorkloadPlan): string {
+  return `${exporterSeries(plan, 'redis_memory_used_bytes')} / ${exporterSeries(plan, 'redis_memory_max_bytes')}`;
 }
 
-/** Selects the claims of the servers, if they have some. */
-export function claimsOf({ name, namespaceName, components: [{ volumes }] }: WorkloadPlan): string | undefined {
+/** Returns the PromQL selector of the servers' PVCs, if they have any. */
+export function findPvcSelector({ name, namespaceName, components: [{ volumes }] }: WorkloadPlan): string | undefined {
   if (!volumes?.some(({ durable }) => durable)) return undefined;
   return `{namespace="${namespaceName}", persistentvolumeclaim=~"data-${name}-${SERVER}-[0-9]+"}`;
 }
 
 /** Returns the alerts that apply to a cluster. */
 export function serverAlerts(plan: WorkloadPlan, eviction: ValkeyEviction): Alert[] {
-  const claims = claimsOf(plan);
+  const claims = findPvcSelector(plan);
   return [
-    noPrimary(plan),
-    writesRefused(plan),
-    serverNotAnswering(plan),
-    ...(plan.components[0].replicas > 1 ? [replicaDisconnected(plan), replicaMissing(plan), replicaBehind(plan)] : []),
+    noPrimaryAlert(plan),
+    writesRefusedAlert(plan),
+    serverNotAnsweringAlert(plan),
+    ...(plan.components[0].replicas > 1
+      ? [replicaDisconnectedAlert(plan), replicaMissingAlert(plan), replicaBehindAlert(plan)]
+      : []),
     // The memory of a server that evicts keys is meant to be full.
-    ...(eviction === ValkeyEviction.NONE ? [memoryFilling(plan)] : []),
-    connectionsNearLimit(plan),
-    ...(claims ? [volumeFilling('Valkey', claims, 'The server refuses writes when it is full.')] : []),
+    ...(eviction === ValkeyEviction.NONE ? [memoryFillingAlert(plan)] : []),
+    connectionsNearLimitAlert(plan),
+    ...(claims ? [volumeFillingAlert('Valkey', claims, 'The server refuses writes when it is full.')] : []),
   ];
 }
 
-function noPrimary(plan: WorkloadPlan): Alert {
+function noPrimaryAlert(plan: WorkloadPlan): Alert {
   return {
     name: 'ValkeyNoPrimary',
     rule: Rule.AVAILABILITY_SINGLE_POINT.id,
     severity: CRITICAL,
-    expression: `absent(${primaries(plan)})`,
+    expression: `absent(${primarySeries(plan)})`,
     forSeconds: 2 * MINUTE,
     summary: 'No server is the primary, or it is not scraped.',
   };
 }
 
-function writesRefused(plan: WorkloadPlan): Alert {
+function writesRefusedAlert(plan: WorkloadPlan): Alert {
   return {
     name: 'ValkeyWritesRefused',
     rule: Rule.AVAILABILITY_PAUSE.id,
     severity: CRITICAL,
-    expression: `sum by (err) (rate(${exported(plan, 'redis_errors_total', 'err=~"OOM|NOREPLICAS|MISCONF"')}[2m]) and on (pod) ${primaries(plan)}) > 0`,
+    expression: `sum by (err) (rate(${exporterSeries(plan, 'redis_errors_total', 'err=~"OOM|NOREPLICAS|MISCONF"')}[2m]) and on (pod) ${primarySeries(plan)}) > 0`,
     // The errors of one failover stay in the range for two minutes.
     forSeconds: 3 * MINUTE,
     summary: 'The primary refuses writes with the error {{ $labels.err }}.',
@@ -71,33 +73,33 @@ function writesRefused(plan: WorkloadPlan): Alert {
 }
 
 /** A server that loads its data answers the exporter. `up` is 0 if the exporter does not answer either. */
-function serverNotAnswering(plan: WorkloadPlan): Alert {
+function serverNotAnsweringAlert(plan: WorkloadPlan): Alert {
   return {
     name: 'ValkeyServerNotAnswering',
     rule: Rule.AVAILABILITY_SINGLE_POINT.id,
     severity: WARNING,
-    expression: `min by (pod) (${exported(plan, 'redis_up')} or ${exported(plan, 'up')} == 0) == 0`,
+    expression: `min by (pod) (${exporterSeries(plan, 'redis_up')} or ${exporterSeries(plan, 'up')} == 0) == 0`,
     // The liveness probe ends a freeze sooner.
     forSeconds: 3 * MINUTE,
     summary: 'The server or the exporter of {{ $labels.pod }} does not answer.',
   };
 }
 
-function replicaDisconnected(plan: WorkloadPlan): Alert {
-  const copying = `${exported(plan, 'redis_master_sync_in_progress')} == 1`;
-  const loading = `${exported(plan, 'redis_loading_dump_file')} == 1`;
+function replicaDisconnectedAlert(plan: WorkloadPlan): Alert {
+  const copying = `${exporterSeries(plan, 'redis_master_sync_in_progress')} == 1`;
+  const loading = `${exporterSeries(plan, 'redis_loading_dump_file')} == 1`;
   return {
     name: 'ValkeyReplicaDisconnected',
     rule: Rule.REPLICATION_COPIES.id,
     severity: WARNING,
-    expression: `max by (pod) (${exported(plan, 'redis_master_link_up')}) == 0 unless on (pod) (${copying} or ${loading})`,
+    expression: `max by (pod) (${exporterSeries(plan, 'redis_master_link_up')}) == 0 unless on (pod) (${copying} or ${loading})`,
     // A replica needs up to a minute to notice a silent primary (`repl-timeout`).
     forSeconds: 3 * MINUTE,
     summary: '{{ $labels.pod }} has no connection to the primary.',
   };
 }
 
-function replicaMissing(plan: WorkloadPlan): Alert {
+function replicaMissingAlert(plan: WorkloadPlan): Alert {
   const declared = plan.components[0].replicas - 1;
   return {
     name: 'ValkeyReplicaMissing',
@@ -110,37 +112,37 @@ function replicaMissing(plan: WorkloadPlan): Alert {
 }
 
 /** The lag that the primary reports is only the time since a replica's last answer, however little it has applied. So this compares offsets. */
-function replicaBehind(plan: WorkloadPlan): Alert {
-  const applied = exported(plan, 'redis_connected_slave_offset_bytes', 'slave_state="online"');
+function replicaBehindAlert(plan: WorkloadPlan): Alert {
+  const applied = exporterSeries(plan, 'redis_connected_slave_offset_bytes', 'slave_state="online"');
   return {
     name: 'ValkeyReplicaBehind',
     rule: Rule.REPLICATION_COPIES.id,
     severity: WARNING,
-    expression: `max by (pod, slave_ip) (${applied}) < on (pod) group_left max by (pod) (${exported(plan, 'redis_master_repl_offset')} offset 1m)`,
+    expression: `max by (pod, slave_ip) (${applied}) < on (pod) group_left max by (pod) (${exporterSeries(plan, 'redis_master_repl_offset')} offset 1m)`,
     forSeconds: 5 * MINUTE,
     summary: '{{ $labels.slave_ip }} lacks writes that are older than a minute.',
   };
 }
 
-function memoryFilling(plan: WorkloadPlan): Alert {
+function memoryFillingAlert(plan: WorkloadPlan): Alert {
   return {
     name: 'ValkeyMemoryFilling',
     rule: Rule.AVAILABILITY_PAUSE.id,
     severity: WARNING,
-    expression: `max(${usedMemory(plan)}) > 0.9`,
+    expression: `max(${usedMemoryRatio(plan)}) > 0.9`,
     forSeconds: 5 * MINUTE,
     summary: 'The servers use {{ $value | humanizePercentage }} of maxmemory, and refuse writes when it is full.',
   };
 }
 
 /** The proxies give each of their ports an equal share of `maxclients` (scripts/proxy.sh), and all clients may use the same port. */
-function connectionsNearLimit(plan: WorkloadPlan): Alert {
+function connectionsNearLimitAlert(plan: WorkloadPlan): Alert {
   const ports = plan.components[0].replicas > 1 && plan.endpoints.some(({ name }) => name === PLAIN) ? 2 : 1;
   return {
     name: 'ValkeyConnectionsNearLimit',
     rule: Rule.AVAILABILITY_PAUSE.id,
     severity: WARNING,
-    expression: `max by (pod) (${exported(plan, 'redis_connected_clients')} / ${exported(plan, 'redis_max_clients')}) > ${0.8 / ports}`,
+    expression: `max by (pod) (${exporterSeries(plan, 'redis_connected_clients')} / ${exporterSeries(plan, 'redis_max_clients')}) > ${0.8 / ports}`,
     forSeconds: 5 * MINUTE,
     summary: '{{ $labels.pod }} uses {{ $value | humanizePercentage }} of maxclients.',
   };

@@ -1,9 +1,9 @@
-import { backupQuestion, restoreCopies } from './backups';
+import { backupSearchKey, copiesPerRestore } from './backups';
 import { script } from './files';
 import {
   BACKUP_USER,
   FILE_BACKUP_USER,
-  initializedMap,
+  initializedConfigMap,
   passwordSecret,
   SERVER,
   SERVER_PORT,
@@ -16,9 +16,9 @@ import { TaskPlan, WorkloadPlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { majorOf } from '../../core/props/version';
 import { newestBackupTask, scheduledBackupTask } from '../../workloads/cluster/backup-tasks';
-import { tlsSecret } from '../../workloads/cluster/clients/credentials';
+import { tlsSecretName } from '../../workloads/cluster/clients/credentials';
 import { drillTask } from '../../workloads/cluster/drill';
-import { headlessName } from '../../workloads/cluster/members/addresses';
+import { headlessDnsName } from '../../workloads/cluster/members/addresses';
 import { BackupRequest } from '../../workloads/cluster/rclone';
 
 /** The user of the backups can copy all data, but change no key. It stores the identifier of the data as a function. */
@@ -47,7 +47,7 @@ export function backupLogins(options: ValkeyOptions): UserRules[] {
   return needsFileBackups(options) ? [BACKUP_LOGIN, FILE_BACKUP_LOGIN] : [BACKUP_LOGIN];
 }
 
-/** Returns the tasks that make the backups of a plan, look for them, and try them. */
+/** Returns the tasks that make the backups of a plan, look up the newest one, and run the restore drill. */
 export function backupTasks(
   request: BackupRequest,
   plan: WorkloadPlan,
@@ -65,18 +65,18 @@ export function backupTasks(
       arguments: Object.keys(config)
         .sort()
         .map((name) => `${name} ${config[name]}`),
-      copies: restoreCopies(request),
+      copies: copiesPerRestore(request),
     });
   return [
     backupTask(request, plan, options),
-    findBackupTask(request, plan, images.proxy, initializeAgain),
+    backupSearchTask(request, plan, images.proxy, initializeAgain),
     ...(drill ? [drill] : []),
   ];
 }
 
 function backupTask(request: BackupRequest, plan: WorkloadPlan, options: ValkeyOptions): TaskPlan {
   const [{ replicas, resources, ports }] = plan.components;
-  const headless = dnsName(plan.site, headlessName(request, SERVER));
+  const headless = dnsName(plan.site, headlessDnsName(request, SERVER));
   const servers = Array.from({ length: replicas }, (_, ordinal) => `${plan.name}-${SERVER}-${ordinal}.${headless}`);
   const password = (name: string, user: string) => ({
     name,
@@ -97,7 +97,7 @@ function backupTask(request: BackupRequest, plan: WorkloadPlan, options: ValkeyO
     scratch: { name: 'snapshot', path: '/snapshot', durable: false, bytes: resources.memoryBytes },
     environment,
     secretVariables,
-    secrets: [{ name: 'tls', secretName: tlsSecret(request, SERVER), path: TLS_PATH, key: 'ca.crt' }],
+    secrets: [{ name: 'tls', secretName: tlsSecretName(request, SERVER), path: TLS_PATH, key: 'ca.crt' }],
     // The task that looks for backups has the same labels, and connects to the port of the Service.
     uses: ports
       .filter(({ name, number }) => number === SERVER_PORT || name === plan.endpoints[0].port)
@@ -106,8 +106,13 @@ function backupTask(request: BackupRequest, plan: WorkloadPlan, options: ValkeyO
 }
 
 /** `image` has openssl, which Valkey's lacks. */
-function findBackupTask(request: BackupRequest, plan: WorkloadPlan, image: string, initializeAgain?: string): TaskPlan {
-  const configMapName = initializedMap(plan.name);
+function backupSearchTask(
+  request: BackupRequest,
+  plan: WorkloadPlan,
+  image: string,
+  initializeAgain?: string,
+): TaskPlan {
+  const configMapName = initializedConfigMap(plan.name);
   return newestBackupTask(request, plan, {
     script: script('find-backup.sh'),
     image,
@@ -116,7 +121,7 @@ function findBackupTask(request: BackupRequest, plan: WorkloadPlan, image: strin
     environment: {
       SERVICE: `${dnsName(plan.site, `${plan.name}.${plan.namespaceName}.svc`)}:${SERVER_PORT}`,
       RECORD: configMapName,
-      QUESTION: backupQuestion(request, plan.backup!, initializeAgain),
+      QUESTION: backupSearchKey(request, plan.backup!, initializeAgain),
     },
   });
 }

@@ -1,15 +1,20 @@
 import { script } from './files';
-import { initializedMap } from './identity';
-import { Memory } from './memory';
+import { initializedConfigMap } from './identity';
+import { MemoryLayout } from './memory';
 import { ValkeyOptions } from './valkey-options';
 import { refuse } from '../../core/guarantees/message';
 import { BackupPlan, ComponentPlan, FilePlan, RestorePlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { questionHash, withRestoreClient } from '../../workloads/cluster/backup-tasks';
-import { checkInitializeAgain, copiesPlan, restorePlan, START_SECONDS } from '../../workloads/cluster/backups';
+import { backupSearchHash, withRestoreClient } from '../../workloads/cluster/backup-tasks';
+import {
+  checkInitializeAgain,
+  fullCopyBackupPlan,
+  restorePlan,
+  RESTORE_STARTUP_SECONDS,
+} from '../../workloads/cluster/backups';
 import { withDrill } from '../../workloads/cluster/drill';
 import { BackupRequest } from '../../workloads/cluster/rclone';
-import { sharedScript } from '../../workloads/cluster/scripts';
+import { sharedScriptFile } from '../../workloads/cluster/scripts';
 
 /** The backups of a cluster, and the one from which it starts. */
 interface Recovery {
@@ -18,15 +23,15 @@ interface Recovery {
 }
 
 /** Returns how often a restore copies the data: the primary accepts writes only when the replicas have it too. */
-export function restoreCopies({ replicas }: BackupRequest): number {
+export function copiesPerRestore({ replicas }: BackupRequest): number {
   return replicas > 1 ? 2 : 1;
 }
 
 /** `memoryBytes`: the limit of a server, which no snapshot exceeds. */
-export function recoveryOf(
+export function resolveRecovery(
   request: BackupRequest,
   options: ValkeyOptions,
-  memory: Memory,
+  memory: MemoryLayout,
   memoryBytes: number,
 ): Recovery {
   const { path, storage } = request;
@@ -48,10 +53,12 @@ export function recoveryOf(
       change: 'remove initializeAgain',
     });
   }
-  const copies = backup && copiesPlan({ ...request, storage: { ...storage, bytes: memory.data * MIB } }, backup);
-  const planned = copies && {
-    ...copies,
-    restoresSeconds: START_SECONDS + restoreCopies(request) * (copies.restoresSeconds - START_SECONDS),
+  const snapshots =
+    backup && fullCopyBackupPlan({ ...request, storage: { ...storage, bytes: memory.data * MIB } }, backup);
+  const planned = snapshots && {
+    ...snapshots,
+    restoresSeconds:
+      RESTORE_STARTUP_SECONDS + copiesPerRestore(request) * (snapshots.restoresSeconds - RESTORE_STARTUP_SECONDS),
   };
   return {
     ...(planned && {
@@ -61,9 +68,9 @@ export function recoveryOf(
   };
 }
 
-/** Returns the key of the record under which a primary with an empty volume expects the name of the newest backup. */
-export function backupQuestion(request: BackupRequest, backup: BackupPlan, again?: string): string {
-  return `newest-${questionHash(request, backup, again)}`;
+/** Returns the ConfigMap key under which a primary with an empty volume looks up the name of the newest backup. */
+export function backupSearchKey(request: BackupRequest, backup: BackupPlan, initializeAgain?: string): string {
+  return `newest-${backupSearchHash(request, backup, initializeAgain)}`;
 }
 
 /** Returns servers that start on empty volumes only if that loses no data, and that fill them from a backup. */
@@ -71,7 +78,7 @@ export function withRecovery(
   request: BackupRequest,
   server: ComponentPlan,
   { backup, restore }: Recovery,
-  again?: string,
+  initializeAgain?: string,
 ): ComponentPlan {
   if (!backup && !restore) return server;
   const guarded: ComponentPlan = {
@@ -79,25 +86,30 @@ export function withRecovery(
     environment: { ...server.environment, CLUSTER: request.name },
     files: [
       ...server.files!,
-      sharedScript('store.sh'),
+      sharedScriptFile('store.sh'),
       script('snapshots.sh'),
       script('empty-volume.sh'),
-      ...(backup ? [keysFile(request, backup, again)] : []),
+      ...(backup ? [backupSearchFile(request, backup, initializeAgain)] : []),
     ],
     ...(backup && {
       configs: [
-        { name: 'initialized', configMapName: initializedMap(request.name), path: '/etc/initialized', optional: true },
+        {
+          name: 'initialized',
+          configMapName: initializedConfigMap(request.name),
+          path: '/etc/initialized',
+          optional: true,
+        },
       ],
     }),
   };
   return restore ? withRestoreClient(request, guarded, restore) : guarded;
 }
 
-/** The two keys of the record that the servers read. Only an empty volume needs them, so a change restarts nothing. */
-function keysFile(request: BackupRequest, backup: BackupPlan, again?: string): FilePlan {
+/** Returns the file with the two keys that the servers read from the ConfigMap `<cluster>-initialized`. Only an empty volume needs them, so a change restarts nothing. */
+function backupSearchFile(request: BackupRequest, backup: BackupPlan, initializeAgain?: string): FilePlan {
   return {
     name: 'backup-question',
-    content: `${backupQuestion(request, backup, again)} initialized${again === undefined ? '' : `-${again}`}\n`,
+    content: `${backupSearchKey(request, backup, initializeAgain)} initialized${initializeAgain === undefined ? '' : `-${initializeAgain}`}\n`,
     rolls: false,
   };
 }

@@ -1,14 +1,14 @@
 import { BACKUP_USER, FILE_BACKUP_USER, SERVER, USERS_FILE } from './identity';
 import { PUBLISH_EXCEPT_TO_SENTINELS } from './sentinel-channel';
 import { Effect } from '../../core/changes/known-kind';
-import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../core/changes/system-change';
+import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../core/changes/system-change';
 import { Transition } from '../../core/changes/transition';
 import { majorOf } from '../../core/props/version';
-import { backupChanges, restoreChanges } from '../../workloads/cluster/backup-changes';
-import { BACKUP } from '../../workloads/cluster/backup-tasks';
+import { rcloneBackupChanges, rcloneRestoreChanges } from '../../workloads/cluster/backup-changes';
+import { BACKUP_TASK } from '../../workloads/cluster/backup-tasks';
 
 /** A cluster as its manifests describe it. */
-interface Declared {
+interface DeclaredCluster {
   readonly replicas: number;
   readonly template: string;
   readonly version?: string;
@@ -17,37 +17,42 @@ interface Declared {
   readonly users: Map<string, string>;
 }
 
-type InCluster = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
+type ClusterChange = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 
 /** The effects of a changed declaration on the keys and the clients. */
 export const valkeyChanges: CompareSystems = (previous, next) => [
-  ...changedClusters(previous, next),
-  ...renamedCaches(previous, next),
+  ...clusterChanges(previous, next),
+  ...renamedCacheChanges(previous, next),
 ];
 
-const changedClusters: CompareSystems = (previous, next) =>
+const clusterChanges: CompareSystems = (previous, next) =>
   next.flatMap((system) => {
-    const before = sameSystem(system, previous);
-    const [was, is] = [before, system].map(declared);
-    if (!before || !was || !is) return [];
+    const previousSystem = findSameSystem(system, previous);
+    const [before, after] = [previousSystem, system].map(readCluster);
+    if (!previousSystem || !before || !after) return [];
     const recovery = [
-      ...backupChanges(before, system),
-      ...restoreChanges(before, system, SERVER),
-      ...newWord(before, system),
+      ...rcloneBackupChanges(previousSystem, system),
+      ...rcloneRestoreChanges(previousSystem, system, SERVER),
+      ...initializeAgainChanges(previousSystem, system),
     ];
     const { name, namespace } = system;
     const place = namespace === undefined ? {} : { namespace };
     return [
-      ...[...restarts(was, is), ...majorUpgrade(was, is), ...memory(was, is), ...recovery].map((change) => ({
+      ...[
+        ...restartChanges(before, after),
+        ...majorUpgradeChanges(before, after),
+        ...memoryChanges(before, after),
+        ...recovery,
+      ].map((change) => ({
         ...place,
         kind: 'ValkeyCluster',
         name,
         ...change,
       })),
-      ...[...was.users]
+      ...[...before.users]
         .filter(([user]) => user !== BACKUP_USER && user !== FILE_BACKUP_USER)
         .flatMap(([user, rules]) =>
-          lostRules(rules, is.users.get(user)).map((change) => ({
+          lostAclChanges(rules, after.users.get(user)).map((change) => ({
             ...place,
             kind: 'ValkeyUser',
             name: `${name}/${user}`,
@@ -58,12 +63,12 @@ const changedClusters: CompareSystems = (previous, next) =>
   });
 
 /** A renamed cluster with volumes is reported with its StatefulSet. */
-const renamedCaches: CompareSystems = (previous, next) => {
-  const added = next.find((system) => !sameSystem(system, previous));
+const renamedCacheChanges: CompareSystems = (previous, next) => {
+  const added = next.find((system) => !findSameSystem(system, previous));
   if (!added) return [];
-  const todo = `${added.name} seems to be its new name, and starts without its keys: keep the old name and namespace, or let this rule through`;
+  const remedy = `${added.name} seems to be its new name, and starts without its keys: keep the old name and namespace, or let this rule through`;
   return previous
-    .filter((system) => !sameSystem(system, next) && declared(system)?.settings.get('appendonly') === 'no')
+    .filter((system) => !findSameSystem(system, next) && readCluster(system)?.settings.get('appendonly') === 'no')
     .map(({ name, namespace }) => ({
       namespace,
       kind: 'ValkeyCluster',
@@ -71,11 +76,11 @@ const renamedCaches: CompareSystems = (previous, next) => {
       path: ['keys'],
       was: 'present',
       effect: Effect.STATE_LOST,
-      todo,
+      remedy,
     }));
 };
 
-function declared(system?: DeclaredSystem): Declared | undefined {
+function readCluster(system?: DeclaredSystem): DeclaredCluster | undefined {
   const server = system?.workloads.find(({ component }) => component === SERVER);
   if (!system || !server) return undefined;
   const files = system.files[server.name] ?? {};
@@ -91,111 +96,118 @@ function declared(system?: DeclaredSystem): Declared | undefined {
   };
 }
 
-function restarts(was: Declared, is: Declared): InCluster[] {
-  if (is.replicas === 1 && was.template !== is.template && was.settings.get('appendonly') === 'no') {
-    const todo =
+function restartChanges(before: DeclaredCluster, after: DeclaredCluster): ClusterChange[] {
+  if (after.replicas === 1 && before.template !== after.template && before.settings.get('appendonly') === 'no') {
+    const remedy =
       'the only server restarts and has no volume, so the cache is empty afterwards; with replicas: 3 or persistent storage it keeps its keys';
-    return [{ path: ['keys'], was: 'present', effect: Effect.STATE_LOST, todo }];
+    return [{ path: ['keys'], was: 'present', effect: Effect.STATE_LOST, remedy }];
   }
-  if (!(is.replicas < was.replicas)) return [];
-  const fewer = { path: ['replicas'], was: was.replicas, is: is.replicas };
-  if (is.replicas === 1) {
+  if (!(after.replicas < before.replicas)) return [];
+  const scaleIn = { path: ['replicas'], was: before.replicas, is: after.replicas };
+  if (after.replicas === 1) {
     return [
       {
-        ...fewer,
-        effect: Effect.MEMBERS_GONE,
-        todo: 'only the data of the first pod remains: delete the pod of the primary until the first pod is the primary, then apply',
+        ...scaleIn,
+        effect: Effect.MEMBERS_REMOVED,
+        remedy:
+          'only the data of the first pod remains: delete the pod of the primary until the first pod is the primary, then apply',
       },
     ];
   }
-  const todo = 'a remaining pod restarts while the others are removed, and writes are refused until it is Ready';
-  return [{ ...fewer, effect: Effect.RESTARTED, todo }];
+  const remedy = 'a remaining pod restarts while the others are removed, and writes are refused until it is Ready';
+  return [{ ...scaleIn, effect: Effect.RESTARTED, remedy }];
 }
 
-function majorUpgrade({ version: was }: Declared, { version: is }: Declared): InCluster[] {
-  if (was === undefined || is === undefined || majorOf(is) <= majorOf(was)) return [];
-  const todo =
-    `a revert of this change does not work, because Valkey ${majorOf(was)} can't read the files of version ${majorOf(is)}. ` +
+function majorUpgradeChanges(
+  { version: before }: DeclaredCluster,
+  { version: after }: DeclaredCluster,
+): ClusterChange[] {
+  if (before === undefined || after === undefined || majorOf(after) <= majorOf(before)) return [];
+  const remedy =
+    `a revert of this change does not work, because Valkey ${majorOf(before)} can't read the files of version ${majorOf(after)}. ` +
     'Make a backup first, and use no new commands until all pods have restarted: docs/valkey/README.md#upgrade-to-valkey-9';
-  return [{ path: ['version'], was, is, effect: Effect.CONTENTS, todo }];
+  return [{ path: ['version'], was: before, is: after, effect: Effect.RESOURCES_CHANGED, remedy }];
 }
 
-function memory({ settings: was }: Declared, { settings: is }: Declared): InCluster[] {
-  const changed = (key: string, effect: Effect, todo: string) => ({
+function memoryChanges({ settings: before }: DeclaredCluster, { settings: after }: DeclaredCluster): ClusterChange[] {
+  const settingChange = (key: string, effect: Effect, remedy: string) => ({
     path: [key],
-    was: was.get(key),
-    is: is.get(key),
+    was: before.get(key),
+    is: after.get(key),
     effect,
-    todo,
+    remedy,
   });
-  const [evicted, evicts] = [was, is].map((settings) => settings.get('maxmemory-policy') !== 'noeviction');
-  const [before, after] = [was, is].map((settings) => parseInt(settings.get('maxmemory') ?? '', 10));
-  const look = `check that used_memory in INFO is below ${after} MiB`;
+  const [evicted, evicts] = [before, after].map((settings) => settings.get('maxmemory-policy') !== 'noeviction');
+  const [previousMebibytes, nextMebibytes] = [before, after].map((settings) =>
+    parseInt(settings.get('maxmemory') ?? '', 10),
+  );
+  const advice = `check that used_memory in INFO is below ${nextMebibytes} MiB`;
   return [
     ...(evicts && !evicted
       ? [
-          changed(
+          settingChange(
             'maxmemory-policy',
-            Effect.EXPIRED,
+            Effect.RETENTION_SHORTENED,
             'the servers delete keys when their memory is full, where they refused writes before',
           ),
         ]
       : []),
-    ...(after < before
+    ...(nextMebibytes < previousMebibytes
       ? [
           evicts
-            ? changed(
+            ? settingChange(
                 'maxmemory',
-                Effect.CONTENTS,
-                `keys are evicted until the data fits, and a server that can't load all data is killed: ${look}`,
+                Effect.RESOURCES_CHANGED,
+                `keys are evicted until the data fits, and a server that can't load all data is killed: ${advice}`,
               )
-            : changed('maxmemory', Effect.ENDPOINT, `writes fail if the data does not fit: ${look}`),
+            : settingChange('maxmemory', Effect.CLIENTS_BROKEN, `writes fail if the data does not fit: ${advice}`),
         ]
       : []),
   ];
 }
 
-function newWord(previous: DeclaredSystem, next: DeclaredSystem): InCluster[] {
+function initializeAgainChanges(previous: DeclaredSystem, next: DeclaredSystem): ClusterChange[] {
   const variable = ({ workloads }: DeclaredSystem, component: string, name: string) =>
     workloads.find((each) => each.component === component)?.environment[name];
-  const [was, is] = [previous, next].map((system) => variable(system, BACKUP, 'INITIALIZE_AGAIN'));
-  if (is === undefined || is === was) return [];
+  const [before, after] = [previous, next].map((system) => variable(system, BACKUP_TASK, 'INITIALIZE_AGAIN'));
+  if (after === undefined || after === before) return [];
   const start = variable(next, SERVER, 'BACKUPS') === undefined ? 'without data' : 'from the backup';
   return [
     {
       path: ['initializeAgain'],
-      is,
-      effect: Effect.CONTENTS,
-      todo: `if all volumes are empty, the primary starts ${start}, although the cluster had data`,
+      is: after,
+      effect: Effect.RESOURCES_CHANGED,
+      remedy: `if all volumes are empty, the primary starts ${start}, although the cluster had data`,
     },
   ];
 }
 
-function lostRules(was: string, is?: string): InCluster[] {
-  if (is === undefined) {
+function lostAclChanges(before: string, after?: string): ClusterChange[] {
+  if (after === undefined) {
     return [
       {
         path: [],
-        effect: Effect.CONTENTS,
-        todo: 'the servers remove the user and close its connections within two minutes. A later user of this name gets the same password, unless it has a new passwordSecret',
+        effect: Effect.RESOURCES_CHANGED,
+        remedy:
+          'the servers remove the user and close its connections within two minutes. A later user of this name gets the same password, unless it has a new passwordSecret',
       },
     ];
   }
-  const kept = is.split(' ');
-  const covers = (rule: string) =>
+  const kept = after.split(' ');
+  const isStillGranted = (rule: string) =>
     [rule, rule.replace(/^%R/, '')]
       .flatMap((each) => [each, each.replace(/([~&]).*/, '$1*')])
       .some((each) => kept.includes(each));
-  const lost = was.split(' ').filter((rule) => !rule.startsWith('-') && !covers(rule));
+  const lost = before.split(' ').filter((rule) => !rule.startsWith('-') && !isStillGranted(rule));
   return lost.length === 0
     ? []
     : [
         {
           path: ['rules'],
-          was,
-          is,
-          effect: Effect.ENDPOINT,
-          todo: `clients that still need ${lost.join(' ')} get NOPERM within two minutes: update them first`,
+          was: before,
+          is: after,
+          effect: Effect.CLIENTS_BROKEN,
+          remedy: `clients that still need ${lost.join(' ')} get NOPERM within two minutes: update them first`,
         },
       ];
 }

@@ -3,12 +3,12 @@ import { encodedUsername } from '../../workloads/cluster/clients/connection-secr
 import { SECRET_USERNAME } from '../../workloads/cluster/clients/credentials';
 import { UrlDialect } from '../../workloads/cluster/clients/grant-options';
 import { Connection } from '../../workloads/cluster/clients/grant-values';
-import { authority } from '../../workloads/cluster/clients/url';
+import { urlAuthority } from '../../workloads/cluster/clients/url';
 
 export const DIALECTS = [UrlDialect.STANDARD, UrlDialect.REDIS_PY];
 
 /** The login of a client. */
-interface Login {
+interface ClientLogin {
   readonly host: string;
   readonly port: number;
   /** Whether the server takes no password. */
@@ -22,7 +22,7 @@ interface Login {
 }
 
 /** Returns the variables and the URL with which a client connects. */
-export function connection(login: Login, dialect: UrlDialect): Connection {
+export function connection(login: ClientLogin, dialect: UrlDialect): Connection {
   const { host, userName, database, caFile, plaintext } = login;
   const port = String(login.port);
   return {
@@ -39,7 +39,7 @@ export function connection(login: Login, dialect: UrlDialect): Connection {
       username: userName ?? 'default',
       database: String(database ?? 0),
       caFile,
-      url: url(login, dialect),
+      url: connectionUrl(login, dialect),
     },
     urlKey: [
       database ?? 0,
@@ -56,12 +56,12 @@ export function urlFile(userName: string, host: string, port: number, plaintext 
   return { url: `${plaintext ? 'redis' : 'rediss'}://${user}${host}:${port}` };
 }
 
-function url(login: Login, dialect: UrlDialect): string {
+function connectionUrl(login: ClientLogin, dialect: UrlDialect): string {
   const { host, port, anonymous, userName = '', database = 0, caFile, plaintext } = login;
-  const place = `${anonymous ? `${host}:${port}` : authority(userName, host, port)}/${database}`;
-  if (plaintext) return `redis://${place}`;
+  const location = `${anonymous ? `${host}:${port}` : urlAuthority(userName, host, port)}/${database}`;
+  if (plaintext) return `redis://${location}`;
   // Celery's result backend refuses a URL without ssl_cert_reqs, and its broker would not verify the server.
   return dialect === UrlDialect.REDIS_PY
-    ? `rediss://${place}?ssl_cert_reqs=required&ssl_ca_certs=${caFile}`
-    : `rediss://${place}`;
+    ? `rediss://${location}?ssl_cert_reqs=required&ssl_ca_certs=${caFile}`
+    : `rediss://${location}`;
 }

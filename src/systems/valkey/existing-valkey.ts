@@ -9,13 +9,13 @@ import { ValkeyUser, ValkeyUserOptions } from './valkey-user';
 import { refuse } from '../../core/guarantees/message';
 import { Credentials } from '../../core/plan';
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { wholeNumber } from '../../core/props/values';
+import { checkWholeNumber } from '../../core/props/values';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
 import { ShareOptions } from '../../workloads/cluster/clients/share-options';
-import { dialectOf } from '../../workloads/cluster/clients/url';
-import { ExistingCluster, pathOf } from '../../workloads/cluster/existing/existing-cluster';
-import { checkedHost, checkedPort } from '../../workloads/cluster/existing/existing-server';
+import { resolveUrlDialect } from '../../workloads/cluster/clients/url';
+import { ExistingCluster, futureConstructPath } from '../../workloads/cluster/existing/existing-cluster';
+import { resolveHost, resolvePort } from '../../workloads/cluster/existing/existing-server';
 
 /** A server that the program does not declare. Providers block the commands that create users, so the library only connects clients. */
 export class ExistingValkey extends ExistingCluster implements IValkeyCluster {
@@ -24,9 +24,9 @@ export class ExistingValkey extends ExistingCluster implements IValkeyCluster {
   private readonly users: ClusterUsers<ValkeyUser>;
 
   constructor(scope: Construct, id: string, props: ExistingValkeyProps) {
-    const path = pathOf(scope, id);
-    const host = checkedHost(scope, { path, what: 'host' }, props?.host);
-    const port = checkedPort({ path, what: 'port' }, props.port, SERVER_PORT);
+    const path = futureConstructPath(scope, id);
+    const host = resolveHost(scope, { path, what: 'host' }, props?.host);
+    const port = resolvePort({ path, what: 'port' }, props.port, SERVER_PORT);
     super(scope, id, props, {
       system: 'valkey',
       address: `${host}:${port}`,
@@ -56,12 +56,12 @@ export class ExistingValkey extends ExistingCluster implements IValkeyCluster {
 
   public addUser(name: string, options: ValkeyUserOptions = {}): ValkeyUser {
     const { successorOf } = options;
-    const home = { path: this.node.path, hasSentinels: false };
+    const context = { path: this.node.path, hasSentinels: false };
     return this.users.add(name, {
       authentication: { password: true },
-      credentials: this.credentialsOf(name, options),
+      credentials: this.resolveCredentials(name, options),
       successorOf,
-      create: (credentials) => ValkeyUser._of(home, name, credentials, true, successorOf),
+      create: (credentials) => ValkeyUser._of(context, name, credentials, true, successorOf),
     });
   }
 
@@ -94,7 +94,7 @@ export class ExistingValkey extends ExistingCluster implements IValkeyCluster {
   }
 
   public share(user: ValkeyUser, chart: Chart, options: ShareOptions = {}): void {
-    this.users.checkIsOwn('share(user)', user);
+    this.users.checkBelongsToCluster('share(user)', user);
     this.users.clients.share(user, chart, options);
   }
 
@@ -103,8 +103,8 @@ export class ExistingValkey extends ExistingCluster implements IValkeyCluster {
     const { host, port } = this;
     const { plaintext } = this.server;
     this.checkPlaintextGrant(options);
-    const database = wholeNumber(path, 'database', options.database ?? 0, 0);
-    const dialect = dialectOf(path, options, DIALECTS);
+    const database = checkWholeNumber(path, 'database', options.database ?? 0, 0);
+    const dialect = resolveUrlDialect(path, options, DIALECTS);
     return this.users.grant(workload, {
       ...options,
       connection: (user, caFile) => {

@@ -2,7 +2,7 @@ import { METRICS_USER, passwordSecret, SERVER, SERVER_PORT, TLS_PATH } from './i
 import { UserRules } from './users-task';
 import { Audience, ComponentPlan, PortPlan, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { tlsSecret } from '../../workloads/cluster/clients/credentials';
+import { tlsSecretName } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
 /*
@@ -19,7 +19,7 @@ export const EXPORTER_USER: UserRules = {
 };
 
 /** Options that turn all other commands off. */
-const ONLY_INFO = [
+const INFO_ONLY_FLAGS = [
   '--config-command=-',
   '--set-client-name=false',
   '--exclude-latency-histogram-metrics',
@@ -39,13 +39,13 @@ export function withExporter(server: ComponentPlan, request: PlanRequest, image:
     '--connection-timeout=4s',
     // That endpoint sends the password to any address that a request names.
     '--disable-scrape-endpoint',
-    ...ONLY_INFO,
+    ...INFO_ONLY_FLAGS,
   ];
   const isolated = {
     secretVariables: [
       { name: 'REDIS_PASSWORD', secretName: passwordSecret(request.name, METRICS_USER), key: 'password' },
     ],
-    secrets: [{ name: 'metrics-authority', secretName: tlsSecret(request, SERVER), path: TLS_PATH, key: 'ca.crt' }],
+    secrets: [{ name: 'metrics-authority', secretName: tlsSecretName(request, SERVER), path: TLS_PATH, key: 'ca.crt' }],
   };
   return {
     ...server,
@@ -57,7 +57,7 @@ export function withExporter(server: ComponentPlan, request: PlanRequest, image:
   };
 }
 
-/** Selects a metric of the exporters, such as `redis_up`. `more`: further matchers. */
-export function exported({ name, namespaceName }: WorkloadPlan, metric: string, ...more: string[]): string {
-  return `${metric}{${[`namespace="${namespaceName}"`, `pod=~"${name}-${SERVER}-[0-9]+"`, ...more].join(', ')}}`;
+/** Returns the PromQL selector for a metric of the exporters, such as `redis_up`. */
+export function exporterSeries({ name, namespaceName }: WorkloadPlan, metric: string, ...matchers: string[]): string {
+  return `${metric}{${[`namespace="${namespaceName}"`, `pod=~"${name}-${SERVER}-[0-9]+"`, ...matchers].join(', ')}}`;
 }

@@ -1,23 +1,23 @@
 import { join } from 'path';
 import { PLAIN_SERVER_PORT, SENTINEL_PORT, SENTINEL_SERVICE, SERVER_PORT, TLS_PATH } from './identity';
-import { Memory, Rewrites } from './memory';
-import { MAX_LAG_SECONDS, replicasToWrite } from './replication';
+import { MemoryLayout, RewriteThresholds } from './memory';
+import { MAX_LAG_SECONDS, minReplicasToWrite } from './replication';
 import { FilePlan } from '../../core/plan';
-import { plainScriptFolder } from '../../core/script/script-folder';
+import { strippedScriptReader } from '../../core/script/script-folder';
 
-const text = plainScriptFolder(join(__dirname, 'scripts'));
+const readScript = strippedScriptReader(join(__dirname, 'scripts'));
 
 /** Returns a file of the folder `scripts`. */
 export function script(name: string): FilePlan {
-  return { name, content: text(name) };
+  return { name, content: readScript(name) };
 }
 
 /** The values from which the settings of a server are derived. */
 interface ServerSettings {
   readonly replicas: number;
-  readonly memory: Memory;
+  readonly memory: MemoryLayout;
   /** Undefined without persistent storage. */
-  readonly rewrites?: Rewrites;
+  readonly rewrites?: RewriteThresholds;
   readonly eviction: string;
   readonly failoverSeconds: number;
   readonly config: Record<string, string>;
@@ -31,7 +31,7 @@ function settingsFile(name: string, settings: Setting[]): FilePlan {
 }
 
 /** Clients log in with passwords, so they need no certificates. */
-const TLS: Setting[] = [
+const TLS_SETTINGS: Setting[] = [
   ['port', 0],
   ['tls-cert-file', `${TLS_PATH}/tls.crt`],
   ['tls-key-file', `${TLS_PATH}/tls.key`],
@@ -53,12 +53,12 @@ const sentinelSettings = (failoverSeconds: number): Setting[] => [
   [`sentinel parallel-syncs ${SENTINEL_SERVICE}`, 9],
 ];
 
-function logSettings(rewrites?: Rewrites): Setting[] {
+function appendOnlySettings(rewrites?: RewriteThresholds): Setting[] {
   if (!rewrites) return [['appendonly', 'no']];
   return [
     ['appendonly', 'yes'],
     ['auto-aof-rewrite-percentage', rewrites.growthPercent],
-    ['auto-aof-rewrite-min-size', `${rewrites.leastSize}mb`],
+    ['auto-aof-rewrite-min-size', `${rewrites.minMebibytes}mb`],
   ];
 }
 
@@ -79,7 +79,7 @@ function serverSettings({
   acceptsPlaintext,
 }: ServerSettings): Setting[] {
   const replicated: Setting[] = [
-    ['min-replicas-to-write', replicasToWrite(replicas)],
+    ['min-replicas-to-write', minReplicasToWrite(replicas)],
     ['min-replicas-max-lag', MAX_LAG_SECONDS],
     ['repl-backlog-size', `${memory.backlog}mb`],
     ['repl-diskless-sync-delay', 1],
@@ -96,7 +96,7 @@ function serverSettings({
     ['client-output-buffer-limit replica', `${memory.replicaBuffer}mb 0 0`],
     // after this time, a server that runs a script answers BUSY, which fails the proxies' health check
     ['busy-reply-threshold', failoverSeconds * 1000],
-    ...logSettings(rewrites),
+    ...appendOnlySettings(rewrites),
     ['save', '""'],
     ['dbfilename', 'sync.rdb'],
     // otherwise a replica ignores the signal while it writes its first append-only file
@@ -110,7 +110,7 @@ function serverSettings({
 export function serverFiles(settings: ServerSettings): FilePlan[] {
   const { replicas, failoverSeconds } = settings;
   return [
-    settingsFile('tls.conf', TLS),
+    settingsFile('tls.conf', TLS_SETTINGS),
     settingsFile('valkey.conf', serverSettings(settings)),
     ...['common.sh', 'server.sh', 'ready.sh', 'stop.sh'].map(script),
     ...(replicas > 1

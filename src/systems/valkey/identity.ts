@@ -28,7 +28,7 @@ export const SENTINEL_SERVICE = 'primary';
 export const DATA_PATH = '/data';
 export const FILES_PATH = '/etc/valkey';
 export const TLS_PATH = '/etc/tls';
-/** It has a folder for each user with `passwordSecret`. */
+/** The folder with a subfolder for each user that has a `passwordSecret`. */
 export const PASSWORDS_PATH = '/etc/passwords';
 
 /** The file with the rules of each user. */
@@ -44,6 +44,6 @@ export function passwordSecret(clusterName: string, user: string): string {
 }
 
 /** The ConfigMap that records that a cluster with backups has data. */
-export function initializedMap(clusterName: string): string {
+export function initializedConfigMap(clusterName: string): string {
   return `${clusterName}-initialized`;
 }

@@ -1,6 +1,6 @@
 import { ValkeyOptions } from './valkey-options';
 import { refuse } from '../../core/guarantees/message';
-import { checkedImage } from '../../core/props/image';
+import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES, KnownImage } from '../../core/props/known-images';
 
 /** The images of a cluster. */
@@ -14,16 +14,16 @@ export interface Images {
 }
 
 /** Returns the declared images, and the official ones for the rest. */
-export function imagesOf(path: string, options: ValkeyOptions, registry?: string): Images {
-  const chosen = (prop: 'image' | 'proxyImage' | 'scriptImage' | 'exporterImage', official: KnownImage) =>
+export function resolveValkeyImages(path: string, options: ValkeyOptions, registry?: string): Images {
+  const resolveImage = (prop: 'image' | 'proxyImage' | 'scriptImage' | 'exporterImage', official: KnownImage) =>
     options[prop] === undefined
       ? imageName(official, registry, options.version.version)
-      : checkedImage(path, prop, options[prop]);
+      : checkImage(path, prop, options[prop]);
   const images = {
-    server: chosen('image', IMAGES.valkey),
-    proxy: chosen('proxyImage', IMAGES.haproxy),
-    script: chosen('scriptImage', IMAGES.bash),
-    exporter: chosen('exporterImage', IMAGES.valkeyExporter),
+    server: resolveImage('image', IMAGES.valkey),
+    proxy: resolveImage('proxyImage', IMAGES.haproxy),
+    script: resolveImage('scriptImage', IMAGES.bash),
+    exporter: resolveImage('exporterImage', IMAGES.valkeyExporter),
   };
   for (const [what, image] of [
     ['image', images.server],
@@ -54,8 +54,8 @@ export function imagesOf(path: string, options: ValkeyOptions, registry?: string
       change: 'remove image',
     });
   }
-  const [, redis] = /(?:^|\/)redis:([^@]+)/.exec(images.server) ?? [];
-  if (redis !== undefined && !/^7\.2(\D|$)/.test(redis)) {
+  const [, redisTag] = /(?:^|\/)redis:([^@]+)/.exec(images.server) ?? [];
+  if (redisTag !== undefined && !/^7\.2(\D|$)/.test(redisTag)) {
     const expected =
       "Redis 7.2, because older versions lack settings that the library needs, and Valkey can't read the data of newer ones";
     refuse({
@@ -66,5 +66,5 @@ export function imagesOf(path: string, options: ValkeyOptions, registry?: string
       change: `write image: '${imageName(IMAGES.redis)}', or remove image`,
     });
   }
-  return { ...images, isRedis: redis !== undefined };
+  return { ...images, isRedis: redisTag !== undefined };
 }

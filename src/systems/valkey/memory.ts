@@ -1,17 +1,17 @@
 import { Size } from 'cdk8s';
 import { refuse, warn } from '../../core/guarantees/message';
 import { MIB } from '../../core/props/bytes';
-import { required } from '../../core/props/values';
+import { checkInstance } from '../../core/props/values';
 import { StorageRequest } from '../../workloads/cluster/engine';
 
-/** The program, its TLS library, the probes and the start script. */
+/** The memory for the program, its TLS library, the probes and the start script. */
 const PROCESS_BYTES = 32 * MIB;
-const LEAST_BYTES = 2 * PROCESS_BYTES;
+const MIN_MEMORY_BYTES = 2 * PROCESS_BYTES;
 /** The smallest `maxmemory`, in mebibytes. */
-const LEAST_DATA = 8;
+const MIN_DATA_MEBIBYTES = 8;
 
 /** How a server's memory limit is divided, in whole mebibytes. */
-export interface Memory {
+export interface MemoryLayout {
   /** `maxmemory`, which includes the backlog and the buffers of clients. */
   readonly data: number;
   /** The writes that are kept for replicas that reconnect. */
@@ -24,35 +24,35 @@ export interface Memory {
  * Divides the memory. A server that forks leaves a quarter for the pages that change while the child process writes its copy.
  * https://valkey.io/topics/admin/ (Memory), and `maxmemory` in valkey.conf
  */
-export function memoryOf(path: string, limitBytes: number, forks: boolean, maxMemory?: Size): Memory {
-  if (limitBytes < LEAST_BYTES) {
+export function resolveMemoryLayout(path: string, limitBytes: number, forks: boolean, maxMemory?: Size): MemoryLayout {
+  if (limitBytes < MIN_MEMORY_BYTES) {
     refuse({
       path,
       what: 'resources.memory',
       got: `${limitBytes / MIB} MiB`,
-      expected: `${LEAST_BYTES / MIB} MiB or more, because the process and its probes need ${PROCESS_BYTES / MIB} MiB without any data`,
-      change: `write resources: { memory: { limit: Size.mebibytes(${LEAST_BYTES / MIB}) } }`,
+      expected: `${MIN_MEMORY_BYTES / MIB} MiB or more, because the process and its probes need ${PROCESS_BYTES / MIB} MiB without any data`,
+      change: `write resources: { memory: { limit: Size.mebibytes(${MIN_MEMORY_BYTES / MIB}) } }`,
     });
   }
   const share = (percent: number) => Math.max(1, Math.floor(((limitBytes - PROCESS_BYTES) * percent) / 100 / MIB));
-  const data = maxMemory === undefined ? share(forks ? 60 : 80) : checkedMaxMemory(path, maxMemory, share(90));
+  const data = maxMemory === undefined ? share(forks ? 60 : 80) : resolveMaxMemory(path, maxMemory, share(90));
   return { data, backlog: Math.max(1, Math.floor(data / 20)), replicaBuffer: share(15) };
 }
 
-function checkedMaxMemory(path: string, maxMemory: Size, most: number): number {
+function resolveMaxMemory(path: string, maxMemory: Size, maxMebibytes: number): number {
   const mebibytes = Math.floor(
-    required(path, 'maxMemory', maxMemory, 'toKibibytes', 'Size.gibibytes(3)').toKibibytes() / 1024,
+    checkInstance(path, 'maxMemory', maxMemory, 'toKibibytes', 'Size.gibibytes(3)').toKibibytes() / 1024,
   );
-  if (mebibytes >= LEAST_DATA && mebibytes <= most) return mebibytes;
+  if (mebibytes >= MIN_DATA_MEBIBYTES && mebibytes <= maxMebibytes) return mebibytes;
   return refuse({
     path,
     what: 'maxMemory',
     got: `${mebibytes} MiB`,
-    expected: `${LEAST_DATA} to ${most} MiB, so that the server evicts keys before it exceeds its memory limit and is killed`,
+    expected: `${MIN_DATA_MEBIBYTES} to ${maxMebibytes} MiB, so that the server evicts keys before it exceeds its memory limit and is killed`,
     change:
-      mebibytes < LEAST_DATA
+      mebibytes < MIN_DATA_MEBIBYTES
         ? 'remove maxMemory'
-        : `write maxMemory: Size.mebibytes(${most}), or raise resources.memory`,
+        : `write maxMemory: Size.mebibytes(${maxMebibytes}), or raise resources.memory`,
   });
 }
 
@@ -63,27 +63,27 @@ function checkedMaxMemory(path: string, maxMemory: Size, most: number): number {
 const VOLUME_FACTOR = 4;
 
 /** When a server replaces its append-only file by a copy of the data. */
-export interface Rewrites {
+export interface RewriteThresholds {
   /** The size of the log that starts a rewrite, as a percentage of the last copy. */
   readonly growthPercent: number;
   /** The size in mebibytes below which the file is not rewritten. */
-  readonly leastSize: number;
+  readonly minMebibytes: number;
 }
 
 /**
  * Returns limits with which the log takes half of the space beside two copies of the data, and at most Valkey's defaults. The other half is for the writes during
  * a rewrite. Each rewrite writes all data, so the log may always grow by a tenth.
  */
-export function rewritesOf({ bytes }: StorageRequest, { data }: Memory): Rewrites {
+export function rewriteThresholds({ bytes }: StorageRequest, { data }: MemoryLayout): RewriteThresholds {
   const logSize = (bytes / MIB - 2 * data) / 2;
   return {
     growthPercent: Math.min(100, Math.max(10, Math.floor((100 * logSize) / data))),
-    leastSize: Math.min(64, data),
+    minMebibytes: Math.min(64, data),
   };
 }
 
 /** A volume must hold the data twice: the former append-only file and the new one, or in a cache two snapshots that a replica has received. */
-export function checkVolume(path: string, { bytes, durable }: StorageRequest, { data }: Memory): void {
+export function checkVolume(path: string, { bytes, durable }: StorageRequest, { data }: MemoryLayout): void {
   const size = Math.floor(bytes / MIB);
   const enlarged = `DataStorage.persistent(Size.gibibytes(${Math.ceil((VOLUME_FACTOR * data) / 1024)}))`;
   if (size < 2 * data) {
@@ -100,7 +100,7 @@ export function checkVolume(path: string, { bytes, durable }: StorageRequest, { 
       path,
       what: 'storage',
       problem: `${size} MiB is less than ${VOLUME_FACTOR} times maxmemory (${data} MiB), so the servers rewrite their append-only file (AOF) more often, and they stop if much data and fast writes fill the volume`,
-      change: `write storage: ${enlarged} and enlarge existing PVCs, or write maxMemory: Size.mebibytes(${Math.max(LEAST_DATA, Math.floor(size / VOLUME_FACTOR))}) if the data fits`,
+      change: `write storage: ${enlarged} and enlarge existing PVCs, or write maxMemory: Size.mebibytes(${Math.max(MIN_DATA_MEBIBYTES, Math.floor(size / VOLUME_FACTOR))}) if the data fits`,
     });
   }
 }

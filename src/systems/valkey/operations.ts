@@ -4,7 +4,7 @@ const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
 const PROOF = 'docs/reference/proof.md#valkey';
 const PAGE = 'docs/valkey/README.md';
 
-const REPLICATED: OperationPlan[] = [
+const REPLICATED_OPERATIONS: OperationPlan[] = [
   {
     name: 'safe restart',
     automation: HELPER,
@@ -38,14 +38,14 @@ const REPLICATED: OperationPlan[] = [
   },
 ];
 
-const SINGLE: OperationPlan[] = [
+const SINGLE_SERVER_OPERATIONS: OperationPlan[] = [
   { name: 'failover', automation: NONE, how: 'the same pod must come back; replicas: 3 adds Sentinel', source: PAGE },
 ];
 
 /** The operations on Valkey with built-in objects. */
 export function operations(replicas: number): OperationPlan[] {
   return [
-    ...(replicas > 1 ? REPLICATED : SINGLE),
+    ...(replicas > 1 ? REPLICATED_OPERATIONS : SINGLE_SERVER_OPERATIONS),
     { name: 'upgrade', automation: HELPER, how: 'the pods restart one at a time', source: PAGE },
     {
       name: 'users and rights',

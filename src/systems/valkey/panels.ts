@@ -1,6 +1,6 @@
-import { claimsOf, onlineReplicas, primaries, usedMemory } from './alerts';
-import { exported } from './exporter';
-import { each, lines, stat } from '../../core/metrics/panels';
+import { findPvcSelector, onlineReplicas, primarySeries, usedMemoryRatio } from './alerts';
+import { exporterSeries } from './exporter';
+import { queryPerLabel, timeSeriesPanel, statPanel } from '../../core/metrics/panels';
 import { DashboardPlan, WorkloadPlan } from '../../core/plan';
 import { backupPanels, freeVolumePanel } from '../../workloads/cluster/panels';
 
@@ -11,62 +11,64 @@ export function dashboard(plan: WorkloadPlan): DashboardPlan {
     namespaceName,
     components: [{ replicas }],
   } = plan;
-  const of = (metric: string, ...more: string[]) => exported(plan, `redis_${metric}`, ...more);
-  const ofPrimary = (counter: string, ...more: string[]) =>
-    `rate(${of(counter, ...more)}[5m]) and on (pod) ${primaries(plan)}`;
+  const series = (metric: string, ...matchers: string[]) => exporterSeries(plan, `redis_${metric}`, ...matchers);
+  const rateOnPrimary = (counter: string, ...matchers: string[]) =>
+    `rate(${series(counter, ...matchers)}[5m]) and on (pod) ${primarySeries(plan)}`;
   const rates = (counters: Record<string, string>) =>
-    Object.entries(counters).map(([legend, counter]) => ({ expression: `sum(${ofPrimary(counter)})`, legend }));
-  const byCommand = (counter: string) => `sum by (cmd) (${ofPrimary(counter)})`;
-  const unapplied = `max by (pod) (${of('master_repl_offset')}) - on (pod) group_right ${of('connected_slave_offset_bytes')}`;
-  const claims = claimsOf(plan);
+    Object.entries(counters).map(([legend, counter]) => ({ expression: `sum(${rateOnPrimary(counter)})`, legend }));
+  const byCommand = (counter: string) => `sum by (cmd) (${rateOnPrimary(counter)})`;
+  const unapplied = `max by (pod) (${series('master_repl_offset')}) - on (pod) group_right ${series('connected_slave_offset_bytes')}`;
+  const claims = findPvcSelector(plan);
   return {
     title: `Valkey ${namespaceName}/${name}`,
     panels: [
-      stat('Primaries', 'Exactly one.', `count(${primaries(plan)}) or vector(0)`, { goodFrom: 1, badFrom: 2 }),
-      stat('Replicas', `The replicas that follow the primary, of ${replicas - 1}.`, onlineReplicas(plan), {
+      statPanel('Primaries', 'Exactly one.', `count(${primarySeries(plan)}) or vector(0)`, { goodFrom: 1, badFrom: 2 }),
+      statPanel('Replicas', `The replicas that follow the primary, of ${replicas - 1}.`, onlineReplicas(plan), {
         goodFrom: replicas - 1,
       }),
-      stat(
+      statPanel(
         'Keys',
         'The keys of the primary, in all databases.',
-        `sum(${of('db_keys')} and on (pod) ${primaries(plan)}) or vector(0)`,
+        `sum(${series('db_keys')} and on (pod) ${primarySeries(plan)}) or vector(0)`,
         {},
       ),
       ...backupPanels(plan),
 
-      lines('Commands', 'Commands per second on the primary, with those of health checks.', 'ops', [
-        each(byCommand('commands_total'), 'cmd'),
+      timeSeriesPanel('Commands', 'Commands per second on the primary, with those of health checks.', 'ops', [
+        queryPerLabel(byCommand('commands_total'), 'cmd'),
       ]),
-      lines('Time of a command', 'The average on the primary. No other command runs meanwhile.', 's', [
-        each(`${byCommand('commands_duration_seconds_total')} / (${byCommand('commands_total')} > 0)`, 'cmd'),
+      timeSeriesPanel('Time of a command', 'The average on the primary. No other command runs meanwhile.', 's', [
+        queryPerLabel(`${byCommand('commands_duration_seconds_total')} / (${byCommand('commands_total')} > 0)`, 'cmd'),
       ]),
-      lines(
+      timeSeriesPanel(
         'Hits and misses',
         'Reads per second that found their key, and that did not.',
         'ops',
         rates({ hits: 'keyspace_hits_total', misses: 'keyspace_misses_total' }),
       ),
-      lines(
+      timeSeriesPanel(
         'Removed keys',
         'Keys per second that expired, and that were evicted to free memory.',
         'ops',
         rates({ expired: 'expired_keys_total', evicted: 'evicted_keys_total' }),
       ),
-      lines('Errors', 'Errors per second that the primary returned.', 'ops', [
-        each(`sum by (err) (${ofPrimary('errors_total')})`, 'err'),
+      timeSeriesPanel('Errors', 'Errors per second that the primary returned.', 'ops', [
+        queryPerLabel(`sum by (err) (${rateOnPrimary('errors_total')})`, 'err'),
       ]),
       ...(replicas > 1
         ? [
-            lines('Replication lag', 'The bytes that each replica has not confirmed.', 'bytes', [
-              each(unapplied, 'slave_ip'),
+            timeSeriesPanel('Replication lag', 'The bytes that each replica has not confirmed.', 'bytes', [
+              queryPerLabel(unapplied, 'slave_ip'),
             ]),
           ]
         : []),
 
-      lines('Memory', 'The share of maxmemory. A cache evicts keys when it is full.', 'percentunit', [
-        each(usedMemory(plan)),
+      timeSeriesPanel('Memory', 'The share of maxmemory. A cache evicts keys when it is full.', 'percentunit', [
+        queryPerLabel(usedMemoryRatio(plan)),
       ]),
-      lines('Connections', 'The connected clients of each server.', 'short', [each(of('connected_clients'))]),
+      timeSeriesPanel('Connections', 'The connected clients of each server.', 'short', [
+        queryPerLabel(series('connected_clients')),
+      ]),
       ...(claims ? [freeVolumePanel(claims)] : []),
     ],
   };

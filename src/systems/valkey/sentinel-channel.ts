@@ -22,7 +22,7 @@ function channelsExcept(channel: string): string[] {
 
 /** Warns of a pattern other than `*` that includes the Sentinels' channel. */
 export function warnOfSentinelChannel(path: string, userName: string, pattern: string): void {
-  if (pattern === '*' || !matches(pattern, SENTINEL_CHANNEL)) return;
+  if (pattern === '*' || !matchesGlob(pattern, SENTINEL_CHANNEL)) return;
   warn({
     path,
     what: `channels of '${userName}'`,
@@ -31,20 +31,22 @@ export function warnOfSentinelChannel(path: string, userName: string, pattern: s
   });
 }
 
-function matches(pattern: string, name: string): boolean {
-  let rests = [name];
+function matchesGlob(pattern: string, name: string): boolean {
+  let unmatchedSuffixes = [name];
   for (const [part] of pattern.matchAll(GLOB_PARTS)) {
-    if (rests.length === 0) return false;
-    const [longest] = rests;
-    rests =
+    if (unmatchedSuffixes.length === 0) return false;
+    const [longest] = unmatchedSuffixes;
+    unmatchedSuffixes =
       part === '*'
-        ? Array.from({ length: longest.length + 1 }, (_, at) => longest.slice(at))
-        : rests.filter((rest) => rest !== '' && accepts(part, rest[0])).map((rest) => rest.slice(1));
+        ? Array.from({ length: longest.length + 1 }, (_, start) => longest.slice(start))
+        : unmatchedSuffixes
+            .filter((rest) => rest !== '' && globPartMatches(part, rest[0]))
+            .map((rest) => rest.slice(1));
   }
-  return rests.includes('');
+  return unmatchedSuffixes.includes('');
 }
 
-function accepts(part: string, character: string): boolean {
+function globPartMatches(part: string, character: string): boolean {
   if (!part.startsWith('[')) return part === '?' || part.endsWith(character);
   const ranges = [...part.replace(/^\[\^?|\]$/g, '').matchAll(/\\?(.)(?:-(.))?/g)];
   const isListed = ranges.some(([, from, to = from]) => [from, character, to].sort()[1] === character);

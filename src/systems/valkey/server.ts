@@ -29,11 +29,11 @@ import {
 } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { requestedCpuMillis } from '../../core/props/resources';
-import { runAddedScript } from '../../core/script/added-script';
+import { optionalScriptCommand } from '../../core/script/added-script';
 import { contentHash } from '../../render/builtin/content-hash';
-import { tlsSecret } from '../../workloads/cluster/clients/credentials';
+import { tlsSecretName } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
-import { headlessName } from '../../workloads/cluster/members/addresses';
+import { headlessDnsName } from '../../workloads/cluster/members/addresses';
 import { dataVolume } from '../../workloads/cluster/members/data-volume';
 import { memberPlacement } from '../../workloads/cluster/members/placement';
 
@@ -42,18 +42,23 @@ export const CLIENT_PORT_NAME = 'client';
 
 const PROBE_SECONDS = 3;
 
-const run = (name: string) => ['bash', `${FILES_PATH}/${name}`];
+const scriptCommand = (name: string) => ['bash', `${FILES_PATH}/${name}`];
 
 const REPAIR_SCRIPT = 'repair-aof.sh';
 const ALIVE_SCRIPT = 'alive.sh';
 
-/** Fails for a frozen process. */
-function notFrozen(everySeconds: number, failures: number): CheckPlan {
-  return { command: runAddedScript(`${FILES_PATH}/${ALIVE_SCRIPT}`), everySeconds, timeoutSeconds: 10, failures };
+/** Returns a probe that fails for a frozen process. */
+function freezeProbe(everySeconds: number, failures: number): CheckPlan {
+  return {
+    command: optionalScriptCommand(`${FILES_PATH}/${ALIVE_SCRIPT}`),
+    everySeconds,
+    timeoutSeconds: 10,
+    failures,
+  };
 }
 
 /** A minute is longer than the longest `failoverAfter`, so a frozen primary is replaced before it is restarted. */
-const RESTART_IF_FROZEN: CheckPlan = { ...notFrozen(15, 5), graceSeconds: 5 };
+const RESTART_IF_FROZEN: CheckPlan = { ...freezeProbe(15, 5), graceSeconds: 5 };
 
 function ports(replicas: number): PortPlan[] {
   const audience = Audience.CLIENTS;
@@ -79,16 +84,22 @@ export function withPlaintextPort(component: ComponentPlan): ComponentPlan {
 }
 
 /** A Service can only select the primary by a label, which needs an operator, or by readiness, which would block restarts and drains. So each pod has a proxy. */
-function companions(images: Images): CompanionPlan[] {
+function sidecars(images: Images): CompanionPlan[] {
   return [
-    { name: 'sentinel', command: run('sentinel.sh'), memoryBytes: 64 * MIB, cpuMillis: 50, alive: RESTART_IF_FROZEN },
+    {
+      name: 'sentinel',
+      command: scriptCommand('sentinel.sh'),
+      memoryBytes: 64 * MIB,
+      cpuMillis: 50,
+      alive: RESTART_IF_FROZEN,
+    },
     {
       name: 'proxy',
       image: images.proxy,
-      command: run('proxy.sh'),
+      command: scriptCommand('proxy.sh'),
       memoryBytes: 128 * MIB,
       cpuMillis: 100,
-      gate: notFrozen(5, 2),
+      gate: freezeProbe(5, 2),
       alive: RESTART_IF_FROZEN,
     },
   ];
@@ -109,7 +120,7 @@ export function serverComponent(
   failoverSeconds: number,
 ): ComponentPlan {
   const { replicas, resources, storage } = request;
-  // The probe would empty a single cache, with each restart and with the upgrade that adds it. ValkeyServerNotAnswering reports that server.
+  // A single cache gets no liveness probe, because each restart would empty it, and so would the upgrade that adds the probe. ValkeyServerNotAnswering reports that server.
   const survivesRestart = replicas > 1 || storage.durable;
   return {
     name: SERVER,
@@ -117,13 +128,13 @@ export function serverComponent(
     replicas,
     image: images.server,
     command: storage.durable
-      ? runAddedScript(`${FILES_PATH}/${REPAIR_SCRIPT}`, `${FILES_PATH}/server.sh`)
-      : run('server.sh'),
-    ...(replicas > 1 && { companions: companions(images) }),
+      ? optionalScriptCommand(`${FILES_PATH}/${REPAIR_SCRIPT}`, `${FILES_PATH}/server.sh`)
+      : scriptCommand('server.sh'),
+    ...(replicas > 1 && { companions: sidecars(images) }),
     user: VALKEY_USER,
     resources: { cpuMillis: requestedCpuMillis(resources, 250), cpuLimitMillis: resources.cpuLimitMillis, memoryBytes },
     ports: ports(replicas),
-    environment: { HEADLESS: headlessName(request, SERVER), REPLICAS: String(replicas) },
+    environment: { HEADLESS: headlessDnsName(request, SERVER), REPLICAS: String(replicas) },
     secretVariables: [{ name: 'REDISCLI_AUTH', secretName: passwordSecret(request.name, ADMIN), key: 'password' }],
     files: [
       ...files,
@@ -135,17 +146,17 @@ export function serverComponent(
       dataVolume(DATA_PATH, storage),
       { name: 'run', path: '/tmp', bytes: 16 * MIB, durable: false, inMemory: true },
     ],
-    secrets: [{ name: 'tls', secretName: tlsSecret(request, SERVER), path: TLS_PATH }],
+    secrets: [{ name: 'tls', secretName: tlsSecretName(request, SERVER), path: TLS_PATH }],
     ...(survivesRestart && { alive: RESTART_IF_FROZEN }),
     // A server that runs a long script answers no probe, and must stay Ready.
     gate: {
-      command: run('ready.sh'),
+      command: scriptCommand('ready.sh'),
       everySeconds: PROBE_SECONDS,
       timeoutSeconds: 30,
       failures: Math.ceil(failoverSeconds / PROBE_SECONDS) + 1,
     },
     // The limits of stop.sh, with time for servers that don't answer; then `shutdown-timeout`, and the last write to the volume.
-    farewell: { command: run('stop.sh'), waitSeconds: 90, stopSeconds: 20, graceSeconds: 110 },
+    farewell: { command: scriptCommand('stop.sh'), waitSeconds: 90, stopSeconds: 20, graceSeconds: 110 },
     placement: memberPlacement(request.promise, request.site, replicas),
     update: { order: UpdateOrder.SERIAL },
     fullCopies: true,

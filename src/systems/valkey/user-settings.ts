@@ -1,9 +1,9 @@
 import { refuse, warn } from '../../core/guarantees/message';
-import { nearest } from '../../core/guarantees/nearest';
-import { shown, writtenText } from '../../core/props/values';
+import { nearestWord } from '../../core/guarantees/nearest';
+import { formatValue, formatSettingCode } from '../../core/props/values';
 
 /** The settings of Valkey 8.1 and 9.1 (`CONFIG GET *`) that concern neither addresses, files, logins nor the choice of the primary. */
-const TUNABLE = `
+const TUNABLE_SETTINGS = `
   acllog-max-len active-defrag-cycle-max active-defrag-cycle-min active-defrag-cycle-us active-defrag-ignore-bytes active-defrag-max-scan-fields
   active-defrag-threshold-lower active-defrag-threshold-upper active-expire-effort activedefrag activerehashing aof-load-truncated
   aof-rewrite-incremental-fsync aof-timestamp-enabled aof-use-rdb-preamble appendfsync auto-aof-rewrite-min-size auto-aof-rewrite-percentage
@@ -25,7 +25,7 @@ const TUNABLE = `
   .split(/\s+/);
 
 /** Settings that the library derives, with the way to declare them. */
-const DERIVED: [RegExp, string][] = [
+const DERIVED_SETTINGS: [RegExp, string][] = [
   [/^maxmemory$/, 'set resources.memory, or maxMemory'],
   [/^maxmemory-policy$/, 'write eviction: ValkeyEviction.ALL_KEYS_LFU, or another policy'],
   [
@@ -43,24 +43,24 @@ const DERIVED: [RegExp, string][] = [
   ],
 ];
 
-const PASSWORDS = /^(requirepass|(master|primary)(auth|user)|user|tls-.*-pass)$/;
+const PASSWORD_SETTINGS = /^(requirepass|(master|primary)(auth|user)|user|tls-.*-pass)$/;
 
 const NOT_IN_REDIS =
   /^(active-defrag-cycle-us|commandlog-|extended-redis-|hide-user-data-|log-|max-new-|prefetch-|rdb-version-)/;
 
-const oneOf = (...words: string[]) => ({
-  expected: `one of ${words.join(', ')}`,
-  meant: (value: string) => nearest(value.toLowerCase(), words).word,
-  accepts: (value: string) => words.includes(value),
+const oneOf = (...choices: string[]) => ({
+  expected: `one of ${choices.join(', ')}`,
+  meant: (value: string) => nearestWord(value.toLowerCase(), choices).word,
+  accepts: (value: string) => choices.includes(value),
 });
-const atLeast = (least: number, because: string) => ({
-  expected: `${least} or more, because ${because}`,
-  meant: (value: string) => String(Math.max(least, parseInt(value, 10) || least)),
-  accepts: (value: string) => /^[1-9]\d*$/.test(value) && Number(value) >= least,
+const atLeast = (min: number, because: string) => ({
+  expected: `${min} or more, because ${because}`,
+  meant: (value: string) => String(Math.max(min, parseInt(value, 10) || min)),
+  accepts: (value: string) => /^[1-9]\d*$/.test(value) && Number(value) >= min,
 });
 
-/** The values of settings that are often changed, or on which the pods depend. */
-const VALUES = new Map([
+/** The valid values of settings that are often changed, or on which the pods depend. `meant` returns the nearest valid value, for the hint. */
+const VALUE_RULES = new Map([
   ['appendfsync', oneOf('everysec', 'always', 'no')],
   ['loglevel', oneOf('notice', 'debug', 'verbose', 'warning', 'nothing')],
   ['maxclients', atLeast(200, 'probes, replicas and Sentinels need 100 connections')],
@@ -68,23 +68,23 @@ const VALUES = new Map([
 ]);
 
 /** The server that reads the settings. */
-interface Reader {
+interface ServerTraits {
   /** Whether the library knows the settings of its version. */
-  readonly knowsNames: boolean;
-  /** Whether a name that is not among them is an error. Releases of the library have passed any name to Valkey 9, so there only a typo is. */
-  readonly refusesOthers: boolean;
+  readonly isKnownVersion: boolean;
+  /** Whether each unknown setting is an error. Releases of the library have passed any name to Valkey 9, so there only a likely typo is an error. */
+  readonly refusesUnknownNames: boolean;
   readonly isRedis: boolean;
 }
 
 /** Checks the user's settings, because a server with an invalid one does not start. */
-export function checkedSettings(
+export function checkUserSettings(
   path: string,
   config: Record<string, string>,
-  { knowsNames, refusesOthers, isRedis }: Reader,
+  { isKnownVersion, refusesUnknownNames, isRedis }: ServerTraits,
 ): Record<string, string> {
   for (const [name, value] of Object.entries(config)) {
     const complaint = { path, what: `config['${name}']` };
-    if (PASSWORDS.test(name.toLowerCase())) {
+    if (PASSWORD_SETTINGS.test(name.toLowerCase())) {
       refuse({
         ...complaint,
         problem: 'the manifests would contain a password in plain text',
@@ -94,31 +94,31 @@ export function checkedSettings(
     if (typeof value !== 'string' || !/^[ -~]+$/.test(value)) {
       refuse({
         ...complaint,
-        got: shown(value),
+        got: formatValue(value),
         expected: 'a text of one line',
-        change: `write '${name}': ${value === '' ? '\'""\'' : writtenText(value)}`,
+        change: `write '${name}': ${value === '' ? '\'""\'' : formatSettingCode(value)}`,
       });
     }
-    const values = VALUES.get(name);
-    if (values && !values.accepts(value)) {
+    const rule = VALUE_RULES.get(name);
+    if (rule && !rule.accepts(value)) {
       refuse({
         ...complaint,
-        got: shown(value),
-        expected: values.expected,
-        change: `write '${name}': '${values.meant(value)}'`,
+        got: formatValue(value),
+        expected: rule.expected,
+        change: `write '${name}': '${rule.meant(value)}'`,
       });
     }
     if (isRedis && NOT_IN_REDIS.test(name)) {
       refuse({ ...complaint, problem: 'Redis 7.2 does not have this setting', change: 'remove it' });
     }
-    if (TUNABLE.includes(name)) continue;
-    const derived = DERIVED.find(([pattern]) => pattern.test(name));
+    if (TUNABLE_SETTINGS.includes(name)) continue;
+    const derived = DERIVED_SETTINGS.find(([pattern]) => pattern.test(name));
     if (derived) refuse({ ...complaint, problem: 'the library derives this setting', change: derived[1] });
     const isMalformed = !/^[a-z][a-z0-9.-]*$/.test(name);
     // the settings of modules contain a dot
-    if (!isMalformed && (!knowsNames || name.includes('.'))) continue;
-    const { word, distance } = nearest(name.toLowerCase(), TUNABLE);
-    const report = isMalformed || refusesOthers || distance <= 2 ? refuse : warn;
+    if (!isMalformed && (!isKnownVersion || name.includes('.'))) continue;
+    const { word, distance } = nearestWord(name.toLowerCase(), TUNABLE_SETTINGS);
+    const report = isMalformed || refusesUnknownNames || distance <= 2 ? refuse : warn;
     report({
       ...complaint,
       problem: 'it is not among the settings that can be changed',

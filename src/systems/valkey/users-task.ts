@@ -2,8 +2,8 @@ import { script } from './files';
 import { ADMIN, PASSWORD_ONLY_FILE, passwordSecret, USERS_FILE, VALKEY_USER } from './identity';
 import { PUBLISH_EXCEPT_TO_SENTINELS } from './sentinel-channel';
 import { TaskPlan } from '../../core/plan';
-import { passwordCreation } from '../../render/builtin/passwords';
-import { Owner } from '../../workloads/cluster/clients/credentials';
+import { basePasswordsTask } from '../../render/builtin/passwords';
+import { CertificateOwner } from '../../workloads/cluster/clients/credentials';
 
 /** A user with its ACL rules. */
 export interface UserRules {
@@ -19,14 +19,14 @@ export interface UserRules {
  * The task that creates the Secrets with the passwords. Its files are in the ConfigMap that the servers mount, but not in the hash that restarts
  * them. So the servers read changed users while they run.
  */
-export function usersTask({ name, namespaceName }: Owner, image: string, users: UserRules[]): TaskPlan {
+export function usersTask({ name, namespaceName }: CertificateOwner, image: string, users: UserRules[]): TaskPlan {
   const sorted = [...users].sort((a, b) => (a.userName < b.userName ? -1 : 1));
   const passwordOnly = sorted
     .filter((user) => user._passwordOnly)
     .map(({ userName }) => `${userName}\n`)
     .join('');
   const generated = sorted.filter((user) => !user._hasPasswordSecret).map(({ userName }) => userName);
-  const creation = passwordCreation(namespaceName, image, VALKEY_USER);
+  const creation = basePasswordsTask(namespaceName, image, VALKEY_USER);
   return {
     ...creation,
     name: 'users',

@@ -18,7 +18,7 @@ import {
   SERVER_PORT,
   VALKEY_USER,
 } from './identity';
-import { imagesOf } from './images';
+import { resolveValkeyImages } from './images';
 import { passwordMount } from './server';
 import { usersTask } from './users-task';
 import { DEFAULT_MEMORY_BYTES, ValkeyEngine } from './valkey-engine';
@@ -29,15 +29,15 @@ import { Guarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
 import { Failure } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
-import { resourcesOf } from '../../core/props/resources';
+import { resolveResources } from '../../core/props/resources';
 import { withResolvedTokens } from '../../core/props/tokens';
-import { nearestWhole } from '../../core/props/typed-values';
-import { shown } from '../../core/props/values';
+import { nearestWholeNumber } from '../../core/props/typed-values';
+import { formatValue } from '../../core/props/values';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
-import { passwordOf } from '../../workloads/cluster/clients/credentials';
+import { passwordAuthentication } from '../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../workloads/cluster/clients/share-options';
-import { checkPlaintext, dialectOf } from '../../workloads/cluster/clients/url';
+import { checkPlaintext, resolveUrlDialect } from '../../workloads/cluster/clients/url';
 import { CommonClusterProps, DevelopmentClusterProps } from '../../workloads/cluster/cluster-props';
 import { DataCluster } from '../../workloads/cluster/data-cluster';
 import { DataStorage } from '../../workloads/cluster/data-storage';
@@ -104,30 +104,30 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
    */
   constructor(scope: Construct, id: string, props: ValkeyClusterProps) {
     super(scope, id, {
-      ...withoutOperator(`${scope.node.path}/${id}`, props),
+      ...checkHasNoOperator(`${scope.node.path}/${id}`, props),
       // the plan contains a hash of the backups' address
       engine: new ValkeyEngine({ ...props, backup: withResolvedTokens(scope, props.backup) }, true),
-      guarantees: guaranteesOf(props),
-      storage: props.storage ?? roomForSnapshots(`${scope.node.path}/${id}`, props),
+      guarantees: guaranteesWithDefaults(props),
+      storage: props.storage ?? cacheSnapshotStorage(`${scope.node.path}/${id}`, props),
     });
     const owner = { name: this.clusterName, namespaceName: this.namespaceName };
     const replicated = props.replicas > 1;
     const { plan } = this;
-    const { script, proxy } = imagesOf(this.node.path, props, this._imageRegistry);
+    const { script, proxy } = resolveValkeyImages(this.node.path, props, this._imageRegistry);
     const plainPorts = props.acceptsPlaintext ? [replicated ? PLAIN_PROXY_PORT : PLAIN_SERVER_PORT] : [];
-    const ownUsers = [...(props.metrics ? [EXPORTER_USER] : []), ...(props.backup ? backupLogins(props) : [])];
+    const libraryUsers = [...(props.metrics ? [EXPORTER_USER] : []), ...(props.backup ? backupLogins(props) : [])];
     this.options = props;
     this.host = dnsName(plan.site, `${this.clusterName}.${this.namespaceName}.svc`);
     this.sentinels = replicated ? memberAddresses(plan, SERVER, props.replicas, SENTINEL_PORT) : [];
     this.users = this._manageUsers<ValkeyUser>({
       serverCertificate: SERVER,
-      reservedUsers: [ADMIN, SERVER, 'ca', 'default', ...ownUsers.map(({ userName }) => userName)],
+      reservedUsers: [ADMIN, SERVER, 'ca', 'default', ...libraryUsers.map(({ userName }) => userName)],
       addUser: (name) => this.addUser(name),
       port: () => SERVER_PORT,
       morePorts: [...(replicated ? [PROXY_PORT, SENTINEL_PORT] : []), ...plainPorts],
       files: ({ userName }) => urlFile(userName, this.host, this.port),
       rights: (user) => user._plannedRights(),
-      task: (users) => usersTask(owner, script, [...users, ...ownUsers]),
+      task: (users) => usersTask(owner, script, [...users, ...libraryUsers]),
       // HAProxy's image has openssl. The wget of the task `users` can create a Secret, but can't change one.
       addSecretsTask: () => this._addTask(SECRETS_TASK, () => this.users.secrets.asTask(plan, proxy, VALKEY_USER)),
       createsPasswords: true,
@@ -161,13 +161,13 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
    * @throws if the name is declared twice or is not valid
    */
   public addUser(name: string, options: ValkeyUserOptions = {}): ValkeyUser {
-    const authentication = passwordOf(this.node.path, name, options);
+    const authentication = passwordAuthentication(this.node.path, name, options);
     const hasSecret = authentication.secretName !== undefined;
-    const home = { path: this.node.path, hasSentinels: this.sentinels.length > 0 };
+    const context = { path: this.node.path, hasSentinels: this.sentinels.length > 0 };
     const user = this.users.add(name, {
       authentication,
       successorOf: options.successorOf,
-      create: (credentials) => ValkeyUser._of(home, name, credentials, hasSecret, options.successorOf),
+      create: (credentials) => ValkeyUser._of(context, name, credentials, hasSecret, options.successorOf),
     });
     if (hasSecret) this._mountSecret(SERVER, passwordMount(name, user.secretName));
     return user;
@@ -228,7 +228,7 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
    * @throws if the cluster has no `secretSync`
    */
   public share(user: ValkeyUser, chart: Chart, options: ShareOptions = {}): void {
-    this.users.checkIsOwn('share(user)', user);
+    this.users.checkBelongsToCluster('share(user)', user);
     this.users.clients.share(user, chart, options);
   }
 
@@ -237,7 +237,7 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
     const { database, passwordOnly, plaintext = false } = options;
     checkPlaintext(path, options, this.options.acceptsPlaintext);
     checkLogin(path, options, this.options);
-    const dialect = dialectOf(path, options, DIALECTS);
+    const dialect = resolveUrlDialect(path, options, DIALECTS);
     const login = { host: plaintext ? this.plaintextHost : this.host, port: this.port, database, plaintext };
     const user = this.users.grant(workload, {
       ...options,
@@ -250,21 +250,21 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
 }
 
 /** Valkey's default for the setting `databases`. */
-const DATABASES = 16;
+const DEFAULT_DATABASE_COUNT = 16;
 
 function checkLogin(
   path: string,
   { database = 0, passwordOnly }: ValkeyConnectOptions,
   { acceptsPasswordOnly, config }: ValkeyOptions,
 ): void {
-  const databases = Number(config?.databases ?? DATABASES);
+  const databases = Number(config?.databases ?? DEFAULT_DATABASE_COUNT);
   if (!Number.isInteger(database) || database < 0 || database >= databases) {
     refuse({
       path,
       what: 'database',
-      got: shown(database),
+      got: formatValue(database),
       expected: `a whole number from 0 to ${databases - 1}`,
-      change: `write database: ${nearestWhole(database, 0, 0, databases - 1)}`,
+      change: `write database: ${nearestWholeNumber(database, 0, 0, databases - 1)}`,
     });
   }
   if (passwordOnly && !acceptsPasswordOnly) {
@@ -278,7 +278,7 @@ function checkLogin(
   }
 }
 
-function withoutOperator(path: string, props: ValkeyClusterProps): ValkeyClusterProps {
+function checkHasNoOperator(path: string, props: ValkeyClusterProps): ValkeyClusterProps {
   if (props.operator === undefined) return props;
   return refuse({
     path,
@@ -288,7 +288,7 @@ function withoutOperator(path: string, props: ValkeyClusterProps): ValkeyCluster
   });
 }
 
-function guaranteesOf({ replicas, guarantees = {} }: ValkeyClusterProps): Guarantees {
+function guaranteesWithDefaults({ replicas, guarantees = {} }: ValkeyClusterProps): Guarantees {
   const single = replicas === 1;
   const {
     survives = single ? Failure.NONE : undefined,
@@ -299,7 +299,7 @@ function guaranteesOf({ replicas, guarantees = {} }: ValkeyClusterProps): Guaran
 }
 
 /** A replica of a cache stores the snapshot that it receives on its node, and deletes the former one afterwards. */
-function roomForSnapshots(path: string, { resources }: ValkeyClusterProps): DataStorage {
-  const memoryBytes = resourcesOf(path, resources).memoryBytes ?? DEFAULT_MEMORY_BYTES;
+function cacheSnapshotStorage(path: string, { resources }: ValkeyClusterProps): DataStorage {
+  const memoryBytes = resolveResources(path, resources).memoryBytes ?? DEFAULT_MEMORY_BYTES;
   return DataStorage.ephemeral(Size.kibibytes(Math.max(1024, Math.ceil((2 * memoryBytes) / 1024))));
 }

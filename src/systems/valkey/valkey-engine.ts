@@ -1,14 +1,14 @@
 import { backupLogins, backupTasks } from './backup-tasks';
-import { recoveryOf, withRecovery } from './backups';
+import { resolveRecovery, withRecovery } from './backups';
 import { EXPORTER_USER, withExporter } from './exporter';
 import { serverFiles } from './files';
 import { PLAIN, SERVER, SERVER_PORT, SYSTEM } from './identity';
-import { imagesOf } from './images';
-import { checkVolume, memoryOf, rewritesOf } from './memory';
+import { resolveValkeyImages } from './images';
+import { checkVolume, resolveMemoryLayout, rewriteThresholds } from './memory';
 import { operations } from './operations';
-import { checkReplication, failoverSecondsOf, replicationGroup } from './replication';
+import { checkReplication, resolveFailoverSeconds, replicationGroup } from './replication';
 import { CLIENT_PORT_NAME, serverComponent, withPlaintextPort } from './server';
-import { checkedSettings } from './user-settings';
+import { checkUserSettings } from './user-settings';
 import { usersTask } from './users-task';
 import { ValkeyEviction, ValkeyOptions } from './valkey-options';
 import { ValkeyVersion } from './valkey-version';
@@ -17,13 +17,13 @@ import { refuse } from '../../core/guarantees/message';
 import { Credentials, EndpointPlan, EndpointRole, RoleTold, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
-import { warnOfOtherVersion } from '../../core/props/image';
+import { warnOfImageVersionMismatch } from '../../core/props/image';
 import { IMAGES } from '../../core/props/known-images';
-import { required, shown } from '../../core/props/values';
-import { fullNames } from '../../render/builtin/names';
-import { ownCertificate } from '../../workloads/cluster/clients/credentials';
+import { checkInstance, formatValue } from '../../core/props/values';
+import { serviceDnsNames } from '../../render/builtin/names';
+import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
-import { memberNames } from '../../workloads/cluster/members/addresses';
+import { memberDnsNames } from '../../workloads/cluster/members/addresses';
 import { LibraryEngine } from '../../workloads/cluster/own-engine';
 
 export const DEFAULT_MEMORY_BYTES = 1024 * MIB;
@@ -49,7 +49,7 @@ export class ValkeyEngine implements LibraryEngine {
       site,
       metrics,
     } = request;
-    const version = required(path, 'version', options.version, 'minor', ValkeyVersion._code);
+    const version = checkInstance(path, 'version', options.version, 'minor', ValkeyVersion._code);
     checkReplication(request);
     if (metrics?.image !== undefined) {
       refuse({
@@ -59,31 +59,31 @@ export class ValkeyEngine implements LibraryEngine {
         change: 'write metrics: Metrics.ofSystem()',
       });
     }
-    const images = imagesOf(path, options, request.imageRegistry);
-    warnOfOtherVersion(path, options.image ?? '', IMAGES.valkey, version.minor);
+    const images = resolveValkeyImages(path, options, request.imageRegistry);
+    warnOfImageVersionMismatch(path, options.image ?? '', IMAGES.valkey, version.minor);
     const memoryBytes = request.resources.memoryBytes ?? DEFAULT_MEMORY_BYTES;
-    const memory = memoryOf(path, memoryBytes, durable || replicas > 1, options.maxMemory);
+    const memory = resolveMemoryLayout(path, memoryBytes, durable || replicas > 1, options.maxMemory);
     if (durable || replicas > 1) checkVolume(path, request.storage, memory);
-    const config = checkedSettings(path, options.config ?? {}, {
-      knowsNames: version.proven,
-      refusesOthers: version.minor === '8.1',
+    const config = checkUserSettings(path, options.config ?? {}, {
+      isKnownVersion: version.proven,
+      refusesUnknownNames: version.minor === '8.1',
       isRedis: images.isRedis,
     });
-    const failoverSeconds = failoverSecondsOf(path, options.failoverAfter);
-    const rewrites = durable ? rewritesOf(request.storage, memory) : undefined;
+    const failoverSeconds = resolveFailoverSeconds(path, options.failoverAfter);
+    const rewrites = durable ? rewriteThresholds(request.storage, memory) : undefined;
     const { acceptsPlaintext } = options;
-    const eviction = evictionOf(path, options, durable);
+    const eviction = resolveEviction(path, options, durable);
     const files = serverFiles({ replicas, memory, rewrites, eviction, failoverSeconds, config, acceptsPlaintext });
-    const storing = { ...request, rcloneImage: options.rcloneImage };
-    const recovery = recoveryOf(storing, options, memory, memoryBytes);
-    const unwatched = withRecovery(
-      storing,
+    const backupRequest = { ...request, rcloneImage: options.rcloneImage };
+    const recovery = resolveRecovery(backupRequest, options, memory, memoryBytes);
+    const baseServer = withRecovery(
+      backupRequest,
       serverComponent(request, images, memoryBytes, files, failoverSeconds),
       recovery,
       options.initializeAgain,
     );
-    const server = metrics ? withExporter(unwatched, request, images.exporter) : unwatched;
-    const serviceNames = [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site)];
+    const server = metrics ? withExporter(baseServer, request, images.exporter) : baseServer;
+    const serviceNames = [name, `${name}.${namespaceName}`, ...serviceDnsNames(`${name}.${namespaceName}.svc`, site)];
     const common: WorkloadPlan = {
       name,
       namespaceName,
@@ -97,7 +97,7 @@ export class ValkeyEngine implements LibraryEngine {
       groups: [replicationGroup(replicas)],
       budgets: replicas > 1 ? [{ components: [SERVER], maxUnavailable: 1 }] : [],
       endpoints: endpoints(options),
-      certificates: [ownCertificate(request, SERVER, [...serviceNames, ...memberNames(request, SERVER, site)])],
+      certificates: [clusterCertificate(request, SERVER, [...serviceNames, ...memberDnsNames(request, SERVER, site)])],
       tasks: [],
       ...recovery,
       operations: operations(replicas),
@@ -119,7 +119,7 @@ export class ValkeyEngine implements LibraryEngine {
               ...(recovery.backup ? backupLogins(options) : []),
             ]),
           ]),
-      ...backupTasks(storing, common, images, options),
+      ...backupTasks(backupRequest, common, images, options),
     ];
     const plan = { ...common, tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })) };
     return metrics ? { ...plan, monitoring: monitoring(plan, metrics, eviction) } : plan;
@@ -147,13 +147,13 @@ function endpoints({ acceptsPlaintext, acceptsPasswordOnly }: ValkeyOptions): En
 }
 
 /** Valkey's own default is `noeviction`, with which a full cache refuses writes. */
-function evictionOf(path: string, { eviction }: ValkeyOptions, durable: boolean): ValkeyEviction {
+function resolveEviction(path: string, { eviction }: ValkeyOptions, durable: boolean): ValkeyEviction {
   if (eviction === undefined) return durable ? ValkeyEviction.NONE : ValkeyEviction.ALL_KEYS_LRU;
   if (Object.values(ValkeyEviction).includes(eviction)) return eviction;
   return refuse({
     path,
     what: 'eviction',
-    got: shown(eviction),
+    got: formatValue(eviction),
     expected: 'a value of ValkeyEviction',
     change: 'write eviction: ValkeyEviction.ALL_KEYS_LRU',
   });

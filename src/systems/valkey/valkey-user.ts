@@ -2,18 +2,34 @@ import { ISecret } from 'cdk8s-plus-27';
 import { warnOfSentinelChannel } from './sentinel-channel';
 import { refuse } from '../../core/guarantees/message';
 import { RightPlan } from '../../core/plan';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 import { UserCredentials } from '../../workloads/cluster/clients/credentials';
 import { LoginSecret } from '../../workloads/cluster/existing/existing-props';
 
 /** Commands that change the scripts and functions of all users, but are not in the category `dangerous`. */
-const SHARED = ['function|delete', 'function|flush', 'function|load', 'function|restore', 'script|flush'];
+const SHARED_SCRIPT_COMMANDS = [
+  'function|delete',
+  'function|flush',
+  'function|load',
+  'function|restore',
+  'script|flush',
+];
 
 /** The commands that are refused by default and don't administer the server. */
-const ALLOWABLE = ['client|list', 'flushall', 'flushdb', 'keys', 'restore', 'sort', 'sort_ro', 'swapdb', ...SHARED];
+const ALLOWABLE_COMMANDS = [
+  'client|list',
+  'flushall',
+  'flushdb',
+  'keys',
+  'restore',
+  'sort',
+  'sort_ro',
+  'swapdb',
+  ...SHARED_SCRIPT_COMMANDS,
+];
 
 /** Django's cache needs KEYS and FLUSHDB, and BullMQ lists its workers with CLIENT LIST. SORT is safe for a user that has all keys. */
-const FULL_ACCESS = ['client|list', 'flushdb', 'keys', 'sort', 'sort_ro'];
+const FULL_ACCESS_COMMANDS = ['client|list', 'flushdb', 'keys', 'sort', 'sort_ro'];
 
 /** The prefix of a pattern in an ACL rule: https://valkey.io/topics/acl/#key-permissions */
 const READ = '%R~',
@@ -44,7 +60,7 @@ export interface ValkeyUserOptions {
 }
 
 /** The cluster of a user. */
-interface Home {
+interface UserContext {
   readonly path: string;
   readonly hasSentinels: boolean;
 }
@@ -55,13 +71,13 @@ interface Home {
 export class ValkeyUser {
   /** @internal */
   public static _of(
-    home: Home,
+    context: UserContext,
     userName: string,
     credentials: UserCredentials,
     hasPasswordSecret: boolean,
     successorOf?: ValkeyUser,
   ): ValkeyUser {
-    return new ValkeyUser(home, userName, credentials, hasPasswordSecret, successorOf);
+    return new ValkeyUser(context, userName, credentials, hasPasswordSecret, successorOf);
   }
 
   /** Its name. */
@@ -78,7 +94,7 @@ export class ValkeyUser {
   private readonly commands: Set<string>;
 
   private constructor(
-    private readonly home: Home,
+    private readonly context: UserContext,
     userName: string,
     credentials: UserCredentials,
     hasPasswordSecret: boolean,
@@ -95,17 +111,17 @@ export class ValkeyUser {
   /** Its ACL rules, such as `~session:*`. Clients need INFO and ROLE to check a connection. */
   public get rules(): string[] {
     const writes = this.patterns[READ_WRITE];
-    const listed = (prefix: keyof typeof this.patterns) => {
+    const patternRules = (prefix: keyof typeof this.patterns) => {
       const patterns = this.patterns[prefix];
       // a server refuses any pattern after the one for all keys or channels
       return (patterns.has('*') ? ['*'] : [...patterns].sort()).map((pattern) => `${prefix}${pattern}`);
     };
     return [
-      ...(writes.has('*') ? [] : listed(READ)),
-      ...listed(READ_WRITE),
-      ...listed(CHANNELS),
+      ...(writes.has('*') ? [] : patternRules(READ)),
+      ...patternRules(READ_WRITE),
+      ...patternRules(CHANNELS),
       '+@all',
-      ...['@dangerous', 'script|debug', ...SHARED].map((commands) => `-${commands}`),
+      ...['@dangerous', 'script|debug', ...SHARED_SCRIPT_COMMANDS].map((commands) => `-${commands}`),
       ...(writes.size > 0 ? [] : ['-@write']),
       ...['info', 'role', ...[...this.commands].sort()].map((command) => `+${command}`),
     ];
@@ -133,14 +149,14 @@ export class ValkeyUser {
    */
   public allowChannels(channels: string): void {
     this.allow(CHANNELS, 'channels', channels);
-    if (this.home.hasSentinels) warnOfSentinelChannel(this.home.path, this.userName, channels);
+    if (this.context.hasSentinels) warnOfSentinelChannel(this.context.path, this.userName, channels);
   }
 
   /** Allows all keys and channels, and the commands that `ValkeyCluster.grantFullAccess()` lists. */
   public allowFullAccess(): void {
     this.allowReadWrite('*');
     this.allowChannels('*');
-    for (const command of FULL_ACCESS) this.allowCommand(command);
+    for (const command of FULL_ACCESS_COMMANDS) this.allowCommand(command);
   }
 
   /**
@@ -149,12 +165,12 @@ export class ValkeyUser {
    * `function|` with `load`, `delete`, `flush` or `restore`
    */
   public allowCommand(command: string): void {
-    if (!ALLOWABLE.includes(String(command).toLowerCase())) {
+    if (!ALLOWABLE_COMMANDS.includes(String(command).toLowerCase())) {
       refuse({
-        path: this.home.path,
+        path: this.context.path,
         what: `allowCommand() of '${this.userName}'`,
-        got: shown(command),
-        expected: `one of ${ALLOWABLE.join(', ')}, because other commands are either allowed already or administer the server`,
+        got: formatValue(command),
+        expected: `one of ${ALLOWABLE_COMMANDS.join(', ')}, because other commands are either allowed already or administer the server`,
         change: /^config/i.test(command)
           ? "declare the setting in config, and turn off the client's own use of CONFIG"
           : 'remove the call',
@@ -179,9 +195,9 @@ export class ValkeyUser {
   private allow(prefix: keyof typeof this.patterns, what: string, pattern: string): void {
     if (typeof pattern !== 'string' || !/^[!-~]+$/.test(pattern)) {
       refuse({
-        path: this.home.path,
+        path: this.context.path,
         what: `${what} of '${this.userName}'`,
-        got: shown(pattern),
+        got: formatValue(pattern),
         expected: 'a pattern of ASCII characters without spaces',
         change: `write { ${what}: '${this.userName}:*' }, or '*' for all ${what}; make one grant for each pattern`,
       });
@@ -189,7 +205,7 @@ export class ValkeyUser {
     if (/^[~&]|\*,/.test(pattern)) {
       const problem = `'${pattern}' is one pattern, in which commas and a leading ~ or & are ordinary characters`;
       refuse({
-        path: this.home.path,
+        path: this.context.path,
         what: `${what} of '${this.userName}'`,
         problem,
         change: 'omit the prefix of ACL files, and make one grant for each pattern',

@@ -1,15 +1,15 @@
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { checkedVersion, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
+import { resolveVersion, minorOf, SupportedVersions, versionCode } from '../../core/props/version';
 
 /** The oldest version that the library accepts. */
-export const OLDEST_VALKEY = '8.1.0';
+export const MIN_VALKEY_VERSION = '8.1.0';
 /** Minor versions that this library's tests run on a real cluster. */
 export const TESTED_VALKEY_MINORS = ['8.1', '9.1'];
 
 const SUPPORTED: SupportedVersions = {
   factory: 'ValkeyVersion.of',
   suggested: ['8.1.9', '9.1.4'],
-  oldest: OLDEST_VALKEY,
+  oldest: MIN_VALKEY_VERSION,
   older: {
     because: 'older versions are not tested',
     change: `write ValkeyVersion.V8; for Redis 7.2, add image: '${imageName(IMAGES.redis)}'`,
@@ -47,7 +47,7 @@ export class ValkeyVersion {
   public readonly proven: boolean;
 
   private constructor(version: string) {
-    this.version = checkedVersion(version, SUPPORTED);
+    this.version = resolveVersion(version, SUPPORTED);
     this.minor = minorOf(this.version);
     this.proven = TESTED_VALKEY_MINORS.includes(this.minor);
   }

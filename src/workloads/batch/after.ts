@@ -3,11 +3,11 @@ import { BatchRequest } from './batch-application';
 import { BatchJobProps } from './batch-job-props';
 import { refuse } from '../../core/guarantees/message';
 import { WorkloadPlan } from '../../core/plan';
-import { shown } from '../../core/props/values';
-import { afterPlan, checkWaiting } from '../../render/after';
+import { formatValue } from '../../core/props/values';
+import { afterPlan, checkAfterIsAllowed } from '../../render/after';
 
 /** Returns the work that a job waits for. `isBatchJob`: whether `after` has the declared type. */
-export function afterOf(
+export function resolveBatchAfter(
   path: string,
   namespaceName: string,
   props: BatchJobProps,
@@ -23,7 +23,7 @@ export function afterOf(
   if (!isBatchJob) {
     const got = Construct.isConstruct(after)
       ? `the ${Object(after).constructor.name} ${after.node.path}`
-      : shown(after);
+      : formatValue(after);
     refuse({
       path,
       what: 'after',
@@ -32,12 +32,12 @@ export function afterOf(
       change: 'pass the result of new BatchJob(), or remove after and apply this job later',
     });
   }
-  checkWaiting(path, props.schedule !== undefined, props.suspended);
+  checkAfterIsAllowed(path, props.schedule !== undefined, props.suspended);
   return { after: afterPlan(path, namespaceName, { construct: after, plan: after.plan }, props) };
 }
 
 /** @throws if the application has ignored `after` */
-export function checkWaits({ path, after }: BatchRequest, { system, components }: WorkloadPlan): void {
+export function checkPlanHonoursAfter({ path, after }: BatchRequest, { system, components }: WorkloadPlan): void {
   if (!after || components.some(({ finish }) => finish?.after)) return;
   refuse({
     path,

@@ -1,27 +1,27 @@
 import { ApiObject } from 'cdk8s';
 import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
-import { afterOf, checkWaits } from './after';
+import { resolveBatchAfter, checkPlanHonoursAfter } from './after';
 import { BatchJobProps } from './batch-job-props';
-import { conflictsOf } from './conflicts';
-import { nameOf, requestOf } from './request';
-import { connect, joined } from '../../core/flow/connect';
+import { batchConflicts } from './conflicts';
+import { resolveBatchJobName, resolveBatchRequest } from './request';
+import { connectFlows, mergeConnections } from '../../core/flow/connect';
 import { Delivery, MechanismPlan, SitePlan, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { resolveSite } from '../../core/platform/construct-site';
-import { withDefaults } from '../../core/platform/defaults';
-import { namespaceOf } from '../../core/props/construct';
+import { withPlatformDefaults } from '../../core/platform/defaults';
+import { requireChartNamespace } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
-import { required } from '../../core/props/values';
-import { BUILTIN } from '../../render/builtin/builtin-renderer';
-import { checkedOperator } from '../../render/operator/checked-operator';
+import { checkInstance } from '../../core/props/values';
+import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
+import { checkOperatorProp } from '../../render/operator/checked-operator';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 import { Naming } from '../../render/unique-names';
-import { jobGrantee } from '../grantees/grantees';
+import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
 
-const EXAMPLE =
+const APPLICATION_EXAMPLE =
   "SparkApplication.python({ version: SparkVersion.V4_3_0, image: 'registry.example.com/report:1', file: 'local:///app/report.py' })";
 
 /**
@@ -55,22 +55,24 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
     super(scope, id);
     const { path } = this.node;
     const workName = props.jobName ?? id;
-    const name = (this.jobName = nameOf(path, workName, props));
-    const namespaceName = (this.namespaceName = namespaceOf(this));
-    const application = required(path, 'application', props.application, 'planBatch', EXAMPLE);
+    const name = (this.jobName = resolveBatchJobName(path, workName, props));
+    const namespaceName = (this.namespaceName = requireChartNamespace(this));
+    const application = checkInstance(path, 'application', props.application, 'planBatch', APPLICATION_EXAMPLE);
     this.system = application.system;
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
-    props = withDefaults(path, site, props);
-    const mechanism = mechanismOf(path, props, namespaceName, site);
+    props = withPlatformDefaults(path, site, props);
+    const renderer = chooseRenderer(path, props, namespaceName, site);
     const queue =
       props.queue &&
-      required(path, 'queue', props.queue, '_queue', "Volcano.existing({ version: '1.15.1' }).queue('reports')")._queue(
+      checkInstance(
         path,
-        namespaceName,
-        site,
-      );
-    const grantee = jobGrantee(this, namespaceName, workName);
+        'queue',
+        props.queue,
+        '_queue',
+        "Volcano.existing({ version: '1.15.1' }).queue('reports')",
+      )._queue(path, namespaceName, site);
+    const grantee = registerJobGrantee(this, namespaceName, workName);
     // a transaction can't span an attempt, so topics get no transactional IDs
     const client = {
       path,
@@ -82,29 +84,29 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
       nameProp: 'jobName',
       whenPlanned: grantee.whenPlanned,
     };
-    const flows = joined(connect(client, props.reads, props.writes));
-    const after = afterOf(
+    const flows = mergeConnections(connectFlows(client, props.reads, props.writes));
+    const after = resolveBatchAfter(
       path,
       namespaceName,
       props,
       Construct.isConstruct(props.after) && props.after.system !== undefined,
     );
     const operatorName = props.operator?.operatorName;
-    const request = requestOf(
+    const request = resolveBatchRequest(
       { path, name, workName, namespaceName, site, queue, operatorName, ...after, ...flows },
       props,
     );
     const plan = application.planBatch(request);
-    checkWaits(request, plan);
-    const conflicts = [...plan.conflicts, ...conflictsOf(request)];
+    checkPlanHonoursAfter(request, plan);
+    const conflicts = [...plan.conflicts, ...batchConflicts(request)];
     this.workload = new PlannedWorkload(
       this,
       { ...plan, conflicts },
-      mechanism,
-      namingOf(workName, props.run),
+      renderer,
+      batchNaming(workName, props.run),
       props.pods,
     );
-    grantee.planned(this.workload);
+    grantee.attachWorkload(this.workload);
     props.queue?._attach(this, plan);
     if (props.decision !== undefined) {
       const { schedule, maxExecutors, deadline, metrics } = props;
@@ -149,7 +151,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
 }
 
 /** A schedule and several single runs of a job can exist at the same time. */
-function namingOf(job: string, run?: string): Naming {
+function batchNaming(job: string, run?: string): Naming {
   return {
     prop: run === undefined ? `jobName '${job}'` : `jobName '${job}' and run '${run}'`,
     change: 'give one of them another run, or another jobName',
@@ -161,7 +163,7 @@ function namingOf(job: string, run?: string): Naming {
   };
 }
 
-function mechanismOf(path: string, { operator }: BatchJobProps, namespaceName: string, site: SitePlan): Renderer {
-  if (operator === undefined) return BUILTIN;
-  return checkedOperator(path, operator)._mechanism(path, namespaceName, site);
+function chooseRenderer(path: string, { operator }: BatchJobProps, namespaceName: string, site: SitePlan): Renderer {
+  if (operator === undefined) return BUILTIN_RENDERER;
+  return checkOperatorProp(path, operator)._mechanism(path, namespaceName, site);
 }

@@ -1,31 +1,31 @@
 import { BatchRequest } from './batch-application';
 import { refuse } from '../../core/guarantees/message';
 import { ConflictPlan, Delivery, FlowDirection, FlowEnd } from '../../core/plan';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 
 /** Returns the declarations that contradict the guarantees. A batch job has no checkpoints: each attempt repeats all of its work. */
-export function conflictsOf(request: BatchRequest): ConflictPlan[] {
-  const { delivery, deadlineSeconds, recoveryPointSeconds: mostSeconds } = request;
-  const lost =
-    mostSeconds === undefined || (deadlineSeconds ?? Infinity) <= mostSeconds
+export function batchConflicts(request: BatchRequest): ConflictPlan[] {
+  const { delivery, deadlineSeconds, recoveryPointSeconds: maxSeconds } = request;
+  const deadlineConflicts =
+    maxSeconds === undefined || (deadlineSeconds ?? Infinity) <= maxSeconds
       ? []
       : [
           {
             setting: 'deadline',
             got: deadlineSeconds === undefined ? 'no limit' : `${deadlineSeconds} s`,
-            expected: `at most ${mostSeconds} s, because a lost driver repeats the whole run`,
+            expected: `at most ${maxSeconds} s, because a lost driver repeats the whole run`,
             guarantee: 'recoveryPoint',
           },
         ];
-  return [...lost, ...(delivery === undefined ? [] : undelivered(request, delivery))];
+  return [...deadlineConflicts, ...(delivery === undefined ? [] : deliveryConflicts(request, delivery))];
 }
 
-function undelivered({ path, flows }: BatchRequest, delivery: Delivery): ConflictPlan[] {
+function deliveryConflicts({ path, flows }: BatchRequest, delivery: Delivery): ConflictPlan[] {
   if (!Object.values(Delivery).includes(delivery)) {
     refuse({
       path,
       what: 'guarantees.delivery',
-      got: shown(delivery),
+      got: formatValue(delivery),
       expected: 'Delivery.AT_LEAST_ONCE or Delivery.EXACTLY_ONCE',
       change: 'use one of them',
     });
@@ -36,7 +36,7 @@ function undelivered({ path, flows }: BatchRequest, delivery: Delivery): Conflic
     expected,
     guarantee: 'delivery',
   });
-  const sources = flows
+  const sourceConflicts = flows
     .filter(({ direction, end }) => direction === FlowDirection.IN && end !== FlowEnd.REPLAYABLE)
     .map(({ name }) =>
       conflict(
@@ -46,7 +46,7 @@ function undelivered({ path, flows }: BatchRequest, delivery: Delivery): Conflic
       ),
     );
   const sinks = flows.filter(({ direction }) => direction === FlowDirection.OUT);
-  const losing = sinks
+  const lossySinkConflicts = sinks
     .filter(({ losesWrites }) => losesWrites)
     .map(({ name }) =>
       conflict(
@@ -55,10 +55,10 @@ function undelivered({ path, flows }: BatchRequest, delivery: Delivery): Conflic
         'in a cluster with keepsAcknowledgedWrites: true',
       ),
     );
-  if (delivery !== Delivery.EXACTLY_ONCE) return [...sources, ...losing];
+  if (delivery !== Delivery.EXACTLY_ONCE) return [...sourceConflicts, ...lossySinkConflicts];
   return [
-    ...sources,
-    ...losing,
+    ...sourceConflicts,
+    ...lossySinkConflicts,
     ...(sinks.length === 0 ? [conflict('writes', 'no sinks', 'a list of all sinks')] : []),
     ...sinks
       .filter(({ end }) => end !== FlowEnd.IDEMPOTENT)

@@ -1,18 +1,18 @@
 import { BatchRequest } from './batch-application';
 import { BatchJobProps } from './batch-job-props';
 import { refuse } from '../../core/guarantees/message';
-import { acceptedRisks } from '../../core/props/construct';
-import { checkedPods } from '../../core/props/pod';
-import { checkedSchedule } from '../../core/props/schedule';
-import { required, wholeNumber, wholeSeconds, word } from '../../core/props/values';
+import { resolveAcceptedRisks } from '../../core/props/construct';
+import { checkPodsProp } from '../../core/props/pod';
+import { resolveSchedule } from '../../core/props/schedule';
+import { checkInstance, checkWholeNumber, checkWholeSeconds, checkNamePart } from '../../core/props/values';
 
-const ATTEMPTS = 3;
+const DEFAULT_ATTEMPTS = 3;
 
-/** The parts of a request that the construct finds out: names, platform, queue, operator and flows. */
-type Found = Omit<BatchRequest, 'executors' | 'attempts' | 'suspended' | 'acceptedRisks'>;
+/** The parts of a request that the construct resolves: names, platform, queue, operator and flows. */
+type RequestContext = Omit<BatchRequest, 'executors' | 'attempts' | 'suspended' | 'acceptedRisks'>;
 
 /** Returns the job's name with its run. @throws unless exactly one of `run` and `schedule` is set */
-export function nameOf(path: string, workName: string, { run, schedule }: BatchJobProps): string {
+export function resolveBatchJobName(path: string, workName: string, { run, schedule }: BatchJobProps): string {
   if (run === undefined && schedule === undefined) {
     refuse({
       path,
@@ -24,16 +24,16 @@ export function nameOf(path: string, workName: string, { run, schedule }: BatchJ
   if (run !== undefined && schedule !== undefined) {
     refuse({ path, what: 'run', problem: 'a job runs either once or on a schedule', change: 'remove run or schedule' });
   }
-  return run === undefined ? workName : `${workName}-${word(path, 'run', run, 'r3')}`;
+  return run === undefined ? workName : `${workName}-${checkNamePart(path, 'run', run, 'r3')}`;
 }
 
 /** Returns the validated declaration with all defaults filled in. */
-export function requestOf(found: Found, props: BatchJobProps): BatchRequest {
-  const { path, queue } = found;
-  const { run, maxExecutors, attempts = ATTEMPTS, deadline, suspended = false, metrics } = props;
+export function resolveBatchRequest(context: RequestContext, props: BatchJobProps): BatchRequest {
+  const { path, queue } = context;
+  const { run, maxExecutors, attempts = DEFAULT_ATTEMPTS, deadline, suspended = false, metrics } = props;
   const { delivery, recoveryPoint } = props.guarantees ?? {};
-  const schedule = checkedSchedule(path, props);
-  const executors = wholeNumber(path, 'executors', props.executors, maxExecutors === undefined ? 1 : 0);
+  const schedule = resolveSchedule(path, props);
+  const executors = checkWholeNumber(path, 'executors', props.executors, maxExecutors === undefined ? 1 : 0);
   if (suspended && !schedule && queue?.heldBackBy !== undefined) {
     refuse({
       path,
@@ -43,19 +43,23 @@ export function requestOf(found: Found, props: BatchJobProps): BatchRequest {
     });
   }
   return {
-    ...found,
+    ...context,
     ...(schedule ? { schedule } : { run }),
     executors,
-    ...(maxExecutors !== undefined && { maxExecutors: wholeNumber(path, 'maxExecutors', maxExecutors, executors + 1) }),
-    attempts: wholeNumber(path, 'attempts', attempts, 0),
-    ...(deadline !== undefined && { deadlineSeconds: wholeSeconds(path, 'deadline', deadline, 'Duration.hours(2)') }),
+    ...(maxExecutors !== undefined && {
+      maxExecutors: checkWholeNumber(path, 'maxExecutors', maxExecutors, executors + 1),
+    }),
+    attempts: checkWholeNumber(path, 'attempts', attempts, 0),
+    ...(deadline !== undefined && {
+      deadlineSeconds: checkWholeSeconds(path, 'deadline', deadline, 'Duration.hours(2)'),
+    }),
     ...(recoveryPoint !== undefined && {
-      recoveryPointSeconds: wholeSeconds(path, 'guarantees.recoveryPoint', recoveryPoint, 'Duration.hours(2)'),
+      recoveryPointSeconds: checkWholeSeconds(path, 'guarantees.recoveryPoint', recoveryPoint, 'Duration.hours(2)'),
     }),
     delivery,
     suspended,
-    ...(metrics && { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() }),
-    ...(props.pods && { pods: checkedPods(path, props.pods) }),
-    acceptedRisks: acceptedRisks(path, props.acceptedRisks),
+    ...(metrics && { metrics: checkInstance(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() }),
+    ...(props.pods && { pods: checkPodsProp(path, props.pods) }),
+    acceptedRisks: resolveAcceptedRisks(path, props.acceptedRisks),
   };
 }

@@ -1,4 +1,4 @@
-import { BACKUP } from './backup-tasks';
+import { BACKUP_TASK } from './backup-tasks';
 import { Effect } from '../../core/changes/known-kind';
 import { DeclaredSystem, SystemChange } from '../../core/changes/system-change';
 
@@ -6,53 +6,61 @@ import { DeclaredSystem, SystemChange } from '../../core/changes/system-change';
  * The effects of changed backups, for clusters that copy them with rclone.
  */
 
-type InCluster = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
+type ClusterChange = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 
 /** Compares the CronJobs of the task `backup`. */
-export function backupChanges(previous: DeclaredSystem, next: DeclaredSystem): InCluster[] {
-  const [was, is] = [previous, next].map(
+export function rcloneBackupChanges(previous: DeclaredSystem, next: DeclaredSystem): ClusterChange[] {
+  const [before, after] = [previous, next].map(
     ({ workloads }) =>
-      workloads.find(({ component, schedule }) => component === BACKUP && schedule !== undefined)?.environment,
+      workloads.find(({ component, schedule }) => component === BACKUP_TASK && schedule !== undefined)?.environment,
   );
-  if (!was) return [];
-  if (!is) {
-    const todo =
+  if (!before) return [];
+  if (!after) {
+    const remedy =
       'no more backups are made, so a lost volume loses all later writes, and an empty volume in a new Kubernetes cluster is initialized: keep backup, or let this rule through';
-    return [{ path: ['backup'], was: 'present', effect: Effect.UNPREPARED, todo }];
+    return [{ path: ['backup'], was: 'present', effect: Effect.PREREQUISITE_MISSING, remedy }];
   }
-  const changes: InCluster[] = [];
-  const [from, to] = [was, is].map(({ BACKUPS }) => placeOf(BACKUPS));
+  const changes: ClusterChange[] = [];
+  const [from, to] = [before, after].map(({ BACKUPS }) => formatBackupLocation(BACKUPS));
   if (from !== to) {
-    const todo =
+    const remedy =
       'the new place has no backup until the next scheduled one: let this rule through, and make a backup at once';
-    changes.push({ path: ['backup', 'store'], was: from, is: to, effect: Effect.UNPREPARED, todo });
+    changes.push({ path: ['backup', 'store'], was: from, is: to, effect: Effect.PREREQUISITE_MISSING, remedy });
   }
-  if (Number(is.KEEP_DAYS) < Number(was.KEEP_DAYS)) {
-    const todo = `the next backup deletes those that are older than ${is.KEEP_DAYS} days: copy what you still need, then let this rule through`;
+  if (Number(after.KEEP_DAYS) < Number(before.KEEP_DAYS)) {
+    const remedy = `the next backup deletes those that are older than ${after.KEEP_DAYS} days: copy what you still need, then let this rule through`;
     changes.push({
       path: ['backup', 'keep'],
-      was: `${was.KEEP_DAYS} days`,
-      is: `${is.KEEP_DAYS} days`,
-      effect: Effect.EXPIRED,
-      todo,
+      was: `${before.KEEP_DAYS} days`,
+      is: `${after.KEEP_DAYS} days`,
+      effect: Effect.RETENTION_SHORTENED,
+      remedy,
     });
   }
   return changes;
 }
 
 /** Compares the folders from which the pods of a component fill an empty volume. */
-export function restoreChanges(previous: DeclaredSystem, next: DeclaredSystem, server: string): InCluster[] {
-  const [was, is] = [previous, next].map(
+export function rcloneRestoreChanges(previous: DeclaredSystem, next: DeclaredSystem, server: string): ClusterChange[] {
+  const [before, after] = [previous, next].map(
     ({ workloads }) => workloads.find(({ component }) => component === server)?.environment.BACKUPS,
   );
-  if (is === undefined || placeOf(is) === placeOf(was)) return [];
-  const todo =
+  if (after === undefined || formatBackupLocation(after) === formatBackupLocation(before)) return [];
+  const remedy =
     'only an empty volume is filled from the backup, and a volume with data keeps its data. To go back to a backup, restore it into a second cluster';
-  return [{ path: ['restore'], was: was && placeOf(was), is: placeOf(is), effect: Effect.CONTENTS, todo }];
+  return [
+    {
+      path: ['restore'],
+      was: before && formatBackupLocation(before),
+      is: formatBackupLocation(after),
+      effect: Effect.RESOURCES_CHANGED,
+      remedy,
+    },
+  ];
 }
 
 /** Returns the endpoint and the folder in a connection string of rclone, without the options that don't move the backups. */
-function placeOf(remote = ''): string {
+function formatBackupLocation(remote = ''): string {
   const service = /endpoint="([^"]*)"/.exec(remote)?.[1] ?? /^:(\w+)/.exec(remote)?.[1];
   return `${service} ${remote.slice(remote.lastIndexOf(':') + 1)}`;
 }

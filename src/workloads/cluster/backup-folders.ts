@@ -1,6 +1,6 @@
 import { IConstruct } from 'constructs';
-import { message, refuse, warn, warningOnce } from '../../core/guarantees/message';
-import { once } from '../../core/manifests/once';
+import { formatMessage, refuse, warn, createWarnOnce } from '../../core/guarantees/message';
+import { memoize } from '../../core/manifests/once';
 import { ObjectStoreRequest, WorkloadPlan } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { Renderer } from '../../render/renderer';
@@ -28,7 +28,7 @@ interface Writer extends StoreUser {
   readonly isStrict: boolean;
 }
 
-const writersOf = once<Writer[], IConstruct>(() => []);
+const backupWritersOfApp = memoize<Writer[], IConstruct>(() => []);
 
 /** Programs of earlier releases may have run with a shared folder, so these systems only get a warning, unless a cluster has a drill. */
 const RELEASED_WITH_BACKUPS = ['postgresql', 'cassandra'];
@@ -39,7 +39,7 @@ export function checkBackupFolders(scope: IConstruct, plan: WorkloadPlan, render
   const { path, root } = scope.node;
   const format = renderer.backupFormat?.(plan) ?? `${system} without an operator`;
   const locate = (store: ObjectStoreRequest, ...folders: string[]): Location => {
-    const { service, isInternal } = serviceOf(store, namespaceName);
+    const { service, isInternal } = identifyStoreService(store, namespaceName);
     const folder = [store.bucket, ...folders].filter(Boolean).join('/');
     return { service, folder, platform: isInternal ? Platform._appliedTo(scope) : undefined };
   };
@@ -49,16 +49,16 @@ export function checkBackupFolders(scope: IConstruct, plan: WorkloadPlan, render
     const target = renderer.backupFolder ? locate(store, renderer.backupFolder(plan)) : source;
     const isStrict = backup.drill !== undefined || !RELEASED_WITH_BACKUPS.includes(system);
     const writer = { path, source, format, target, isStrict };
-    reportSharedFolder(writer, writersOf(root), [store.path, namespaceName].filter(Boolean).join('-'));
-    writersOf(root).push(writer);
+    reportSharedFolder(writer, backupWritersOfApp(root), [store.path, namespaceName].filter(Boolean).join('-'));
+    backupWritersOfApp(root).push(writer);
   }
   if (restore) {
     const reader = { path, format, source: locate(restore.store, restore.store.path, restore.source) };
-    const warnOnce = warningOnce();
+    const warnOnce = createWarnOnce();
     // The cluster that writes the backups may be declared later.
     scope.node.addValidation({
       validate: () => {
-        const warning = otherFormatWarning(reader, writersOf(root));
+        const warning = otherFormatWarning(reader, backupWritersOfApp(root));
         if (warning) warnOnce(warning);
         return [];
       },
@@ -66,14 +66,14 @@ export function checkBackupFolders(scope: IConstruct, plan: WorkloadPlan, render
   }
 }
 
-function reportSharedFolder({ path, target, isStrict }: Writer, writers: Writer[], freePath: string): void {
-  const other = writers.find((writer) => isSame(writer.target, target));
+function reportSharedFolder({ path, target, isStrict }: Writer, writers: Writer[], suggestedPath: string): void {
+  const other = writers.find((writer) => isSameLocation(writer.target, target));
   if (!other) return;
   (isStrict || other.isStrict ? refuse : warn)({
     path,
     what: 'backup.store',
     problem: `${other.path} writes its backups into the same folder, ${target.folder}, so a restore could return the data of the other cluster`,
-    change: `give the store of one of them another path, such as path: '${freePath}'`,
+    change: `give the store of one of them another path, such as path: '${suggestedPath}'`,
   });
 }
 
@@ -82,10 +82,10 @@ function reportSharedFolder({ path, target, isStrict }: Writer, writers: Writer[
  * from before a change of the other cluster.
  */
 function otherFormatWarning({ path, source, format }: StoreUser, writers: Writer[]): string | undefined {
-  const named = writers.filter((writer) => writer.path !== path && isSame(writer.source, source));
-  if (named.length === 0 || named.some((writer) => writer.format === format)) return undefined;
-  const [other] = named;
-  return message({
+  const sourceWriters = writers.filter((writer) => writer.path !== path && isSameLocation(writer.source, source));
+  if (sourceWriters.length === 0 || sourceWriters.some((writer) => writer.format === format)) return undefined;
+  const [other] = sourceWriters;
+  return formatMessage({
     path,
     what: 'restore',
     problem: `${other.path} writes backups of ${other.format}, which ${format} can't restore`,
@@ -93,17 +93,19 @@ function otherFormatWarning({ path, source, format }: StoreUser, writers: Writer
   });
 }
 
-function isSame(one: Location, other: Location): boolean {
+function isSameLocation(one: Location, other: Location): boolean {
   return one.service === other.service && one.folder === other.folder && one.platform === other.platform;
 }
 
-/** The short name of a Service means another store in each namespace, and its full name another one in each Kubernetes cluster. */
-function serviceOf(
+/** Returns a key that identifies the service of a store. The short name of a Service means another store in each namespace, and its full name another one in each Kubernetes cluster. */
+function identifyStoreService(
   { kind, account, endpoint }: ObjectStoreRequest,
   namespaceName: string,
 ): { service: string; isInternal: boolean } {
   if (endpoint === undefined) return { service: `${kind} ${account ?? ''}`, isInternal: false };
   const [, host = endpoint, port = ''] = /^https?:\/\/([^:/]+)(:\d+)?/i.exec(endpoint) ?? [];
-  const full = (host.includes('.') ? host.replace(/\.svc\..*/, '.svc') : `${host}.${namespaceName}.svc`).toLowerCase();
-  return { service: `${full}${port}`, isInternal: full.endsWith('.svc') };
+  const qualifiedHost = (
+    host.includes('.') ? host.replace(/\.svc\..*/, '.svc') : `${host}.${namespaceName}.svc`
+  ).toLowerCase();
+  return { service: `${qualifiedHost}${port}`, isInternal: qualifiedHost.endsWith('.svc') };
 }

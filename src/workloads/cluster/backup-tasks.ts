@@ -1,16 +1,16 @@
-import { BackupRequest, partMebibytes, storeClient } from './rclone';
-import { inlined, sharedScript } from './scripts';
+import { BackupRequest, uploadPartMebibytes, rcloneClient } from './rclone';
+import { inlineSourcedScripts, sharedScriptFile } from './scripts';
 import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { contentHash } from '../../render/builtin/content-hash';
-import { OPENSSL_API } from '../../render/builtin/replace-jobs';
+import { OPENSSL_API_SCRIPT } from '../../render/builtin/replace-jobs';
 
 /*
  * The pods that write, find and restore the backups of clusters that copy them with rclone.
  */
 
-/** The task, and so the last part of the names of its CronJob and its ServiceAccount. */
-export const BACKUP = 'backup';
+/** The name of the backup task, which is the last part of the names of its CronJob and its ServiceAccount. */
+export const BACKUP_TASK = 'backup';
 
 /** The parts of the scheduled backup that depend on the system. */
 interface SystemBackup extends Pick<TaskPlan, 'environment' | 'secrets' | 'secretVariables' | 'scratch' | 'uses'> {
@@ -28,10 +28,10 @@ export function scheduledBackupTask(request: BackupRequest, plan: WorkloadPlan, 
   const { store, schedule, keepDays, restoresSeconds } = plan.backup!;
   const { secrets = [], secretVariables = [], scratch, initializeAgain } = system;
   const [{ image, user }] = plan.components;
-  const client = storeClient(request, store, plan.name);
+  const client = rcloneClient(request, store, plan.name);
   return {
     ...client,
-    name: BACKUP,
+    name: BACKUP_TASK,
     when: TaskWhen.SCHEDULE,
     schedule,
     timeZone: 'Etc/UTC',
@@ -39,9 +39,9 @@ export function scheduledBackupTask(request: BackupRequest, plan: WorkloadPlan, 
     deadlineSeconds: Math.max(system.minDeadlineSeconds, 4 * restoresSeconds),
     image,
     user,
-    command: ['bash', '-c', inlined(system.script, ['store.sh', 'retention.sh'].map(sharedScript))],
+    command: ['bash', '-c', inlineSourcedScripts(system.script, ['store.sh', 'retention.sh'].map(sharedScriptFile))],
     fatalExitCodes: system.fatalExitCodes,
-    memoryBytes: (system.memoryMebibytes + 4 * partMebibytes(request)) * MIB,
+    memoryBytes: (system.memoryMebibytes + 4 * uploadPartMebibytes(request)) * MIB,
     cpuMillis: 100,
     temporaryBytes: 16 * MIB,
     scratch,
@@ -60,7 +60,7 @@ export function scheduledBackupTask(request: BackupRequest, plan: WorkloadPlan, 
 }
 
 /** The parts of the search for the newest backup that depend on the system. */
-interface SystemSearch extends Pick<TaskPlan, 'environment' | 'secrets'> {
+interface SystemBackupSearch extends Pick<TaskPlan, 'environment' | 'secrets'> {
   /** The script, which sources newest-backup.sh. */
   readonly script: FilePlan;
   /** An image with bash and openssl. */
@@ -74,12 +74,12 @@ interface SystemSearch extends Pick<TaskPlan, 'environment' | 'secrets'> {
  * Returns the task that reports the newest backup to a server with an empty volume. It has the name of the scheduled
  * task, and so its ServiceAccount and its NetworkPolicy, because no other one is known to have access to the store.
  */
-export function newestBackupTask(request: BackupRequest, plan: WorkloadPlan, system: SystemSearch): TaskPlan {
+export function newestBackupTask(request: BackupRequest, plan: WorkloadPlan, system: SystemBackupSearch): TaskPlan {
   const { script, image, configMapName, secrets = [], initializeAgain } = system;
-  const client = storeClient(request, plan.backup!.store, plan.name);
+  const client = rcloneClient(request, plan.backup!.store, plan.name);
   return {
     ...client,
-    name: BACKUP,
+    name: BACKUP_TASK,
     when: TaskWhen.ONCE,
     image,
     user: plan.components[0].user,
@@ -93,7 +93,7 @@ export function newestBackupTask(request: BackupRequest, plan: WorkloadPlan, sys
       ...(initializeAgain && { INITIALIZE_AGAIN: initializeAgain }),
     },
     secrets: [...secrets, ...client.secrets],
-    files: [script, sharedScript('store.sh'), sharedScript('newest-backup.sh'), OPENSSL_API],
+    files: [script, sharedScriptFile('store.sh'), sharedScriptFile('newest-backup.sh'), OPENSSL_API_SCRIPT],
     // `create` can't be limited to names
     permissions: [
       { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
@@ -102,16 +102,16 @@ export function newestBackupTask(request: BackupRequest, plan: WorkloadPlan, sys
   };
 }
 
-/** Returns the hash in the key of that task's answer, so that the Job of an older declaration can't overwrite it. */
-export function questionHash(request: BackupRequest, { store }: BackupPlan, initializeAgain?: string): string {
-  return contentHash([storeClient(request, store, request.name).environment.BACKUPS, initializeAgain], 10);
+/** Returns the hash in the ConfigMap key to which `newestBackupTask()` writes its result, so that the Job of an older declaration can't overwrite it. */
+export function backupSearchHash(request: BackupRequest, { store }: BackupPlan, initializeAgain?: string): string {
+  return contentHash([rcloneClient(request, store, request.name).environment.BACKUPS, initializeAgain], 10);
 }
 
 /** Gives a server rclone, and the variables that select the backup for an empty volume. */
 export function withRestoreClient(request: BackupRequest, server: ComponentPlan, restore: RestorePlan): ComponentPlan {
   const { store, source, before } = restore;
   const { secrets = [], secretVariables = [] } = server;
-  const client = storeClient(request, store, source);
+  const client = rcloneClient(request, store, source);
   return {
     ...server,
     ...client,

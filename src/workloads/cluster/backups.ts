@@ -2,9 +2,9 @@ import { Duration, Size } from 'cdk8s';
 import { PlanRequest } from './engine';
 import { refuse, warn } from '../../core/guarantees/message';
 import { BackupPlan, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../core/plan';
-import { checkedCron, longestInterval } from '../../core/props/schedule';
-import { respelled } from '../../core/props/typed-values';
-import { required, shown, written } from '../../core/props/values';
+import { checkCron, maxCronIntervalSeconds } from '../../core/props/schedule';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import { checkInstance, formatValue, formatPropCode } from '../../core/props/values';
 import type { ObjectStore } from '../store/object-store';
 
 const ONE_TIME_TOKEN = /^[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?$/;
@@ -35,16 +35,21 @@ const SCHEDULES: [number, string][] = [
   ...[30, 15, 5].map((minutes): [number, string] => [minutes * 60, `*/${minutes} * * * *`]),
 ];
 /** An allowance for creating volumes, pulling images and starting pods. */
-export const START_SECONDS = 300;
+export const RESTORE_STARTUP_SECONDS = 300;
 
 /** The smallest `recoveryPoint` that the derived schedules provide, if a copy takes one second. */
-export const LEAST_COPY_LOSS_SECONDS = SCHEDULES[SCHEDULES.length - 1][0] + 1;
+export const MIN_COPY_RECOVERY_POINT_SECONDS = SCHEDULES[SCHEDULES.length - 1][0] + 1;
 
 /** Returns the bytes that a backup or a restore processes in one second. */
-export function backupSpeed(path: string, { speed }: DeclaredBackup): number {
+export function backupBytesPerSecond(path: string, { speed }: DeclaredBackup): number {
   const bytes =
-    required(path, 'backup.speed', speed ?? Size.mebibytes(10), 'toKibibytes', 'Size.mebibytes(50)').toKibibytes() *
-    1024;
+    checkInstance(
+      path,
+      'backup.speed',
+      speed ?? Size.mebibytes(10),
+      'toKibibytes',
+      'Size.mebibytes(50)',
+    ).toKibibytes() * 1024;
   return bytes > 0
     ? bytes
     : refuse({
@@ -56,22 +61,23 @@ export function backupSpeed(path: string, { speed }: DeclaredBackup): number {
       });
 }
 
-/** Returns backups that are copies of the data at their start, with the recovery point and time that they provide for a full volume. */
-export function copiesPlan({ path, promise, storage }: PlanRequest, options: DeclaredBackup): BackupPlan {
-  const store = storeOf(path, 'backup.store', options.store);
-  const copySeconds = Math.ceil(storage.bytes / backupSpeed(path, options));
+/** Returns the plan of backups that are full copies of the data at their start, with the RPO and RTO that they provide for a full volume. */
+export function fullCopyBackupPlan({ path, promise, storage }: PlanRequest, options: DeclaredBackup): BackupPlan {
+  const store = resolveObjectStore(path, 'backup.store', options.store);
+  const copySeconds = Math.ceil(storage.bytes / backupBytesPerSecond(path, options));
   // A copy has the data of its start, and can only be restored after its end.
-  const allowed = (promise.recoveryPointSeconds ?? Infinity) - copySeconds;
-  const [, derived] = SCHEDULES.find(([seconds]) => seconds <= allowed) ?? SCHEDULES[SCHEDULES.length - 1];
-  const schedule = checkedCron(path, 'backup.schedule', options.schedule ?? derived);
-  const interval = longestInterval(path, 'backup.schedule', schedule);
+  const maxIntervalSeconds = (promise.recoveryPointSeconds ?? Infinity) - copySeconds;
+  const [, derivedSchedule] =
+    SCHEDULES.find(([seconds]) => seconds <= maxIntervalSeconds) ?? SCHEDULES[SCHEDULES.length - 1];
+  const schedule = checkCron(path, 'backup.schedule', options.schedule ?? derivedSchedule);
+  const interval = maxCronIntervalSeconds(path, 'backup.schedule', schedule);
   return {
     store,
     schedule,
-    keepDays: keepDays(path, options.keep),
+    keepDays: resolveKeepDays(path, options.keep),
     // A copy does not start while the previous one runs.
     losesSeconds: Math.max(interval, copySeconds) + copySeconds,
-    restoresSeconds: START_SECONDS + copySeconds,
+    restoresSeconds: RESTORE_STARTUP_SECONDS + copySeconds,
   };
 }
 
@@ -81,9 +87,9 @@ export function restorePlan({ path }: PlanRequest, { store, clusterName, before 
     refuse({
       path,
       what: 'restore.clusterName',
-      got: shown(clusterName),
+      got: formatValue(clusterName),
       expected: 'the name of the cluster that made the backup',
-      change: `write restore: { store: ..., clusterName: ${respelled(clusterName, CLUSTER_NAME, 'shop')} }`,
+      change: `write restore: { store: ..., clusterName: ${suggestValidSpelling(clusterName, CLUSTER_NAME, 'shop')} }`,
     });
   }
   if (
@@ -93,37 +99,37 @@ export function restorePlan({ path }: PlanRequest, { store, clusterName, before 
     refuse({
       path,
       what: 'restore.before',
-      got: shown(before),
+      got: formatValue(before),
       expected: 'a time in UTC with whole seconds',
-      change: timeCorrection(before),
+      change: utcTimeRemedy(before),
     });
   }
-  return { store: storeOf(path, 'restore.store', store), source: clusterName, ...(before && { before }) };
+  return { store: resolveObjectStore(path, 'restore.store', store), source: clusterName, ...(before && { before }) };
 }
 
 /** Returns a hint with the same time in UTC. A time without a zone counts as UTC, because the machine's zone must not change the hint. */
-function timeCorrection(typed: unknown): string {
-  const text = typed instanceof Date ? typed.toJSON() : String(typed).trim();
+function utcTimeRemedy(input: unknown): string {
+  const text = input instanceof Date ? input.toJSON() : String(input).trim();
   const [, day, time = '00:00', zone = 'Z'] =
     /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d)?)(?:\.\d+)? ?(?:Z|UTC|([+-]\d\d:?\d\d))?)?$/.exec(text) ?? [];
-  const exists = day !== undefined && new Date(day).toJSON()?.startsWith(day);
-  const meant = exists && new Date(`${day}T${time}${zone}`).toJSON()?.replace('.000Z', 'Z');
-  return meant
-    ? `write restore: { before: '${meant}' }`
+  const isValidDay = day !== undefined && new Date(day).toJSON()?.startsWith(day);
+  const utcTime = isValidDay && new Date(`${day}T${time}${zone}`).toJSON()?.replace('.000Z', 'Z');
+  return utcTime
+    ? `write restore: { before: '${utcTime}' }`
     : "write the time in this form: restore: { before: '2026-12-25T10:00:00Z' }";
 }
 
 /** Returns a declared store as plain data. @throws if it is no object store */
-export function storeOf(path: string, what: string, store: ObjectStore): ObjectStoreRequest {
+export function resolveObjectStore(path: string, what: string, store: ObjectStore): ObjectStoreRequest {
   const example = "ObjectStore.s3({ bucket: 'shop-backups' })";
   return (
-    required(path, what, store, 'toRequest', example).toRequest().objects ??
+    checkInstance(path, what, store, 'toRequest', example).toRequest().objects ??
     refuse({
       path,
       what,
       got: 'a volume',
       expected: 'an object store, which outlives the Kubernetes cluster',
-      change: `write ${written(what, example)}`,
+      change: `write ${formatPropCode(what, example)}`,
     })
   );
 }
@@ -149,9 +155,9 @@ export function warnOfPlaintextStores(path: string, { backup, restore, pair }: W
   }
 }
 
-function keepDays(path: string, keep = Duration.days(30)): number {
+function resolveKeepDays(path: string, keep = Duration.days(30)): number {
   const days =
-    required(path, 'backup.keep', keep, 'toSeconds', 'Duration.days(30)').toSeconds({ integral: false }) / DAY;
+    checkInstance(path, 'backup.keep', keep, 'toSeconds', 'Duration.days(30)').toSeconds({ integral: false }) / DAY;
   if (Number.isInteger(days) && days >= 1) return days;
   return refuse({
     path,
@@ -162,14 +168,14 @@ function keepDays(path: string, keep = Duration.days(30)): number {
   });
 }
 
-/** Checks the word that permits one more start on empty volumes. It becomes a part of the names of objects and files. */
-export function checkInitializeAgain(path: string, again?: string): void {
-  if (again === undefined || (typeof again === 'string' && ONE_TIME_TOKEN.test(again))) return;
+/** Checks the one-time token that permits one more start on empty volumes. It becomes a part of the names of objects and files. */
+export function checkInitializeAgain(path: string, token?: string): void {
+  if (token === undefined || (typeof token === 'string' && ONE_TIME_TOKEN.test(token))) return;
   refuse({
     path,
     what: 'initializeAgain',
-    got: shown(again),
+    got: formatValue(token),
     expected: 'at most 40 lower-case letters, digits and hyphens',
-    change: `write initializeAgain: ${respelled(again, ONE_TIME_TOKEN, 'lost-2026-12')}`,
+    change: `write initializeAgain: ${suggestValidSpelling(token, ONE_TIME_TOKEN, 'lost-2026-12')}`,
   });
 }

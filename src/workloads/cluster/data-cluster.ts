@@ -9,8 +9,8 @@ import {
 import { Construct, IConstruct } from 'constructs';
 import { checkBackupFolders } from './backup-folders';
 import { warnOfPlaintextStores } from './backups';
-import { ClusterUsers, UsersHome } from './clients/cluster-users';
-import { ownCertificate, PUBLIC } from './clients/credentials';
+import { ClusterUsers, UsersContext } from './clients/cluster-users';
+import { clusterCertificate, PUBLIC_CERTIFICATE } from './clients/credentials';
 import { AdmitClientOptions, AdmitPodsOptions } from './clients/grant-options';
 import { OwnEngineClients } from './clients/own-engine-clients';
 import { ClientProtocol, ClientUser } from './clients/protocol';
@@ -18,13 +18,13 @@ import { DataClusterProps } from './cluster-props';
 import { storageOf } from './data-storage';
 import { PlanRequest } from './engine';
 import { annotateGroups, isOwnEngine, planOfOwnEngine } from './own-engine';
-import { Certificates, secretNameOf } from '../../core/certificates/certificates';
+import { Certificates, secretNameForCertificate } from '../../core/certificates/certificates';
 import { warnOfSharedIssuer } from '../../core/certificates/shared-issuer';
 import { WorkloadCertificates } from '../../core/certificates/workload-certificates';
 import { Guarantees, resolveGuarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { replaced } from '../../core/manifests/image-fields';
+import { replaceImage } from '../../core/manifests/image-fields';
 import {
   CertificatePlan,
   ComponentLife,
@@ -40,20 +40,20 @@ import {
   WorkloadPlan,
 } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
-import { withDefaults } from '../../core/platform/defaults';
-import { acceptedRisks, namespaceOf } from '../../core/props/construct';
+import { withPlatformDefaults } from '../../core/platform/defaults';
+import { resolveAcceptedRisks, requireChartNamespace } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
-import { registryOf } from '../../core/props/image';
+import { checkImageRegistry } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
-import { checkedPods, IDENTITY_FIELDS, refusePodFields } from '../../core/props/pod';
-import { resourcesOf } from '../../core/props/resources';
+import { checkPodsProp, IDENTITY_FIELDS, refusePodFields } from '../../core/props/pod';
+import { resolveResources } from '../../core/props/resources';
 import { withResolvedTokens } from '../../core/props/tokens';
-import { required, wholeNumber } from '../../core/props/values';
+import { checkInstance, checkWholeNumber } from '../../core/props/values';
 import { Access } from '../../render/access';
-import { BUILTIN } from '../../render/builtin/builtin-renderer';
-import { selector, workloadLabels } from '../../render/builtin/names';
+import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
+import { selectorLabels, workloadLabels } from '../../render/builtin/names';
 import { passwordsTask } from '../../render/builtin/passwords';
-import { checkedOperator } from '../../render/operator/checked-operator';
+import { checkOperatorProp } from '../../render/operator/checked-operator';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 
@@ -73,7 +73,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   private readonly base: WorkloadPlan;
   private readonly workload: PlannedWorkload;
   private readonly certificates?: WorkloadCertificates;
-  private readonly credentialSources: Pick<UsersHome, 'secretNames' | 'secretSync' | 'scriptImage'>;
+  private readonly credentialSources: Pick<UsersContext, 'secretNames' | 'secretSync' | 'scriptImage'>;
   private readonly passwords: string[] = [];
   private readonly lateCertificates: CertificatePlan[] = [];
   private readonly findCaSecret: () => string;
@@ -88,8 +88,8 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     super(scope, id);
     const path = this.node.path;
     this.clusterName = props.clusterName ?? id;
-    this.namespaceName = namespaceOf(this);
-    const certificates = required(
+    this.namespaceName = requireChartNamespace(this);
+    const certificates = checkInstance(
       path,
       'certificates',
       props.certificates ?? Certificates.selfSigned(),
@@ -98,43 +98,43 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     );
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
-    props = withDefaults(path, site, props);
+    props = withPlatformDefaults(path, site, props);
     refusePodFields(path, props.pods, IDENTITY_FIELDS, {
       problem: 'a cluster has separate ServiceAccounts for its members and its Jobs, with different permissions',
       change: 'remove it, and write the identity for backups in their ObjectStore',
     });
     this._imageRegistry = props.imageRegistry;
-    const mechanism = mechanismOf(path, props, this.namespaceName, site);
-    required(path, 'engine', props.engine, 'plan', "DataEngine.kafka({ version: KafkaVersion.of('4.3.1') })");
-    required(path, 'storage', props.storage, 'toRequest', 'DataStorage.persistent(Size.gibibytes(100))');
+    const renderer = chooseRenderer(path, props, this.namespaceName, site);
+    checkInstance(path, 'engine', props.engine, 'plan', "DataEngine.kafka({ version: KafkaVersion.of('4.3.1') })");
+    checkInstance(path, 'storage', props.storage, 'toRequest', 'DataStorage.persistent(Size.gibibytes(100))');
     const metrics =
-      props.metrics && required(path, 'metrics', props.metrics, 'toRequest', 'Metrics.ofSystem()').toRequest();
+      props.metrics && checkInstance(path, 'metrics', props.metrics, 'toRequest', 'Metrics.ofSystem()').toRequest();
     const secretSync =
       props.secretSync &&
-      required(path, 'secretSync', props.secretSync, '_refreshMinutes', 'SecretSync.externalSecrets()');
-    const scriptImage = replaced(site.images ?? {}, imageName(IMAGES.bash, props.imageRegistry));
+      checkInstance(path, 'secretSync', props.secretSync, '_refreshMinutes', 'SecretSync.externalSecrets()');
+    const scriptImage = replaceImage(site.images ?? {}, imageName(IMAGES.bash, props.imageRegistry));
     this.credentialSources = { secretNames: certificates._secrets, secretSync, scriptImage };
     const request: PlanRequest = {
       path,
       name: this.clusterName,
       namespaceName: this.namespaceName,
-      replicas: wholeNumber(path, 'replicas', props.replicas, 1, 3),
+      replicas: checkWholeNumber(path, 'replicas', props.replicas, 1, 3),
       storage: storageOf(path, props.storage.toRequest()),
-      resources: resourcesOf(path, props.resources),
-      promise: resolveGuarantees(guaranteesOf(path, props), path),
+      resources: resolveResources(path, props.resources),
+      promise: resolveGuarantees(effectiveGuarantees(path, props), path),
       site: withResolvedTokens(this, site), // engines sort the zones
-      pods: checkedPods(path, props.pods),
-      imageRegistry: registryOf(path, props.imageRegistry),
+      pods: checkPodsProp(path, props.pods),
+      imageRegistry: checkImageRegistry(path, props.imageRegistry),
       secretNames: certificates._secrets,
       metrics,
-      ...(mechanism.claimPrefix && { claimPrefix: mechanism.claimPrefix(this.clusterName) }),
+      ...(renderer.claimPrefix && { claimPrefix: renderer.claimPrefix(this.clusterName) }),
       ...(props.operator && { operatorName: props.operator.operatorName }),
       drainsFirst: props.guards?.scaleIn ?? false,
-      acceptedRisks: acceptedRisks(path, props.acceptedRisks),
+      acceptedRisks: resolveAcceptedRisks(path, props.acceptedRisks),
     };
     this.hasOwnEngine = isOwnEngine(props.engine);
-    const derived = this.hasOwnEngine ? planOfOwnEngine(props.engine, request) : props.engine.plan(request);
-    this.base = props.guards?.rollout ? withGuardedRollouts(derived) : derived;
+    const enginePlan = this.hasOwnEngine ? planOfOwnEngine(props.engine, request) : props.engine.plan(request);
+    this.base = props.guards?.rollout ? withGuardedRollouts(enginePlan) : enginePlan;
     if (metrics && !this.base.monitoring) {
       refuse({
         path,
@@ -145,7 +145,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       });
     }
     checkGuards(path, props, this.base);
-    if (!mechanism.issuesCertificates) {
+    if (!renderer.issuesCertificates) {
       warnOfSharedIssuer(path, certificates, this.base.certificates);
       this.certificates = new WorkloadCertificates(this, 'certificates', {
         workload: this.clusterName,
@@ -153,7 +153,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
         certificates,
         plans: this.base.certificates.map((plan) => ({
           ...plan,
-          secretName: secretNameOf(certificates, this.clusterName, plan.name),
+          secretName: secretNameForCertificate(certificates, this.clusterName, plan.name),
         })),
         labels: workloadLabels(this.base),
       });
@@ -161,17 +161,17 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     this.workload = new PlannedWorkload(
       this,
       this.base,
-      mechanism,
+      renderer,
       {
         prop: `clusterName '${this.clusterName}'`,
         change: 'give one of them another clusterName, or its chart another namespace',
       },
       props.pods,
     );
-    if (this.hasOwnEngine && mechanism === BUILTIN) annotateGroups(this.workload);
-    checkBackupFolders(this, this.base, mechanism);
+    if (this.hasOwnEngine && renderer === BUILTIN_RENDERER) annotateGroups(this.workload);
+    checkBackupFolders(this, this.base, renderer);
     warnOfPlaintextStores(path, this.base);
-    this._access = mechanism.access?.(this.base);
+    this._access = renderer.access?.(this.base);
     this.findCaSecret = () => this._access?.caSecretName ?? this.addPublicCertificate(certificates);
     if (props.decision !== undefined) {
       declareDecision(this, props.decision, {
@@ -244,7 +244,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   /** The selector of the pods that clients connect to. */
   public toPodSelectorConfig(): PodSelectorConfig {
     const { component } = this.base.endpoints[0];
-    const labels = this._access?.podLabels(component) ?? selector(this.base, component);
+    const labels = this._access?.podLabels(component) ?? selectorLabels(this.base, component);
     return { labelSelector: LabelSelector.of({ labels }), namespaces: { names: [this.namespaceName] } };
   }
 
@@ -329,11 +329,11 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     return this.ownEngineClients;
   }
 
-  /** cert-manager writes an authority only into the Secret of a certificate, so this one has a subject without rights. */
+  /** Returns the name of a Secret that only serves to provide the CA. cert-manager writes a CA only into the Secret of a certificate, so this adds one whose subject has no permissions. */
   private addPublicCertificate(certificates: Certificates): string {
-    const secretName = secretNameOf(certificates, this.clusterName, PUBLIC);
+    const secretName = secretNameForCertificate(certificates, this.clusterName, PUBLIC_CERTIFICATE);
     this.addLateCertificate({
-      ...ownCertificate({ name: this.clusterName, namespaceName: this.namespaceName }, PUBLIC, []),
+      ...clusterCertificate({ name: this.clusterName, namespaceName: this.namespaceName }, PUBLIC_CERTIFICATE, []),
       secretName,
     });
     return secretName;
@@ -353,28 +353,30 @@ const DOWNTIME_RULES = [Rule.AVAILABILITY_SINGLE_POINT.id, Rule.AVAILABILITY_PAU
  * One member that survives no failure can't serve during maintenance either. A program that accepts this downtime as a risk keeps the guarantee,
  * because engines derive members from it: Kafka would go from three controllers to one.
  */
-function guaranteesOf(path: string, props: DataClusterProps): Guarantees | undefined {
+function effectiveGuarantees(path: string, props: DataClusterProps): Guarantees | undefined {
   const { replicas, guarantees } = props;
   if (replicas !== 1 || guarantees?.survives !== Failure.NONE) return guarantees;
-  const acceptsDowntime = acceptedRisks(path, props.acceptedRisks).some(({ rule }) => DOWNTIME_RULES.includes(rule));
+  const acceptsDowntime = resolveAcceptedRisks(path, props.acceptedRisks).some(({ rule }) =>
+    DOWNTIME_RULES.includes(rule),
+  );
   const { servesDuringMaintenance = acceptsDowntime } = guarantees;
   return { ...guarantees, servesDuringMaintenance };
 }
 
 /** Returns the renderer of the operator, or the one for built-in Kubernetes objects. */
-function mechanismOf(path: string, props: DataClusterProps, namespaceName: string, site: SitePlan): Renderer {
-  if (props.operator === undefined) return BUILTIN;
-  const mechanism = checkedOperator(path, props.operator)._mechanism(path, namespaceName, site);
-  if (mechanism.issuesCertificates && props.certificates !== undefined) {
+function chooseRenderer(path: string, props: DataClusterProps, namespaceName: string, site: SitePlan): Renderer {
+  if (props.operator === undefined) return BUILTIN_RENDERER;
+  const renderer = checkOperatorProp(path, props.operator)._mechanism(path, namespaceName, site);
+  if (renderer.issuesCertificates && props.certificates !== undefined) {
     refuse({
       path,
       what: 'certificates',
-      got: `certificates together with ${mechanism.name}`,
+      got: `certificates together with ${renderer.name}`,
       expected: 'none, because the operator issues certificates itself',
       change: 'remove certificates',
     });
   }
-  return mechanism;
+  return renderer;
 }
 
 /** The guard only checks whether pods are Ready, so it works with all engines. */

@@ -1,8 +1,8 @@
 import { Size } from 'cdk8s';
 import { StorageRequest } from './engine';
 import { refuse } from '../../core/guarantees/message';
-import { respelled } from '../../core/props/typed-values';
-import { required, shown } from '../../core/props/values';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import { checkInstance, formatValue } from '../../core/props/values';
 
 const CLASS_NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/;
 
@@ -36,14 +36,14 @@ export class DataStorage {
       refuse({
         path: 'DataStorage.persistent',
         what: 'storageClass',
-        got: shown(storageClass),
+        got: formatValue(storageClass),
         expected: 'the name of a StorageClass',
-        change: `write storageClass: ${respelled(storageClass, CLASS_NAME, 'fast')}`,
+        change: `write storageClass: ${suggestValidSpelling(storageClass, CLASS_NAME, 'fast')}`,
       });
     }
     return new DataStorage({
       durable: true,
-      bytes: sizeOf('DataStorage.persistent', size),
+      bytes: sizeInBytes('DataStorage.persistent', size),
       storageClass,
       retain: options.retain ?? true,
     });
@@ -55,7 +55,7 @@ export class DataStorage {
    * @param limit the limit of each member; a pod that exceeds it is evicted
    */
   public static ephemeral(limit: Size): DataStorage {
-    return new DataStorage({ durable: false, bytes: sizeOf('DataStorage.ephemeral', limit), retain: false });
+    return new DataStorage({ durable: false, bytes: sizeInBytes('DataStorage.ephemeral', limit), retain: false });
   }
 
   private constructor(private readonly request: StorageRequest) {}
@@ -66,8 +66,8 @@ export class DataStorage {
   }
 }
 
-function sizeOf(path: string, size: Size): number {
-  return required(path, 'size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes() * 1024;
+function sizeInBytes(path: string, size: Size): number {
+  return checkInstance(path, 'size', size, 'toKibibytes', 'Size.gibibytes(100)').toKibibytes() * 1024;
 }
 
 /** Checks the size of the storage. */

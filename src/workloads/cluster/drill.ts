@@ -1,21 +1,21 @@
-import { START_SECONDS, storeOf } from './backups';
+import { RESTORE_STARTUP_SECONDS, resolveObjectStore } from './backups';
 import { DrillOptions } from './drill-options';
 import { PlanRequest, StorageRequest } from './engine';
-import { BackupRequest, storeClient } from './rclone';
-import { inlined, sharedScript } from './scripts';
+import { BackupRequest, rcloneClient } from './rclone';
+import { inlineSourcedScripts, sharedScriptFile } from './scripts';
 import { refuse } from '../../core/guarantees/message';
 import { BackupPlan, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
-import { checkedCron } from '../../core/props/schedule';
-import { required, shown } from '../../core/props/values';
+import { checkCron } from '../../core/props/schedule';
+import { checkInstance, formatValue } from '../../core/props/values';
 
-/** The task, and so the last part of the names of its CronJob and its ServiceAccount. */
-export const DRILL = 'drill';
+/** The name of the drill task, which is the last part of the names of its CronJob and its ServiceAccount. */
+export const DRILL_TASK = 'drill';
 
 const HOUR = 3600;
-/** drill.sh ends with it if the backup is sound, but too old or too slow. The Job then fails with the reason PodFailurePolicy, which an alert reads. */
-const GUARANTEE_MISSED = 3;
+/** The exit code of drill.sh if the backup is sound, but too old or too slow to restore. The Job then fails with the reason PodFailurePolicy, which an alert reads. */
+const EXIT_GUARANTEE_MISSED = 3;
 
 /** Returns the backups with their drill, if one is declared. `storage`: the default volume of the drill. */
 export function withDrill(
@@ -29,18 +29,18 @@ export function withDrill(
     refuse({
       path,
       what: 'backup.drill',
-      got: shown(options),
+      got: formatValue(options),
       expected: 'an object',
       change: "write backup: { drill: { schedule: '0 5 * * 0' } }",
     });
   }
   const { check } = options;
-  const schedule = checkedCron(path, 'backup.drill.schedule', options.schedule ?? '0 5 * * 0');
+  const schedule = checkCron(path, 'backup.drill.schedule', options.schedule ?? '0 5 * * 0');
   if (check !== undefined && (typeof check !== 'string' || check.trim() === '')) {
     refuse({
       path,
       what: 'backup.drill.check',
-      got: shown(check),
+      got: formatValue(check),
       expected: 'a query or a command',
       change: 'remove check, to test only that the backup has data',
     });
@@ -48,7 +48,7 @@ export function withDrill(
   const { durable, bytes, storageClass } =
     options.storage === undefined
       ? storage
-      : required(
+      : checkInstance(
           path,
           'backup.drill.storage',
           options.storage,
@@ -68,9 +68,9 @@ export function withDrill(
     ...backup,
     drill: {
       schedule,
-      store: options.store === undefined ? backup.store : storeOf(path, 'backup.drill.store', options.store),
+      store: options.store === undefined ? backup.store : resolveObjectStore(path, 'backup.drill.store', options.store),
       check,
-      volume: { name: DRILL, path: '/drill', durable, bytes, storageClass },
+      volume: { name: DRILL_TASK, path: '/drill', durable, bytes, storageClass },
       // A slow restore should end and report its duration.
       deadlineSeconds: Math.max(4 * HOUR, 4 * backup.restoresSeconds),
     },
@@ -87,7 +87,7 @@ interface SystemDrill {
   readonly environment?: Record<string, string>;
   /** How often a real restore copies the data before the cluster serves. Default: once. */
   readonly copies?: number;
-  /** The age of the newest data that a sound backup can show. Default: `recoveryPoint`, or else what the schedule provides. */
+  /** The maximum age of the newest data in a sound backup. Default: `recoveryPoint`, or else the RPO of the schedule. */
   readonly oldestSeconds?: number;
 }
 
@@ -104,13 +104,13 @@ export function drillTask(
   const { recoveryPointSeconds, recoveryTimeSeconds } = promise;
   const {
     copies = 1,
-    oldestSeconds = recoveryPointSeconds ?? backup!.losesSeconds + START_SECONDS,
+    oldestSeconds = recoveryPointSeconds ?? backup!.losesSeconds + RESTORE_STARTUP_SECONDS,
     scripts: [main, ...sourced],
   } = system;
-  const client = storeClient(request, store, system.folder);
+  const client = rcloneClient(request, store, system.folder);
   return {
     ...client,
-    name: DRILL,
+    name: DRILL_TASK,
     when: TaskWhen.SCHEDULE,
     schedule,
     timeZone: 'Etc/UTC',
@@ -118,18 +118,18 @@ export function drillTask(
     // The PVC is only deleted with the pod. The alert for an overdue drill then takes over from that for a failed one.
     keptSeconds: 24 * HOUR,
     attempts: 0,
-    fatalExitCodes: [GUARANTEE_MISSED],
+    fatalExitCodes: [EXIT_GUARANTEE_MISSED],
     image: server.image,
     user: server.user,
     userName: server.userName,
     command: [
       'bash',
       '-c',
-      inlined(main, [...['drill.sh', 'store.sh'].map(sharedScript), ...sourced]),
-      DRILL,
+      inlineSourcedScripts(main, [...['drill.sh', 'store.sh'].map(sharedScriptFile), ...sourced]),
+      DRILL_TASK,
       ...(system.arguments ?? []),
     ],
-    // the rest is for rclone
+    // the additional memory is for rclone
     memoryBytes: server.resources.memoryBytes + 128 * MIB,
     cpuMillis: server.resources.cpuMillis,
     temporaryBytes: 64 * MIB,
@@ -141,7 +141,7 @@ export function drillTask(
       ROOM_BYTES: String(volume.bytes),
       OLDEST_SECONDS: String(oldestSeconds),
       ...(recoveryTimeSeconds !== undefined && {
-        LONGEST_SECONDS: String(Math.floor((recoveryTimeSeconds - START_SECONDS) / copies)),
+        LONGEST_SECONDS: String(Math.floor((recoveryTimeSeconds - RESTORE_STARTUP_SECONDS) / copies)),
       }),
     },
     files: [],

@@ -3,13 +3,13 @@ import { warn } from '../../core/guarantees/message';
 import { mapImages } from '../../core/manifests/image-fields';
 import { ComponentLife, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { sortedJson } from '../../render/builtin/content-hash';
-import { ownerName } from '../../render/builtin/names';
+import { podOwnerName } from '../../render/builtin/names';
 import { GROUPS_ANNOTATION } from '../../render/builtin/remembered';
 import { PlannedWorkload } from '../../render/planned-workload';
 
-/* What `DataCluster` does for an engine that a user has written. */
+/* The defaults, warnings and annotations that `DataCluster` adds for an engine that a user has written. */
 
-/** An engine of this library. It applies all props itself, and the commands know its system. */
+/** An engine of this library. It applies all props itself, and the commands have a model of its system. */
 export interface LibraryEngine extends IDataEngine {
   readonly isOfLibrary: true;
 }
@@ -20,8 +20,8 @@ export function isOwnEngine(engine: IDataEngine): boolean {
 
 /** Returns the plan of a user's engine, with the user's pod options if the engine asks for that. Warns of props that it ignores. */
 export function planOfOwnEngine(engine: IDataEngine, request: PlanRequest): WorkloadPlan {
-  const planned = engine.plan(request);
-  const plan = planned.takesPodOptions ? withPodsAndRegistry(planned, request) : planned;
+  const enginePlan = engine.plan(request);
+  const plan = enginePlan.takesPodOptions ? withPodsAndRegistry(enginePlan, request) : enginePlan;
   warnOfIgnoredPods(plan, request);
   warnOfIgnoredRegistry(plan, request);
   warnOfIgnoredSizes(plan, request);
@@ -29,24 +29,27 @@ export function planOfOwnEngine(engine: IDataEngine, request: PlanRequest): Work
 }
 
 function withPodsAndRegistry(plan: WorkloadPlan, { pods, imageRegistry }: PlanRequest): WorkloadPlan {
-  const moved = (image: string) => (imageRegistry === undefined ? image : inRegistry(imageRegistry, image));
+  const mapImage = (image: string) => (imageRegistry === undefined ? image : withRegistry(imageRegistry, image));
   // the maps of variables and settings may have keys such as `image`
   const withOptions = <Part extends Pick<TaskPlan, 'image' | 'borrowed' | 'pod'>>(part: Part): Part => ({
     ...part,
-    image: moved(part.image),
-    borrowed: mapImages(part.borrowed, moved),
+    image: mapImage(part.image),
+    borrowed: mapImages(part.borrowed, mapImage),
     pod: part.pod ?? pods,
   });
   return {
     ...plan,
-    components: plan.components.map((one) => ({ ...withOptions(one), companions: mapImages(one.companions, moved) })),
+    components: plan.components.map((one) => ({
+      ...withOptions(one),
+      companions: mapImages(one.companions, mapImage),
+    })),
     tasks: plan.tasks.map(withOptions),
-    scriptImage: plan.scriptImage && moved(plan.scriptImage),
+    scriptImage: plan.scriptImage && mapImage(plan.scriptImage),
   };
 }
 
 /** Replaces the registry of an image. As in Docker, the first part of a name is a registry if it has a dot or a port, or is `localhost`. */
-function inRegistry(registry: string, image: string): string {
+function withRegistry(registry: string, image: string): string {
   if (image.startsWith(`${registry}/`)) return image;
   const [first, ...rest] = image.split('/');
   if (rest.length === 0) return `${registry}/library/${image}`;
@@ -56,12 +59,12 @@ function inRegistry(registry: string, image: string): string {
 
 function warnOfIgnoredPods({ components, tasks }: WorkloadPlan, { path, pods = {} }: PlanRequest): void {
   const declared = Object.entries(pods).filter(([, value]) => Object.keys(value ?? {}).length > 0);
-  const ignoring = [...components, ...tasks].filter(({ pod }) => pod === undefined);
-  if (declared.length === 0 || ignoring.length === 0) return;
+  const partsWithoutPods = [...components, ...tasks].filter(({ pod }) => pod === undefined);
+  if (declared.length === 0 || partsWithoutPods.length === 0) return;
   warn({
     path,
     what: 'pods',
-    problem: `the engine ignores ${declared.map(([name]) => name).join(', ')} for ${ignoring.map(({ name }) => name).join(', ')}`,
+    problem: `the engine ignores ${declared.map(([name]) => name).join(', ')} for ${partsWithoutPods.map(({ name }) => name).join(', ')}`,
     change:
       'write takesPodOptions: true in its plan. If the cluster is installed, first check that its volumes can reach the selected nodes',
   });
@@ -109,7 +112,7 @@ export function annotateGroups(workload: PlannedWorkload): void {
     if (groups.length === 0 || launchedBy || life === ComponentLife.RUN_TO_COMPLETION) continue;
     const facts = groups.map(({ components: _, moreBy: __, progress: ___, ...group }) => group);
     workload
-      .object(life === ComponentLife.MEMBER ? 'StatefulSet' : 'Deployment', ownerName(plan, component))
+      .object(life === ComponentLife.MEMBER ? 'StatefulSet' : 'Deployment', podOwnerName(plan, component))
       .metadata.addAnnotation(GROUPS_ANNOTATION, sortedJson(facts));
   }
 }

@@ -8,7 +8,7 @@ import {
   SecretVariablePlan,
 } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { checkedImage } from '../../core/props/image';
+import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { caFile, caMounts } from '../../core/store/encryption';
 
@@ -16,13 +16,13 @@ import { caFile, caMounts } from '../../core/store/encryption';
  * The official images of the data systems have no client for object stores, so pods copy rclone (MIT licence), a static program, from its own image.
  */
 
-const PROGRAM = '/opt/rclone/rclone';
-const TRUSTED = '/opt/authorities/ca-certificates.crt';
+const RCLONE_PATH = '/opt/rclone/rclone';
+const PUBLIC_ROOTS_PATH = '/opt/authorities/ca-certificates.crt';
 /** S3 accepts 10,000 parts of an upload, and Azure 50,000. */
-const MOST_PARTS = 10000;
+const MAX_UPLOAD_PARTS = 10000;
 
 /** The parts of a pod that reads or writes the backups of a cluster. */
-interface StoreClient {
+interface RcloneClient {
   readonly environment: Record<string, string>;
   readonly secretVariables: SecretVariablePlan[];
   /** The private CA of the store. Add these to the other Secrets of the pod. */
@@ -38,25 +38,25 @@ export interface BackupRequest extends PlanRequest {
 }
 
 /** The size of one part of an upload in MiB. rclone keeps parts in memory, and does not know the size of a dump in advance. */
-export function partMebibytes({ storage }: PlanRequest): number {
-  return Math.max(8, Math.ceil(storage.bytes / MIB / MOST_PARTS));
+export function uploadPartMebibytes({ storage }: PlanRequest): number {
+  return Math.max(8, Math.ceil(storage.bytes / MIB / MAX_UPLOAD_PARTS));
 }
 
 /**
  * Returns the client for the folder of a cluster. Scripts run `$RCLONE`, and find the folder in `$BACKUPS`. They must copy AWS_REGION to
  * RCLONE_S3_REGION, as store.sh does. A manifest can't do that, because EKS adds its variable after all others.
  */
-export function storeClient(request: BackupRequest, store: ObjectStoreRequest, clusterName: string): StoreClient {
-  const { path: construct, rcloneImage, imageRegistry } = request;
-  const image = checkedImage(construct, 'rcloneImage', rcloneImage ?? imageName(IMAGES.rclone, imageRegistry));
+export function rcloneClient(request: BackupRequest, store: ObjectStoreRequest, clusterName: string): RcloneClient {
+  const { path: constructPath, rcloneImage, imageRegistry } = request;
+  const image = checkImage(constructPath, 'rcloneImage', rcloneImage ?? imageName(IMAGES.rclone, imageRegistry));
   const { keys, bucket, path, identity = {} } = store;
   const secrets = caMounts([store]);
   return {
     environment: {
-      BACKUPS: `:${backend(store, partMebibytes(request)).join(',')}:${[bucket, path, clusterName].filter(Boolean).join('/')}`,
-      RCLONE: PROGRAM,
+      BACKUPS: `:${backendOptions(store, uploadPartMebibytes(request)).join(',')}:${[bucket, path, clusterName].filter(Boolean).join('/')}`,
+      RCLONE: RCLONE_PATH,
       RCLONE_CONFIG: '/dev/null',
-      SSL_CERT_FILE: TRUSTED,
+      SSL_CERT_FILE: PUBLIC_ROOTS_PATH,
       ...(store.ca && { RCLONE_CA_CERT: caFile(secrets[0]) }),
     },
     secrets,
@@ -68,8 +68,8 @@ export function storeClient(request: BackupRequest, store: ObjectStoreRequest, c
             { name: 'AWS_SECRET_ACCESS_KEY', secretName: keys.secretName, key: keys.secretKey },
           ],
     borrowed: [
-      { name: 'rclone', image, source: '/usr/local/bin/rclone', path: PROGRAM, bytes: 256 * MIB },
-      { name: 'authorities', image, source: '/etc/ssl/certs/ca-certificates.crt', path: TRUSTED },
+      { name: 'rclone', image, source: '/usr/local/bin/rclone', path: RCLONE_PATH, bytes: 256 * MIB },
+      { name: 'authorities', image, source: '/etc/ssl/certs/ca-certificates.crt', path: PUBLIC_ROOTS_PATH },
     ],
     identity,
     stores: [store],
@@ -77,11 +77,11 @@ export function storeClient(request: BackupRequest, store: ObjectStoreRequest, c
 }
 
 /** The parts of rclone's connection string: https://rclone.org/docs/#connection-strings. The pods need no permission to create buckets. */
-function backend(
+function backendOptions(
   { kind, endpoint, region, account, host, kmsKeyArn }: ObjectStoreRequest,
   mebibytes: number,
 ): string[] {
-  const parts = [`chunk_size=${mebibytes}M`, 'upload_concurrency=2'];
+  const uploadOptions = [`chunk_size=${mebibytes}M`, 'upload_concurrency=2'];
   switch (kind) {
     case ObjectStoreKind.S3:
       return [
@@ -92,7 +92,7 @@ function backend(
         ...(kmsKeyArn === undefined ? [] : ['server_side_encryption="aws:kms"', `sse_kms_key_id="${kmsKeyArn}"`]),
         'env_auth',
         'no_check_bucket',
-        ...parts,
+        ...uploadOptions,
       ];
     case ObjectStoreKind.ABFS:
       return [
@@ -101,7 +101,7 @@ function backend(
         `endpoint="https://${host!.replace('.dfs.', '.blob.')}"`,
         'env_auth',
         'no_check_container',
-        ...parts,
+        ...uploadOptions,
       ];
     case ObjectStoreKind.GCS:
       return ['gcs', 'env_auth', 'bucket_policy_only', 'no_check_bucket'];

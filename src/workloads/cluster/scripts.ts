@@ -1,20 +1,20 @@
 import { join } from 'path';
 import { FilePlan } from '../../core/plan';
-import { plainScriptFolder } from '../../core/script/script-folder';
+import { strippedScriptReader } from '../../core/script/script-folder';
 
 /** Returns a script of the folder `scripts`, with functions for the scripts of all engines. */
-export const memberScript = plainScriptFolder(join(__dirname, 'scripts'));
+export const sharedScriptText = strippedScriptReader(join(__dirname, 'scripts'));
 
 /** Returns such a script as a file. */
-export function sharedScript(name: string): FilePlan {
-  return { name, content: memberScript(name) };
+export function sharedScriptFile(name: string): FilePlan {
+  return { name, content: sharedScriptText(name) };
 }
 
 /**
  * Returns a script with the text of the files that it sources, for the command of a CronJob. A ConfigMap could be pruned while a Job needs it.
  * That Job would then wait forever, and block all later ones.
  */
-export function inlined({ content }: FilePlan, sourced: FilePlan[]): string {
+export function inlineSourcedScripts({ content }: FilePlan, sourced: FilePlan[]): string {
   return content.replace(
     /^\. "\$\{BASH_SOURCE%\/\*\}\/(.+)"\n/gm,
     (_, name) => sourced.find((file) => file.name === name)!.content,

@@ -1,8 +1,8 @@
-import { BACKUP } from './backup-tasks';
+import { BACKUP_TASK } from './backup-tasks';
 import { drillAlerts } from './drill-alerts';
 import { Rule } from '../../core/guarantees/rule';
 import { Alert, MINUTE } from '../../core/metrics/alerts';
-import { failedJobs, failedStarts } from '../../core/metrics/job-outcomes';
+import { failedJobsCondition, failedCronJobCondition } from '../../core/metrics/job-outcomes';
 import { AlertSeverity, BackupPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { partName, TASK_HASH_LENGTH } from '../../render/builtin/names';
 
@@ -14,16 +14,16 @@ import { partName, TASK_HASH_LENGTH } from '../../render/builtin/names';
 export function taskAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
   const { backup, tasks } = plan;
   const makesBackups =
-    backup !== undefined && tasks.some(({ name, when }) => name === BACKUP && when === TaskWhen.SCHEDULE);
+    backup !== undefined && tasks.some(({ name, when }) => name === BACKUP_TASK && when === TaskWhen.SCHEDULE);
   return [
-    jobFailed(prefix, plan),
-    ...(makesBackups ? [backupFailed(prefix, plan), backupOld(prefix, plan, backup)] : []),
+    jobFailedAlert(prefix, plan),
+    ...(makesBackups ? [backupFailedAlert(prefix, plan), backupOldAlert(prefix, plan, backup)] : []),
     ...drillAlerts(prefix, plan),
   ];
 }
 
-/** It matches the Jobs by their pattern of names, because grants add tasks after the plan is made. */
-export function jobFailed(
+/** Returns the alert for a failed Job of a task. It matches the Jobs by a name pattern, because grants add tasks after the plan is made. */
+export function jobFailedAlert(
   prefix: string,
   { name, namespaceName }: Pick<WorkloadPlan, 'name' | 'namespaceName'>,
 ): Alert {
@@ -31,28 +31,28 @@ export function jobFailed(
     name: `${prefix}JobFailed`,
     rule: Rule.GUARANTEES_CONTRADICTION.id,
     severity: AlertSeverity.WARNING,
-    expression: failedJobs(namespaceName, `${name}-[a-z]+-[0-9a-f]{${TASK_HASH_LENGTH}}`),
+    expression: failedJobsCondition(namespaceName, `${name}-[a-z]+-[0-9a-f]{${TASK_HASH_LENGTH}}`),
     forSeconds: 2 * MINUTE,
     summary:
       'The Job {{ $labels.job_name }} has failed and does not try again, so the cluster may differ from its declaration.',
   };
 }
 
-function backupFailed(prefix: string, plan: WorkloadPlan): Alert {
+function backupFailedAlert(prefix: string, plan: WorkloadPlan): Alert {
   return {
     name: `${prefix}BackupFailed`,
     rule: Rule.RECOVERY_PROVIDED.id,
     severity: AlertSeverity.WARNING,
-    expression: failedStarts(plan.namespaceName, partName(plan, BACKUP)),
+    expression: failedCronJobCondition(plan.namespaceName, partName(plan, BACKUP_TASK)),
     forSeconds: 2 * MINUTE,
     summary: 'The backup {{ $labels.job_name }} has failed, and no later one has succeeded.',
   };
 }
 
-/** Returns the age of the newest backup in seconds. A backup has the data of its start. Without any metric, the age counts from 1970. */
-export function backupAge(plan: WorkloadPlan): string {
+/** Returns PromQL for the age of the newest backup in seconds. A backup has the data of its start. Without any metric, the age counts from 1970. */
+export function backupAgeQuery(plan: WorkloadPlan): string {
   const namespace = `namespace="${plan.namespaceName}"`;
-  const cronJob = partName(plan, BACKUP);
+  const cronJob = partName(plan, BACKUP_TASK);
   // Jobs of `kubectl create job --from` have any name, but the same owner.
   const succeeded = `kube_job_complete{${namespace}, condition="true"} == 1 and on (job_name) kube_job_owner{${namespace}, owner_kind="CronJob", owner_name="${cronJob}"}`;
   const start = `max(kube_job_status_start_time{${namespace}} and on (job_name) (${succeeded}))`;
@@ -64,17 +64,17 @@ export function backupAge(plan: WorkloadPlan): string {
 }
 
 /** Returns the age that the newest backup may have. The schedule provides less than `recoveryPoint` only if the user has accepted that risk. */
-export function allowedBackupAge({ promise }: WorkloadPlan, { losesSeconds }: BackupPlan): number {
+export function maxBackupAgeSeconds({ promise }: WorkloadPlan, { losesSeconds }: BackupPlan): number {
   return Math.max(promise.recoveryPointSeconds ?? 0, losesSeconds);
 }
 
-function backupOld(prefix: string, plan: WorkloadPlan, backup: BackupPlan): Alert {
-  const seconds = allowedBackupAge(plan, backup);
+function backupOldAlert(prefix: string, plan: WorkloadPlan, backup: BackupPlan): Alert {
+  const seconds = maxBackupAgeSeconds(plan, backup);
   return {
     name: `${prefix}BackupOld`,
     rule: Rule.RECOVERY_PROVIDED.id,
     severity: plan.promise.recoveryPointSeconds === undefined ? AlertSeverity.WARNING : AlertSeverity.CRITICAL,
-    expression: `${backupAge(plan)} > ${seconds}`,
+    expression: `${backupAgeQuery(plan)} > ${seconds}`,
     // for the start of the backup's pod, and for a restart of kube-state-metrics
     forSeconds: 5 * MINUTE,
     summary: `There is no backup of the last ${seconds} s, or kube-state-metrics reports none.`,

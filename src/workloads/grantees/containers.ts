@@ -1,6 +1,6 @@
 import { Grantee, GranteeContainer } from './grantee';
 import { refuse } from '../../core/guarantees/message';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 
 /**
  * Returns the containers of a grant for each workload. Each name must be that of a container of some workload.
@@ -19,7 +19,7 @@ export function chooseContainers(
       change: 'set them where the pods are declared, or pass a workload of this program',
     });
   }
-  if (names !== undefined) checkNames(path, grantees, names);
+  if (names !== undefined) checkContainersExist(path, grantees, names);
   return new Map(
     grantees.map((grantee) => {
       const containers = grantee.containers().filter(({ name, longRunning }) => names?.includes(name) ?? longRunning);
@@ -29,13 +29,13 @@ export function chooseContainers(
   );
 }
 
-function checkNames(path: string, grantees: Grantee[], names: string[]): void {
+function checkContainersExist(path: string, grantees: Grantee[], names: string[]): void {
   const existing = [...new Set(grantees.flatMap((grantee) => grantee.containers().map(({ name }) => name)))];
   if (existing.length === 0 || (Array.isArray(names) && names.every((name) => existing.includes(name)))) return;
   refuse({
     path,
     what: `grant(${grantees[0].construct.node.path})`,
-    got: `the containers ${shown(names)}`,
+    got: `the containers ${formatValue(names)}`,
     expected: `some of ${existing.join(', ')}`,
     change: `write { containers: ['${existing[0]}'] }, and add containers before the grant`,
   });
@@ -45,7 +45,8 @@ function refuseWithoutContainers(path: string, { construct }: Grantee, names?: s
   return refuse({
     path,
     what: `connect(${construct.node.path})`,
-    got: names === undefined ? 'a workload without containers' : `a workload without the containers ${shown(names)}`,
+    got:
+      names === undefined ? 'a workload without containers' : `a workload without the containers ${formatValue(names)}`,
     expected: 'at least one to mount the credentials into',
     change: names === undefined ? 'call addContainer() before the grant' : 'name one of its containers in containers',
   });

@@ -1,9 +1,9 @@
 import { ApiObject, Chart } from 'cdk8s';
 import { podTemplatesIn } from './pod-templates';
-import { message, warningOnce } from '../../core/guarantees/message';
+import { formatMessage, createWarnOnce } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { itemsOf, mapOf } from '../../core/manifests/value';
-import { MANAGED_BY_LABEL, MANAGER } from '../../render/builtin/names';
+import { asItems, asMap } from '../../core/manifests/value';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
 
 /*
  * Argo CD runs Helm's hooks `pre-install` and `pre-upgrade` before it applies any other object of their Application, and waits for them without a limit:
@@ -31,48 +31,52 @@ const PHASES: Record<string, string> = {
   'post-delete': 'PostDelete',
 };
 
-const OWN_CHART =
+const SEPARATE_CHART_REMEDY =
   'move the workload to a chart of its own in the namespace of the cluster, and deploy both with a GitOpsLayout';
 
 /** For each chart of a `GitOpsLayout`, whether its tool runs hooks. */
 const runsHooks = new WeakMap<Chart, boolean>();
 
 /** Records that a tool applies a chart apart from the others. */
-export function deployedApart(chart: Chart, toolRunsHooks: boolean): void {
+export function markDeployedSeparately(chart: Chart, toolRunsHooks: boolean): void {
   runsHooks.set(chart, toolRunsHooks);
 }
 
 /** Keeps a granted workload from blocking Argo CD, if it is a hook. That is decided at synthesis, when its annotations and its layout are known. */
-export function watchHook(object: ApiObject): void {
-  const warn = warningOnce();
+export function unblockHookAtSynthesis(object: ApiObject): void {
+  const warn = createWarnOnce();
   object.node.addValidation({
     validate: () => {
-      const problem = unblock(object);
-      if (problem) warn(message({ path: object.node.path, what: 'hook', ...problem }));
+      const problem = unblockHook(object);
+      if (problem) warn(formatMessage({ path: object.node.path, what: 'hook', ...problem }));
       return [];
     },
   });
 }
 
-function unblock(object: ApiObject): { problem: string; change: string } | undefined {
+/** Moves a Helm hook that needs its grant from the phase PreSync to Sync, and resets a blocking sync wave. Returns the warning, if there is one. */
+function unblockHook(object: ApiObject): { problem: string; change: string } | undefined {
   const annotations = annotationsOf(object);
-  const declared = wordsOf(annotations[ARGO_CD_HOOK]);
-  const phases = declared.length > 0 ? declared : wordsOf(annotations[HELM_HOOK]).flatMap((hook) => PHASES[hook] ?? []);
-  const isEarly = phases.includes(PRE_SYNC) && needsItsApplication(object);
-  if (isEarly && declared.length > 0) {
+  const argoCdPhases = splitCommaList(annotations[ARGO_CD_HOOK]);
+  const phases =
+    argoCdPhases.length > 0
+      ? argoCdPhases
+      : splitCommaList(annotations[HELM_HOOK]).flatMap((hook) => PHASES[hook] ?? []);
+  const runsBeforeGrant = phases.includes(PRE_SYNC) && needsObjectsOfSameSync(object);
+  if (runsBeforeGrant && argoCdPhases.length > 0) {
     return {
       problem: 'Argo CD runs a PreSync hook before it applies the objects of its grant, so the first sync never ends',
-      change: `write the annotation ${ARGO_CD_HOOK}: ${SYNC}, or ${OWN_CHART}`,
+      change: `write the annotation ${ARGO_CD_HOOK}: ${SYNC}, or ${SEPARATE_CHART_REMEDY}`,
     };
   }
-  const runsWithGrant = isEarly || (declared.includes(SYNC) && needsItsApplication(object));
+  const runsWithGrant = runsBeforeGrant || (argoCdPhases.includes(SYNC) && needsObjectsOfSameSync(object));
   if (runsWithGrant && hasBlockingWave(annotations)) object.metadata.addAnnotation(SYNC_WAVE, '0');
-  if (!isEarly) return undefined;
+  if (!runsBeforeGrant) return undefined;
   const converted = new Set(phases.map((phase) => (phase === PRE_SYNC ? SYNC : phase)));
   object.metadata.addAnnotation(ARGO_CD_HOOK, [...converted].join(','));
   return {
     problem: `it needs the objects of its grant, so Argo CD runs it together with the other workloads and not before them, as kubectl and Flux do. Hooks without a grant run before it`,
-    change: `to accept that, write the annotation ${ARGO_CD_HOOK}: ${SYNC}. To keep the order, ${OWN_CHART}`,
+    change: `to accept that, write the annotation ${ARGO_CD_HOOK}: ${SYNC}. To keep the order, ${SEPARATE_CHART_REMEDY}`,
   };
 }
 
@@ -81,8 +85,8 @@ function hasBlockingWave({ [SYNC_WAVE]: wave, [HELM_WEIGHT]: weight = '0' }: Rec
   return wave === undefined ? Number(weight) !== 0 : Number(wave) < 0;
 }
 
-/** Without a layout, one Application may have all charts. */
-function needsItsApplication(hook: ApiObject): boolean {
+/** Whether a hook needs objects that the same Argo CD Application applies. Without a layout that is assumed, because one Application may have all charts. */
+function needsObjectsOfSameSync(hook: ApiObject): boolean {
   if (!runsHooks.has(hook.chart)) return true;
   if (!runsHooks.get(hook.chart)) return false;
   const pods = podTemplatesIn(hook.toJson()).map(({ pod }) => pod);
@@ -97,19 +101,19 @@ function needsItsApplication(hook: ApiObject): boolean {
 function isNeededBy({ metadata, spec }: k8s.PodTemplateSpec, object: ApiObject): boolean {
   switch (object.kind) {
     case 'ConfigMap':
-      return itemsOf(spec.volumes).some(({ configMap }) => configMap?.name === object.name);
+      return asItems(spec.volumes).some(({ configMap }) => configMap?.name === object.name);
     case 'ServiceAccount':
       return spec.serviceAccountName === object.name;
     case 'NetworkPolicy':
-      return allowsEgressOf(object.toJson(), mapOf(metadata?.labels));
+      return allowsEgressOf(object.toJson(), asMap(metadata?.labels));
     default:
       return false;
   }
 }
 
 function allowsEgressOf({ metadata, spec }: k8s.NetworkPolicy, labels: Record<string, string>): boolean {
-  if (metadata?.labels?.[MANAGED_BY_LABEL] !== MANAGER || spec?.egress === undefined) return false;
-  return Object.entries(mapOf(spec.podSelector?.matchLabels)).every(([name, value]) => labels[name] === value);
+  if (metadata?.labels?.[MANAGED_BY_LABEL] !== MANAGED_BY_VALUE || spec?.egress === undefined) return false;
+  return Object.entries(asMap(spec.podSelector?.matchLabels)).every(([name, value]) => labels[name] === value);
 }
 
 function isHook(object: ApiObject): boolean {
@@ -121,6 +125,6 @@ function annotationsOf(object: ApiObject): Record<string, string> {
   return object.metadata.toJson()?.annotations ?? {};
 }
 
-function wordsOf(list = ''): string[] {
+function splitCommaList(list = ''): string[] {
   return list.split(',').flatMap((word) => word.trim() || []);
 }

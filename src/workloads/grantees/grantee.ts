@@ -23,7 +23,7 @@ export interface GranteeContainer {
   readonly longRunning: boolean;
   hasVariable(name: string): boolean;
   mount(folders: GrantedFolder[]): void;
-  /** Replaces variables that it has. */
+  /** Sets variables, and replaces existing ones of the same name. */
   setVariables(variables: Record<string, GrantedValue>): void;
   /** Sets the bundle in the plan of its pods. Undefined for a container of an `object`. */
   planCaBundle?(bundle: CaBundlePlan): void;

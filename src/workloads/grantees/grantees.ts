@@ -1,36 +1,36 @@
 import { ApiObject } from 'cdk8s';
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { Construct, IConstruct } from 'constructs';
-import { watchHook } from './granted-hook';
+import { unblockHookAtSynthesis } from './granted-hook';
 import { Grantee } from './grantee';
 import { JobGrantee } from './job-grantee';
 import { ManifestGrantee } from './manifest-grantee';
 import { isPlusWorkload, PlusGrantee } from './plus-grantee';
 import { podTemplatesIn } from './pod-templates';
 import { isPodSelection, SelectedGrantee } from './selected-grantee';
-import { Complaint, refuse } from '../../core/guarantees/message';
+import { InvalidValue, refuse } from '../../core/guarantees/message';
 import { at } from '../../core/manifests/value';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 
 /** The call that a message is about. */
-export type Call = Pick<Complaint, 'path' | 'what'>;
+export type CallSite = Pick<InvalidValue, 'path' | 'what'>;
 
 /** Among the names of workloads, it stands for all but Helm's tests. */
-const ALL = '*';
+const ALL_WORKLOADS = '*';
 
 /** A construct has one grantee for the grants of all clusters. */
-const known = new WeakMap<IConstruct, Grantee>();
+const granteeByConstruct = new WeakMap<IConstruct, Grantee>();
 
 /** Lets a job of this library take grants. `workName`: its name without its run. */
-export function jobGrantee(job: INetworkPolicyPeer, namespaceName: string, workName: string): JobGrantee {
+export function registerJobGrantee(job: INetworkPolicyPeer, namespaceName: string, workName: string): JobGrantee {
   const grantee = new JobGrantee(job, namespaceName, workName);
-  known.set(job, grantee);
+  granteeByConstruct.set(job, grantee);
   return grantee;
 }
 
 /** Lets a part of a job, such as a connector, take grants for the pods of that job. */
-export function sharesGrants(part: IConstruct, job: IConstruct): void {
-  known.set(part, known.get(job)!);
+export function forwardGrantsToJob(part: IConstruct, job: IConstruct): void {
+  granteeByConstruct.set(part, granteeByConstruct.get(job)!);
 }
 
 /**
@@ -38,11 +38,11 @@ export function sharesGrants(part: IConstruct, job: IConstruct): void {
  * @param names the workloads to choose from such a construct
  * @throws if the construct has no pods, or several workloads of which none is chosen
  */
-export function granteesOf(call: Call, construct: IConstruct, names?: string[]): Grantee[] {
-  if (!Construct.isConstruct(construct)) refuseWithoutPods(call, shown(construct));
-  const own = ownGrantee(call, construct);
-  if (!own) {
-    return chosen(call, construct, workloadsIn(call, construct), names).map((object) =>
+export function resolveGrantees(call: CallSite, construct: IConstruct, names?: string[]): Grantee[] {
+  if (!Construct.isConstruct(construct)) refuseWithoutPods(call, formatValue(construct));
+  const direct = findDirectGrantee(call, construct);
+  if (!direct) {
+    return chooseWorkloads(call, construct, workloadsIn(call, construct), names).map((object) =>
       manifestGrantee(object, construct),
     );
   }
@@ -53,26 +53,29 @@ export function granteesOf(call: Call, construct: IConstruct, names?: string[]):
       change: 'remove workloads',
     });
   }
-  return [own];
+  return [direct];
 }
 
-function ownGrantee(call: Call, construct: IConstruct): Grantee | undefined {
-  if (known.has(construct)) return known.get(construct);
-  if (isPlusWorkload(construct)) return remember(new PlusGrantee(construct));
-  if (isPodSelection(construct)) return remember(new SelectedGrantee(call, construct));
-  if (!ApiObject.isApiObject(construct) || !isWorkload(construct)) return undefined;
+/** Returns the grantee of a construct that is a workload or a selection of pods itself. */
+function findDirectGrantee(call: CallSite, construct: IConstruct): Grantee | undefined {
+  if (granteeByConstruct.has(construct)) return granteeByConstruct.get(construct);
+  if (isPlusWorkload(construct)) return registerGrantee(new PlusGrantee(construct));
+  if (isPodSelection(construct)) return registerGrantee(new SelectedGrantee(call, construct));
+  if (!ApiObject.isApiObject(construct) || !isGrantableWorkload(construct)) return undefined;
   // The ID of an included object contains its kind and namespace.
   const isIncluded = 'apiObjects' in construct.node.scope!;
-  return remember(new ManifestGrantee(construct, isIncluded ? construct.name : construct.node.id.toLowerCase()));
+  return registerGrantee(new ManifestGrantee(construct, isIncluded ? construct.name : construct.node.id.toLowerCase()));
 }
 
 function manifestGrantee(object: ApiObject, { node }: IConstruct): Grantee {
-  return known.get(object) ?? remember(new ManifestGrantee(object, node.id.toLowerCase(), node.path));
+  return (
+    granteeByConstruct.get(object) ?? registerGrantee(new ManifestGrantee(object, node.id.toLowerCase(), node.path))
+  );
 }
 
-function remember(grantee: Grantee): Grantee {
-  known.set(grantee.construct, grantee);
-  if (grantee.object) watchHook(grantee.object);
+function registerGrantee(grantee: Grantee): Grantee {
+  granteeByConstruct.set(grantee.construct, grantee);
+  if (grantee.object) unblockHookAtSynthesis(grantee.object);
   return grantee;
 }
 
@@ -82,7 +85,7 @@ export function belongsToLibrary(object: ApiObject): boolean {
 }
 
 /** Whether an object has pods that a grant may change. */
-export function isWorkload(object: ApiObject): boolean {
+export function isGrantableWorkload(object: ApiObject): boolean {
   return !belongsToLibrary(object) && podTemplatesIn(object.toJson()).length > 0;
 }
 
@@ -90,34 +93,34 @@ export function isHelmTest(manifest: object): boolean {
   return /\btest\b/.test(at(manifest, 'metadata', 'annotations', 'helm.sh/hook') ?? '');
 }
 
-function workloadsIn(call: Call, construct: IConstruct): ApiObject[] {
-  const workloads = construct.node.findAll().filter(ApiObject.isApiObject).filter(isWorkload);
+function workloadsIn(call: CallSite, construct: IConstruct): ApiObject[] {
+  const workloads = construct.node.findAll().filter(ApiObject.isApiObject).filter(isGrantableWorkload);
   if (workloads.length === 0) refuseWithoutPods(call, `the ${construct.constructor.name} ${construct.node.path}`);
   return workloads;
 }
 
-function chosen(call: Call, { node }: IConstruct, workloads: ApiObject[], names?: string[]): ApiObject[] {
-  const usual = workloads.filter((object) => !isHelmTest(object.toJson()));
-  if (names === undefined && usual.length === 1) return usual;
-  const candidates = usual.length > 0 ? usual : workloads;
+function chooseWorkloads(call: CallSite, { node }: IConstruct, workloads: ApiObject[], names?: string[]): ApiObject[] {
+  const withoutTests = workloads.filter((object) => !isHelmTest(object.toJson()));
+  if (names === undefined && withoutTests.length === 1) return withoutTests;
+  const candidates = withoutTests.length > 0 ? withoutTests : workloads;
   const listed = candidates.map(({ kind, name }) => `${kind} ${name}`).join(', ');
-  const change = `write { workloads: ['${ALL}'] } for all of them, or list the names of those that need the grant`;
+  const change = `write { workloads: ['${ALL_WORKLOADS}'] } for all of them, or list the names of those that need the grant`;
   if (names === undefined) refuse({ ...call, problem: `${node.path} has several workloads: ${listed}`, change });
-  const isKnown = (name: string) => name === ALL || workloads.some((object) => object.name === name);
+  const isKnown = (name: string) => name === ALL_WORKLOADS || workloads.some((object) => object.name === name);
   if (!Array.isArray(names) || names.length === 0 || !names.every(isKnown)) {
     refuse({
       ...call,
-      got: `the workloads ${shown(names)}`,
+      got: `the workloads ${formatValue(names)}`,
       expected: `some of those of ${node.path}: ${listed}`,
       change,
     });
   }
   return workloads.filter(
-    (object) => names.includes(object.name) || (names.includes(ALL) && candidates.includes(object)),
+    (object) => names.includes(object.name) || (names.includes(ALL_WORKLOADS) && candidates.includes(object)),
   );
 }
 
-function refuseWithoutPods(call: Call, got: string): never {
+function refuseWithoutPods(call: CallSite, got: string): never {
   return refuse({
     ...call,
     got,

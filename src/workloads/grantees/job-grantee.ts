@@ -2,7 +2,7 @@ import { Chart } from 'cdk8s';
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
 import { ComponentPlan, PodPlan, SecretMountPlan, SitePlan } from '../../core/plan';
-import { withoutShadowed } from '../../core/platform/defaults';
+import { withoutShadowedVariables } from '../../core/platform/defaults';
 import { variableNames } from '../../core/props/pod';
 import { publicRootsFile } from '../../render/builtin/ca-bundle';
 import { PlannedWorkload } from '../../render/planned-workload';
@@ -12,7 +12,7 @@ export class JobGrantee implements Grantee {
   public readonly chart: Chart;
   public readonly sharesUserWith: string;
   private components: GranteeContainer[] = [];
-  private readonly waiting: (() => void)[] = [];
+  private readonly postponedGrants: (() => void)[] = [];
 
   /** @param userName the name of the work, without its run */
   constructor(
@@ -26,14 +26,14 @@ export class JobGrantee implements Grantee {
 
   /** Postpones a grant of `reads` or `writes`, which are connected before the job has a plan. */
   public readonly whenPlanned = (grant: () => void): void => {
-    this.waiting.push(grant);
+    this.postponedGrants.push(grant);
   };
 
   /** Takes the job's pods, and makes the postponed grants. `hasKeytool`: whether an init container can write a trust store for Java. */
-  public planned(workload: PlannedWorkload, hasKeytool = false): void {
+  public attachWorkload(workload: PlannedWorkload, hasKeytool = false): void {
     this.components = workload.components.map(({ name }) => mainContainer(workload, name, hasKeytool));
     workload.changeTogether(() => {
-      for (const grant of this.waiting) grant();
+      for (const grant of this.postponedGrants) grant();
     });
   }
 
@@ -58,7 +58,7 @@ function mainContainer(workload: PlannedWorkload, name: string, hasKeytool: bool
     longRunning: true,
     component: current,
     ...(hasKeytool && { trustInJava }),
-    hasVariable: (variable) => variablesOf(workload.site, current()).includes(variable),
+    hasVariable: (variable) => declaredVariableNames(workload.site, current()).includes(variable),
     mount: (folders) => workload.changePods(name, (component) => folders.reduce(withFolder, component)),
     setVariables: (variables) =>
       workload.changePods(name, (component) => Object.entries(variables).reduce(withVariable, component)),
@@ -67,8 +67,8 @@ function mainContainer(workload: PlannedWorkload, name: string, hasKeytool: bool
 }
 
 /** The variables of the platform don't count, because those of a grant replace them. */
-function variablesOf(site: SitePlan, { environment, secretVariables = [], pod }: ComponentPlan): string[] {
-  const ownPod = withoutShadowed(site, pod, variableNames(pod));
+function declaredVariableNames(site: SitePlan, { environment, secretVariables = [], pod }: ComponentPlan): string[] {
+  const ownPod = withoutShadowedVariables(site, pod, variableNames(pod));
   return [...Object.keys(environment ?? {}), ...secretVariables.map(({ name }) => name), ...variableNames(ownPod)];
 }
 
@@ -83,8 +83,8 @@ function withFolder(component: ComponentPlan, { volumeName: name, path, source }
 }
 
 function withVariable(component: ComponentPlan, [name, value]: [string, GrantedValue]): ComponentPlan {
-  const { environment, secretVariables } = without(name, component);
-  const pod = component.pod && { ...component.pod, ...without(name, component.pod) };
+  const { environment, secretVariables } = withoutVariable(name, component);
+  const pod = component.pod && { ...component.pod, ...withoutVariable(name, component.pod) };
   if (typeof value === 'string') {
     return { ...component, pod, environment: { ...environment, [name]: value }, secretVariables };
   }
@@ -93,7 +93,7 @@ function withVariable(component: ComponentPlan, [name, value]: [string, GrantedV
 
 type Variables = Pick<PodPlan, 'environment' | 'secretVariables'>;
 
-function without(name: string, variables: Variables): Required<Variables> {
+function withoutVariable(name: string, variables: Variables): Required<Variables> {
   const { [name]: _, ...environment } = variables.environment ?? {};
   return {
     environment,

@@ -3,13 +3,13 @@ import { INetworkPolicyPeer, Namespaces, Pods } from 'cdk8s-plus-27';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
 import { changePodTemplates, PodTemplate, podTemplatesIn } from './pod-templates';
 import type * as k8s from '../../core/manifests/k8s';
-import { mapOf, itemsOf } from '../../core/manifests/value';
+import { asMap, asItems } from '../../core/manifests/value';
 import { chartNamespace } from '../../core/props/construct';
-import { MOST_CA_BYTES } from '../../render/builtin/ca-bundle';
-import { literal } from '../../render/builtin/command';
+import { MAX_CA_BYTES } from '../../render/builtin/ca-bundle';
+import { escapeDollars } from '../../render/builtin/command';
 import { contentHash } from '../../render/builtin/content-hash';
 import { secretVariable } from '../../render/builtin/environment';
-import { bytes } from '../../render/builtin/quantity';
+import { byteQuantity } from '../../render/builtin/quantity';
 import { secretItems } from '../../render/builtin/volumes';
 
 /** The label by which policies select pods that have no selector, such as those of a Job. Their other labels often contain a version. */
@@ -21,7 +21,7 @@ export class ManifestGrantee implements Grantee {
   public readonly chart: Chart;
   public readonly namespaceName?: string;
   /** The containers of each template. */
-  private readonly granted: ManifestContainer[][];
+  private readonly containersByTemplate: ManifestContainer[][];
   private readonly podLabels: Record<string, string>;
   private pods?: INetworkPolicyPeer;
 
@@ -34,9 +34,9 @@ export class ManifestGrantee implements Grantee {
     this.chart = object.chart;
     this.namespaceName = object.metadata.namespace ?? chartNamespace(object.chart);
     const templates = podTemplatesIn(object.toJson());
-    this.granted = templates.map(({ pod }) => containersOf(pod.spec));
-    this.podLabels = selectedLabels(templates) ?? { [CLIENT_LABEL]: contentHash([object.kind, object.name], 16) };
-    changePodTemplates(object, (pod, position) => this.addGrants(pod, this.granted[position] ?? []));
+    this.containersByTemplate = templates.map(({ pod }) => manifestContainers(pod.spec));
+    this.podLabels = findSelectorLabels(templates) ?? { [CLIENT_LABEL]: contentHash([object.kind, object.name], 16) };
+    changePodTemplates(object, (pod, position) => this.addGrants(pod, this.containersByTemplate[position] ?? []));
   }
 
   public peer(): INetworkPolicyPeer {
@@ -48,34 +48,35 @@ export class ManifestGrantee implements Grantee {
   }
 
   public containers(): GranteeContainer[] {
-    return this.granted.flat();
+    return this.containersByTemplate.flat();
   }
 
   private addGrants(pod: k8s.PodTemplateSpec, containers: ManifestContainer[]): void {
     pod.metadata = { ...pod.metadata, labels: { ...pod.metadata?.labels, ...this.podLabels } };
-    for (const written of [...itemsOf(pod.spec.initContainers), ...itemsOf(pod.spec.containers)]) {
-      containers.find(({ name }) => name === written.name)?.addGrants(written);
+    for (const containerSpec of [...asItems(pod.spec.initContainers), ...asItems(pod.spec.containers)]) {
+      containers.find(({ name }) => name === containerSpec.name)?.addGrants(containerSpec);
     }
     const folders = new Map(
       containers.flatMap((container) => container.folders).map((folder) => [folder.volumeName, folder]),
     );
-    if (folders.size > 0) pod.spec.volumes = [...itemsOf(pod.spec.volumes), ...[...folders.values()].map(volume)];
+    if (folders.size > 0)
+      pod.spec.volumes = [...asItems(pod.spec.volumes), ...[...folders.values()].map(grantedVolume)];
   }
 }
 
 /** Returns the labels of the object's selector, if these alone select its pods. */
-function selectedLabels(templates: PodTemplate[]): Record<string, string> | undefined {
+function findSelectorLabels(templates: PodTemplate[]): Record<string, string> | undefined {
   const [{ selector }] = templates;
-  const labels = mapOf(selector?.matchLabels);
-  return templates.length === 1 && Object.keys(labels).length > 0 && itemsOf(selector?.matchExpressions).length === 0
+  const labels = asMap(selector?.matchLabels);
+  return templates.length === 1 && Object.keys(labels).length > 0 && asItems(selector?.matchExpressions).length === 0
     ? labels
     : undefined;
 }
 
-function containersOf(spec: k8s.PodSpec): ManifestContainer[] {
+function manifestContainers(spec: k8s.PodSpec): ManifestContainer[] {
   return [
-    ...itemsOf(spec.containers).map((container) => new ManifestContainer(container, true)),
-    ...itemsOf(spec.initContainers).map(
+    ...asItems(spec.containers).map((container) => new ManifestContainer(container, true)),
+    ...asItems(spec.initContainers).map(
       (container) => new ManifestContainer(container, container.restartPolicy === 'Always'),
     ),
   ];
@@ -84,7 +85,7 @@ function containersOf(spec: k8s.PodSpec): ManifestContainer[] {
 class ManifestContainer implements GranteeContainer {
   public readonly name: string;
   public readonly folders: GrantedFolder[] = [];
-  private readonly declared: string[];
+  private readonly declaredVariables: string[];
   private readonly variables = new Map<string, GrantedValue>();
 
   constructor(
@@ -92,11 +93,11 @@ class ManifestContainer implements GranteeContainer {
     public readonly longRunning: boolean,
   ) {
     this.name = container.name;
-    this.declared = itemsOf(container.env).map(({ name }) => name);
+    this.declaredVariables = asItems(container.env).map(({ name }) => name);
   }
 
   public hasVariable(name: string): boolean {
-    return this.declared.includes(name) || this.variables.has(name);
+    return this.declaredVariables.includes(name) || this.variables.has(name);
   }
 
   public mount(folders: GrantedFolder[]): void {
@@ -110,8 +111,8 @@ class ManifestContainer implements GranteeContainer {
   /** The granted variables come first, because Kubernetes expands `$(PGHOST)` only in later ones. */
   public addGrants(container: k8s.Container): void {
     if (this.variables.size > 0) {
-      const own = itemsOf(container.env).filter(({ name }) => !this.variables.has(name));
-      container.env = [...[...this.variables].map(([name, value]) => variable(name, value)), ...own];
+      const keptVariables = asItems(container.env).filter(({ name }) => !this.variables.has(name));
+      container.env = [...[...this.variables].map(([name, value]) => grantedEnvVar(name, value)), ...keptVariables];
     }
     if (this.folders.length > 0) {
       const mounts = this.folders.map(({ volumeName, path }): k8s.VolumeMount => ({
@@ -119,18 +120,18 @@ class ManifestContainer implements GranteeContainer {
         name: volumeName,
         readOnly: true,
       }));
-      container.volumeMounts = [...itemsOf(container.volumeMounts), ...mounts];
+      container.volumeMounts = [...asItems(container.volumeMounts), ...mounts];
     }
   }
 }
 
-function variable(name: string, value: GrantedValue): k8s.EnvVar {
-  return typeof value === 'string' ? { name, value: literal(value) } : secretVariable({ name, ...value });
+function grantedEnvVar(name: string, value: GrantedValue): k8s.EnvVar {
+  return typeof value === 'string' ? { name, value: escapeDollars(value) } : secretVariable({ name, ...value });
 }
 
-function volume({ volumeName: name, source }: GrantedFolder): k8s.Volume {
+function grantedVolume({ volumeName: name, source }: GrantedFolder): k8s.Volume {
   if ('configMapName' in source) return { configMap: { name: source.configMapName }, name };
-  if ('rootsImage' in source) return { emptyDir: { sizeLimit: bytes(MOST_CA_BYTES) }, name };
+  if ('rootsImage' in source) return { emptyDir: { sizeLimit: byteQuantity(MAX_CA_BYTES) }, name };
   const items = secretItems(source);
   return { name, secret: { ...(items && { items }), secretName: source.secretName } };
 }

@@ -11,19 +11,19 @@ import {
 } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
-import { once } from '../../core/manifests/once';
+import { memoize } from '../../core/manifests/once';
 import { MIB } from '../../core/props/bytes';
 import { chartNamespace } from '../../core/props/construct';
-import { MOST_CA_BYTES } from '../../render/builtin/ca-bundle';
-import { literal } from '../../render/builtin/command';
+import { MAX_CA_BYTES } from '../../render/builtin/ca-bundle';
+import { escapeDollars } from '../../render/builtin/command';
 import { secretItems } from '../../render/builtin/volumes';
 
 /** Each version of cdk8s-plus is a separate package with its own classes. The members that this file uses are the same in all of them. */
-const MEMBERS = ['containers', 'metadata', 'toNetworkPolicyPeerConfig'];
+const WORKLOAD_MEMBERS = ['containers', 'metadata', 'toNetworkPolicyPeerConfig'];
 
 /** Whether a construct is a workload of any cdk8s-plus version. */
 export function isPlusWorkload(construct: object): construct is AbstractPod {
-  return MEMBERS.every((member) => member in construct);
+  return WORKLOAD_MEMBERS.every((member) => member in construct);
 }
 
 /** A workload of cdk8s-plus. It is changed through its own methods, so the program can read the volumes and refer to the variables. */
@@ -33,7 +33,7 @@ export class PlusGrantee implements Grantee {
   public readonly userName: string;
   public readonly plusKind: string;
   private readonly volumes = new Map<string, Volume>();
-  private readonly adapted = once((container: Container) => this.adapt(container));
+  private readonly adaptCached = memoize((container: Container) => this.adapt(container));
 
   constructor(public readonly construct: AbstractPod) {
     this.chart = Chart.of(construct);
@@ -51,7 +51,7 @@ export class PlusGrantee implements Grantee {
   }
 
   public containers(): GranteeContainer[] {
-    return [...this.construct.containers, ...(this.construct.initContainers ?? [])].map(this.adapted);
+    return [...this.construct.containers, ...(this.construct.initContainers ?? [])].map(this.adaptCached);
   }
 
   private adapt(container: Container & { restartPolicy?: string }): GranteeContainer {
@@ -61,8 +61,8 @@ export class PlusGrantee implements Grantee {
       longRunning: this.construct.containers.includes(container) || container.restartPolicy === 'Always',
       hasVariable: (name) => name in container.env.variables,
       mount: (folders) => {
-        keepVolumes(this.construct);
-        for (const folder of folders) container.mount(folder.path, this.volumeOf(folder), { readOnly: true });
+        keepStatefulSetVolumes(this.construct);
+        for (const folder of folders) container.mount(folder.path, this.findOrCreateVolume(folder), { readOnly: true });
       },
       setVariables: (variables) => {
         for (const [name, value] of Object.entries(variables)) container.env.addVariable(name, envValue(value));
@@ -71,7 +71,7 @@ export class PlusGrantee implements Grantee {
   }
 
   /** cdk8s-plus refuses two objects for one volume. */
-  private volumeOf(folder: GrantedFolder): Volume {
+  private findOrCreateVolume(folder: GrantedFolder): Volume {
     if (!this.volumes.has(folder.volumeName)) this.volumes.set(folder.volumeName, createVolume(this.construct, folder));
     return this.volumes.get(folder.volumeName)!;
   }
@@ -85,7 +85,7 @@ function createVolume(workload: AbstractPod, { volumeName: name, source }: Grant
     });
   }
   if ('rootsImage' in source) {
-    return Volume.fromEmptyDir(scope, 'volume', name, { sizeLimit: Size.mebibytes(MOST_CA_BYTES / MIB) });
+    return Volume.fromEmptyDir(scope, 'volume', name, { sizeLimit: Size.mebibytes(MAX_CA_BYTES / MIB) });
   }
   const files = secretItems(source);
   const items = files && Object.fromEntries(files.map(({ key, path }) => [key, { path }]));
@@ -93,7 +93,7 @@ function createVolume(workload: AbstractPod, { volumeName: name, source }: Grant
 }
 
 function envValue(value: GrantedValue): EnvValue {
-  if (typeof value === 'string') return EnvValue.fromValue(literal(value));
+  if (typeof value === 'string') return EnvValue.fromValue(escapeDollars(value));
   return EnvValue.fromSecretValue({ secret: { name: value.secretName } as ISecret, key: value.key });
 }
 
@@ -102,7 +102,7 @@ function envValue(value: GrantedValue): EnvValue {
  * is set. An empty list is enough.
  * @see https://github.com/cdk8s-team/cdk8s-plus/issues/6735
  */
-function keepVolumes(
+function keepStatefulSetVolumes(
   workload: AbstractPod & { addVolumeClaimTemplate?: unknown; volumeClaimTemplates?: unknown[] },
 ): void {
   if (workload.addVolumeClaimTemplate) workload.volumeClaimTemplates ??= [];

@@ -1,12 +1,12 @@
 import { ApiObject, App, Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { isWorkload } from './grantees';
+import { isGrantableWorkload } from './grantees';
 import { isPlusWorkload } from './plus-grantee';
 import { changePodTemplates } from './pod-templates';
 import { refuse } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { itemsOf, sortedKeys } from '../../core/manifests/value';
-import { shown } from '../../core/props/values';
+import { asItems, sortedKeys } from '../../core/manifests/value';
+import { formatValue } from '../../core/props/values';
 
 /**
  * The Pod Security Standards for your own workloads. The pods of this library's clusters and jobs need no call.
@@ -32,7 +32,7 @@ export class PodSecurity {
 }
 
 function objectsWithPods(construct: IConstruct): ApiObject[] {
-  if (!Construct.isConstruct(construct)) refuseWithoutPods(shown(construct));
+  if (!Construct.isConstruct(construct)) refuseWithoutPods(formatValue(construct));
   // A chart would seem to cover the workloads that are added after the call.
   if (Chart.isChart(construct) || App.of(construct) === construct) refuseWithoutPods('a whole chart or app');
   // cdk8s-plus can't write a workload that has no container yet.
@@ -45,7 +45,7 @@ function objectsWithPods(construct: IConstruct): ApiObject[] {
       change: 'remove it from the call',
     });
   }
-  const objects = construct.node.findAll().filter(ApiObject.isApiObject).filter(isWorkload);
+  const objects = construct.node.findAll().filter(ApiObject.isApiObject).filter(isGrantableWorkload);
   if (objects.length === 0) refuseWithoutPods(`${construct.node.path}, which has no pods`);
   return objects;
 }
@@ -61,17 +61,17 @@ function refuseWithoutPods(got: string): never {
 }
 
 function restrictPod(object: ApiObject, pod: k8s.PodSpec): void {
-  const ofPod = pod.securityContext ?? {};
-  checkContext(object, 'the pod', ofPod);
-  pod.securityContext = sorted({
-    ...ofPod,
+  const podContext = pod.securityContext ?? {};
+  checkSecurityContext(object, 'the pod', podContext);
+  pod.securityContext = withSortedKeys({
+    ...podContext,
     runAsNonRoot: true,
-    seccompProfile: ofPod.seccompProfile ?? { type: 'RuntimeDefault' },
+    seccompProfile: podContext.seccompProfile ?? { type: 'RuntimeDefault' },
   });
-  for (const container of [...itemsOf(pod.initContainers), ...itemsOf(pod.containers)]) {
+  for (const container of [...asItems(pod.initContainers), ...asItems(pod.containers)]) {
     const context = container.securityContext ?? {};
-    checkContext(object, `the container ${container.name}`, context);
-    container.securityContext = sorted({
+    checkSecurityContext(object, `the container ${container.name}`, context);
+    container.securityContext = withSortedKeys({
       ...context,
       allowPrivilegeEscalation: false,
       capabilities: { ...context.capabilities, drop: ['ALL'] },
@@ -80,12 +80,12 @@ function restrictPod(object: ApiObject, pod: k8s.PodSpec): void {
 }
 
 /** cdk8s sorts the keys of patches too, so the call writes the same bytes as a patch that it replaces. */
-function sorted<Context extends object>(context: Context): Context {
+function withSortedKeys<Context extends object>(context: Context): Context {
   return Object.fromEntries(sortedKeys(context).map((key) => [key, context[key as keyof Context]])) as Context;
 }
 
-/** Refuses what a program demands explicitly, because its processes may not work without it. */
-function checkContext(object: ApiObject, owner: string, context: k8s.SecurityContext): void {
+/** Refuses a forbidden setting instead of overwriting it, because the processes may not work without a setting that the program has declared. */
+function checkSecurityContext(object: ApiObject, owner: string, context: k8s.SecurityContext): void {
   const forbidden = forbiddenSettings(context);
   if (forbidden.length === 0) return;
   refuse({

@@ -1,6 +1,6 @@
 import { ApiObject } from 'cdk8s';
 import type * as k8s from '../../core/manifests/k8s';
-import { Fields, isMap, mapsOf } from '../../core/manifests/value';
+import { Fields, isMap, asMaps } from '../../core/manifests/value';
 
 /** A pod template in a manifest. A Pod is its own template. */
 export interface PodTemplate {
@@ -33,5 +33,5 @@ export function changePodTemplates(
 }
 
 function isPodTemplate(value: Fields): value is k8s.PodTemplateSpec {
-  return mapsOf(value.spec?.containers).length > 0;
+  return asMaps(value.spec?.containers).length > 0;
 }

@@ -2,10 +2,10 @@ import { Chart } from 'cdk8s';
 import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct, IConstruct } from 'constructs';
 import { Grantee, GranteeContainer } from './grantee';
-import { Complaint, refuse } from '../../core/guarantees/message';
+import { InvalidValue, refuse } from '../../core/guarantees/message';
 import { chartNamespace } from '../../core/props/construct';
 
-type Call = Pick<Complaint, 'path' | 'what'>;
+type CallSite = Pick<InvalidValue, 'path' | 'what'>;
 
 /** Whether a construct is `Pods` of any cdk8s-plus version. The clusters and jobs of this library select their pods too. */
 export function isPodSelection(construct: IConstruct): construct is IPodSelector {
@@ -23,7 +23,7 @@ export class SelectedGrantee implements Grantee {
 
   /** @throws if the pods are not in one named namespace */
   constructor(
-    call: Call,
+    call: CallSite,
     public readonly construct: IPodSelector,
   ) {
     this.chart = Chart.of(construct);
@@ -35,7 +35,7 @@ export class SelectedGrantee implements Grantee {
   /** Without a namespace, the selector would mean that of the cluster. */
   public peer(): INetworkPolicyPeer {
     const { labelSelector } = this.construct.toPodSelectorConfig();
-    this.pods ??= new Selection(this.construct, 'granted-pods', {
+    this.pods ??= new PodSelection(this.construct, 'granted-pods', {
       labelSelector,
       namespaces: { names: [this.namespaceName!] },
     });
@@ -47,8 +47,8 @@ export class SelectedGrantee implements Grantee {
   }
 }
 
-/** `Pods.select()` takes no finished selector. */
-class Selection extends Construct implements IPodSelector, INetworkPolicyPeer {
+/** A pod selection from an existing `PodSelectorConfig`, which `Pods.select()` does not accept. */
+class PodSelection extends Construct implements IPodSelector, INetworkPolicyPeer {
   constructor(
     scope: IConstruct,
     id: string,
@@ -70,7 +70,7 @@ class Selection extends Construct implements IPodSelector, INetworkPolicyPeer {
   }
 }
 
-function selectedNamespace(call: Call, pods: IPodSelector): string | undefined {
+function selectedNamespace(call: CallSite, pods: IPodSelector): string | undefined {
   const { namespaces } = pods.toPodSelectorConfig();
   if (namespaces === undefined) return undefined;
   const { names = [], labelSelector } = namespaces;

@@ -6,9 +6,9 @@ import type { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-c
 import { refuse, warn } from '../../core/guarantees/message';
 import { ObjectStoreKind, ObjectStoreRequest, StoreCaRequest } from '../../core/plan';
 import { AZURE_CLIENT_ID, AZURE_POD_LABELS } from '../../core/platform/azure-identity';
-import { acceptsToken, hasToken } from '../../core/props/tokens';
-import { respelled } from '../../core/props/typed-values';
-import { shown } from '../../core/props/values';
+import { registerIfToken, hasToken } from '../../core/props/tokens';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import { formatValue } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store/store';
 import { storeSink, storeSource } from '../../core/store/store-flow';
 
@@ -147,10 +147,17 @@ export class ObjectStore implements IStore, ISource, ISink {
     const { bucket, region, roleArn, kmsKeyArn } = options;
     checkBucket(path, 'bucket', bucket);
     if (region !== undefined) {
-      check(path, 'region', region, /^[a-z]{2,}(-[a-z]+)+-[0-9]+$/, 'the name of a region', "'eu-central-1'");
+      checkOptionSyntax(
+        path,
+        'region',
+        region,
+        /^[a-z]{2,}(-[a-z]+)+-[0-9]+$/,
+        'the name of a region',
+        "'eu-central-1'",
+      );
     }
     if (roleArn !== undefined) {
-      check(
+      checkOptionSyntax(
         path,
         'roleArn',
         roleArn,
@@ -160,7 +167,7 @@ export class ObjectStore implements IStore, ISource, ISink {
       );
     }
     if (kmsKeyArn !== undefined) {
-      check(
+      checkOptionSyntax(
         path,
         'kmsKeyArn',
         kmsKeyArn,
@@ -172,7 +179,7 @@ export class ObjectStore implements IStore, ISource, ISink {
     return new ObjectStore({
       kind: ObjectStoreKind.S3,
       bucket,
-      path: prefix(path, options.path),
+      path: resolvePathPrefix(path, options.path),
       region,
       ...(roleArn !== undefined && { identity: { annotations: { 'eks.amazonaws.com/role-arn': roleArn } } }),
       kmsKeyArn,
@@ -184,7 +191,7 @@ export class ObjectStore implements IStore, ISource, ISink {
     const path = 'ObjectStore.s3Compatible';
     const { bucket, endpoint, region, secretName, accessKey = 'access-key', secretKey = 'secret-key' } = options;
     checkBucket(path, 'bucket', bucket);
-    check(
+    checkOptionSyntax(
       path,
       'endpoint',
       endpoint,
@@ -193,21 +200,21 @@ export class ObjectStore implements IStore, ISource, ISink {
       "'https://minio.storage.svc:9000'",
     );
     if (region !== undefined) {
-      check(path, 'region', region, /^[a-zA-Z0-9][\w-]*$/, 'the name of a region', "'us-east-1'");
+      checkOptionSyntax(path, 'region', region, /^[a-zA-Z0-9][\w-]*$/, 'the name of a region', "'us-east-1'");
     }
-    check(path, 'secretName', secretName, SECRET_NAME, 'the name of a Secret', "'minio-keys'");
+    checkOptionSyntax(path, 'secretName', secretName, SECRET_NAME, 'the name of a Secret', "'minio-keys'");
     for (const [what, key] of [
       ['accessKey', accessKey],
       ['secretKey', secretKey],
     ]) {
-      check(path, what, key, SECRET_KEY, 'a key of a Secret', "'access-key'");
+      checkOptionSyntax(path, what, key, SECRET_KEY, 'a key of a Secret', "'access-key'");
     }
     const keys = { secretName, accessKey, secretKey };
-    const where = { bucket, path: prefix(path, options.path), endpoint, region };
-    const ca = caOf(path, options);
+    const location = { bucket, path: resolvePathPrefix(path, options.path), endpoint, region };
+    const ca = resolveStoreCa(path, options);
     return new ObjectStore({
       kind: ObjectStoreKind.S3,
-      ...where,
+      ...location,
       keys,
       ca,
       ...(options.checksums && { checksums: true }),
@@ -218,8 +225,15 @@ export class ObjectStore implements IStore, ISource, ISink {
   public static abfs(options: AbfsOptions): ObjectStore {
     const path = 'ObjectStore.abfs';
     const { account, container, clientId, endpointSuffix = 'core.windows.net' } = options;
-    check(path, 'account', account, /^[a-z0-9]{3,24}$/, '3 to 24 lower-case letters and digits', "'shopstate'");
-    check(
+    checkOptionSyntax(
+      path,
+      'account',
+      account,
+      /^[a-z0-9]{3,24}$/,
+      '3 to 24 lower-case letters and digits',
+      "'shopstate'",
+    );
+    checkOptionSyntax(
       path,
       'endpointSuffix',
       endpointSuffix,
@@ -227,7 +241,7 @@ export class ObjectStore implements IStore, ISource, ISink {
       'a domain',
       "'core.usgovcloudapi.net'",
     );
-    check(
+    checkOptionSyntax(
       path,
       'container',
       container,
@@ -235,7 +249,7 @@ export class ObjectStore implements IStore, ISource, ISink {
       '3 to 63 lower-case letters, digits and single hyphens',
       "'flink'",
     );
-    check(
+    checkOptionSyntax(
       path,
       'clientId',
       clientId,
@@ -248,7 +262,7 @@ export class ObjectStore implements IStore, ISource, ISink {
       bucket: container,
       account,
       host: `${account}.dfs.${endpointSuffix}`,
-      path: prefix(path, options.path),
+      path: resolvePathPrefix(path, options.path),
       identity: { annotations: { [AZURE_CLIENT_ID]: clientId }, podLabels: AZURE_POD_LABELS },
     });
   }
@@ -257,7 +271,7 @@ export class ObjectStore implements IStore, ISource, ISink {
   public static gcs(options: GcsOptions): ObjectStore {
     const path = 'ObjectStore.gcs';
     const { bucket, serviceAccount } = options;
-    check(
+    checkOptionSyntax(
       path,
       'bucket',
       bucket,
@@ -266,7 +280,7 @@ export class ObjectStore implements IStore, ISource, ISink {
       "'shop-data'",
     );
     if (serviceAccount !== undefined) {
-      check(
+      checkOptionSyntax(
         path,
         'serviceAccount',
         serviceAccount,
@@ -278,7 +292,7 @@ export class ObjectStore implements IStore, ISource, ISink {
     return new ObjectStore({
       kind: ObjectStoreKind.GCS,
       bucket,
-      path: prefix(path, options.path),
+      path: resolvePathPrefix(path, options.path),
       ...(serviceAccount !== undefined && {
         identity: { annotations: { 'iam.gke.io/gcp-service-account': serviceAccount } },
       }),
@@ -333,13 +347,23 @@ export class ObjectStore implements IStore, ISource, ISink {
   }
 }
 
-function check(path: string, what: string, got: string, pattern: RegExp, expected: string, example: string): void {
-  if (typeof got === 'string' && (pattern.test(got) || acceptsToken(got))) return;
-  const meant = respelled(got, pattern, example.slice(1, -1), `https://${got}`);
-  refuse({ path, what, got: shown(got), expected, change: `write ${what}: ${meant}` });
+function checkOptionSyntax(
+  path: string,
+  what: string,
+  got: string,
+  pattern: RegExp,
+  expected: string,
+  example: string,
+): void {
+  if (typeof got === 'string' && (pattern.test(got) || registerIfToken(got))) return;
+  const suggestion = suggestValidSpelling(got, pattern, example.slice(1, -1), `https://${got}`);
+  refuse({ path, what, got: formatValue(got), expected, change: `write ${what}: ${suggestion}` });
 }
 
-function caOf(path: string, { endpoint, caSecretName, caKey }: S3CompatibleOptions): StoreCaRequest | undefined {
+function resolveStoreCa(
+  path: string,
+  { endpoint, caSecretName, caKey }: S3CompatibleOptions,
+): StoreCaRequest | undefined {
   if (caSecretName === undefined) {
     if (caKey !== undefined) {
       refuse({
@@ -352,8 +376,8 @@ function caOf(path: string, { endpoint, caSecretName, caKey }: S3CompatibleOptio
     return undefined;
   }
   const ca = { secretName: caSecretName, key: caKey ?? 'ca.crt' };
-  check(path, 'caSecretName', ca.secretName, SECRET_NAME, 'the name of a Secret', "'minio-ca'");
-  check(path, 'caKey', ca.key, SECRET_KEY, 'a key of a Secret', "'ca.crt'");
+  checkOptionSyntax(path, 'caSecretName', ca.secretName, SECRET_NAME, 'the name of a Secret', "'minio-ca'");
+  checkOptionSyntax(path, 'caKey', ca.key, SECRET_KEY, 'a key of a Secret', "'ca.crt'");
   if (endpoint.startsWith('http://')) {
     refuse({
       path,
@@ -370,9 +394,9 @@ function checkBucket(path: string, what: string, got: string): void {
   const [, bucket, folder] = /^(?:\w+:\/\/)?([^/:]+)\/+([^/].*?)\/*$/.exec(got) ?? [];
   if (folder !== undefined && !hasToken(got)) {
     const change = `write ${what}: '${bucket}', path: '${folder}'`;
-    refuse({ path, what, got: shown(got), expected: 'a name without a scheme or a path', change });
+    refuse({ path, what, got: formatValue(got), expected: 'a name without a scheme or a path', change });
   }
-  check(
+  checkOptionSyntax(
     path,
     what,
     got,
@@ -383,9 +407,9 @@ function checkBucket(path: string, what: string, got: string): void {
 }
 
 /** Checks a name prefix. It has no slashes at its ends. */
-function prefix(path: string, got = ''): string {
+function resolvePathPrefix(path: string, got = ''): string {
   if (got !== '') {
-    check(
+    checkOptionSyntax(
       path,
       'path',
       got,

@@ -4,10 +4,10 @@ import { ObjectStoreRequest } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { withResolvedTokens } from '../../core/props/tokens';
 import { contentHash } from '../../render/builtin/content-hash';
-import { toDns, toStores } from '../../render/builtin/egress/rules';
-import { MANAGED_BY_LABEL, MANAGER } from '../../render/builtin/names';
+import { egressToDns, egressToStores } from '../../render/builtin/egress/rules';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
 import { Grantee } from '../grantees/grantee';
-import { labelSelectorOf } from '../grantees/label-selector';
+import { toKubeLabelSelector } from '../grantees/label-selector';
 
 /** Allows granted pods to connect to a store and to the service of its cloud identity, if their platform asks for egress rules. */
 export function allowEgressToStore(grantee: Grantee, store: ObjectStoreRequest): void {
@@ -16,8 +16,8 @@ export function allowEgressToStore(grantee: Grantee, store: ObjectStoreRequest):
   if (!declared || namespaceName === undefined) return;
   const egress = withResolvedTokens(construct, declared);
   const spec: k8s.NetworkPolicy['spec'] = {
-    egress: [toDns(egress), ...toStores(egress, namespaceName, [store])],
-    podSelector: labelSelectorOf(grantee.peer().toPodSelector()!.toPodSelectorConfig()),
+    egress: [egressToDns(egress), ...egressToStores(egress, namespaceName, [store])],
+    podSelector: toKubeLabelSelector(grantee.peer().toPodSelector()!.toPodSelectorConfig()),
     policyTypes: ['Egress'],
   };
   // Stores with the same endpoint share a policy.
@@ -27,7 +27,7 @@ export function allowEgressToStore(grantee: Grantee, store: ObjectStoreRequest):
   new PlainObject(chart, id, {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
-    metadata: { name, namespace: namespaceName, labels: { [MANAGED_BY_LABEL]: MANAGER } },
+    metadata: { name, namespace: namespaceName, labels: { [MANAGED_BY_LABEL]: MANAGED_BY_VALUE } },
     spec,
   } satisfies k8s.NetworkPolicy);
 }

@@ -1,37 +1,37 @@
 import { IConstruct } from 'constructs';
 import { allowEgressToStore } from './store-egress';
 import { StoreGrantOptions } from './store-grant-options';
-import { giveIdentity } from './store-identity';
+import { grantCloudIdentity } from './store-identity';
 import { refuse } from '../../core/guarantees/message';
-import { replaced } from '../../core/manifests/image-fields';
-import { once } from '../../core/manifests/once';
+import { replaceImage } from '../../core/manifests/image-fields';
+import { memoize } from '../../core/manifests/once';
 import { ObjectStoreKind, ObjectStoreRequest, SecretMountPlan, StoreCaRequest } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { Platform } from '../../core/platform/platform';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { withResolvedTokens } from '../../core/props/tokens';
-import { accessTo } from '../../core/store/access';
+import { resolveStoreCredentials } from '../../core/store/access';
 import { caFile, commonKmsKey } from '../../core/store/encryption';
 import { kmsVariables, sdkVariables, storeUrl } from '../../core/store/variables';
 import { contentHash } from '../../render/builtin/content-hash';
-import { addAuthority, addCaBundle } from '../cluster/clients/ca-bundle';
-import { prefixed } from '../cluster/clients/client-variables';
+import { recordGrantCa, addCaBundle } from '../cluster/clients/ca-bundle';
+import { resolveGrantVariables } from '../cluster/clients/client-variables';
 import { chooseContainers } from '../grantees/containers';
 import { GrantedValue, GranteeContainer } from '../grantees/grantee';
-import { Call, granteesOf } from '../grantees/grantees';
+import { CallSite, resolveGrantees } from '../grantees/grantees';
 
 /** The SDKs for JavaScript, Java and Go have no default region. Most compatible stores expect this one. */
 const DEFAULT_REGION = 'us-east-1';
 
-/** What a container has got from grants of stores. */
-interface Granted {
+/** The stores that were granted to a container. */
+interface StoreGrants {
   readonly stores: ObjectStoreRequest[];
   readonly written: ObjectStoreRequest[];
   /** The address of the store to which each variable `<prefix>BUCKET_URL` belongs. */
   readonly urls: Map<string, string>;
 }
 
-const grantedTo = once<Granted, GranteeContainer>(() => ({ stores: [], written: [], urls: new Map() }));
+const storeGrantsOf = memoize<StoreGrants, GranteeContainer>(() => ({ stores: [], written: [], urls: new Map() }));
 
 /** Gives a workload the address of a store, its CA, and its keys or cloud identity. */
 export function grantStore(
@@ -41,40 +41,40 @@ export function grantStore(
   writes: boolean,
 ): void {
   const path = `ObjectStore ${storeUrl(declared)}`;
-  const grantees = granteesOf({ path, what: 'grant(workload)' }, workload, options.workloads);
+  const grantees = resolveGrantees({ path, what: 'grant(workload)' }, workload, options.workloads);
   for (const [grantee, containers] of chooseContainers(path, grantees, options.containers)) {
     const call = { path, what: `grant(${grantee.construct.node.path})` };
     const store = withResolvedTokens(grantee.construct, declared);
     const site = Platform.of(grantee.construct).toSite();
-    const scriptImage = replaced(site.images ?? {}, imageName(IMAGES.bash, site.imageRegistry));
-    const { secretVariables, identity } = accessTo(path, site, [store]);
+    const scriptImage = replaceImage(site.images ?? {}, imageName(IMAGES.bash, site.imageRegistry));
+    const { secretVariables, identity } = resolveStoreCredentials(path, site, [store]);
     const keys = Object.fromEntries(secretVariables.map(({ name, ...source }) => [name, source]));
     for (const container of containers) {
-      checkSameClient(call, container, store);
+      checkSameSdkSettings(call, container, store);
       mountCa(container, store);
-      setMissing(container, {
+      setMissingVariables(container, {
         ...bucketVariables(call, container, store, options.variablePrefix),
         ...clientVariables(store),
         ...keys,
         ...(writes && encryptionVariables(path, container, store)),
       });
-      grantedTo(container).stores.push(store);
+      storeGrantsOf(container).stores.push(store);
     }
     if (store.ca) {
-      addAuthority(grantee, { secretName: '', trustSecretName: store.ca.secretName, trustKey: store.ca.key });
+      recordGrantCa(grantee, { secretName: '', trustSecretName: store.ca.secretName, trustKey: store.ca.key });
     }
     if (options.caBundle !== undefined) addCaBundle(call, grantee, containers, options.caBundle, scriptImage);
-    if (!store.keys) giveIdentity(call, grantee, containers, identity);
+    if (!store.keys) grantCloudIdentity(call, grantee, containers, identity);
     allowEgressToStore(grantee, store);
   }
 }
 
 /** The SDKs read one endpoint, one pair of keys and one CA from the environment. */
-function checkSameClient(call: Call, container: GranteeContainer, store: ObjectStoreRequest): void {
-  const clientOf = ({ endpoint, keys, ca, account }: ObjectStoreRequest) =>
+function checkSameSdkSettings(call: CallSite, container: GranteeContainer, store: ObjectStoreRequest): void {
+  const sdkSettingsKey = ({ endpoint, keys, ca, account }: ObjectStoreRequest) =>
     JSON.stringify([endpoint, keys, ca, account]);
-  const other = [...(container.component?.().stores ?? []), ...grantedTo(container).stores].find(
-    (known) => known.kind === store.kind && clientOf(known) !== clientOf(store),
+  const other = [...(container.component?.().stores ?? []), ...storeGrantsOf(container).stores].find(
+    (known) => known.kind === store.kind && sdkSettingsKey(known) !== sdkSettingsKey(store),
   );
   if (!other) return;
   refuse({
@@ -85,7 +85,7 @@ function checkSameClient(call: Call, container: GranteeContainer, store: ObjectS
 }
 
 function bucketVariables(
-  call: Call,
+  call: CallSite,
   container: GranteeContainer,
   store: ObjectStoreRequest,
   prefix = '',
@@ -97,8 +97,8 @@ function bucketVariables(
     BUCKET_REGION: store.region,
     BUCKET_URL: url,
   });
-  const named = prefixed(call, variables, { secretName: '' }, prefix);
-  const { urls } = grantedTo(container);
+  const prefixedVariables = resolveGrantVariables(call, variables, { secretName: '' }, prefix);
+  const { urls } = storeGrantsOf(container);
   const earlier = urls.get(prefix) ?? url;
   if (earlier !== url) {
     const name = (store.path || store.bucket).toUpperCase().replace(/\W/g, '_');
@@ -109,7 +109,7 @@ function bucketVariables(
     });
   }
   urls.set(prefix, url);
-  return named;
+  return prefixedVariables;
 }
 
 function clientVariables(store: ObjectStoreRequest): Record<string, string> {
@@ -130,7 +130,7 @@ function clientVariables(store: ObjectStoreRequest): Record<string, string> {
 }
 
 function encryptionVariables(path: string, container: GranteeContainer, store: ObjectStoreRequest) {
-  const { written } = grantedTo(container);
+  const { written } = storeGrantsOf(container);
   written.push(store);
   return kmsVariables(commonKmsKey(path, written));
 }
@@ -142,13 +142,13 @@ function caMount(ca: StoreCaRequest): SecretMountPlan {
 }
 
 function mountCa(container: GranteeContainer, { ca }: ObjectStoreRequest): void {
-  if (!ca || grantedTo(container).stores.some((earlier) => earlier.ca)) return;
+  if (!ca || storeGrantsOf(container).stores.some((earlier) => earlier.ca)) return;
   const mount = caMount(ca);
   container.mount([{ volumeName: mount.name, path: mount.path, source: ca }]);
   container.trustInJava?.({ ...mount, name: `${mount.name}-java` });
 }
 
-function setMissing(container: GranteeContainer, variables: Record<string, GrantedValue>): void {
+function setMissingVariables(container: GranteeContainer, variables: Record<string, GrantedValue>): void {
   const missing = Object.entries(variables).filter(([name]) => !container.hasVariable(name));
   if (missing.length > 0) container.setVariables(Object.fromEntries(missing));
 }

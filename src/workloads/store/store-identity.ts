@@ -1,41 +1,41 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { message, refuse, warningOnce } from '../../core/guarantees/message';
+import { formatMessage, refuse, createWarnOnce } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { indexed, once } from '../../core/manifests/once';
+import { groupByKeys, memoize } from '../../core/manifests/once';
 import { PlainObject } from '../../core/manifests/write/plain-object';
 import { IdentityPlan } from '../../core/plan';
 import { chartNamespace } from '../../core/props/construct';
 import { isObjectName } from '../../core/props/object-name';
 import { Grantee, GranteeContainer } from '../grantees/grantee';
-import { Call } from '../grantees/grantees';
+import { CallSite } from '../grantees/grantees';
 import { changePodTemplates, podTemplatesIn } from '../grantees/pod-templates';
 
-/* Clouds bind an identity to a ServiceAccount. The pods of a granted workload keep theirs, or get one, because all pods of a namespace share the default. */
+/* Clouds bind an identity to a ServiceAccount. The pods of a granted workload keep their ServiceAccount. If that is `default`, which all pods of a namespace share, they get a new one. */
 
 /** Annotations that the ServiceAccounts of a workload need. */
-interface Demand {
-  readonly call: Call;
+interface AnnotationRequest {
+  readonly call: CallSite;
   readonly grantee: Grantee;
   readonly annotations: Record<string, string>;
 }
 
 const DEFAULT_ACCOUNT = 'default';
 
-/** The demands of an app are met when it is validated, because a ServiceAccount may be declared after the grant. */
-const demandsOf = once((app: IConstruct) => {
-  const demands: Demand[] = [];
-  const warn = warningOnce();
-  app.node.addValidation({ validate: () => annotateAccounts(app, demands, warn) });
-  return demands;
+/** The requests of an app. They are applied when it is validated, because a ServiceAccount may be declared after the grant. */
+const annotationRequestsOfApp = memoize((app: IConstruct) => {
+  const requests: AnnotationRequest[] = [];
+  const warn = createWarnOnce();
+  app.node.addValidation({ validate: () => annotateAccounts(app, requests, warn) });
+  return requests;
 });
 
 /** The ServiceAccounts that grants have created in an app, as `<namespace>/<name>`. */
-const createdIn = once<Set<string>, IConstruct>(() => new Set());
+const createdAccountsOfApp = memoize<Set<string>, IConstruct>(() => new Set());
 
 /** @param identity undefined if the cloud binds the identity to the ServiceAccount without an annotation */
-export function giveIdentity(
-  call: Call,
+export function grantCloudIdentity(
+  call: CallSite,
   grantee: Grantee,
   containers: GranteeContainer[],
   { annotations = {}, podLabels }: IdentityPlan = {},
@@ -45,17 +45,18 @@ export function giveIdentity(
     for (const container of containers) checkIdentityOfJob(call, container, annotations);
     return;
   }
-  if (accountsOf(object).includes(DEFAULT_ACCOUNT)) addAccount(grantee, object);
+  if (readServiceAccountNames(object).includes(DEFAULT_ACCOUNT)) addServiceAccount(grantee, object);
   if (podLabels) {
     changePodTemplates(object, (pod) => {
       pod.metadata = { ...pod.metadata, labels: { ...pod.metadata?.labels, ...podLabels } };
     });
   }
-  if (Object.keys(annotations).length > 0) demandsOf(object.node.root).push({ call, grantee, annotations });
+  if (Object.keys(annotations).length > 0)
+    annotationRequestsOfApp(object.node.root).push({ call, grantee, annotations });
 }
 
-/** The ServiceAccounts of a job are written with its plan, also by operators. One of the user is the user's to annotate. */
-function checkIdentityOfJob(call: Call, container: GranteeContainer, annotations: Record<string, string>): void {
+/** Checks that a job already has the store's identity. A grant can't add it, because the job's ServiceAccounts are rendered from its plan, also with operators. The user must annotate an existing ServiceAccount. */
+function checkIdentityOfJob(call: CallSite, container: GranteeContainer, annotations: Record<string, string>): void {
   const { identity, pod } = container.component!();
   if (pod?.existingServiceAccount !== undefined) return;
   for (const [key, value] of Object.entries(annotations)) {
@@ -68,18 +69,18 @@ function checkIdentityOfJob(call: Call, container: GranteeContainer, annotations
   }
 }
 
-function accountOf({ serviceAccountName, serviceAccount }: k8s.PodSpec): string {
+function readServiceAccountName({ serviceAccountName, serviceAccount }: k8s.PodSpec): string {
   return serviceAccountName || serviceAccount || DEFAULT_ACCOUNT;
 }
 
-function accountsOf(object: ApiObject): string[] {
-  return podTemplatesIn(object.toJson()).map(({ pod }) => accountOf(pod.spec));
+function readServiceAccountNames(object: ApiObject): string[] {
+  return podTemplatesIn(object.toJson()).map(({ pod }) => readServiceAccountName(pod.spec));
 }
 
-/** Its name is that of the workload's users, so a Job that gets a new name with each release keeps it. */
-function addAccount({ chart, namespaceName, userName }: Grantee, object: ApiObject): void {
+/** Gives pods with the default ServiceAccount a new one. It is named after the workload's user name, so a Job that gets a new name with each release keeps it. */
+function addServiceAccount({ chart, namespaceName, userName }: Grantee, object: ApiObject): void {
   const name = `${isObjectName(userName) ? userName : object.name}-bucket`;
-  const created = createdIn(object.node.root);
+  const created = createdAccountsOfApp(object.node.root);
   if (!created.has(`${namespaceName}/${name}`)) {
     created.add(`${namespaceName}/${name}`);
     new PlainObject(chart, `ServiceAccount-${name}-in-${namespaceName}`, {
@@ -89,26 +90,26 @@ function addAccount({ chart, namespaceName, userName }: Grantee, object: ApiObje
     } satisfies k8s.ServiceAccount);
   }
   changePodTemplates(object, ({ spec }) => {
-    if (accountOf(spec) !== DEFAULT_ACCOUNT) return;
+    if (readServiceAccountName(spec) !== DEFAULT_ACCOUNT) return;
     spec.serviceAccountName = name;
     delete spec.serviceAccount;
   });
 }
 
-/** Returns the errors for ServiceAccounts that have another identity. */
-function annotateAccounts(app: IConstruct, demands: Demand[], warn: (warning: string) => void): string[] {
-  const accounts = indexed(
+/** Annotates the ServiceAccounts, and returns the errors for those that have another identity. */
+function annotateAccounts(app: IConstruct, requests: AnnotationRequest[], warn: (warning: string) => void): string[] {
+  const accounts = groupByKeys(
     app.node.findAll().filter((one): one is ApiObject => ApiObject.isApiObject(one) && one.kind === 'ServiceAccount'),
     (account) => [`${account.metadata.namespace ?? chartNamespace(account.chart)}/${account.name}`],
   );
-  return demands.flatMap((demand) => {
-    const { call, grantee, annotations } = demand;
-    return accountsOf(grantee.object!).flatMap((name) => {
+  return requests.flatMap((request) => {
+    const { call, grantee, annotations } = request;
+    return readServiceAccountNames(grantee.object!).flatMap((name) => {
       const [account] = accounts.get(`${grantee.namespaceName}/${name}`) ?? [];
-      if (account) return annotate(account, demand);
+      if (account) return annotate(account, request);
       const pairs = Object.entries(annotations).map((pair) => pair.join('='));
       warn(
-        message({
+        formatMessage({
           ...call,
           problem: `its pods use the ServiceAccount ${name}, which this program doesn't declare`,
           change: `annotate that with ${pairs.join(' ')}, and remove the identity from the store`,
@@ -119,12 +120,12 @@ function annotateAccounts(app: IConstruct, demands: Demand[], warn: (warning: st
   });
 }
 
-function annotate(account: ApiObject, { call, annotations }: Demand): string[] {
+function annotate(account: ApiObject, { call, annotations }: AnnotationRequest): string[] {
   const present: Record<string, string> = account.toJson().metadata.annotations ?? {};
   return Object.entries(annotations).flatMap(([key, value]) => {
     if (present[key] === undefined) account.metadata.addAnnotation(key, value);
     if ((present[key] ?? value) === value) return [];
-    return message({
+    return formatMessage({
       ...call,
       problem: `its ServiceAccount ${account.name} has the identity ${present[key]}, but the store needs ${value}`,
       change: 'write the same identity in all stores of the workload, and give it access to them',

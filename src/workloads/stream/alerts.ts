@@ -9,11 +9,11 @@ import { AlertPlan, AlertSeverity } from '../../core/plan';
 /** An alert to which the system adds the address of its runbook. */
 export type StreamAlert = Omit<AlertPlan, 'runbook'>;
 
-export const LAGGING = 'StreamLagging';
+export const LAGGING_ALERT_NAME = 'StreamLagging';
 
 const MINUTE = 60;
 /** A range of this length has at least two scrapes. */
-const SHORTEST_RANGE_SECONDS = 150;
+const MIN_RANGE_SECONDS = 150;
 
 /**
  * Returns the alert for `maxLag`.
@@ -21,7 +21,7 @@ const SHORTEST_RANGE_SECONDS = 150;
  */
 export function laggingAlert(maxLagSeconds: number, conditions: string[]): StreamAlert {
   return {
-    name: LAGGING,
+    name: LAGGING_ALERT_NAME,
     rule: Rule.AVAILABILITY_PAUSE.id,
     severity: AlertSeverity.CRITICAL,
     expression: conditions.join(' or '),
@@ -36,8 +36,8 @@ export function laggingAlert(maxLagSeconds: number, conditions: string[]): Strea
  * @param waiting the selector of a gauge that is positive while work waits
  * @param finished the selector of a counter of finished work
  */
-export function stuckFor(seconds: number, waiting: string, finished: string): string {
-  const range = `${Math.max(seconds, SHORTEST_RANGE_SECONDS)}s`;
+export function stuckPodsQuery(seconds: number, waiting: string, finished: string): string {
+  const range = `${Math.max(seconds, MIN_RANGE_SECONDS)}s`;
   return `count(min_over_time(${waiting}[${range}]) > 0 and ${waiting} offset ${range} unless on (pod) changes(${finished}[${range}]) > 0)`;
 }
 

@@ -1,29 +1,33 @@
 import { StreamProcessorProps } from './stream-processor-props';
-import { connect, joined } from '../../core/flow/connect';
+import { connectFlows, mergeConnections } from '../../core/flow/connect';
 import { FlowClient, FlowConnection } from '../../core/flow/flow-client';
 import { refuse, warn } from '../../core/guarantees/message';
 import { FlowDirection } from '../../core/plan';
 
 /** Connects a processor to its sources and sinks, and returns the flows and the files to mount. */
-export function connections(path: string, { reads, writes, parallelism }: StreamProcessorProps, client: FlowClient) {
-  const all = connect(client, reads, writes);
-  const stored = all.find(({ store }) => store)?.flow;
-  if (stored && !client.stores) {
-    const [what, type] = stored.direction === FlowDirection.IN ? ['reads', 'Source'] : ['writes', 'Sink'];
+export function connectStreamFlows(
+  path: string,
+  { reads, writes, parallelism }: StreamProcessorProps,
+  client: FlowClient,
+) {
+  const connections = connectFlows(client, reads, writes);
+  const storeFlow = connections.find(({ store }) => store)?.flow;
+  if (storeFlow && !client.stores) {
+    const [what, type] = storeFlow.direction === FlowDirection.IN ? ['reads', 'Source'] : ['writes', 'Sink'];
     refuse({
       path,
       what,
-      problem: `this application can't be given access to the store ${stored.name}`,
-      change: `write ${type}.external('${stored.name}'), and configure the access in the program`,
+      problem: `this application can't be given access to the store ${storeFlow.name}`,
+      change: `write ${type}.external('${storeFlow.name}'), and configure the access in the program`,
     });
   }
   warnOfIdleReaders(
     path,
     parallelism,
-    all.filter(({ flow }) => flow.direction === FlowDirection.IN),
+    connections.filter(({ flow }) => flow.direction === FlowDirection.IN),
   );
-  const servers = [...new Set(all.flatMap(({ server }) => server ?? []))];
-  return { ...joined(all), ...(servers.length > 0 && { servers }) };
+  const servers = [...new Set(connections.flatMap(({ server }) => server ?? []))];
+  return { ...mergeConnections(connections), ...(servers.length > 0 && { servers }) };
 }
 
 /** Warns if the parallelism is higher than the number of partitions. Each partition has one reader, so the other readers get no records. */

@@ -1,10 +1,7 @@
 import { Rule } from '../../core/guarantees/rule';
 import { ClaimAccess, ComponentPlan, Failure, WorkloadPlan } from '../../core/plan';
 
-/**
- * Returns the plan in which the pods that share a claim for one node run on the same node. That is only possible if no failure must be survived.
- * A program that accepts the risk `storage/shared` places the pods itself, and their templates must not change.
- */
+/** Returns the plan in which the pods that share a ReadWriteOnce PVC run on the same node. That is only possible if no failure must be survived. A program that accepts the risk `storage/shared` places the pods itself, and their templates must not change. */
 export function withPodsOnOneNode(plan: WorkloadPlan): WorkloadPlan {
   if (plan.promise.survives !== Failure.NONE) return plan;
   if (plan.acceptedRisks.some(({ rule }) => rule === Rule.STORAGE_SHARED.id)) return plan;
@@ -12,7 +9,7 @@ export function withPodsOnOneNode(plan: WorkloadPlan): WorkloadPlan {
   const claims = (plan.claims ?? []).filter(({ access }) => access === ClaimAccess.ONE_NODE).map(({ name }) => name);
   const sharing = new Set(
     claims
-      .map((claim) => mounting(plan, claim))
+      .map((claim) => componentsThatMount(plan, claim))
       .filter(hasSeveralPods)
       .flat(),
   );
@@ -21,7 +18,7 @@ export function withPodsOnOneNode(plan: WorkloadPlan): WorkloadPlan {
   return { ...plan, onOneNode: [...sharing].map(({ name }) => name) };
 }
 
-function mounting({ components }: WorkloadPlan, claim: string): ComponentPlan[] {
+function componentsThatMount({ components }: WorkloadPlan, claim: string): ComponentPlan[] {
   return components.filter(({ shared = [] }) => shared.some((volume) => volume.claim === claim));
 }
 

@@ -1,4 +1,4 @@
-import { checkedRelease, compareReleases } from './release-number';
+import { parseReleaseNumber, compareReleases } from './release-number';
 import { SavepointRequest } from './savepoint';
 import { StreamRequest } from './stream-application';
 import { StreamProcessorProps } from './stream-processor-props';
@@ -6,12 +6,12 @@ import { refuse } from '../../core/guarantees/message';
 import { WorkloadPlan } from '../../core/plan';
 
 /** Returns the checked `release`. @throws if the other props contradict it */
-export function releaseOf(
+export function resolveStreamRelease(
   path: string,
   props: StreamProcessorProps,
   restoreFrom?: SavepointRequest,
 ): string | undefined {
-  const release = props.release === undefined ? undefined : checkedRelease(path, props.release);
+  const release = props.release === undefined ? undefined : parseReleaseNumber(path, props.release);
   if (restoreFrom?.release !== undefined) checkRollback(path, props, release, restoreFrom.release);
   if (release === undefined) return undefined;
   if (props.operator !== undefined) {
@@ -33,7 +33,12 @@ export function releaseOf(
   return release;
 }
 
-function checkRollback(path: string, props: StreamProcessorProps, release: string | undefined, faulty: string): void {
+function checkRollback(
+  path: string,
+  props: StreamProcessorProps,
+  release: string | undefined,
+  faultyRelease: string,
+): void {
   const what = 'restoreFrom';
   if (props.operator !== undefined) {
     refuse({
@@ -48,15 +53,15 @@ function checkRollback(path: string, props: StreamProcessorProps, release: strin
       path,
       what,
       problem: 'Savepoint.startOfRelease needs a processor with release',
-      change: `add release, with a number above ${faulty}`,
+      change: `add release, with a number above ${faultyRelease}`,
     });
   }
-  if (compareReleases(faulty, release) >= 0) {
+  if (compareReleases(faultyRelease, release) >= 0) {
     refuse({
       path,
       what,
-      problem: `release ${faulty} is not before this release, ${release}`,
-      change: `raise release above ${faulty}, because a rollback is a new release`,
+      problem: `release ${faultyRelease} is not before this release, ${release}`,
+      change: `raise release above ${faultyRelease}, because a rollback is a new release`,
     });
   }
 }

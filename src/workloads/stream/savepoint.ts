@@ -1,8 +1,8 @@
-import { checkedRelease } from './release-number';
-import { SAVEPOINT_LENGTH } from './savepoint-name';
+import { parseReleaseNumber } from './release-number';
+import { MAX_SAVEPOINT_NAME_LENGTH } from './savepoint-name';
 import { refuse } from '../../core/guarantees/message';
-import { respelled } from '../../core/props/typed-values';
-import { shown } from '../../core/props/values';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import { formatValue } from '../../core/props/values';
 
 /**
  * A savepoint as plain data, for applications.
@@ -60,7 +60,7 @@ export class Savepoint {
    * @throws if the name is not valid
    */
   public static to(name: string): Savepoint {
-    return new Savepoint({ name: checkedName('Savepoint.to', name) });
+    return new Savepoint({ name: checkSavepointName('Savepoint.to', name) });
   }
 
   /**
@@ -70,7 +70,7 @@ export class Savepoint {
    * @throws if the release is not valid
    */
   public static startOfRelease(release: string): Savepoint {
-    const checked = checkedRelease('Savepoint.startOfRelease', release);
+    const checked = parseReleaseNumber('Savepoint.startOfRelease', release);
     return new Savepoint({ name: checked, release: checked });
   }
 
@@ -82,9 +82,9 @@ export class Savepoint {
    * @throws if one of the names is not valid
    */
   public static named(name: string, run?: string): Savepoint {
-    const savepoint = checkedName('Savepoint.named', name);
+    const savepoint = checkSavepointName('Savepoint.named', name);
     if (run === undefined || run === name) return new Savepoint({ name: savepoint });
-    return new Savepoint({ name: checkedName('Savepoint.named', run), savepoint });
+    return new Savepoint({ name: checkSavepointName('Savepoint.named', run), savepoint });
   }
 
   /**
@@ -98,13 +98,13 @@ export class Savepoint {
       refuse({
         path: 'Savepoint.at',
         what: 'path',
-        got: shown(path),
+        got: formatValue(path),
         expected: 'an address with a scheme',
         change: "write 's3://shop-flink/fraud/savepoints/r8/savepoint-5c8a1e-1234567890ab'",
       });
     }
     return new Savepoint({
-      name: checkedName('Savepoint.at', name),
+      name: checkSavepointName('Savepoint.at', name),
       path,
       ...(options.redeploy && { redeploy: true }),
     });
@@ -116,7 +116,7 @@ export class Savepoint {
    * @throws if the name is not valid
    */
   public static none(name: string): Savepoint {
-    return new Savepoint({ name: checkedName('Savepoint.none', name), empty: true });
+    return new Savepoint({ name: checkSavepointName('Savepoint.none', name), empty: true });
   }
 
   private constructor(private readonly request: SavepointRequest) {}
@@ -128,14 +128,15 @@ export class Savepoint {
 }
 
 /** Checks a name. It is the last part of the names of Jobs, ConfigMaps and a folder. */
-function checkedName(path: string, name: string): string {
-  const isValid = (text: string) => /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(text) && text.length <= SAVEPOINT_LENGTH;
+function checkSavepointName(path: string, name: string): string {
+  const isValid = (text: string) =>
+    /^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(text) && text.length <= MAX_SAVEPOINT_NAME_LENGTH;
   if (typeof name === 'string' && isValid(name)) return name;
   return refuse({
     path,
     what: 'name',
-    got: shown(name),
-    expected: `at most ${SAVEPOINT_LENGTH} lower-case letters, digits and hyphens, beginning and ending with a letter or a digit`,
-    change: `write ${respelled(name, isValid, 'r8')}`,
+    got: formatValue(name),
+    expected: `at most ${MAX_SAVEPOINT_NAME_LENGTH} lower-case letters, digits and hyphens, beginning and ending with a letter or a digit`,
+    change: `write ${suggestValidSpelling(name, isValid, 'r8')}`,
   });
 }

@@ -1,12 +1,12 @@
 import { warn } from '../../core/guarantees/message';
 import { SitePlan } from '../../core/plan';
-import { required } from '../../core/props/values';
+import { checkInstance } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store';
 import { storeExample } from '../../core/store/example';
 
 /** Returns the store of a processor's state. Its mount path can't be chosen, because checkpoints refer to their files by absolute paths. */
-export function stateStore(path: string, site: SitePlan, state: IStore): StoreRequest {
-  const store = required(path, 'state', state, 'toRequest', storeExample(site.platform)).toRequest();
+export function resolveStateStore(path: string, site: SitePlan, state: IStore): StoreRequest {
+  const store = checkInstance(path, 'state', state, 'toRequest', storeExample(site.platform)).toRequest();
   if (store.volume?.mountAt === undefined) return store;
   const { mountAt, ...volume } = store.volume;
   warn({

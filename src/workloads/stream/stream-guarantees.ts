@@ -2,7 +2,7 @@ import { Duration } from 'cdk8s';
 import { resolveGuarantees } from '../../core/guarantees/guarantees';
 import { refuse } from '../../core/guarantees/message';
 import { Delivery, Failure, PromisePlan } from '../../core/plan';
-import { shown } from '../../core/props/values';
+import { formatValue } from '../../core/props/values';
 
 /**
  * The guarantees of a stream processor.
@@ -39,7 +39,7 @@ export function resolveStreamGuarantees(guarantees: StreamGuarantees = {}, path:
     refuse({
       path,
       what: 'guarantees.delivery',
-      got: shown(delivery),
+      got: formatValue(delivery),
       expected: 'Delivery.AT_LEAST_ONCE or Delivery.EXACTLY_ONCE',
       change: 'use one of them',
     });

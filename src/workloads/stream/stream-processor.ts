@@ -1,11 +1,11 @@
 import { ApiObject, Duration } from 'cdk8s';
 import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
-import { connections } from './connections';
-import { checkLagAlert, maxLagOf } from './max-lag';
+import { connectStreamFlows } from './connections';
+import { checkLagAlert, resolveMaxLag } from './max-lag';
 import { withPodsOnOneNode } from './one-node';
-import { checkReleaseIsUsed, releaseOf } from './release';
-import { stateStore } from './state-store';
+import { checkReleaseIsUsed, resolveStreamRelease } from './release';
+import { resolveStateStore } from './state-store';
 import { IStreamApplication, StreamRequest } from './stream-application';
 import { resolveStreamGuarantees } from './stream-guarantees';
 import { StreamProcessorProps } from './stream-processor-props';
@@ -14,22 +14,22 @@ import { FlowClient, FlowOptions } from '../../core/flow/flow-client';
 import { refuse } from '../../core/guarantees/message';
 import { Automation, Delivery, MechanismPlan, PromisePlan, SitePlan, WorkloadPlan } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
-import { withDefaults } from '../../core/platform/defaults';
-import { acceptedRisks, namespaceOf } from '../../core/props/construct';
+import { withPlatformDefaults } from '../../core/platform/defaults';
+import { resolveAcceptedRisks, requireChartNamespace } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
-import { registryOf } from '../../core/props/image';
+import { checkImageRegistry } from '../../core/props/image';
 import { withResolvedTokens } from '../../core/props/tokens';
-import { nearestDuration } from '../../core/props/typed-values';
-import { required, wholeNumber } from '../../core/props/values';
+import { nearestDurationCode } from '../../core/props/typed-values';
+import { checkInstance, checkWholeNumber } from '../../core/props/values';
 import { storeExample } from '../../core/store/example';
-import { BUILTIN } from '../../render/builtin/builtin-renderer';
-import { checkedOperator } from '../../render/operator/checked-operator';
+import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
+import { checkOperatorProp } from '../../render/operator/checked-operator';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
-import { jobGrantee } from '../grantees/grantees';
+import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
 
-const EXAMPLE =
+const APPLICATION_EXAMPLE =
   "FlinkApplication.jar({ version: FlinkVersion.of('2.3.0'), image: 'registry.example.com/fraud:1', jar: 'local:///opt/flink/usrlib/fraud.jar', entryClass: 'shop.Fraud' })";
 
 /**
@@ -51,16 +51,16 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     super(scope, id);
     const path = this.node.path;
     this.processorName = props.processorName ?? id;
-    this.namespaceName = namespaceOf(this);
-    this.application = required(path, 'application', props.application, 'plan', EXAMPLE);
+    this.namespaceName = requireChartNamespace(this);
+    this.application = checkInstance(path, 'application', props.application, 'plan', APPLICATION_EXAMPLE);
     const flowOptions = this.application._accept?.(path, props) ?? {};
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
-    props = withDefaults(path, site, props);
+    props = withPlatformDefaults(path, site, props);
     const promise = resolveStreamGuarantees(props.guarantees, path);
-    const mechanism = mechanismOf(path, props, this.namespaceName, site);
-    const grantee = jobGrantee(this, this.namespaceName, this.processorName);
-    const declared = this.request(path, props, promise, site, {
+    const renderer = chooseRenderer(path, props, this.namespaceName, site);
+    const grantee = registerJobGrantee(this, this.namespaceName, this.processorName);
+    const declared = this.resolveRequest(path, props, promise, site, {
       ...flowOptions,
       whenPlanned: grantee.whenPlanned,
     });
@@ -72,17 +72,17 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       prop: `processorName '${this.processorName}'`,
       change: 'give one of them another processorName, or its chart another namespace',
     };
-    this.workload = new PlannedWorkload(this, plan, mechanism, naming, props.pods);
-    grantee.planned(this.workload);
+    this.workload = new PlannedWorkload(this, plan, renderer, naming, props.pods);
+    grantee.attachWorkload(this.workload);
     if (props.decision !== undefined) {
-      const scales = this.mechanism.operations.some(
+      const autoscales = this.mechanism.operations.some(
         ({ name, automation }) => name === 'autoscaling' && automation === Automation.AUTOMATIC,
       );
       declareDecision(this, props.decision, {
         kind: 'stream',
         plan,
         operator: props.operator,
-        needs: scales ? ['autoscaling'] : [],
+        needs: autoscales ? ['autoscaling'] : [],
       });
     }
   }
@@ -120,7 +120,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     return this;
   }
 
-  private request(
+  private resolveRequest(
     path: string,
     props: StreamProcessorProps,
     promise: PromisePlan,
@@ -128,20 +128,21 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     flowOptions: FlowOptions & Pick<FlowClient, 'whenPlanned'>,
   ): StreamRequest {
     const { upgrade, restoreFrom, metrics } = props;
-    const state = props.state && stateStore(path, site, props.state);
-    const stop = upgrade && required(path, 'upgrade', upgrade, 'toRequest', "Savepoint.to('r8')").toRequest();
-    const begin =
-      restoreFrom && required(path, 'restoreFrom', restoreFrom, 'toRequest', "Savepoint.named('r8')").toRequest();
-    if (stop?.path !== undefined) {
+    const state = props.state && resolveStateStore(path, site, props.state);
+    const stopSavepoint =
+      upgrade && checkInstance(path, 'upgrade', upgrade, 'toRequest', "Savepoint.to('r8')").toRequest();
+    const startSavepoint =
+      restoreFrom && checkInstance(path, 'restoreFrom', restoreFrom, 'toRequest', "Savepoint.named('r8')").toRequest();
+    if (stopSavepoint?.path !== undefined) {
       refuse({
         path,
         what: 'upgrade',
-        got: `the location ${stop.path}`,
+        got: `the location ${stopSavepoint.path}`,
         expected: 'only a name, because the location is derived from it',
-        change: `write upgrade: Savepoint.to('${stop.name}')`,
+        change: `write upgrade: Savepoint.to('${stopSavepoint.name}')`,
       });
     }
-    if (stop?.release !== undefined) {
+    if (stopSavepoint?.release !== undefined) {
       refuse({
         path,
         what: 'upgrade',
@@ -149,24 +150,24 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
         change: 'move it to restoreFrom',
       });
     }
-    if (stop?.empty) {
+    if (stopSavepoint?.empty) {
       refuse({
         path,
         what: 'upgrade',
         problem: 'Savepoint.none starts a run, and stops none',
-        change: `write upgrade: Savepoint.to('${stop.name}'), or move it to restoreFrom`,
+        change: `write upgrade: Savepoint.to('${stopSavepoint.name}'), or move it to restoreFrom`,
       });
     }
-    if (stop && stop.name === begin?.name) {
+    if (stopSavepoint && stopSavepoint.name === startSavepoint?.name) {
       refuse({
         path,
         what: 'upgrade',
-        got: `'${stop.name}', from which this run started`,
+        got: `'${stopSavepoint.name}', from which this run started`,
         expected: 'a new name, because the savepoint has the name of the next run',
-        change: `remove upgrade until the next change, or write Savepoint.to('${stop.name}-2')`,
+        change: `remove upgrade until the next change, or write Savepoint.to('${stopSavepoint.name}-2')`,
       });
     }
-    if (stop && !state) {
+    if (stopSavepoint && !state) {
       refuse({
         path,
         what: 'upgrade',
@@ -179,10 +180,10 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
       path,
       name: this.processorName,
       namespaceName: this.namespaceName,
-      parallelism: wholeNumber(path, 'parallelism', props.parallelism, 1),
+      parallelism: checkWholeNumber(path, 'parallelism', props.parallelism, 1),
       state,
-      ...checkpoints(path, site.platform, props),
-      ...connections(path, props, {
+      ...resolveCheckpointInterval(path, site.platform, props),
+      ...connectStreamFlows(path, props, {
         path,
         name: this.processorName,
         namespaceName: this.namespaceName,
@@ -190,37 +191,39 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
         delivery: promise.delivery ?? Delivery.AT_LEAST_ONCE,
         ...flowOptions,
       }),
-      release: releaseOf(path, props, begin),
-      upgrade: stop,
-      restoreFrom: begin,
+      release: resolveStreamRelease(path, props, startSavepoint),
+      upgrade: stopSavepoint,
+      restoreFrom: startSavepoint,
       ...(props.suspended && { suspended: true }),
       promise,
       site,
       ...(props.pods && { pods: props.pods }),
-      imageRegistry: registryOf(path, props.imageRegistry),
-      ...(metrics && { metrics: required(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest() }),
-      ...maxLagOf(path, props),
-      acceptedRisks: acceptedRisks(path, props.acceptedRisks),
+      imageRegistry: checkImageRegistry(path, props.imageRegistry),
+      ...(metrics && {
+        metrics: checkInstance(path, 'metrics', metrics, 'toRequest', 'Metrics.ofSystem()').toRequest(),
+      }),
+      ...resolveMaxLag(path, props),
+      acceptedRisks: resolveAcceptedRisks(path, props.acceptedRisks),
     };
   }
 }
 
 /** Returns the operator's renderer, or the renderer of built-in Kubernetes objects. */
-function mechanismOf(
+function chooseRenderer(
   path: string,
   { operator }: StreamProcessorProps,
   namespaceName: string,
   site: SitePlan,
 ): Renderer {
-  if (operator === undefined) return BUILTIN;
-  return checkedOperator(path, operator)._mechanism(path, namespaceName, site);
+  if (operator === undefined) return BUILTIN_RENDERER;
+  return checkOperatorProp(path, operator)._mechanism(path, namespaceName, site);
 }
 
-const DEFAULT_CHECKPOINTS = Duration.minutes(1);
+const DEFAULT_CHECKPOINT_INTERVAL = Duration.minutes(1);
 /** One day. A longer interval is probably a mistake in the unit. */
-const LONGEST_SECONDS = 24 * 3600;
+const MAX_CHECKPOINT_SECONDS = 24 * 3600;
 
-function checkpoints(
+function resolveCheckpointInterval(
   path: string,
   platform: string,
   { state, checkpointEvery }: StreamProcessorProps,
@@ -235,21 +238,21 @@ function checkpoints(
       change: `remove checkpointEvery, or write state: ${storeExample(platform)}`,
     });
   }
-  const every = required(
+  const interval = checkInstance(
     path,
     'checkpointEvery',
-    checkpointEvery ?? DEFAULT_CHECKPOINTS,
+    checkpointEvery ?? DEFAULT_CHECKPOINT_INTERVAL,
     'toSeconds',
     'Duration.minutes(1)',
   );
-  const seconds = every.toSeconds({ integral: false });
-  if (!Number.isInteger(seconds) || seconds < 1 || seconds > LONGEST_SECONDS) {
+  const seconds = interval.toSeconds({ integral: false });
+  if (!Number.isInteger(seconds) || seconds < 1 || seconds > MAX_CHECKPOINT_SECONDS) {
     refuse({
       path,
       what: 'checkpointEvery',
       got: `${seconds} s`,
       expected: 'whole seconds, from 1 second to 1 day',
-      change: `write checkpointEvery: ${nearestDuration(seconds, 'Duration.minutes(1)', 1, LONGEST_SECONDS)}`,
+      change: `write checkpointEvery: ${nearestDurationCode(seconds, 'Duration.minutes(1)', 1, MAX_CHECKPOINT_SECONDS)}`,
     });
   }
   return { checkpointSeconds: seconds };

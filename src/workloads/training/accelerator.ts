@@ -1,8 +1,8 @@
 import { DeviceSlice } from './framework';
 import { refuse } from '../../core/guarantees/message';
 import { PodPlan, SitePlan } from '../../core/plan';
-import { respelled } from '../../core/props/typed-values';
-import { shown, wholeNumber } from '../../core/props/values';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import { formatValue, checkWholeNumber } from '../../core/props/values';
 
 /**
  * Options of accelerators.
@@ -56,7 +56,7 @@ export class Accelerator {
    * @throws if `perWorker` is less than 1, or does not divide the number of chips in the slice
    */
   public static tpu(options: TpuOptions): Accelerator {
-    chipsOf(options);
+    checkTpuOptions(options);
     return new Accelerator(
       'Accelerator.tpu',
       'google.com/tpu',
@@ -81,7 +81,7 @@ export class Accelerator {
     /** @internal */
     public readonly _exclusivePool?: boolean,
   ) {
-    wholeNumber(path, 'perWorker', perWorker, 1);
+    checkWholeNumber(path, 'perWorker', perWorker, 1);
   }
 
   /** The extended resources of a worker. @internal */
@@ -92,7 +92,7 @@ export class Accelerator {
   /** The slice that several workers share, each on a different machine. Undefined if each worker has a whole slice. @internal */
   public get _slice(): DeviceSlice | undefined {
     const { topology, perWorker } = this;
-    const workers = topology === undefined ? 1 : chips(topology) / perWorker;
+    const workers = topology === undefined ? 1 : countChips(topology) / perWorker;
     return workers > 1 ? { topology: topology!, workers } : undefined;
   }
 
@@ -101,34 +101,40 @@ export class Accelerator {
    * @throws if the platform does not have these accelerators, or no node label for the model
    * @internal
    */
-  public _nodes(path: string, site: SitePlan): PodPlan {
-    const { accelerators: known } = site;
-    const here = known?.find(({ resource }) => resource === this.resource);
-    if (known && !here) {
+  public _nodePlacement(path: string, site: SitePlan): PodPlan {
+    const { accelerators: platformDevices } = site;
+    const device = platformDevices?.find(({ resource }) => resource === this.resource);
+    if (platformDevices && !device) {
       refuse({
         path,
         what: 'accelerators',
         got: `${this.resource} on ${site.platform}`,
-        expected: `a device that this platform has: ${known.map(({ resource }) => resource).join(', ')}`,
+        expected: `a device that this platform has: ${platformDevices.map(({ resource }) => resource).join(', ')}`,
         change: 'choose another accelerator, or another platform',
       });
     }
     return {
       nodeSelector: {
-        ...this.label(path, site, 'model', this.model, here?.modelLabel),
-        ...this.label(path, site, 'topology', this.topology, here?.topologyLabel),
+        ...this.nodeSelectorEntry(path, site, 'model', this.model, device?.modelLabel),
+        ...this.nodeSelectorEntry(path, site, 'topology', this.topology, device?.topologyLabel),
       },
-      tolerations: here?.taints ?? [],
+      tolerations: device?.taints ?? [],
     };
   }
 
-  private label(path: string, site: SitePlan, what: string, value?: string, label?: string): Record<string, string> {
+  private nodeSelectorEntry(
+    path: string,
+    site: SitePlan,
+    what: string,
+    value?: string,
+    label?: string,
+  ): Record<string, string> {
     if (value === undefined) return {};
     if (label === undefined) {
       refuse({
         path,
         what: `accelerators.${what}`,
-        got: `${shown(value)} of ${this.resource} on ${site.platform}`,
+        got: `${formatValue(value)} of ${this.resource} on ${site.platform}`,
         expected: `none, because no node label of this platform contains the ${what}`,
         change: `remove ${what}, and select your node pool by a label: pods: { nodeSelector: { ... } }`,
       });
@@ -137,7 +143,7 @@ export class Accelerator {
       refuse({
         path: this.path,
         what,
-        got: shown(value),
+        got: formatValue(value),
         expected: `a value of the node label ${label}`,
         change: `use a value that \`kubectl get nodes -L ${label}\` shows`,
       });
@@ -149,31 +155,31 @@ export class Accelerator {
 const TOPOLOGY = /^[1-9][0-9]*(x[1-9][0-9]*){1,2}$/;
 
 /** Returns the number of chips in a slice: 16 for `4x4`. */
-function chips(topology: string): number {
+function countChips(topology: string): number {
   return topology.split('x').reduce((product, side) => product * Number(side), 1);
 }
 
 /** Checks the number of chips for each worker. All machines of a slice have the same number. */
-function chipsOf({ topology, perWorker }: TpuOptions): void {
+function checkTpuOptions({ topology, perWorker }: TpuOptions): void {
   const path = 'Accelerator.tpu';
   if (!TOPOLOGY.test(topology)) {
     refuse({
       path,
       what: 'topology',
-      got: shown(topology),
+      got: formatValue(topology),
       expected: 'two or three numbers with x between them',
-      change: `write topology: ${respelled(topology, TOPOLOGY, '2x4', String(topology).replace(/\D+/g, 'x'))}`,
+      change: `write topology: ${suggestValidSpelling(topology, TOPOLOGY, '2x4', String(topology).replace(/\D+/g, 'x'))}`,
     });
   }
-  wholeNumber(path, 'perWorker', perWorker, 1);
-  const all = chips(topology);
-  if (all % perWorker !== 0) {
+  checkWholeNumber(path, 'perWorker', perWorker, 1);
+  const totalChips = countChips(topology);
+  if (totalChips % perWorker !== 0) {
     refuse({
       path,
       what: 'perWorker',
-      got: `${perWorker} of the ${all} chips of ${topology}`,
+      got: `${perWorker} of the ${totalChips} chips of ${topology}`,
       expected: 'the number of chips in each machine, which must divide the number in the slice',
-      change: `write ${perWorker > all ? `perWorker: ${all}` : 'perWorker: 1, 4 or 8, as in the machine type'}, or another topology`,
+      change: `write ${perWorker > totalChips ? `perWorker: ${totalChips}` : 'perWorker: 1, 4 or 8, as in the machine type'}, or another topology`,
     });
   }
 }

@@ -1,33 +1,33 @@
-import { Place } from './places';
-import { Awaited } from '../../render/after';
+import { StoreLocation } from './places';
+import { AwaitedJob } from '../../render/after';
 
-/** The checkpoints of a run. */
+/** The folder with the checkpoints or the output of a run. */
 export interface RunFolder {
-  readonly place: Place;
-  /** The path of the run below the place. */
+  readonly location: StoreLocation;
+  /** The path of the run in the store. */
   readonly folder: string;
 }
 
 /** A job that another one waits for. */
-export interface Earlier extends Awaited {
+export interface EarlierJob extends AwaitedJob {
   readonly checkpoints?: RunFolder;
 }
 
 /**
- * Returns where a job reads the checkpoints of the earlier one. If the job already mounts that claim, it uses the same mount.
- * @param mounted the other places of the job
+ * Returns where a job reads the checkpoints of the earlier one. If the job already mounts that PVC, it uses the same mount.
+ * @param mounted the other stores of the job
  */
-export function earlierPlace({ place }: RunFolder, mounted: Place[]): Place {
-  const claimOf = ({ store: { volume }, madeClaim }: Place) => volume && (volume.claimName ?? madeClaim);
-  const { volume } = place.store,
-    claimName = claimOf(place);
+export function earlierCheckpointsLocation({ location }: RunFolder, mounted: StoreLocation[]): StoreLocation {
+  const claimOf = ({ store: { volume }, madeClaim }: StoreLocation) => volume && (volume.claimName ?? madeClaim);
+  const { volume } = location.store,
+    claimName = claimOf(location);
   return (
     mounted.find((each) => claimName !== undefined && claimOf(each) === claimName) ?? {
-      ...place,
+      ...location,
       name: 'after',
       mount: '/after',
       readOnly: true,
-      store: volume ? { volume: { claimName, access: volume.access } } : place.store,
+      store: volume ? { volume: { claimName, access: volume.access } } : location.store,
     }
   );
 }

@@ -1,9 +1,9 @@
 import { Duration, Size } from 'cdk8s';
 import { refuse } from '../../core/guarantees/message';
 import { ClaimAccess } from '../../core/plan';
-import { checkedMountAt } from '../../core/props/mount-path';
-import { nearestDuration } from '../../core/props/typed-values';
-import { required } from '../../core/props/values';
+import { checkMountAt } from '../../core/props/mount-path';
+import { nearestDurationCode } from '../../core/props/typed-values';
+import { checkInstance } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store';
 import { SharedVolume } from '../../core/store/shared-volume';
 
@@ -83,11 +83,17 @@ export class Checkpoints {
   private readonly request: CheckpointRequest;
 
   private constructor(path: string, store: IStore, options: CheckpointOptions) {
-    const declared = required(path, 'store', store, 'toRequest', "ObjectStore.s3({ bucket: 'models' })").toRequest();
+    const declared = checkInstance(
+      path,
+      'store',
+      store,
+      'toRequest',
+      "ObjectStore.s3({ bucket: 'models' })",
+    ).toRequest();
     this.request = {
-      store: mountedAt(path, declared, checkedMountAt(path, options.mountAt)),
-      everySeconds: seconds(path, 'every', options.every),
-      takesSeconds: seconds(path, 'takes', options.takes),
+      store: withMountPath(path, declared, checkMountAt(path, options.mountAt)),
+      everySeconds: resolveSeconds(path, 'every', options.every),
+      takesSeconds: resolveSeconds(path, 'takes', options.takes),
     };
     if (this.request.takesSeconds > this.request.everySeconds) {
       refuse({
@@ -106,7 +112,7 @@ export class Checkpoints {
   }
 }
 
-function mountedAt(path: string, store: StoreRequest, mountAt?: string): StoreRequest {
+function withMountPath(path: string, store: StoreRequest, mountAt?: string): StoreRequest {
   if (mountAt === undefined) return store;
   if (!store.volume) {
     refuse({
@@ -119,15 +125,15 @@ function mountedAt(path: string, store: StoreRequest, mountAt?: string): StoreRe
   return { volume: { ...store.volume, mountAt } };
 }
 
-function seconds(path: string, what: string, duration: Duration): number {
-  const got = required(path, what, duration, 'toSeconds', 'Duration.minutes(10)').toSeconds({ integral: false });
+function resolveSeconds(path: string, what: string, duration: Duration): number {
+  const got = checkInstance(path, what, duration, 'toSeconds', 'Duration.minutes(10)').toSeconds({ integral: false });
   if (!(got >= 1)) {
     refuse({
       path,
       what,
       got: `${got} seconds`,
       expected: '1 second or more',
-      change: `write ${what}: ${nearestDuration(got, 'Duration.minutes(1)')}`,
+      change: `write ${what}: ${nearestDurationCode(got, 'Duration.minutes(1)')}`,
     });
   }
   return Math.ceil(got);

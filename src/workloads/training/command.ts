@@ -1,38 +1,38 @@
 import { TrainingRequest } from './framework';
 import { TrainingJobProps } from './training-props';
 import { refuse, warn } from '../../core/guarantees/message';
-import { commandCode, textsCode } from '../../core/props/typed-values';
-import { shown } from '../../core/props/values';
+import { commandCode, stringListCode } from '../../core/props/typed-values';
+import { formatValue } from '../../core/props/values';
 
-export const SHELL = /(^|\/)(ba|da|a|z)?sh$/;
+export const SHELL_PROGRAM = /(^|\/)(ba|da|a|z)?sh$/;
 /** The variables of the library that users pass to a trainer. */
-const VARIABLE =
+const LIBRARY_VARIABLE =
   '((?:AFTER_)?CHECKPOINT_\\w+|DATA_\\w+|OUTPUT_DIR|TRIAL_\\w+|PET_\\w+|RUN_ID|TRAINING_RUN|PROGRESS_FILE|METRICS_PORT|(?:NODE_)?RANK|WORLD_SIZE|MASTER_ADDR)\\b';
 /** A reference to one of them, as Kubernetes or a shell writes it. */
-const REFERENCE = new RegExp(`\\$[({]?${VARIABLE}[)}]?`);
+const ANY_REFERENCE = new RegExp(`\\$[({]?${LIBRARY_VARIABLE}[)}]?`);
 /** Only the form of Kubernetes, which a shell takes for a command. */
-const IN_PARENTHESES = new RegExp(`\\$\\(${VARIABLE}\\)`);
+const KUBERNETES_REFERENCE = new RegExp(`\\$\\(${LIBRARY_VARIABLE}\\)`);
 
 /** The form of a shell, which Kubernetes does not replace. */
-const WITHOUT_PARENTHESES = new RegExp(`\\$\\{?${VARIABLE}\\}?`);
+const SHELL_REFERENCE = new RegExp(`\\$\\{?${LIBRARY_VARIABLE}\\}?`);
 /** The option before the script of a shell, alone or with others: `-c`, `-ec`. */
 const SCRIPT_OPTION = /^-[a-z]*c[a-z]*$/;
 /** A word of a script with its quoted parts, or a character that ends a command. */
 const TOKEN = /(?:[^\s;&|'"]|'[^']*'|"[^"]*")+|[;&|\n]/g;
 
 /** Returns the command of a job, or the arguments for the entry point of its image. @throws if they are not valid */
-export function programOf(path: string, props: TrainingJobProps): Pick<TrainingRequest, 'command' | 'args'> {
+export function resolveCommandOrArgs(path: string, props: TrainingJobProps): Pick<TrainingRequest, 'command' | 'args'> {
   const { command, args, environment } = props;
   const program =
     command === undefined && args !== undefined
-      ? { command: [], args: checkedArgs(path, args) }
-      : { command: checkedCommand(path, props) };
-  warnAboutReference(path, 'environment', Object.values(environment ?? {}), REFERENCE);
+      ? { command: [], args: resolveArgs(path, args) }
+      : { command: resolveCommand(path, props) };
+  warnOfUnexpandedReference(path, 'environment', Object.values(environment ?? {}), ANY_REFERENCE);
   return program;
 }
 
 /** Returns the commands in the script of `sh -c`, each as its words without quotes. Variables and conditions are not evaluated. */
-export function scriptCommands(shellArguments: string[]): string[][] {
+export function parseShellCommands(shellArguments: string[]): string[][] {
   const option = shellArguments.findIndex((word) => SCRIPT_OPTION.test(word));
   if (option < 0) return [];
   const script = (shellArguments[option + 1] ?? '').replace(/(^|\s)#.*/g, '$1').replace(/\\\n/g, ' ');
@@ -44,22 +44,22 @@ export function scriptCommands(shellArguments: string[]): string[][] {
   return commands.filter((words) => words.length > 0);
 }
 
-function isTexts(value: unknown): value is string[] {
+function isStringArray(value: unknown): value is string[] {
   return Array.isArray(value) && value.every((each) => typeof each === 'string');
 }
 
-function checkedArgs(path: string, args: unknown): string[] {
-  if (!isTexts(args)) {
+function resolveArgs(path: string, args: unknown): string[] {
+  if (!isStringArray(args)) {
     return refuse({
       path,
       what: 'args',
-      got: shown(args),
+      got: formatValue(args),
       expected: 'a list of strings',
-      change: `write args: ${textsCode(args, "['--epochs', '3']", /\s+/)}`,
+      change: `write args: ${stringListCode(args, "['--epochs', '3']", /\s+/)}`,
     });
   }
   // An argument with spaces may be the script of a shell.
-  const [reference, name] = WITHOUT_PARENTHESES.exec(args.filter((word) => !/\s/.test(word)).join('\n')) ?? [];
+  const [reference, name] = SHELL_REFERENCE.exec(args.filter((word) => !/\s/.test(word)).join('\n')) ?? [];
   if (reference !== undefined) {
     warn({
       path,
@@ -71,7 +71,7 @@ function checkedArgs(path: string, args: unknown): string[] {
   return args;
 }
 
-function checkedCommand(path: string, { command, args }: TrainingJobProps): string[] {
+function resolveCommand(path: string, { command, args }: TrainingJobProps): string[] {
   if (command === undefined) {
     return refuse({
       path,
@@ -80,18 +80,23 @@ function checkedCommand(path: string, { command, args }: TrainingJobProps): stri
       change: "write args: [] to start the entry point of the image, or write command: ['python', 'train.py']",
     });
   }
-  if (!isTexts(command) || command.length === 0) {
+  if (!isStringArray(command) || command.length === 0) {
     refuse({
       path,
       what: 'command',
-      got: shown(command),
+      got: formatValue(command),
       expected: 'a list of strings with the program and its arguments',
       change: `write command: ${commandCode(command, "['python', 'train.py']")}`,
     });
   }
   checkProgram(path, command);
-  warnAboutReference(path, 'command', command, command.some((word) => SHELL.test(word)) ? IN_PARENTHESES : REFERENCE);
-  // Released programs may pass both without an effect, and the templates of their Jobs can't change.
+  warnOfUnexpandedReference(
+    path,
+    'command',
+    command,
+    command.some((word) => SHELL_PROGRAM.test(word)) ? KUBERNETES_REFERENCE : ANY_REFERENCE,
+  );
+  // Only a warning: programs written for earlier releases may pass both, and the templates of their Jobs can't change.
   if (args !== undefined) {
     warn({
       path,
@@ -112,15 +117,15 @@ function checkProgram(path: string, [program, ...rest]: string[]): void {
   const complaint = {
     path,
     what: 'command',
-    problem: `${shown(program)} is taken as the name of the program`,
-    change: `write command: [${words.map(shown).join(', ')}]`,
+    problem: `${formatValue(program)} is taken as the name of the program`,
+    change: `write command: [${words.map(formatValue).join(', ')}]`,
   };
   if (/^[^/\s]+\s/.test(program)) refuse(complaint);
   warn(complaint);
 }
 
 /** The library escapes references, so that each text arrives unchanged. */
-function warnAboutReference(path: string, what: string, texts: string[], form: RegExp): void {
+function warnOfUnexpandedReference(path: string, what: string, texts: string[], form: RegExp): void {
   const [reference, name] = form.exec(texts.join('\n')) ?? [];
   if (reference === undefined) return;
   warn({

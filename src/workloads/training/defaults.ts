@@ -9,7 +9,7 @@ interface UserVariables {
 }
 
 /** Variables of the library that the job also works without, so the user may set them. */
-const DEFAULTS = [
+const OVERRIDABLE_VARIABLES = [
   'AWS_DEFAULT_REGION',
   'HOME',
   'NODE_RANK',
@@ -21,13 +21,18 @@ const DEFAULTS = [
 ];
 
 /** Returns the variables without the defaults that the user overrides. */
-export function withoutOverridden(user: UserVariables, variables: Record<string, string>): Record<string, string> {
-  const set = [
+export function withoutOverriddenDefaults(
+  user: UserVariables,
+  variables: Record<string, string>,
+): Record<string, string> {
+  const overriddenNames = [
     ...variableNames(user.pods),
     ...Object.keys(user.environment ?? {}),
     ...(user.secretVariables ?? []).map(({ name }) => name),
   ];
   return Object.fromEntries(
-    Object.entries(variables).filter(([name]) => !(DEFAULTS.includes(name) && set.includes(name))),
+    Object.entries(variables).filter(
+      ([name]) => !(OVERRIDABLE_VARIABLES.includes(name) && overriddenNames.includes(name)),
+    ),
   );
 }

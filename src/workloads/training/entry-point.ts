@@ -4,12 +4,12 @@ import { refuse } from '../../core/guarantees/message';
 import { ComponentPlan } from '../../core/plan';
 
 /** A prop that needs a script before the trainer. */
-interface Scripted {
+interface ScriptNeed {
   readonly what: string;
   /** The work of the script: `checks the progress`. */
-  readonly does: string;
+  readonly purpose: string;
   /** The fix that keeps the entry point. */
-  readonly otherwise: string;
+  readonly alternative: string;
 }
 
 /**
@@ -24,13 +24,13 @@ export function withEntryPoint(
 ): ComponentPlan {
   const { path, args } = request;
   if (args === undefined) return component;
-  const scripted = findScripted(request, component, props);
-  if (scripted) {
+  const scriptNeed = findScriptNeed(request, component, props);
+  if (scriptNeed) {
     refuse({
       path,
-      what: scripted.what,
-      problem: `it needs a script that ${scripted.does}, and none can run before the entry point of the image`,
-      change: `write the entry point and its arguments in command instead of args, or ${scripted.otherwise}`,
+      what: scriptNeed.what,
+      problem: `it needs a script that ${scriptNeed.purpose}, and none can run before the entry point of the image`,
+      change: `write the entry point and its arguments in command instead of args, or ${scriptNeed.alternative}`,
     });
   }
   const { command: _, copiedVariables: __, ranks, finish, ...rest } = component;
@@ -42,29 +42,30 @@ export function withEntryPoint(
   };
 }
 
-function findScripted(
+function findScriptNeed(
   { oneTemplate }: TrainingRequest,
   { command = [], finish, ranks, replicas, sweep }: ComponentPlan,
   { startDeadline }: TrainingJobProps,
-): Scripted | undefined {
+): ScriptNeed | undefined {
   if (command.length > 0) {
-    return { what: 'framework', does: `starts ${command[0]}`, otherwise: 'use another framework' };
+    return { what: 'framework', purpose: `starts ${command[0]}`, alternative: 'use another framework' };
   }
   if (ranks && ranks.roles.length > 1 && oneTemplate) {
-    const otherwise = 'write operator: JobSetController.existing({ ... })';
-    return { what: 'framework', does: 'sets the variables of each role', otherwise };
+    const alternative = 'write operator: JobSetController.existing({ ... })';
+    return { what: 'framework', purpose: 'sets the variables of each role', alternative };
   }
-  if (finish?.stall) return { what: 'stalledAfter', does: 'records the progress', otherwise: 'remove stalledAfter' };
+  if (finish?.stall)
+    return { what: 'stalledAfter', purpose: 'records the progress', alternative: 'remove stalledAfter' };
   if (startDeadline !== undefined && ranks && replicas > 1 && !finish?.schedule) {
-    return { what: 'startDeadline', does: 'waits for the other pods', otherwise: 'remove startDeadline' };
+    return { what: 'startDeadline', purpose: 'waits for the other pods', alternative: 'remove startDeadline' };
   }
-  if (sweep?.ranking) return { what: 'sweep.best', does: 'ranks the trials', otherwise: 'remove best' };
+  if (sweep?.ranking) return { what: 'sweep.best', purpose: 'ranks the trials', alternative: 'remove best' };
   if (sweep?.trialSeconds !== undefined) {
-    return { what: 'sweep.trialDeadline', does: 'stops the trial', otherwise: 'remove trialDeadline' };
+    return { what: 'sweep.trialDeadline', purpose: 'stops the trial', alternative: 'remove trialDeadline' };
   }
   if (sweep && Object.keys(sweep.trials[0].environment).length > 0) {
-    const otherwise = `write Sweep.numbered(${sweep.trials.length}) and choose the parameters by TRIAL_INDEX`;
-    return { what: 'sweep', does: 'sets the parameters of each trial', otherwise };
+    const alternative = `write Sweep.numbered(${sweep.trials.length}) and choose the parameters by TRIAL_INDEX`;
+    return { what: 'sweep', purpose: 'sets the parameters of each trial', alternative };
   }
   return undefined;
 }

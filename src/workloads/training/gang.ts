@@ -28,7 +28,7 @@ interface Gang {
 }
 
 /** The exit code of a process that was stopped by SIGTERM: 128 + 15. */
-const STOPPED = 143;
+const EXIT_SIGTERM = 143;
 
 /**
  * Returns the plan of pods that work together. Each pod has an index and a stable name. An elastic job continues with some of its pods, others need
@@ -126,7 +126,7 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
           attempts: startOvers * replicas,
           deadlineSeconds,
           fatalExitCodes,
-          uncountedExitCodes: [STOPPED],
+          uncountedExitCodes: [EXIT_SIGTERM],
           zeroWhenStopped: shell,
           suspended,
         },

@@ -29,12 +29,14 @@ export enum Ability {
   SCHEDULE = 'a schedule',
 }
 
-/** Returns the features that the plan needs and that not all controllers have, by the name of the prop. */
+/** Returns the features that the plan needs and that not all controllers have, each with the prop that needs it and its value for messages. */
 export function neededAbilities(component: ComponentPlan): [Ability, string, string][] {
   const { finish, resources, ranks } = component;
   const roles = ranks?.roles ?? [];
   const codes = finish?.fatalExitCodes ?? [];
-  const apart = roles.find((role) => role.resources && sortedJson(role.resources) !== sortedJson(resources));
+  const roleWithOwnResources = roles.find(
+    (role) => role.resources && sortedJson(role.resources) !== sortedJson(resources),
+  );
   return [
     ...(ranks?.elastic
       ? [
@@ -65,14 +67,20 @@ export function neededAbilities(component: ComponentPlan): [Ability, string, str
     ...(finish?.schedule
       ? [[Ability.SCHEDULE, 'schedule', `'${finish.schedule.cron}'`] as [Ability, string, string]]
       : []),
-    ...(apart
-      ? [[Ability.ROLES, 'resources', `separate resources for the role ${apart.name}`] as [Ability, string, string]]
+    ...(roleWithOwnResources
+      ? [
+          [Ability.ROLES, 'resources', `separate resources for the role ${roleWithOwnResources.name}`] as [
+            Ability,
+            string,
+            string,
+          ],
+        ]
       : []),
   ];
 }
 
 /** The name of an ability in `needs` of `cdk8s-data decide`: `restart-all` for `Ability.RESTART_ALL`. */
-export function featureOf(ability: Ability): string {
+export function abilityFeatureName(ability: Ability): string {
   return Object.entries(Ability)
     .find(([, one]) => one === ability)![0]
     .toLowerCase()

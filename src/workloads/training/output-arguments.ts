@@ -1,5 +1,5 @@
 import { posix } from 'path';
-import { scriptCommands, SHELL } from './command';
+import { parseShellCommands, SHELL_PROGRAM } from './command';
 
 /*
  * Guesses from the names of arguments and variables where a trainer writes. A wrong guess causes a false warning, so a name that may also be an
@@ -13,60 +13,61 @@ export interface OutputPath {
   /** The option or variable: `--output_dir`. */
   readonly name: string;
   /** The path as the user wrote it. */
-  readonly written: string;
+  readonly declaredPath: string;
   /** The path in its shortest form, up to its first variable. It is relative only if the user's begins with a dot. */
-  readonly known: string;
+  readonly staticPath: string;
   /** Whether programs that continue or evaluate a training read a folder with this name. */
   readonly mayBeInput: boolean;
 }
 
 const LOCATION = '(dir|directory|folder|path|root|file)';
 /** The end of a name without its separators: `--trainer.default_root_dir`, `WANDB_DIR`. */
-const OUTPUT = new RegExp(
+const OUTPUT_NAME = new RegExp(
   `(^|_)(out|outputs?|save|export|results?|logs?|logging|tensorboard|wandb|work|default_root|hydra_run)_?${LOCATION}$|^(out|output|save|save_to)$`,
 );
-const CHECKPOINTS = /^((train|trainer|training)_)?(checkpoints?|ckpt)_?(dir|directory|folder)$/;
-const INPUT = /(^|_)(load|resume|restore|from|init|input|pretrained|previous|prev|teacher|base|ref|source|src)(_|$)/;
+const CHECKPOINT_NAME = /^((train|trainer|training)_)?(checkpoints?|ckpt)_?(dir|directory|folder)$/;
+const INPUT_NAME =
+  /(^|_)(load|resume|restore|from|init|input|pretrained|previous|prev|teacher|base|ref|source|src)(_|$)/;
 /** An option with its value, a setting of Hydra or an assignment: `--output_dir=/fsx`, `+trainer.log_dir=/fsx`, `OUT_DIR=/fsx`. */
-const WITH_VALUE = /^([-+]{0,2}[A-Za-z][\w.-]*)=(.*)$/;
+const ASSIGNMENT = /^([-+]{0,2}[A-Za-z][\w.-]*)=(.*)$/;
 const OPTION = /^--?[A-Za-z][\w.-]*$/;
 /** The rest of a path from the first part that has a variable or a placeholder. */
 const UNKNOWN_PARTS = /\/[^/]*[$`{].*$/;
 
 /** Returns the outputs in the arguments of a command, also in the script of a shell. `what`: its prop. */
 export function outputsOfCommand(what: string, command: string[]): OutputPath[] {
-  const shell = command.findIndex((word) => SHELL.test(word));
-  const commands = [command, ...(shell < 0 ? [] : scriptCommands(command.slice(shell)))];
+  const shell = command.findIndex((word) => SHELL_PROGRAM.test(word));
+  const commands = [command, ...(shell < 0 ? [] : parseShellCommands(command.slice(shell)))];
   const changesFolder = commands.some((words) => words.some((word) => word === 'cd' || word === 'pushd'));
   return commands
     .flatMap(namedValues)
-    .flatMap(([name, value]) => outputPath(what, name, value) ?? [])
-    .filter(({ known }) => posix.isAbsolute(known) || !changesFolder);
+    .flatMap(([name, value]) => guessOutputPath(what, name, value) ?? [])
+    .filter(({ staticPath }) => posix.isAbsolute(staticPath) || !changesFolder);
 }
 
 /** Returns the outputs in environment variables. `what`: their prop. */
 export function outputsOfVariables(what: string, variables: Record<string, string> = {}): OutputPath[] {
-  return Object.entries(variables).flatMap(([name, value]) => outputPath(what, name, String(value)) ?? []);
+  return Object.entries(variables).flatMap(([name, value]) => guessOutputPath(what, name, String(value)) ?? []);
 }
 
 function namedValues(words: string[]): [string, string][] {
   return words.flatMap((word, at): [string, string][] => {
-    const [, name, value] = WITH_VALUE.exec(word) ?? [];
+    const [, name, value] = ASSIGNMENT.exec(word) ?? [];
     if (name !== undefined) return [[name, value]];
     return OPTION.test(word) && at + 1 < words.length ? [[word, words[at + 1]]] : [];
   });
 }
 
 /** A bare relative value is not taken as a path, because it may be a format, or a name below another folder. */
-function outputPath(what: string, name: string, written: string): OutputPath | undefined {
-  if (!/^(\/|\.\.?(\/|$))\S*$/.test(written)) return undefined;
-  const words = name
+function guessOutputPath(what: string, name: string, declaredPath: string): OutputPath | undefined {
+  if (!/^(\/|\.\.?(\/|$))\S*$/.test(declaredPath)) return undefined;
+  const snakeCaseName = name
     .replace(/^[-+]+/, '')
     .replace(/([a-z])([A-Z])/g, '$1_$2')
     .replace(/[-.]/g, '_')
     .toLowerCase();
-  const mayBeInput = CHECKPOINTS.test(words);
-  if (INPUT.test(words) || !(mayBeInput || OUTPUT.test(words))) return undefined;
-  const known = posix.normalize(written.replace(UNKNOWN_PARTS, '/'));
-  return { what, name, written, known, mayBeInput };
+  const mayBeInput = CHECKPOINT_NAME.test(snakeCaseName);
+  if (INPUT_NAME.test(snakeCaseName) || !(mayBeInput || OUTPUT_NAME.test(snakeCaseName))) return undefined;
+  const staticPath = posix.normalize(declaredPath.replace(UNKNOWN_PARTS, '/'));
+  return { what, name, declaredPath, staticPath, mayBeInput };
 }

@@ -4,9 +4,9 @@ import { Construct } from 'constructs';
 import { TrainingRequest } from './framework';
 import { OutputPath, outputsOfCommand, outputsOfVariables } from './output-arguments';
 import { TrainingJobProps } from './training-props';
-import { message, warn, warningOnce } from '../../core/guarantees/message';
+import { formatMessage, warn, createWarnOnce } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { isWithin, overlap } from '../../core/props/mount-path';
+import { isWithin, pathsOverlap } from '../../core/props/mount-path';
 import { podTemplatesIn } from '../grantees/pod-templates';
 
 /** The container runtime provides these folders, with files such as `/dev/stdout`. */
@@ -21,22 +21,27 @@ const FOLDER_VARIABLES = { CHECKPOINT_DIR: 'checkpoints', OUTPUT_DIR: 'output' }
  * Warns of each output path in the command or the variables of a job that its pods can't write, because the trainer would fail only at its first
  * save. It reads the mounts from the manifests, so that those of patches count.
  */
-export function watchOutputPaths(job: Construct, request: TrainingRequest, props: TrainingJobProps): void {
+export function addOutputPathValidation(job: Construct, request: TrainingRequest, props: TrainingJobProps): void {
   warnOfUndefinedFolders(request);
   const outputs = [
     ...outputsOfCommand(request.args ? 'args' : 'command', request.args ?? request.command),
     ...outputsOfVariables('pods.environment', request.pods.environment),
   ];
   if (outputs.length === 0) return;
-  const warnOnce = warningOnce();
+  const warnOnce = createWarnOnce();
   const validate = () => {
     const mounts = trainerMounts(job);
     for (const output of outputs) {
       const reason = findReadOnlyReason(output, mounts, request);
       if (reason === undefined) continue;
-      const problem = `${output.name} is ${output.written}, ${reason}, so the trainer fails when it first writes there`;
+      const problem = `${output.name} is ${output.declaredPath}, ${reason}, so the trainer fails when it first writes there`;
       warnOnce(
-        message({ path: request.path, what: output.what, problem, change: fix(output, mounts, request, props) }),
+        formatMessage({
+          path: request.path,
+          what: output.what,
+          problem,
+          change: outputPathRemedy(output, mounts, request, props),
+        }),
       );
     }
     return [];
@@ -67,23 +72,23 @@ function trainerMounts(job: Construct): k8s.VolumeMount[] {
 
 /** Returns why a path can't be written, as a relative clause. Undefined if it can, or if that is not known. */
 function findReadOnlyReason(
-  { known, written, mayBeInput }: OutputPath,
+  { staticPath, declaredPath, mayBeInput }: OutputPath,
   mounts: k8s.VolumeMount[],
   request: TrainingRequest,
 ): string | undefined {
-  if (!posix.isAbsolute(known)) {
+  if (!posix.isAbsolute(staticPath)) {
     return mayWorkInVolume(request, mounts) ? undefined : "which is in the image's read-only working directory";
   }
-  if (RUNTIME_FOLDERS.some((folder) => isWithin(known, folder))) return undefined;
+  if (RUNTIME_FOLDERS.some((folder) => isWithin(staticPath, folder))) return undefined;
   const writable = mounts.filter(({ readOnly }) => !readOnly);
   // A variable can complete the path of a mount, and a trainer can write to a mounted folder below the one that it gets.
-  if (writable.some(({ mountPath }) => isWithin(mountPath, known))) return undefined;
+  if (writable.some(({ mountPath }) => isWithin(mountPath, staticPath))) return undefined;
   const [innermost] = mounts
-    .filter(({ mountPath }) => isWithin(known, mountPath))
+    .filter(({ mountPath }) => isWithin(staticPath, mountPath))
     .sort((a, b) => b.mountPath.length - a.mountPath.length);
   if (innermost === undefined) return 'which is on the read-only root file system';
   if (!innermost.readOnly || mayBeInput) return undefined;
-  return written === innermost.mountPath
+  return declaredPath === innermost.mountPath
     ? 'which is a read-only mount'
     : `which is in the read-only mount ${innermost.mountPath}`;
 }
@@ -95,27 +100,32 @@ function mayWorkInVolume({ args, shared, volumes }: TrainingRequest, mounts: k8s
   return args !== undefined || mounts.some(({ mountPath, readOnly }) => !readOnly && !defaultPaths.includes(mountPath));
 }
 
-function fix(output: OutputPath, mounts: k8s.VolumeMount[], request: TrainingRequest, props: TrainingJobProps): string {
+function outputPathRemedy(
+  output: OutputPath,
+  mounts: k8s.VolumeMount[],
+  request: TrainingRequest,
+  props: TrainingJobProps,
+): string {
   const mountAt = findMountPath(output, mounts, request);
   const variable = ['CHECKPOINT_DIR', 'OUTPUT_DIR'].find((name) => request.environment[name]?.startsWith('/'));
-  if (variable === undefined) return fixWithoutClaim(mountAt, props);
+  if (variable === undefined) return remedyWithoutClaim(mountAt, props);
   const folder = request.environment[variable];
   const claim = request.shared.find(({ path }) => isWithin(folder, path))!;
   const isSameForAllPods = props.schedule === undefined && props.sweep === undefined;
   const replace =
-    isSameForAllPods && output.what !== 'args' ? `write ${folder} instead` : passVariable(output, variable);
+    isSameForAllPods && output.what !== 'args' ? `write ${folder} instead` : passVariableRemedy(output, variable);
   if (mountAt === undefined || claim.pathIsChosen) return replace;
   const declaration = variable === 'OUTPUT_DIR' ? "the output's volume" : 'checkpoints';
   return `${replace}, or write mountAt: '${mountAt}' in the options of ${declaration}`;
 }
 
-function passVariable({ what, name }: OutputPath, variable: string): string {
+function passVariableRemedy({ what, name }: OutputPath, variable: string): string {
   if (what === 'args') return `write $(${variable}) instead`;
   if (what === 'command') return `write "$${variable}" instead, in a command that begins with 'sh', '-c'`;
   return `set it in a command that begins with 'sh', '-c', as ${name}="$${variable}"`;
 }
 
-function fixWithoutClaim(mountAt: string | undefined, { output }: TrainingJobProps): string {
+function remedyWithoutClaim(mountAt: string | undefined, { output }: TrainingJobProps): string {
   const scratch = 'write a folder below /tmp, which is lost with the pod';
   if (output !== undefined) return `${scratch}, and upload the results to OUTPUT_DIR`;
   if (mountAt !== undefined) {
@@ -126,13 +136,13 @@ function fixWithoutClaim(mountAt: string | undefined, { output }: TrainingJobPro
 
 /** Returns the top folder of an output, if a mount there would hide neither another mount nor the trainer. */
 function findMountPath(
-  { known }: OutputPath,
+  { staticPath }: OutputPath,
   mounts: k8s.VolumeMount[],
   { command, args = command }: TrainingRequest,
 ): string | undefined {
-  const [top] = /^\/[^/:]+(?=\/|$)/.exec(known) ?? [];
+  const [top] = /^\/[^/:]+(?=\/|$)/.exec(staticPath) ?? [];
   if (top === undefined || IMAGE_FOLDER.test(top)) return undefined;
   const scripts = args.flatMap((word) => word.split(/\s+/)).filter((word) => /\.(py|sh)$/.test(word));
-  const isTaken = [...mounts.map(({ mountPath }) => mountPath), ...scripts].some((other) => overlap(other, top));
+  const isTaken = [...mounts.map(({ mountPath }) => mountPath), ...scripts].some((other) => pathsOverlap(other, top));
   return isTaken ? undefined : top;
 }

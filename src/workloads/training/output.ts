@@ -2,7 +2,7 @@ import { Construct } from 'constructs';
 import { RunFolder } from './after';
 import { DataSet } from './data-set';
 import { refuse, warn } from '../../core/guarantees/message';
-import { namespaceOf } from '../../core/props/construct';
+import { requireChartNamespace } from '../../core/props/construct';
 import { IStore, StoreRequest } from '../../core/store';
 
 /** The store to which a job writes its output, as other jobs read it. */
@@ -14,7 +14,7 @@ class OutputStore implements IStore {
   ) {}
 
   public toRequest(): StoreRequest {
-    const { store, madeClaim } = this.output.place;
+    const { store, madeClaim } = this.output.location;
     if (!store.volume) return store;
     const { claimName = madeClaim, access, mountAt } = store.volume;
     return { volume: { claimName, access, mountAt } };
@@ -35,15 +35,15 @@ export function outputAsData(writer: Construct, scheduled: boolean, name: string
 }
 
 /** Checks the data that other jobs write. `awaited`: the jobs that have succeeded when the reader starts. */
-export function checkOutputsRead(reader: Construct, data: DataSet[], awaited: Construct[]): void {
+export function checkDataFromOtherJobs(reader: Construct, data: DataSet[], awaited: Construct[]): void {
   for (const { name, store, folder } of data) {
     if (!(store instanceof OutputStore)) continue;
     const { writer } = store;
-    const complaint = { path: reader.node.path, what: `data.${name}` };
-    if (store.toRequest().volume && namespaceOf(writer) !== namespaceOf(reader)) {
+    const location = { path: reader.node.path, what: `data.${name}` };
+    if (store.toRequest().volume && requireChartNamespace(writer) !== requireChartNamespace(reader)) {
       refuse({
-        ...complaint,
-        problem: `${writer.node.path} writes it to a PVC in the namespace ${namespaceOf(writer)}, which pods in ${namespaceOf(reader)} can't mount`,
+        ...location,
+        problem: `${writer.node.path} writes it to a PVC in the namespace ${requireChartNamespace(writer)}, which pods in ${requireChartNamespace(reader)} can't mount`,
         change: 'declare both jobs in the same namespace, or write the output to an object store',
       });
     }
@@ -52,13 +52,13 @@ export function checkOutputsRead(reader: Construct, data: DataSet[], awaited: Co
     if (store.scheduled) {
       const problem = `${writer.node.path} has a schedule, so the data has one folder for each start, and the newest can be incomplete`;
       warn({
-        ...complaint,
+        ...location,
         problem,
         change: `run both steps in the command of the scheduled job. If this job chooses a complete folder itself, ${plainData}`,
       });
     } else {
       const problem = `the job does not wait for ${writer.node.path}, so it can read incomplete data`;
-      warn({ ...complaint, problem, change: `write that job in after. If it has already ended, ${plainData}` });
+      warn({ ...location, problem, change: `write that job in after. If it has already ended, ${plainData}` });
     }
   }
 }

@@ -8,13 +8,13 @@ import {
   SitePlan,
 } from '../../core/plan';
 import { StoreRequest } from '../../core/store';
-import { accessTo, agree } from '../../core/store/access';
+import { resolveStoreCredentials, checkSameInAllStores } from '../../core/store/access';
 import { caFile, caMounts, commonKmsKey } from '../../core/store/encryption';
-import { mountsOf } from '../../core/store/places';
+import { sharedVolumePlans } from '../../core/store/places';
 import { kmsVariables, sdkVariables, storeUrl } from '../../core/store/variables';
 
 /** The fields that give the pods of a job access to its stores. */
-interface Places {
+interface StoreAccessFields {
   readonly environment: Record<string, string>;
   readonly secretVariables: SecretVariablePlan[];
   readonly secrets: SecretMountPlan[];
@@ -25,7 +25,7 @@ interface Places {
 }
 
 /** A store, and where the pods find it. */
-export interface Place {
+export interface StoreLocation {
   /** The name of the volume in the pod, if the store is a claim. */
   readonly name: string;
   readonly store: StoreRequest;
@@ -37,42 +37,44 @@ export interface Place {
 }
 
 /** Returns the folder in the pods, or the address in the object store. */
-export function addressOf({ store: { objects }, mount }: Place): string {
+export function folderOrUrl({ store: { objects }, mount }: StoreLocation): string {
   return objects ? storeUrl(objects) : mount;
 }
 
 /** The AWS SDKs read one file with CAs. It replaces the public ones, which they don't need, because all stores have the same endpoint. */
-function caSettings(path: string, mounts: SecretMountPlan[]): Record<string, string> {
+function caVariables(path: string, mounts: SecretMountPlan[]): Record<string, string> {
   const [first, ...others] = mounts;
   for (const { secretName, key } of others) {
-    agree(path, 'caSecretName and caKey', `${first.secretName}/${first.key}`, `${secretName}/${key}`);
+    checkSameInAllStores(path, 'caSecretName and caKey', `${first.secretName}/${first.key}`, `${secretName}/${key}`);
   }
   return first ? { AWS_CA_BUNDLE: caFile(first) } : {};
 }
 
 /** Combines the fields of all stores. @throws if two stores need different values in the same pods */
-export function placesOf(path: string, site: SitePlan, places: Place[]): Places {
-  const stores = places.flatMap(({ store: { objects } }) => (objects ? [objects] : []));
+export function storeAccessFields(path: string, site: SitePlan, locations: StoreLocation[]): StoreAccessFields {
+  const stores = locations.flatMap(({ store: { objects } }) => (objects ? [objects] : []));
   const secrets = caMounts(stores);
-  const written = places.flatMap(({ store, readOnly }) => (readOnly ? [] : (store.objects ?? [])));
-  const environment = { ...caSettings(path, secrets), ...kmsVariables(commonKmsKey(path, written)) };
+  const writtenStores = locations.flatMap(({ store, readOnly }) => (readOnly ? [] : (store.objects ?? [])));
+  const environment = { ...caVariables(path, secrets), ...kmsVariables(commonKmsKey(path, writtenStores)) };
   for (const [name, value] of stores.flatMap((store) => Object.entries(sdkVariables(store)))) {
-    agree(path, name, environment[name], value);
+    checkSameInAllStores(path, name, environment[name], value);
     environment[name] = value;
   }
-  const mounted = places.flatMap((place) => (place.store.volume ? [{ ...place, volume: place.store.volume }] : []));
-  const shared = mountsOf(
-    mounted.map((place) => ({ ...place, claim: place.volume.claimName ?? place.madeClaim })),
+  const mounted = locations.flatMap((location) =>
+    location.store.volume ? [{ ...location, volume: location.store.volume }] : [],
+  );
+  const shared = sharedVolumePlans(
+    mounted.map((location) => ({ ...location, claim: location.volume.claimName ?? location.madeClaim })),
     ({ name }) => name,
   );
   const claims = mounted.map(({ volume: { claimName, mountAt: _, ...volume }, madeClaim }): ClaimPlan => ({
     name: claimName ?? madeClaim,
     ...volume,
   }));
-  // One place can create the claim that another one names.
-  const once = [...new Set(claims.map(({ name }) => name))].map((name) => {
+  // One store can create the PVC that another one refers to.
+  const uniqueClaims = [...new Set(claims.map(({ name }) => name))].map((name) => {
     const uses = claims.filter((claim) => claim.name === name);
     return uses.find(({ bytes }) => bytes !== undefined) ?? uses[0];
   });
-  return { environment, secrets, shared, claims: once, stores, ...accessTo(path, site, stores) };
+  return { environment, secrets, shared, claims: uniqueClaims, stores, ...resolveStoreCredentials(path, site, stores) };
 }

@@ -1,49 +1,53 @@
-import { Earlier } from './after';
-import { lostNodeCost } from './cost';
+import { EarlierJob } from './after';
+import { describeLostNodeCost } from './cost';
 import { withEntryPoint } from './entry-point';
 import { ITrainingFramework, TrainingRequest } from './framework';
 import { withNetwork } from './network/with-network';
-import { withSlice } from './slice';
+import { withSlicePlacement } from './slice';
 import { withSweep } from './sweep/with-sweep';
 import { TrainingJobProps } from './training-props';
-import { withWasteLimits } from './waste';
-import { withMetrics } from './watching';
-import { acceleratorsOf } from './workers';
+import { withStallAndEvictionLimits } from './waste';
+import { withTrainingMetrics } from './watching';
+import { acceleratorsPerWorker } from './workers';
 import { refuse, warn } from '../../core/guarantees/message';
 import { ComponentPlan, DoneWhen, WorkloadPlan } from '../../core/plan';
-import { isInterval } from '../../core/props/cron';
-import { checkedSchedule, intervalsOf } from '../../core/props/schedule';
-import { afterPlan, checkWaiting } from '../../render/after';
+import { isIntervalSchedule } from '../../core/props/cron';
+import { resolveSchedule, cronIntervalsSeconds } from '../../core/props/schedule';
+import { afterPlan, checkAfterIsAllowed } from '../../render/after';
 
 /** Returns the plan of the framework, with the parts that are the same for all frameworks: sweep, slice, network, limits, start and metrics. */
-export function planOf(
+export function trainingPlan(
   framework: ITrainingFramework,
   request: TrainingRequest,
   props: TrainingJobProps,
-  earlier?: Earlier,
+  earlier?: EarlierJob,
 ): WorkloadPlan {
   const { path, site } = request;
-  const planned = framework.plan(request);
-  const [first, ...others] = planned.components;
+  const frameworkPlan = framework.plan(request);
+  const [first, ...others] = frameworkPlan.components;
   const trials = props.sweep === undefined ? first : withSweep(request, first, props.sweep);
-  const placed = withNetwork(path, site, withSlice(path, trials, props), props.network);
-  const limited = withWasteLimits(request, placed, props);
-  const components = [withStart(request, limited, props, earlier), ...others];
-  const whole = { ...planned, components: components.map((component) => withEntryPoint(request, component, props)) };
-  const plan = acceleratorsOf(first) > 0 ? { ...whole, summary: lostNodeCost(whole) } : whole;
-  return props.metrics === undefined ? plan : withMetrics(path, plan, props.metrics);
+  const placed = withNetwork(path, site, withSlicePlacement(path, trials, props), props.network);
+  const limited = withStallAndEvictionLimits(request, placed, props);
+  const components = [withScheduleOrAfter(request, limited, props, earlier), ...others];
+  const completePlan = {
+    ...frameworkPlan,
+    components: components.map((component) => withEntryPoint(request, component, props)),
+  };
+  const plan =
+    acceleratorsPerWorker(first) > 0 ? { ...completePlan, summary: describeLostNodeCost(completePlan) } : completePlan;
+  return props.metrics === undefined ? plan : withTrainingMetrics(path, plan, props.metrics);
 }
 
 /** Returns the component with its schedule, or the job that it waits for. */
-function withStart(
+function withScheduleOrAfter(
   request: TrainingRequest,
   component: ComponentPlan,
   props: TrainingJobProps,
-  earlier?: Earlier,
+  earlier?: EarlierJob,
 ): ComponentPlan {
   const { path, namespaceName, deadlineSeconds, startSeconds } = request;
   // Two starts at the same time would share the headless Service.
-  const schedule = checkedSchedule(path, { schedule: props.schedule, timeZone: props.timeZone });
+  const schedule = resolveSchedule(path, { schedule: props.schedule, timeZone: props.timeZone });
   const finish = { doneWhen: DoneWhen.ALL, ...component.finish };
   if (!earlier) {
     if (props.scriptImage !== undefined) {
@@ -59,7 +63,7 @@ function withStart(
           'write a deadline that is shorter than the time between two starts, such as deadline: Duration.hours(20)',
       });
     }
-    const interval = Math.min(...intervalsOf(path, 'schedule', schedule.cron));
+    const interval = Math.min(...cronIntervalsSeconds(path, 'schedule', schedule.cron));
     if (deadlineSeconds > interval) {
       warn({
         path,
@@ -69,9 +73,9 @@ function withStart(
       });
     }
     // A CronJob counts an interval from its starting deadline on, so it would never reach the end of a longer one.
-    const lateSeconds = isInterval(schedule.cron) ? undefined : startSeconds;
+    const lateSeconds = isIntervalSchedule(schedule.cron) ? undefined : startSeconds;
     return { ...component, finish: { ...finish, schedule: { ...schedule, lateSeconds } } };
   }
-  checkWaiting(path, schedule !== undefined, props.suspended);
+  checkAfterIsAllowed(path, schedule !== undefined, props.suspended);
   return { ...component, finish: { ...finish, after: afterPlan(path, namespaceName, earlier, props) } };
 }

@@ -1,21 +1,27 @@
 import { Duration } from 'cdk8s';
-import { earlierPlace, RunFolder } from './after';
+import { earlierCheckpointsLocation, RunFolder } from './after';
 import { CheckpointRequest } from './checkpoints';
-import { programOf } from './command';
+import { resolveCommandOrArgs } from './command';
 import { DataSet } from './data-set';
-import { withoutOverridden } from './defaults';
+import { withoutOverriddenDefaults } from './defaults';
 import { TrainingRequest } from './framework';
-import { addressOf, Place, placesOf } from './places';
-import { podResourcesOf, temporaryBytesOf } from './scratch';
+import { folderOrUrl, StoreLocation, storeAccessFields } from './places';
+import { resolvePodResources, resolveTmpBytes } from './scratch';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
-import { bytes as inWords } from '../../core/guarantees/words';
+import { formatMiBOrGiB as inWords } from '../../core/guarantees/words';
 import { Failure, FarewellPlan, PodPlan, QueuePlan, ResourcePlan, SitePlan, VolumePlan } from '../../core/plan';
-import { acceptedRisks } from '../../core/props/construct';
-import { checkedImage } from '../../core/props/image';
-import { spotNodes, STAYING } from '../../core/props/nodes';
-import { respelled } from '../../core/props/typed-values';
-import { required, shown, wholeNumber, wholeSeconds, word } from '../../core/props/values';
+import { resolveAcceptedRisks } from '../../core/props/construct';
+import { checkImage } from '../../core/props/image';
+import { spotNodePlacement, DO_NOT_DISRUPT } from '../../core/props/nodes';
+import { suggestValidSpelling } from '../../core/props/typed-values';
+import {
+  checkInstance,
+  formatValue,
+  checkWholeNumber,
+  checkWholeSeconds,
+  checkNamePart,
+} from '../../core/props/values';
 import { IStore } from '../../core/store';
 import { JOB_PLACEHOLDER } from '../../render/builtin/job-name';
 import { Renderer } from '../../render/renderer';
@@ -27,21 +33,21 @@ const SLACK_SECONDS = 30;
  * https://pubs.opengroup.org/onlinepubs/9799919799/utilities/V3_chap02.html (2.8.2)
  */
 const FATAL_EXIT_CODES = [2, 126, 127];
-const ATTEMPTS = 3;
+const DEFAULT_ATTEMPTS = 3;
 /** The default of `interruptions` on spot nodes. */
-const INTERRUPTIONS = 20;
+const DEFAULT_SPOT_INTERRUPTIONS = 20;
 /** The time until all nodes are available. Spot nodes can be scarce. */
-const START = Duration.hours(1);
-const START_ON_SPOT = Duration.hours(3);
-const USER = 1000;
+const DEFAULT_START_DEADLINE = Duration.hours(1);
+const DEFAULT_SPOT_START_DEADLINE = Duration.hours(3);
+const DEFAULT_UID = 1000;
 /**
  * Python needs these variables because the root file system is read-only, and most images have no user with this ID:
  * https://docs.python.org/3/library/os.path.html#os.path.expanduser, https://docs.python.org/3/library/getpass.html#getpass.getuser
  */
-const ACCOUNT = { HOME: '/tmp', USER: 'trainer' };
+const ACCOUNT_VARIABLES = { HOME: '/tmp', USER: 'trainer' };
 
 /** The names of a job, its platform, and the renderer and queue that are declared for it. */
-interface Declared {
+interface RequestContext {
   readonly path: string;
   /** The job's name without its run. */
   readonly id: string;
@@ -54,56 +60,65 @@ interface Declared {
   readonly earlier?: RunFolder;
 }
 
-function checkpointsOf(path: string, { checkpoints }: TrainingJobProps): CheckpointRequest | undefined {
+function resolveCheckpoints(path: string, { checkpoints }: TrainingJobProps): CheckpointRequest | undefined {
   const call = '_connectSource' in Object(checkpoints) ? 'store(store' : "claim('mnist'";
   const example = `Checkpoints.${call}, { every: Duration.minutes(10), takes: Duration.seconds(40) })`;
-  return checkpoints && required(path, 'checkpoints', checkpoints, '_toRequest', example)._toRequest();
+  return checkpoints && checkInstance(path, 'checkpoints', checkpoints, '_toRequest', example)._toRequest();
 }
 
 /** Returns the location of a run's checkpoints, if it has any. `id`: the job's name without its run. */
-export function runFolder(path: string, id: string, props: TrainingJobProps): RunFolder | undefined {
-  const checkpoints = checkpointsOf(path, props);
+export function runCheckpointFolder(path: string, id: string, props: TrainingJobProps): RunFolder | undefined {
+  const checkpoints = resolveCheckpoints(path, props);
   return (
     checkpoints && {
-      place: place('checkpoints', checkpoints.store, '/checkpoints', false, `${id}-checkpoints`),
+      location: storeLocation('checkpoints', checkpoints.store, '/checkpoints', false, `${id}-checkpoints`),
       folder: `${id}/${props.run}`,
     }
   );
 }
 
 /** Returns the location of a run's output, if it has any. `id`: the job's name without its run. */
-export function outputFolder(path: string, id: string, { output, run }: TrainingJobProps): RunFolder | undefined {
+export function runOutputFolder(path: string, id: string, { output, run }: TrainingJobProps): RunFolder | undefined {
   if (output === undefined) return undefined;
-  const store = required(path, 'output', output, 'toRequest', "SharedVolume.existing('results')").toRequest();
-  return { place: place('output', store, '/output', false, `${id}-output`), folder: `${id}/${run}` };
+  const store = checkInstance(path, 'output', output, 'toRequest', "SharedVolume.existing('results')").toRequest();
+  return { location: storeLocation('output', store, '/output', false, `${id}-output`), folder: `${id}/${run}` };
 }
 
 /** Returns the validated declaration with all defaults filled in. */
-export function requestOf(
-  { path, id, name, namespaceName, site, mechanism, queue, earlier }: Declared,
+export function resolveTrainingRequest(
+  { path, id, name, namespaceName, site, mechanism, queue, earlier }: RequestContext,
   props: TrainingJobProps,
 ): TrainingRequest {
-  const checkpoints = checkpointsOf(path, props);
-  const kept = runFolder(path, id, props);
-  const output = outputFolder(path, id, props);
-  const sets = dataSets(path, props.data).map((set) => dataPlace(path, set));
-  checkMountedOnce(path, sets);
-  const cache = props.cache && cachePlace(path, id, props.cache);
-  const own = [...(kept ? [kept.place] : []), ...sets, ...(cache ? [cache] : []), ...(output ? [output.place] : [])];
-  const before = earlier && earlierPlace(earlier, own);
-  const places = placesOf(path, site, before && !own.includes(before) ? [...own, before] : own);
-  const start = props.schedule === undefined ? '' : `/${JOB_PLACEHOLDER}`;
+  const checkpoints = resolveCheckpoints(path, props);
+  const runCheckpoints = runCheckpointFolder(path, id, props);
+  const output = runOutputFolder(path, id, props);
+  const dataLocations = resolveDataSets(path, props.data).map((set) => dataLocation(path, set));
+  checkMountedOnce(path, dataLocations);
+  const cache = props.cache && cacheLocation(path, id, props.cache);
+  const ownLocations = [
+    ...(runCheckpoints ? [runCheckpoints.location] : []),
+    ...dataLocations,
+    ...(cache ? [cache] : []),
+    ...(output ? [output.location] : []),
+  ];
+  const earlierLocation = earlier && earlierCheckpointsLocation(earlier, ownLocations);
+  const storeAccess = storeAccessFields(
+    path,
+    site,
+    earlierLocation && !ownLocations.includes(earlierLocation) ? [...ownLocations, earlierLocation] : ownLocations,
+  );
+  const perStartSuffix = props.schedule === undefined ? '' : `/${JOB_PLACEHOLDER}`;
   // Some controllers reject fatal exit codes, so with a controller there are none by default.
   const {
-    attempts = ATTEMPTS,
+    attempts = DEFAULT_ATTEMPTS,
     fatalExitCodes = props.controller ? [] : FATAL_EXIT_CODES,
     suspended = false,
     spot = false,
-    user = USER,
+    user = DEFAULT_UID,
   } = props;
   const {
-    interruptions = spot && attempts > 0 && !props.sweep ? INTERRUPTIONS : 0,
-    startDeadline = spot ? START_ON_SPOT : START,
+    interruptions = spot && attempts > 0 && !props.sweep ? DEFAULT_SPOT_INTERRUPTIONS : 0,
+    startDeadline = spot ? DEFAULT_SPOT_START_DEADLINE : DEFAULT_START_DEADLINE,
   } = props;
   if (suspended && props.schedule === undefined && queue?.heldBackBy !== undefined) {
     refuse({
@@ -115,49 +130,50 @@ export function requestOf(
     });
   }
   const resources = workerResources(path, props);
-  const cheap = spot ? [spotNodes(path, site)] : [];
+  const spotPlacement = spot ? [spotNodePlacement(path, site)] : [];
   const startedTogetherBy = gangSchedulerName(mechanism, queue);
   return {
     path,
     name,
     namespaceName,
-    image: checkedImage(path, 'image', props.image),
-    ...programOf(path, props),
-    user: wholeNumber(path, 'user', user, 1),
+    image: checkImage(path, 'image', props.image),
+    ...resolveCommandOrArgs(path, props),
+    user: checkWholeNumber(path, 'user', user, 1),
     resources,
     slice: props.accelerators?._slice,
     oneTemplate: props.controller === undefined,
     ...(props.shell === false && { shell: false }),
-    environment: withoutOverridden(props, {
-      ...places.environment,
+    environment: withoutOverriddenDefaults(props, {
+      ...storeAccess.environment,
       TRAINING_RUN: props.run,
-      ...ACCOUNT,
+      ...ACCOUNT_VARIABLES,
       PYTHONUNBUFFERED: '1',
-      ...(cache && { XDG_CACHE_HOME: addressOf(cache) }),
-      ...(before && { AFTER_CHECKPOINT_DIR: `${addressOf(before)}/${earlier!.folder}` }),
-      ...(kept && {
-        CHECKPOINT_DIR: `${addressOf(kept.place)}/${kept.folder}${start}`,
+      ...(cache && { XDG_CACHE_HOME: folderOrUrl(cache) }),
+      ...(earlierLocation && { AFTER_CHECKPOINT_DIR: `${folderOrUrl(earlierLocation)}/${earlier!.folder}` }),
+      ...(runCheckpoints && {
+        CHECKPOINT_DIR: `${folderOrUrl(runCheckpoints.location)}/${runCheckpoints.folder}${perStartSuffix}`,
         CHECKPOINT_EVERY_SECONDS: String(checkpoints!.everySeconds),
       }),
-      ...(output && { OUTPUT_DIR: `${addressOf(output.place)}/${output.folder}${start}` }),
-      ...Object.fromEntries(sets.map((set, at) => dataVariable(path, props.data![at], set))),
+      ...(output && { OUTPUT_DIR: `${folderOrUrl(output.location)}/${output.folder}${perStartSuffix}` }),
+      ...Object.fromEntries(dataLocations.map((set, at) => dataVariable(path, props.data![at], set))),
     }),
-    secretVariables: [...(props.secretVariables ?? []), ...places.secretVariables],
-    ...(places.secrets.length > 0 && { secrets: places.secrets }),
-    volumes: [sharedMemory(path, props, resources)],
-    shared: places.shared,
-    claims: places.claims,
-    identity: places.identity,
-    stores: places.stores,
+    secretVariables: [...(props.secretVariables ?? []), ...storeAccess.secretVariables],
+    ...(storeAccess.secrets.length > 0 && { secrets: storeAccess.secrets }),
+    volumes: [sharedMemoryVolume(path, props, resources)],
+    shared: storeAccess.shared,
+    claims: storeAccess.claims,
+    identity: storeAccess.identity,
+    stores: storeAccess.stores,
     interruptible: spot,
-    pods: podsOf(site, props, [props.accelerators?._nodes(path, site) ?? {}, ...cheap]),
-    podsWithoutDevices: podsOf(site, props, cheap),
-    farewell: farewell(checkpoints),
-    startSeconds: wholeSeconds(path, 'startDeadline', startDeadline, 'Duration.hours(1)'),
-    temporaryBytes: temporaryBytesOf(path, site, props, resources.diskBytes),
-    startOvers: wholeNumber(path, 'attempts', attempts, 0) + wholeNumber(path, 'interruptions', interruptions, 0),
+    pods: mergePodOptions(site, props, [props.accelerators?._nodePlacement(path, site) ?? {}, ...spotPlacement]),
+    podsWithoutDevices: mergePodOptions(site, props, spotPlacement),
+    farewell: shutdownPlan(checkpoints),
+    startSeconds: checkWholeSeconds(path, 'startDeadline', startDeadline, 'Duration.hours(1)'),
+    temporaryBytes: resolveTmpBytes(path, site, props, resources.diskBytes),
+    startOvers:
+      checkWholeNumber(path, 'attempts', attempts, 0) + checkWholeNumber(path, 'interruptions', interruptions, 0),
     ...(props.deadline !== undefined && {
-      deadlineSeconds: wholeSeconds(path, 'deadline', props.deadline, 'Duration.hours(24)'),
+      deadlineSeconds: checkWholeSeconds(path, 'deadline', props.deadline, 'Duration.hours(24)'),
     }),
     fatalExitCodes,
     suspended,
@@ -170,17 +186,17 @@ export function requestOf(
     // Lost pods and node drains interrupt the work. It continues after them, not during them.
     promise: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
     site,
-    acceptedRisks: acceptedRisks(path, props.acceptedRisks),
+    acceptedRisks: resolveAcceptedRisks(path, props.acceptedRisks),
   };
 }
 
-function gangSchedulerName(mechanism: Declared['mechanism'], queue: QueuePlan | undefined): string | undefined {
+function gangSchedulerName(mechanism: RequestContext['mechanism'], queue: QueuePlan | undefined): string | undefined {
   if (mechanism.startsTogether) return mechanism.name;
   return queue?.startsTogether ? queue.keptBy : undefined;
 }
 
 function workerResources(path: string, { resources, accelerators }: TrainingJobProps): ResourcePlan {
-  const { cpuMillis, cpuLimitMillis, memoryBytes, diskBytes } = podResourcesOf(path, resources, 'resources');
+  const { cpuMillis, cpuLimitMillis, memoryBytes, diskBytes } = resolvePodResources(path, resources, 'resources');
   if (memoryBytes === undefined) {
     refuse({
       path,
@@ -192,7 +208,7 @@ function workerResources(path: string, { resources, accelerators }: TrainingJobP
   }
   const devices =
     accelerators &&
-    required(path, 'accelerators', accelerators, '_devices', 'Accelerator.nvidia({ perWorker: 1 })')._devices;
+    checkInstance(path, 'accelerators', accelerators, '_devices', 'Accelerator.nvidia({ perWorker: 1 })')._devices;
   return {
     cpuMillis,
     cpuLimitMillis,
@@ -206,12 +222,13 @@ function workerResources(path: string, { resources, accelerators }: TrainingJobP
  * Returns the volume for /dev/shm. In a container it has 64 MiB by default, and data loaders need more:
  * https://docs.pytorch.org/docs/stable/multiprocessing.html
  */
-function sharedMemory(
+function sharedMemoryVolume(
   path: string,
   { sharedMemory: size }: TrainingJobProps,
   { memoryBytes }: ResourcePlan,
 ): VolumePlan {
-  const bytes = size && required(path, 'sharedMemory', size, 'toKibibytes', 'Size.gibibytes(8)').toKibibytes() * 1024;
+  const bytes =
+    size && checkInstance(path, 'sharedMemory', size, 'toKibibytes', 'Size.gibibytes(8)').toKibibytes() * 1024;
   if (bytes !== undefined && bytes > memoryBytes) {
     refuse({
       path,
@@ -224,11 +241,17 @@ function sharedMemory(
   return { name: 'shm', path: '/dev/shm', durable: false, inMemory: true, bytes };
 }
 
-function place(name: string, store: Place['store'], defaultMount: string, readOnly: boolean, madeClaim: string): Place {
+function storeLocation(
+  name: string,
+  store: StoreLocation['store'],
+  defaultMount: string,
+  readOnly: boolean,
+  madeClaim: string,
+): StoreLocation {
   return { name, store, mount: store.volume?.mountAt ?? defaultMount, readOnly, madeClaim };
 }
 
-function dataSets(path: string, data: DataSet[] = []): DataSet[] {
+function resolveDataSets(path: string, data: DataSet[] = []): DataSet[] {
   const declared = Array.isArray(data) ? data.map((set) => set?.store ?? set) : Object.values(Object(data));
   if (declared.some((value) => 'grantRead' in Object(value) && !('toRequest' in Object(value)))) {
     refuse({
@@ -242,15 +265,15 @@ function dataSets(path: string, data: DataSet[] = []): DataSet[] {
   return refuse({
     path,
     what: 'data',
-    got: shown(data),
+    got: formatValue(data),
     expected: 'a list',
     change: "write data: [{ name: 'images', store: SharedVolume.existing('images') }]",
   });
 }
 
-function dataPlace(path: string, { name, store }: DataSet): Place {
-  word(path, 'data.name', name, 'images');
-  const declared = required(
+function dataLocation(path: string, { name, store }: DataSet): StoreLocation {
+  checkNamePart(path, 'data.name', name, 'images');
+  const declared = checkInstance(
     path,
     `data.${name}.store`,
     store,
@@ -266,44 +289,44 @@ function dataPlace(path: string, { name, store }: DataSet): Place {
       change: `write SharedVolume.existing('${name}')`,
     });
   }
-  return place(`data-${name}`, declared, `/data/${name}`, true, name);
+  return storeLocation(`data-${name}`, declared, `/data/${name}`, true, name);
 }
 
-function checkMountedOnce(path: string, sets: Place[]): void {
-  const mounted = sets.filter(({ store }) => store.volume);
-  const twice = mounted.find(({ name }, at) => mounted.findIndex((other) => other.name === name) !== at);
-  if (twice === undefined) return;
-  const isMoved = mounted.some(({ name, store }) => name === twice.name && store.volume!.mountAt !== undefined);
+function checkMountedOnce(path: string, dataLocations: StoreLocation[]): void {
+  const mounted = dataLocations.filter(({ store }) => store.volume);
+  const duplicate = mounted.find(({ name }, at) => mounted.findIndex((other) => other.name === name) !== at);
+  if (duplicate === undefined) return;
+  const hasMountAt = mounted.some(({ name, store }) => name === duplicate.name && store.volume!.mountAt !== undefined);
   refuse({
     path,
     what: 'data',
-    problem: isMoved
-      ? `two entries have the name ${twice.madeClaim}`
-      : `two entries would be mounted at ${twice.mount}`,
+    problem: hasMountAt
+      ? `two entries have the name ${duplicate.madeClaim}`
+      : `two entries would be mounted at ${duplicate.mount}`,
     change: 'give one of them another name',
   });
 }
 
 /** Returns the name and the value of the variable with the location of the data. */
-function dataVariable(path: string, { name, folder }: DataSet, where: Place): [string, string] {
+function dataVariable(path: string, { name, folder }: DataSet, location: StoreLocation): [string, string] {
   const variable = `DATA_${name.toUpperCase().replace(/-/g, '_')}`;
-  if (folder === undefined) return [variable, addressOf(where)];
+  if (folder === undefined) return [variable, folderOrUrl(location)];
   const isBelow = (text: string) => !text.split('/').some((part) => ['', '.', '..'].includes(part));
   if (typeof folder !== 'string' || !isBelow(folder)) {
     refuse({
       path,
       what: `data.${name}.folder`,
-      got: shown(folder),
+      got: formatValue(folder),
       expected: 'a path below the store, without a slash at either end',
-      change: `write folder: ${respelled(folder, isBelow, 'datasets/images')}`,
+      change: `write folder: ${suggestValidSpelling(folder, isBelow, 'datasets/images')}`,
     });
   }
-  return [variable, `${addressOf(where)}/${folder}`];
+  return [variable, `${folderOrUrl(location)}/${folder}`];
 }
 
 /** Returns the mounted volume for caches. */
-function cachePlace(path: string, id: string, store: IStore): Place {
-  const declared = required(path, 'cache', store, 'toRequest', "SharedVolume.existing('cache')").toRequest();
+function cacheLocation(path: string, id: string, store: IStore): StoreLocation {
+  const declared = checkInstance(path, 'cache', store, 'toRequest', "SharedVolume.existing('cache')").toRequest();
   if (!declared.volume) {
     refuse({
       path,
@@ -313,31 +336,35 @@ function cachePlace(path: string, id: string, store: IStore): Place {
       change: "write cache: SharedVolume.existing('cache')",
     });
   }
-  return place('cache', declared, '/cache', false, `${id}-cache`);
+  return storeLocation('cache', declared, '/cache', false, `${id}-cache`);
 }
 
 /** Returns the user's additions to the pods, and those that the nodes need. */
-function podsOf(site: SitePlan, { pods = {}, environment, spot }: TrainingJobProps, added: PodPlan[]): PodPlan {
+function mergePodOptions(
+  site: SitePlan,
+  { pods = {}, environment, spot }: TrainingJobProps,
+  added: PodPlan[],
+): PodPlan {
   // spot and accelerators are the job's own choice, so they win over the platform's selector
-  const own = Object.entries(pods.nodeSelector ?? {}).filter(
+  const jobSelector = Object.entries(pods.nodeSelector ?? {}).filter(
     ([label, value]) => site.pods?.nodeSelector?.[label] !== value,
   );
   return {
     ...pods,
-    annotations: { ...(!spot && STAYING), ...pods.annotations },
+    annotations: { ...(!spot && DO_NOT_DISRUPT), ...pods.annotations },
     environment: { ...pods.environment, ...environment },
     nodeSelector: Object.assign(
       {},
       pods.nodeSelector,
       ...added.map(({ nodeSelector }) => nodeSelector),
-      Object.fromEntries(own),
+      Object.fromEntries(jobSelector),
     ),
     tolerations: [...added.flatMap(({ tolerations }) => tolerations ?? []), ...(pods.tolerations ?? [])],
   };
 }
 
 /** Returns the time to stop, in which the trainer writes a last checkpoint. */
-function farewell(checkpoints?: CheckpointRequest): FarewellPlan {
+function shutdownPlan(checkpoints?: CheckpointRequest): FarewellPlan {
   const stopSeconds = checkpoints?.takesSeconds ?? 0;
   return { waitSeconds: 0, stopSeconds, graceSeconds: stopSeconds + SLACK_SECONDS };
 }

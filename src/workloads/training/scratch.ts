@@ -2,14 +2,14 @@ import { Size } from 'cdk8s';
 import { ContainerResources } from 'cdk8s-plus-27';
 import { TrainingJobProps } from './training-props';
 import { refuse, warn } from '../../core/guarantees/message';
-import { bytes as inWords } from '../../core/guarantees/words';
+import { formatMiBOrGiB as inWords } from '../../core/guarantees/words';
 import { SitePlan } from '../../core/plan';
 import { admittedVolumeBytes } from '../../core/platform/limits';
-import { diskBytesOf, ResourceRequest, resourcesOf } from '../../core/props/resources';
-import { required } from '../../core/props/values';
+import { resolveDiskBytes, ResourceRequest, resolveResources } from '../../core/props/resources';
+import { checkInstance } from '../../core/props/values';
 
 /** The default limit of /tmp. A pod that fills the disk of its node is also evicted, but that eviction does not count as a failure. */
-const TEMPORARY_BYTES = Size.gibibytes(50).toKibibytes() * 1024;
+const DEFAULT_TMP_BYTES = Size.gibibytes(50).toKibibytes() * 1024;
 
 /** The declared resources of a pod, with the disk space that it reserves for /tmp. */
 export interface PodResources extends ResourceRequest {
@@ -17,25 +17,29 @@ export interface PodResources extends ResourceRequest {
 }
 
 /** Converts the resources of a worker or of another role. `what`: the prop, for messages. */
-export function podResourcesOf(path: string, resources: ContainerResources | undefined, what: string): PodResources {
+export function resolvePodResources(
+  path: string,
+  resources: ContainerResources | undefined,
+  what: string,
+): PodResources {
   return {
-    ...resourcesOf(path, { ...resources, ephemeralStorage: undefined }, what),
-    diskBytes: diskBytesOf(path, resources, what),
+    ...resolveResources(path, { ...resources, ephemeralStorage: undefined }, what),
+    diskBytes: resolveDiskBytes(path, resources, what),
   };
 }
 
 /** Returns the limit of /tmp. `reserved`: the bytes of `resources.ephemeralStorage`. */
-export function temporaryBytesOf(
+export function resolveTmpBytes(
   path: string,
   site: SitePlan,
   { temporaryStorage, accelerators }: TrainingJobProps,
   reserved?: number,
 ): number {
   if (temporaryStorage === undefined) {
-    return reserved ?? (accelerators ? TEMPORARY_BYTES : admittedVolumeBytes(site, TEMPORARY_BYTES));
+    return reserved ?? (accelerators ? DEFAULT_TMP_BYTES : admittedVolumeBytes(site, DEFAULT_TMP_BYTES));
   }
   const what = 'temporaryStorage';
-  const bytes = required(path, what, temporaryStorage, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
+  const bytes = checkInstance(path, what, temporaryStorage, 'toKibibytes', 'Size.gibibytes(50)').toKibibytes() * 1024;
   if (reserved !== undefined) {
     refuse({
       path,
@@ -44,7 +48,7 @@ export function temporaryBytesOf(
       change: 'remove temporaryStorage',
     });
   }
-  if (bytes > TEMPORARY_BYTES) {
+  if (bytes > DEFAULT_TMP_BYTES) {
     warn({
       path,
       what,

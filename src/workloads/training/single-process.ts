@@ -9,7 +9,7 @@ export const SINGLE_PROCESS = 'single-process';
 const PORT = 23456;
 
 /** Whether the job only prepares or evaluates data, and may start again from its beginning. One with accelerators but no output is a training. */
-function isStep({ checkpoints, accelerators, output }: TrainingJobProps): boolean {
+function isDataProcessingStep({ checkpoints, accelerators, output }: TrainingJobProps): boolean {
   return checkpoints === undefined && (accelerators === undefined || output !== undefined);
 }
 
@@ -26,6 +26,8 @@ export class SingleProcess implements ITrainingFramework {
       doneWhen: DoneWhen.ALL,
     });
     // The rules demand checkpoints only of groups with progress.
-    return isStep(this.props) ? { ...plan, groups: plan.groups.map(({ progress: _, ...group }) => group) } : plan;
+    return isDataProcessingStep(this.props)
+      ? { ...plan, groups: plan.groups.map(({ progress: _, ...group }) => group) }
+      : plan;
   }
 }

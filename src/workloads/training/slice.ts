@@ -3,18 +3,18 @@ import { warn } from '../../core/guarantees/message';
 import { ComponentPlan } from '../../core/plan';
 
 /** On GKE, a TPU slice with several machines is one node pool: https://github.com/kubernetes-sigs/jobset/issues/280 */
-const GKE_POOL = 'cloud.google.com/gke-nodepool';
+const GKE_POOL_LABEL = 'cloud.google.com/gke-nodepool';
 
 /** Returns the component with the placement that keeps its workers in one slice. */
-export function withSlice(
+export function withSlicePlacement(
   path: string,
   component: ComponentPlan,
   { accelerators, pods }: TrainingJobProps,
 ): ComponentPlan {
   const slice = accelerators?._slice;
   if (!slice) return component;
-  if (accelerators._exclusivePool) return { ...component, exclusiveBy: GKE_POOL };
-  if (accelerators._exclusivePool === undefined && pods?.nodeSelector?.[GKE_POOL] === undefined) {
+  if (accelerators._exclusivePool) return { ...component, exclusiveBy: GKE_POOL_LABEL };
+  if (accelerators._exclusivePool === undefined && pods?.nodeSelector?.[GKE_POOL_LABEL] === undefined) {
     warn({
       path,
       what: 'accelerators',

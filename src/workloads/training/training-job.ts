@@ -1,29 +1,29 @@
 import { ApiObject } from 'cdk8s';
 import { INetworkPolicyPeer, IPodSelector, NetworkPolicyPeerConfig, PodSelectorConfig } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
-import { Earlier, RunFolder } from './after';
-import { lostNodeCost } from './cost';
+import { EarlierJob, RunFolder } from './after';
+import { describeLostNodeCost } from './cost';
 import { DataSet } from './data-set';
-import { Ability, featureOf, neededAbilities } from './needs';
-import { checkOutputsRead, outputAsData } from './output';
-import { watchOutputPaths } from './output-paths';
-import { planOf } from './plan';
-import { outputFolder, requestOf, runFolder } from './request';
+import { Ability, abilityFeatureName, neededAbilities } from './needs';
+import { checkDataFromOtherJobs, outputAsData } from './output';
+import { addOutputPathValidation } from './output-paths';
+import { trainingPlan } from './plan';
+import { runOutputFolder, resolveTrainingRequest, runCheckpointFolder } from './request';
 import { SingleProcess } from './single-process';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
 import { MechanismPlan, SitePlan, WorkloadPlan } from '../../core/plan';
 import { resolveSite } from '../../core/platform/construct-site';
-import { withDefaults } from '../../core/platform/defaults';
-import { namespaceOf } from '../../core/props/construct';
+import { withPlatformDefaults } from '../../core/platform/defaults';
+import { requireChartNamespace } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
-import { renamed, required, shown, word } from '../../core/props/values';
-import { BUILTIN } from '../../render/builtin/builtin-renderer';
+import { resolveRenamedProp, checkInstance, formatValue, checkNamePart } from '../../core/props/values';
+import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 import { Naming } from '../../render/unique-names';
-import { jobGrantee } from '../grantees/grantees';
+import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
 
 /**
@@ -39,10 +39,10 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
   /** Its Kubernetes namespace. */
   public readonly namespaceName: string;
   private readonly workload: PlannedWorkload;
-  private readonly asEarlier: Earlier;
+  private readonly asEarlierJob: EarlierJob;
   private readonly output?: RunFolder;
-  /** The job in `after`, the one that this follows, and so on. */
-  private readonly awaited: TrainingJob[];
+  /** The job in `after`, the job in that one's `after`, and so on. */
+  private readonly predecessors: TrainingJob[];
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
@@ -51,31 +51,36 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     super(scope, id);
     const { path } = this.node;
     const name = props.jobName ?? id;
-    this.jobName = `${name}-${word(path, 'run', props.run, 'r7')}`;
-    this.namespaceName = namespaceOf(this);
+    this.jobName = `${name}-${checkNamePart(path, 'run', props.run, 'r7')}`;
+    this.namespaceName = requireChartNamespace(this);
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
-    props = { ...withDefaults(path, site, props), controller: renamed(path, props, 'operator', 'controller') };
-    const mechanism = mechanismOf(path, props, this.namespaceName, site);
+    props = {
+      ...withPlatformDefaults(path, site, props),
+      controller: resolveRenamedProp(path, props, 'operator', 'controller'),
+    };
+    const mechanism = chooseRenderer(path, props, this.namespaceName, site);
     const queue =
       props.queue &&
-      required(path, 'queue', props.queue, '_queue', "Kueue.existing({ version: '0.19.2' }).queue('research')")._queue(
+      checkInstance(
         path,
-        this.namespaceName,
-        site,
-      );
-    const framework = required(
+        'queue',
+        props.queue,
+        '_queue',
+        "Kueue.existing({ version: '0.19.2' }).queue('research')",
+      )._queue(path, this.namespaceName, site);
+    const framework = checkInstance(
       path,
       'framework',
       props.framework ?? new SingleProcess(props),
       'plan',
       'TensorFlow.multiWorker({ workers: 4 })',
     );
-    const earlier = props.after?.asEarlier;
+    const earlier = props.after?.asEarlierJob;
     if (props.after && !earlier) {
       const got = Construct.isConstruct(props.after)
         ? `the ${Object(props.after).constructor.name} ${props.after.node.path}`
-        : shown(props.after);
+        : formatValue(props.after);
       refuse({
         path,
         what: 'after',
@@ -84,7 +89,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
         change: 'pass the result of new TrainingJob(), or remove after and apply this job later',
       });
     }
-    const declared = {
+    const context = {
       path,
       id: name,
       name: this.jobName,
@@ -94,27 +99,27 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
       queue,
       earlier: earlier?.checkpoints,
     };
-    const changes = props.checkpoints ? CHANGES : CHANGES_WITHOUT_CHECKPOINTS;
-    const request = requestOf(declared, props);
+    const changes = props.checkpoints ? RULE_REMEDIES : REMEDIES_WITHOUT_CHECKPOINTS;
+    const request = resolveTrainingRequest(context, props);
     const plan: WorkloadPlan = {
-      ...planOf(framework, request, props, earlier),
+      ...trainingPlan(framework, request, props, earlier),
       workName: name,
       changes,
     };
-    this.asEarlier = { construct: this, plan, checkpoints: runFolder(path, name, props) };
-    this.output = outputFolder(path, name, props);
-    this.awaited = props.after ? [props.after, ...props.after.awaited] : [];
-    checkOutputsRead(this, props.data ?? [], this.awaited);
-    this.workload = new PlannedWorkload(this, plan, mechanism, namingOf(name, props.run), props.pods);
-    jobGrantee(this, this.namespaceName, name).planned(this.workload);
+    this.asEarlierJob = { construct: this, plan, checkpoints: runCheckpointFolder(path, name, props) };
+    this.output = runOutputFolder(path, name, props);
+    this.predecessors = props.after ? [props.after, ...props.after.predecessors] : [];
+    checkDataFromOtherJobs(this, props.data ?? [], this.predecessors);
+    this.workload = new PlannedWorkload(this, plan, mechanism, trainingNaming(name, props.run), props.pods);
+    registerJobGrantee(this, this.namespaceName, name).attachWorkload(this.workload);
     props.queue?._attach(this, plan);
-    watchOutputPaths(this, request, props);
+    addOutputPathValidation(this, request, props);
     if (props.decision !== undefined) {
       const [component] = plan.components;
       // The default exit codes don't apply with a controller.
       const needs = neededAbilities(component)
         .filter(([ability]) => ability !== Ability.FATAL_EXIT_CODES || props.fatalExitCodes)
-        .map(([ability]) => featureOf(ability));
+        .map(([ability]) => abilityFeatureName(ability));
       declareDecision(this, props.decision, {
         kind: 'training',
         plan,
@@ -132,7 +137,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
 
   /** One line about the cost of a lost node in accelerator hours, for the output of a program. With accelerators, it is also the annotation `cdk8s-data/summary`. */
   public get summary(): string {
-    return `${this.node.path}: ${lostNodeCost(this.asEarlier.plan)}`;
+    return `${this.node.path}: ${describeLostNodeCost(this.asEarlierJob.plan)}`;
   }
 
   /** The operator or the built-in objects that run the job, with their operations and how far these are automated. */
@@ -146,7 +151,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
    * @throws if this job has no `output`
    */
   public outputAs(name: string): DataSet {
-    const scheduled = this.asEarlier.plan.components.some(({ finish }) => finish?.schedule !== undefined);
+    const scheduled = this.asEarlierJob.plan.components.some(({ finish }) => finish?.schedule !== undefined);
     return outputAsData(this, scheduled, name, this.output);
   }
 
@@ -160,7 +165,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
 
   /** The selector of all its pods. */
   public toPodSelectorConfig(): PodSelectorConfig {
-    return jobPodSelector(this.asEarlier.plan.system, this.jobName, this.namespaceName);
+    return jobPodSelector(this.asEarlierJob.plan.system, this.jobName, this.namespaceName);
   }
 
   /** The job as a peer in other network policies. */
@@ -175,7 +180,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
 }
 
 /** Hints how to fix rule violations with the props of this construct. */
-const CHANGES: Record<string, string> = {
+const RULE_REMEDIES: Record<string, string> = {
   [Rule.GANG_ALL_OR_NOTHING.id]:
     "write queue: Kueue.existing({ version: '0.19.2' }).queue('research'), or operator: Volcano.existing({ ... }), or operator: TrainingOperator.existing({ volcano: true, ... })",
   [Rule.CHECKPOINT_DURABLE.id]:
@@ -186,13 +191,13 @@ const CHANGES: Record<string, string> = {
     'make checkpoints faster and write the new time in takes, or raise the limit in the cluster and write it in drainLimit of the platform',
 };
 
-const CHANGES_WITHOUT_CHECKPOINTS: Record<string, string> = {
-  ...CHANGES,
+const REMEDIES_WITHOUT_CHECKPOINTS: Record<string, string> = {
+  ...RULE_REMEDIES,
   [Rule.CHECKPOINT_INTERRUPTIBLE.id]: 'declare checkpoints, or write spot: false',
 };
 
 /** Several runs of a job can exist at the same time, because each has a different name. */
-function namingOf(job: string, run: string): Naming {
+function trainingNaming(job: string, run: string): Naming {
   return {
     prop: `jobName '${job}' and run '${run}'`,
     change: 'give one of them another run, or another jobName',
@@ -204,9 +209,14 @@ function namingOf(job: string, run: string): Naming {
   };
 }
 
-function mechanismOf(path: string, { controller }: TrainingJobProps, namespaceName: string, site: SitePlan): Renderer {
-  if (controller === undefined) return BUILTIN;
-  return required(
+function chooseRenderer(
+  path: string,
+  { controller }: TrainingJobProps,
+  namespaceName: string,
+  site: SitePlan,
+): Renderer {
+  if (controller === undefined) return BUILTIN_RENDERER;
+  return checkInstance(
     path,
     'operator',
     controller,

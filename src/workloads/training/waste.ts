@@ -2,13 +2,13 @@ import { TrainingRequest } from './framework';
 import { TrainingJobProps } from './training-props';
 import { refuse, warn } from '../../core/guarantees/message';
 import { ComponentPlan, DoneWhen, StallPlan } from '../../core/plan';
-import { wholeSeconds } from '../../core/props/values';
+import { checkWholeSeconds } from '../../core/props/values';
 
 /** The time for which the nodes of an elastic job wait for each other by default. */
 const RENDEZVOUS_SECONDS = 1800;
 
 /** Returns the component with the limits for trainers that hang, and for nodes that are reclaimed again and again. */
-export function withWasteLimits(
+export function withStallAndEvictionLimits(
   request: TrainingRequest,
   component: ComponentPlan,
   props: TrainingJobProps,
@@ -18,19 +18,19 @@ export function withWasteLimits(
   const seconds =
     stalledAfter === undefined
       ? undefined
-      : wholeSeconds(request.path, 'stalledAfter', stalledAfter, 'Duration.minutes(30)');
+      : checkWholeSeconds(request.path, 'stalledAfter', stalledAfter, 'Duration.minutes(30)');
   return {
     ...component,
     finish: {
       doneWhen: DoneWhen.ALL,
       ...component.finish,
-      ...(seconds !== undefined && { stall: stallOf(request, component, seconds) }),
+      ...(seconds !== undefined && { stall: stallPlan(request, component, seconds) }),
       ...(countEvictions && { countsEvictions: true, uncountedExitCodes: [] }),
     },
   };
 }
 
-function stallOf(request: TrainingRequest, { ranks, alive }: ComponentPlan, seconds: number): StallPlan {
+function stallPlan(request: TrainingRequest, { ranks, alive }: ComponentPlan, seconds: number): StallPlan {
   const {
     path,
     shell,

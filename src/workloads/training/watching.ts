@@ -1,11 +1,11 @@
-import { lostNodeCost } from './cost';
-import { NVIDIA } from './workers';
+import { describeLostNodeCost } from './cost';
+import { NVIDIA_GPU_RESOURCE } from './workers';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { failedJobs, failedStarts, missedSchedule } from '../../core/metrics/job-outcomes';
+import { failedJobsCondition, failedCronJobCondition, missedScheduleCondition } from '../../core/metrics/job-outcomes';
 import { Metrics } from '../../core/metrics/metrics';
 import { AlertPlan, AlertSeverity, Audience, PanelKind, PanelPlan, WorkloadPlan } from '../../core/plan';
-import { required } from '../../core/props/values';
+import { checkInstance } from '../../core/props/values';
 
 /*
  * The alerts and the dashboard of a training job. They read three gauges of the trainer, the phases of pods from kube-state-metrics, and the
@@ -19,15 +19,15 @@ const MINUTE = 60;
 const HALF_AN_HOUR = 30 * MINUTE;
 const HOUR = 60 * MINUTE;
 /** Longer than a new node with a large image usually needs. */
-const LONGER_THAN_A_START = 15 * MINUTE;
+const MAX_NODE_START_SECONDS = 15 * MINUTE;
 const IDLE_PERCENT = 5;
 /** Kubernetes shortens a longer name of a Job in the names of its pods, which also contain an index and a suffix. */
-const KEPT_CHARACTERS = 50;
+const MAX_POD_PREFIX_LENGTH = 50;
 
 type Alert = Omit<AlertPlan, 'severity' | 'runbook'>;
 
 /** The queries for the series of one job. */
-interface Series {
+interface JobQueries {
   /** The utilization of each pod's least busy GPU in percent. Undefined without NVIDIA GPUs. */
   readonly utilization?: string;
   /** The aggregation of the trainer's gauges: the processes of a gang report the same values, the trials of a sweep don't. */
@@ -40,14 +40,14 @@ interface Series {
 }
 
 /** Returns the plan with the port, the alerts and the dashboard for the trainer's metrics. */
-export function withMetrics(path: string, plan: WorkloadPlan, declared: Metrics): WorkloadPlan {
+export function withTrainingMetrics(path: string, plan: WorkloadPlan, declared: Metrics): WorkloadPlan {
   const {
     image,
     scrape,
     collectorNamespace,
     dashboard,
     runbooks = RUNBOOKS,
-  } = required(path, 'metrics', declared, 'toRequest', 'Metrics.ofSystem()').toRequest();
+  } = checkInstance(path, 'metrics', declared, 'toRequest', 'Metrics.ofSystem()').toRequest();
   if (image !== undefined) {
     refuse({
       path,
@@ -57,7 +57,7 @@ export function withMetrics(path: string, plan: WorkloadPlan, declared: Metrics)
     });
   }
   const [component, ...others] = plan.components;
-  const series = seriesOf(plan);
+  const queries = jobQueries(plan);
   return {
     ...plan,
     components: [
@@ -72,29 +72,29 @@ export function withMetrics(path: string, plan: WorkloadPlan, declared: Metrics)
       port: PORT.name,
       collectorNamespace,
       scrape,
-      alerts: alerts(plan, series).map((alert) => ({
+      alerts: alerts(plan, queries).map((alert) => ({
         ...alert,
         severity: AlertSeverity.WARNING,
         runbook: `${runbooks}#${alert.name.toLowerCase()}`,
       })),
       ...(dashboard && {
-        dashboard: { title: `Training ${plan.namespaceName}/${plan.name}`, panels: panels(plan, series) },
+        dashboard: { title: `Training ${plan.namespaceName}/${plan.name}`, panels: panels(plan, queries) },
       }),
     },
   };
 }
 
-function seriesOf({ name, namespaceName, components: [component] }: WorkloadPlan): Series {
+function jobQueries({ name, namespaceName, components: [component] }: WorkloadPlan): JobQueries {
   // Controllers name pods after their role, and PyTorchJob calls them master and worker.
   const parts = [
     ...new Set([component.name, ...(component.ranks?.roles.map((role) => role.name) ?? []), 'master', 'worker']),
   ];
   const job = `${name}-${component.name}`;
-  const names =
-    job.length > KEPT_CHARACTERS
-      ? `${job.slice(0, Math.min(name.length + 1, KEPT_CHARACTERS))}.*`
+  const podNamePattern =
+    job.length > MAX_POD_PREFIX_LENGTH
+      ? `${job.slice(0, Math.min(name.length + 1, MAX_POD_PREFIX_LENGTH))}.*`
       : `${name}-(${parts.join('|')})-[0-9].*`;
-  const labels = (prefix = '') => `${prefix}namespace="${namespaceName}", ${prefix}pod=~"${names}"`;
+  const labels = (prefix = '') => `${prefix}namespace="${namespaceName}", ${prefix}pod=~"${podNamePattern}"`;
   // Prometheus renames the labels of the exporter's series, unless it is configured to honor them.
   const gpus = `DCGM_FI_DEV_GPU_UTIL{${labels()}} or label_replace(DCGM_FI_DEV_GPU_UTIL{${labels('exported_')}}, "pod", "$1", "exported_pod", "(.*)")`;
   const inPhase = (phase: string) => `max by (pod) (kube_pod_status_phase{${labels()}, phase="${phase}"})`;
@@ -102,36 +102,37 @@ function seriesOf({ name, namespaceName, components: [component] }: WorkloadPlan
     inPhase,
     gauge: (gauge) => `training_${gauge}{${labels()}}`,
     pods: (phase) => `sum(${inPhase(phase)})`,
-    utilization: component.resources.devices?.[NVIDIA] === undefined ? undefined : `min by (pod) (${gpus})`,
+    utilization:
+      component.resources.devices?.[NVIDIA_GPU_RESOURCE] === undefined ? undefined : `min by (pod) (${gpus})`,
     max: component.sweep ? 'max by (pod) ' : 'max',
   };
 }
 
-function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: Series): Alert[] {
+function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: JobQueries): Alert[] {
   const {
     components: [{ sweep, replicas, ranks, farewell }],
     groups: [group],
   } = plan;
-  const every = group?.progress?.everySeconds;
-  const needed = sweep ? 1 : (ranks?.elastic?.fewest ?? replicas);
+  const checkpointSeconds = group?.progress?.everySeconds;
+  const minPods = sweep ? 1 : (ranks?.elastic?.fewest ?? replicas);
   // The second part ends the alert with the pod. The range is longer than two scrapes.
   const unchanged = (name: string) => `${max}(changes(${gauge(name)}[150s]) and ${gauge(name)}) == 0`;
-  const of = sweep ? ' in {{ $labels.pod }}' : '';
-  const stale = Math.max(10 * MINUTE, 2 * (every ?? 0) + (farewell?.stopSeconds ?? 0));
+  const podSuffix = sweep ? ' in {{ $labels.pod }}' : '';
+  const staleSeconds = Math.max(10 * MINUTE, 2 * (checkpointSeconds ?? 0) + (farewell?.stopSeconds ?? 0));
   return [
     {
       name: 'TrainingStalled',
       rule: Rule.AVAILABILITY_PAUSE.id,
       expression: unchanged('step'),
       forSeconds: HALF_AN_HOUR,
-      summary: `no step in 30 minutes${of}`,
+      summary: `no step in 30 minutes${podSuffix}`,
     },
     {
       name: 'TrainingProgressMissing',
       rule: Rule.AVAILABILITY_PAUSE.id,
       expression: sweep
         ? `${inPhase('Running')} == 1 unless on (pod) ${gauge('step')}`
-        : `${pods('Running')} >= ${needed} unless count(${gauge('step')})`,
+        : `${pods('Running')} >= ${minPods} unless count(${gauge('step')})`,
       forSeconds: HALF_AN_HOUR,
       summary: sweep
         ? '{{ $labels.pod }} runs, but does not report training_step'
@@ -144,8 +145,8 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
       forSeconds: HOUR,
       summary: 'pods have been pending for an hour, and none runs',
     },
-    ...outcomes(plan),
-    ...(every === undefined
+    ...failureAlerts(plan),
+    ...(checkpointSeconds === undefined
       ? []
       : [
           {
@@ -153,19 +154,19 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
             rule: Rule.CHECKPOINT_DURABLE.id,
             // a trainer that has not begun has no work to save
             expression: `${unchanged('checkpoint_step')} and ${max}(${gauge('step')}) > ${max}(${gauge('checkpoint_step')})`,
-            forSeconds: stale,
-            summary: `no checkpoint in ${stale} s${of}, expected one every ${every} s`,
+            forSeconds: staleSeconds,
+            summary: `no checkpoint in ${staleSeconds} s${podSuffix}, expected one every ${checkpointSeconds} s`,
           },
         ]),
-    ...(needed < 2
+    ...(minPods < 2
       ? []
       : [
           {
             name: 'TrainingGangIncomplete',
             rule: Rule.GANG_ALL_OR_NOTHING.id,
-            expression: `0 < ${pods('Running')} < ${needed} and ${pods('Pending')} > 0`,
-            forSeconds: LONGER_THAN_A_START,
-            summary: `{{ $value }} of ${needed} pods run, and hold their nodes while the others are pending`,
+            expression: `0 < ${pods('Running')} < ${minPods} and ${pods('Pending')} > 0`,
+            forSeconds: MAX_NODE_START_SECONDS,
+            summary: `{{ $value }} of ${minPods} pods run, and hold their nodes while the others are pending`,
           },
         ]),
     ...(utilization === undefined
@@ -182,21 +183,21 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
   ];
 }
 
-function outcomes({ name, namespaceName, components: [{ name: component, finish }] }: WorkloadPlan): Alert[] {
+function failureAlerts({ name, namespaceName, components: [{ name: component, finish }] }: WorkloadPlan): Alert[] {
   const job = `${name}-${component}`,
     common = { rule: Rule.AVAILABILITY_PAUSE.id, forSeconds: 5 * MINUTE };
   const failed = { ...common, name: 'TrainingFailed', summary: 'the Job {{ $labels.job_name }} has failed' };
   if (!finish?.schedule) {
-    return [{ ...failed, expression: failedJobs(namespaceName, `${name}-(${component}(-0)?|wait)`) }];
+    return [{ ...failed, expression: failedJobsCondition(namespaceName, `${name}-(${component}(-0)?|wait)`) }];
   }
-  const { expression, seconds } = missedSchedule(namespaceName, job, finish.schedule, finish.deadlineSeconds);
+  const { expression, seconds } = missedScheduleCondition(namespaceName, job, finish.schedule, finish.deadlineSeconds);
   return [
-    { ...failed, expression: failedStarts(namespaceName, job) },
+    { ...failed, expression: failedCronJobCondition(namespaceName, job) },
     { ...common, name: 'TrainingScheduleMissed', expression, summary: `no start has succeeded in ${seconds} s` },
   ];
 }
 
-function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: Series): PanelPlan[] {
+function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: JobQueries): PanelPlan[] {
   const legend = plan.components[0].sweep ? '{{pod}}' : plan.name;
   const panel = (
     kind: PanelKind,
@@ -204,8 +205,8 @@ function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: Series): 
     description: string,
     expression: string,
     unit = 'short',
-    named = legend,
-  ): PanelPlan => ({ kind, title, description, unit, queries: [{ expression, legend: named }] });
+    queryLegend = legend,
+  ): PanelPlan => ({ kind, title, description, unit, queries: [{ expression, legend: queryLegend }] });
   const { STAT, TIME_SERIES } = PanelKind;
   return [
     panel(STAT, 'Running pods', 'The pods that hold their resources.', pods('Running'), 'short', 'running'),
@@ -213,7 +214,7 @@ function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: Series): 
     panel(
       STAT,
       'Steps without a checkpoint',
-      `The steps that a failure would repeat; ${lostNodeCost(plan)}.`,
+      `The steps that a failure would repeat; ${describeLostNodeCost(plan)}.`,
       `max(${max}(${gauge('step')}) - ${max}(${gauge('checkpoint_step')}))`,
       'short',
       'steps',

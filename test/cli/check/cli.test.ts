@@ -6,7 +6,7 @@ import { configMap, deployment, object, ours, statefulSet } from './objects';
 import { USAGE } from '../../../src/cli/check/arguments';
 import * as command from '../../../src/cli/check/cli';
 import * as comparison from '../../../src/cli/check/environments';
-import { failed } from '../../../src/cli/command/answer';
+import { errorResult } from '../../../src/cli/command/answer';
 
 let home: string;
 
@@ -26,7 +26,7 @@ function run(words: string[]) {
   try {
     return command.run(words);
   } catch (error) {
-    return failed(error);
+    return errorResult(error);
   }
 }
 

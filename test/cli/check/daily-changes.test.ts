@@ -1,13 +1,13 @@
 import { events } from './events';
 import { fraud, synthesized } from './fraud';
 import { Metrics, Savepoint } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 
 /** Returns the exit code of each change and its findings inside of systems. */
 function found(...states: any[][]): [number, string[]][] {
   return states.slice(1).map((state, i) => {
-    const { exitCode, findings } = verdictOf(compare(states[i], state), []);
+    const { exitCode, findings } = decideVerdict(compareManifests(states[i], state), []);
     return [
       exitCode,
       findings.filter(({ object }) => object.apiVersion === 'cdk8s-data').map(({ rule, path }) => `${rule} ${path}`),
@@ -61,17 +61,17 @@ test.each([
   ['the first release', undefined, Savepoint.named('r2')],
   ['a later release', Savepoint.named('r2'), Savepoint.named('r3')],
 ])('%s of a stream in one commit passes with --strict', (_, was, is) => {
-  const findings = compare(synthesized({ restoreFrom: was }), synthesized({ image: '2.0', restoreFrom: is }));
-  expect(verdictOf(findings, [], { strict: true }).exitCode).toBe(0);
+  const findings = compareManifests(synthesized({ restoreFrom: was }), synthesized({ image: '2.0', restoreFrom: is }));
+  expect(decideVerdict(findings, [], { strict: true }).exitCode).toBe(0);
 });
 
 test('a rollback of a stream in one commit passes with --strict only when it is accepted', () => {
-  const findings = compare(
+  const findings = compareManifests(
     synthesized({ restoreFrom: Savepoint.named('r3') }),
     synthesized({ image: '2.0', restoreFrom: Savepoint.named('r3', 'r4') }),
   );
-  expect(verdictOf(findings, [], { strict: true }).exitCode).toBe(1);
-  expect(verdictOf(findings, ['change/stream-state'], { strict: true }).exitCode).toBe(0);
+  expect(decideVerdict(findings, [], { strict: true }).exitCode).toBe(1);
+  expect(decideVerdict(findings, ['change/stream-state'], { strict: true }).exitCode).toBe(0);
 });
 
 test('a changed stream needs a new run even if Flux replaces its Job', () => {
@@ -80,7 +80,7 @@ test('a changed stream needs a new run even if Flux replaces its Job', () => {
       object.metadata.annotations = { ...object.metadata.annotations, 'kustomize.toolkit.fluxcd.io/force': 'enabled' };
       return object;
     });
-  expect(compare(forced('1.0'), forced('2.0'))).toContainEqual(
-    expect.objectContaining({ rule: 'change/job', todo: expect.stringContaining('with a new name') }),
+  expect(compareManifests(forced('1.0'), forced('2.0'))).toContainEqual(
+    expect.objectContaining({ rule: 'change/job', remedy: expect.stringContaining('with a new name') }),
   );
 });

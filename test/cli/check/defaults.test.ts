@@ -1,9 +1,9 @@
 import { Folders } from './folders';
 import { claim, configMap, deployment, image, job, object, service, statefulSet, template } from './objects';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 
 const found = (before: any[], after: any[]) =>
-  compare(before, after).map(({ object: { kind }, path, rule }) => `${kind} ${path} (${rule})`);
+  compareManifests(before, after).map(({ object: { kind }, path, rule }) => `${kind} ${path} (${rule})`);
 const exported = (of: any, metadata: object = {}) => ({
   ...of,
   metadata: { ...of.metadata, uid: '5c0b', resourceVersion: '1', ...metadata },
@@ -99,7 +99,7 @@ describe('default values', () => {
       'spec.template.spec.containers[store].securityContext',
     ],
   ])('differ from %s', (_, one, other, path) => {
-    expect(compare([one], [other]).map((finding) => finding.path)).toContain(path);
+    expect(compareManifests([one], [other]).map((finding) => finding.path)).toContain(path);
   });
 });
 

@@ -12,8 +12,8 @@ import {
   PostgresVersion,
   ServerCa,
 } from '../../../src';
-import { stops } from '../../../src/cli/check/change-class';
-import { compare } from '../../../src/cli/check/compare';
+import { isFailingClass } from '../../../src/cli/check/change-class';
+import { compareManifests } from '../../../src/cli/check/compare';
 import { warningsOf } from '../../warnings';
 
 type Program = (chart: Chart, web: Deployment) => void;
@@ -30,9 +30,9 @@ function manifests(program: Program): any[] {
 
 /** Returns the advice of the findings that make the command fail. */
 function obstacles(before: Program, after: Program): (string | undefined)[] {
-  return compare(manifests(before), manifests(after))
-    .filter((finding) => stops(finding.class))
-    .map(({ todo }) => todo);
+  return compareManifests(manifests(before), manifests(after))
+    .filter((finding) => isFailingClass(finding.class))
+    .map(({ remedy }) => remedy);
 }
 
 const saying = (...texts: string[]) => texts.map((text) => expect.stringContaining(text));
@@ -109,7 +109,7 @@ describe('PostgreSQL', () => {
       ],
       ['is dropped with an administrator', capturing({}), capturing({}, false), 'its slot is dropped'],
     ])('%s', (_, before, after, text) => {
-      expect(obstacles(before, after).filter((todo) => todo?.includes('its slot'))).toEqual(saying(text));
+      expect(obstacles(before, after).filter((remedy) => remedy?.includes('its slot'))).toEqual(saying(text));
     });
   });
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 import { stringify } from 'yaml';
 import * as command from '../../../src/cli/check/cli';
-import { Answer, failed } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/answer';
 
 /** Two folders with manifests, and the command that compares them. */
 export class Folders {
@@ -17,16 +17,16 @@ export class Folders {
     return path;
   }
 
-  check(...words: string[]): Answer {
+  check(...words: string[]): CommandResult {
     try {
       return command.run(['--previous', join(this.home, 'old'), join(this.home, 'new'), ...words]);
     } catch (error) {
-      return failed(error);
+      return errorResult(error);
     }
   }
 
   /** Compares previous objects with new ones. */
-  compare(before: any[], after: any[], ...words: string[]): Answer {
+  compare(before: any[], after: any[], ...words: string[]): CommandResult {
     this.write('old/all.yaml', ...before);
     this.write('new/all.yaml', ...after);
     return this.check(...words);

@@ -1,17 +1,17 @@
 import { orders } from './orders';
 import { KafkaVersion } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
-import { text } from '../../../src/cli/check/text';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { formatTextReport } from '../../../src/cli/check/text';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 
 expect.addSnapshotSerializer({ test: (value) => typeof value === 'string', print: (value) => value as string });
 
 /** Returns the report without tasks, because each change of a script changes the hashes in their names and so their order. */
 function said(previous: any[], next: any[]): string {
-  const lasting = compare(previous, next).filter(
+  const lasting = compareManifests(previous, next).filter(
     ({ rule, object }) => rule !== 'change/task' && !object.name.endsWith('-current'),
   );
-  return text(verdictOf(lasting, []), []);
+  return formatTextReport(decideVerdict(lasting, []), []);
 }
 
 test('six brokers become three with a newer version and larger volumes, and a topic is removed', () => {

@@ -1,5 +1,5 @@
 import { object, ours, template } from './objects';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 
 /** Returns a StatefulSet with a budget, and a ConfigMap that Helm keeps. */
 function system(name: string, { replicas = 3, maxUnavailable = 1, image = 'store:1' } = {}): any[] {
@@ -39,7 +39,7 @@ function reads(systems: number, before: Objects, after: Objects): number {
             },
           }),
       );
-  compare(counted(before), counted(after));
+  compareManifests(counted(before), counted(after));
   return count;
 }
 

@@ -1,6 +1,6 @@
 import { Folders } from './folders';
 import { claim, configMap, definition, deployment, object, service, statefulSet } from './objects';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 
 const store = (a: number) => object('example.com/v1', 'Store', 's', { spec: { a } });
 const labelled = (of: any, labels: object) => ({ ...of, metadata: { ...of.metadata, labels } });
@@ -59,7 +59,7 @@ test.each<[string, any, any]>([
   ],
   ['an alert', alert('a > 1'), alert('a > 2')],
 ])('%s is known to be harmless', (_, before, after) => {
-  expect(compare([before], [after])).toEqual([expect.objectContaining({ class: 'in place', judged: true })]);
+  expect(compareManifests([before], [after])).toEqual([expect.objectContaining({ class: 'in place', judged: true })]);
 });
 
 test.each<[string, any, any]>([
@@ -84,12 +84,12 @@ test.each<[string, any, any]>([
   ['an autoscaler of a StatefulSet', scaler('StatefulSet', 3), scaler('StatefulSet', 2)],
   ['a budget', budget(1), budget(2)],
 ])('%s is not judged', (_, before, after) => {
-  expect(compare([before], [after])).toEqual([expect.objectContaining({ class: 'in place', judged: false })]);
+  expect(compareManifests([before], [after])).toEqual([expect.objectContaining({ class: 'in place', judged: false })]);
 });
 
 test('a property with the name description is not treated as a description', () => {
   const [before, after] = ['string', 'integer'].map((type) => schema({ description: { type } }));
-  expect(compare([before], [after])).toEqual([
+  expect(compareManifests([before], [after])).toEqual([
     expect.objectContaining({ rule: 'change/resource-schema', judged: true }),
   ]);
 });

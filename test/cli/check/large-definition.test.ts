@@ -1,7 +1,7 @@
 import { definition } from './objects';
-import { compare } from '../../../src/cli/check/compare';
-import { text } from '../../../src/cli/check/text';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { formatTextReport } from '../../../src/cli/check/text';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 
 const FIELDS = 2000;
 
@@ -23,8 +23,8 @@ test('thousands of changed fields are judged one by one and reported in a few li
         { type: 'string', description: `The field ${i}.` },
       ][i % 4],
   );
-  const findings = compare([before], [after]);
+  const findings = compareManifests([before], [after]);
   const count = (rule: string) => findings.filter((finding) => finding.rule === rule).length;
   expect([count('change/resource-schema'), findings.length]).toEqual([FIELDS / 2, (3 * FIELDS) / 4]);
-  expect(text(verdictOf(findings, []), []).split('\n').length).toBeLessThan(40);
+  expect(formatTextReport(decideVerdict(findings, []), []).split('\n').length).toBeLessThan(40);
 });

@@ -1,4 +1,4 @@
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 import { readManifests } from '../../../src/core/manifests/read/manifests';
 
 /*
@@ -8,7 +8,7 @@ import { readManifests } from '../../../src/core/manifests/read/manifests';
 /** Returns the findings as `class: object path`, the worst first. */
 function changes(before: string, after: string): string[] {
   const [was, is] = [before, after].map((text) => readManifests([{ name: 'a.yaml', text }]).objects);
-  return compare(was, is).map(
+  return compareManifests(was, is).map(
     ({ class: of, object, path, rule }) =>
       `${of}: ${object.kind} ${object.name}${path === '' ? '' : ` ${path}`} (${rule})`,
   );

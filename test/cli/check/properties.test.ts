@@ -1,10 +1,10 @@
 import { orders } from './orders';
-import { worldOf } from '../../../src/cli/check/change';
+import { diffManifests } from '../../../src/cli/check/change';
 import { ChangeClass } from '../../../src/cli/check/change-class';
-import { compare, judge } from '../../../src/cli/check/compare';
-import { isUnder, pathText } from '../../../src/cli/check/path';
-import { text } from '../../../src/cli/check/text';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests, judgeChange } from '../../../src/cli/check/compare';
+import { isUnder, formatFieldPath } from '../../../src/cli/check/path';
+import { formatTextReport } from '../../../src/cli/check/text';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { readManifests } from '../../../src/core/manifests/read/manifests';
 import { fc } from '../../seeded';
@@ -127,9 +127,11 @@ const manifests = fc.uniqueArray(manifest, {
 
 test('manifests do not differ from themselves', () => {
   fc.assert(
-    fc.property(manifests, (objects) => expect(compare(objects, JSON.parse(JSON.stringify(objects)))).toEqual([])),
+    fc.property(manifests, (objects) =>
+      expect(compareManifests(objects, JSON.parse(JSON.stringify(objects)))).toEqual([]),
+    ),
   );
-  expect(compare(orders(), orders())).toEqual([]);
+  expect(compareManifests(orders(), orders())).toEqual([]);
 });
 
 test('an added object destroys nothing, and stops the change only if the API server refuses it', () => {
@@ -138,7 +140,7 @@ test('an added object destroys nothing, and stops the change only if the API ser
       const name = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.name}`;
       const added = more.filter((object) => !was.some((other) => name(other) === name(object)));
       expect(
-        compare(was, [...was, ...added]).filter(
+        compareManifests(was, [...was, ...added]).filter(
           ({ class: of, rule }) => of !== ChangeClass.IN_PLACE && rule !== 'change/field-type',
         ),
       ).toEqual([]);
@@ -149,18 +151,18 @@ test('an added object destroys nothing, and stops the change only if the API ser
 test('each difference is in exactly one finding, and the report always has a result', () => {
   fc.assert(
     fc.property(manifests, manifests, (was, is) => {
-      const world = worldOf(was, is);
+      const world = diffManifests(was, is);
       for (const change of world.changes) {
-        const paths = judge(change, world).map(({ path }) => path);
+        const paths = judgeChange(change, world).map(({ path }) => path);
         expect(new Set(paths).size).toBe(paths.length);
         for (const { path } of change.differences) {
           const above = Array.from({ length: path.length + 1 }, (_, i) => path.slice(0, i)).filter((part) =>
             isUnder(path, part),
           );
-          expect(above.filter((part) => paths.includes(pathText(part)))).toHaveLength(1);
+          expect(above.filter((part) => paths.includes(formatFieldPath(part)))).toHaveLength(1);
         }
       }
-      expect(text(verdictOf(compare(was, is), []), [])).toMatch(
+      expect(formatTextReport(decideVerdict(compareManifests(was, is), []), [])).toMatch(
         /nothing changes|can be applied|applied unchanged|not judged: review/,
       );
     }),
@@ -182,7 +184,7 @@ test('the order of objects does not matter', () => {
     );
   fc.assert(
     fc.property(both, ([[was, is], [wasOtherwise, isOtherwise]]) =>
-      expect(compare(wasOtherwise, isOtherwise)).toEqual(compare(was, is)),
+      expect(compareManifests(wasOtherwise, isOtherwise)).toEqual(compareManifests(was, is)),
     ),
   );
 });
@@ -197,7 +199,9 @@ test('the order of files and documents does not matter', () => {
       fc.shuffledSubarray(documents, { minLength: documents.length }),
       fc.nat(documents.length),
       (shuffled, cut) => {
-        expect(compare(read([shuffled.slice(0, cut), shuffled.slice(cut)]), after)).toEqual(compare(orders(), after));
+        expect(compareManifests(read([shuffled.slice(0, cut), shuffled.slice(cut)]), after)).toEqual(
+          compareManifests(orders(), after),
+        );
       },
     ),
     { numRuns: 5 },
@@ -211,7 +215,7 @@ test('findings never contain the data of a Secret', () => {
       const secret = (value: string) => [
         { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a' }, data: { key: value }, stringData: { key: value } },
       ];
-      const findings = JSON.stringify(compare(secret(was), secret(is)));
+      const findings = JSON.stringify(compareManifests(secret(was), secret(is)));
       expect(findings).not.toContain(JSON.stringify(was).slice(1, -1));
       expect(findings).not.toContain(JSON.stringify(is).slice(1, -1));
     }),

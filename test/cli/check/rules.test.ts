@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { CASES } from './all-cases';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 import { RULES } from '../../../src/cli/check/rules';
 
 const FOLDER = join(__dirname, '../../../src/cli/check/rules');
@@ -9,12 +9,12 @@ const fileOf = (id: string) => `${id.replace('change/', '')}.ts`;
 
 describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) => {
   test.each(CASES[id].map((c) => [c.when, c] as const))('%s', (_, { before, after, finds = [], says = [] }) => {
-    const found = compare(before, after).filter((finding) => finding.rule === id);
+    const found = compareManifests(before, after).filter((finding) => finding.rule === id);
     expect(found.map(({ path }) => path)).toEqual(finds);
-    for (const part of says) expect(found.map(({ todo }) => todo).join('\n')).toContain(part);
-    for (const { class: of, todo = '' } of found) {
+    for (const part of says) expect(found.map(({ remedy }) => remedy).join('\n')).toContain(part);
+    for (const { class: of, remedy = '' } of found) {
       expect(of).toBe(rule.class);
-      expect(todo).not.toMatch(/undefined|NaN|null|\[object/);
+      expect(remedy).not.toMatch(/undefined|NaN|null|\[object/);
     }
   });
 

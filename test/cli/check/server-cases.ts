@@ -1,5 +1,5 @@
 import { Case } from './cases';
-import { skippedFile } from '../../../src/cli/check/skipped-files';
+import { skippedFileObject } from '../../../src/cli/check/skipped-files';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { configMap, deployment, resource, statefulSet, WorkloadOptions } from '../survives/manifests';
 import { SAMPLES, serverOf } from '../survives/servers';
@@ -34,7 +34,7 @@ const cnpg = (tag: string) =>
   resource('postgresql.cnpg.io/v1/Cluster', 'db', { imageName: `ghcr.io/cloudnative-pg/postgresql:${tag}` });
 
 const file = (content: string) =>
-  skippedFile('Chart.yaml', { content, reason: 'not rendered', next: 'install helm' }, 'likely');
+  skippedFileObject('Chart.yaml', { content, reason: 'not rendered', next: 'install helm' }, 'likely');
 const fromFile = db('mysql:8.4', { config: 'files' });
 const fromMount = db('postgres:17', {
   env: { POSTGRES_PASSWORD_FILE: '/secret/password' },

@@ -1,9 +1,9 @@
 import { events } from './events';
 import { released } from './released';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 
 const hintsFor = (previous: any[], next: any[]) =>
-  JSON.stringify(compare(previous, next).filter(({ rule }) => rule === 'change/task'));
+  JSON.stringify(compareManifests(previous, next).filter(({ rule }) => rule === 'change/task'));
 
 test('a new setup Job needs no deletion by hand, because the previous one has deleted the finished Jobs', () => {
   const hints = hintsFor(events(), events({ topics: { orders: { partitions: 24 } } }));

@@ -1,11 +1,11 @@
 import { configMap, statefulSet, template } from './objects';
-import { compare } from '../../../src/cli/check/compare';
-import { text } from '../../../src/cli/check/text';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { formatTextReport } from '../../../src/cli/check/text';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 import { Note } from '../../../src/core/manifests/read/manifests';
 
 function said(before: any[], after: any[], notes: Note[] = []): string[] {
-  return text(verdictOf(compare(before, after), []), notes).split('\n');
+  return formatTextReport(decideVerdict(compareManifests(before, after), []), notes).split('\n');
 }
 
 test('the worst object comes first, and in it the worst finding', () => {

@@ -1,7 +1,7 @@
 import { Folders } from './folders';
 import { configMap, deployment, image, object, reading, service, statefulSet } from './objects';
 import { helmRelease } from './stateless-cases';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 import { Checkout } from '../repository/checkout';
 
 const custom = (type: string, spec: object, name: string = 'it') => {
@@ -11,7 +11,7 @@ const custom = (type: string, spec: object, name: string = 'it') => {
 
 /** Returns the sign of a change of one object, and whether it was judged. */
 function resultOf(before: any, after: any, ...others: any[]): string {
-  const [{ data, judged }] = compare([before, ...others], [after, ...others].filter(Boolean));
+  const [{ data, judged }] = compareManifests([before, ...others], [after, ...others].filter(Boolean));
   return `${data}, ${judged ? 'judged' : 'not judged'}`;
 }
 

@@ -2,15 +2,15 @@ import { App, Chart } from 'cdk8s';
 import { orders } from './orders';
 import { KafkaVersion } from '../../../src';
 import { ChangeClass } from '../../../src/cli/check/change-class';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 import { ComponentPlan } from '../../../src/core/plan';
 import { BuiltinWorkload } from '../../../src/render/builtin/builtin-workload';
 import { cassandra } from '../../fixtures/plans';
 
 /** Returns the worst class of each change between successive manifests. */
 function worst(...states: any[][]): (string | undefined)[] {
-  return states.slice(1).map((state, i) => verdictOf(compare(states[i], state), []).worst);
+  return states.slice(1).map((state, i) => decideVerdict(compareManifests(states[i], state), []).worst);
 }
 
 /** Returns the manifests of a ring, an example of another system than Kafka. */
@@ -51,7 +51,7 @@ test('removing Kafka brokers needs two changes', () => {
 
 test('moving the quorum of Kafka to another component destroys data', () => {
   const rules = (was: any[], is: any[]) =>
-    compare(was, is)
+    compareManifests(was, is)
       .filter((finding) => finding.class === ChangeClass.DESTROYS_DATA)
       .map(({ rule, object }) => `${rule} ${object.name}`);
   const [combined, dedicated] = [orders({ combined: true }), orders()];

@@ -1,8 +1,8 @@
 import { Host } from '../../../src/cli/cluster/host';
-import { Call, FORBIDDEN, Read } from '../../../src/cli/cluster/kubectl';
-import { Answer, failed } from '../../../src/cli/command/answer';
+import { KubectlCall, FORBIDDEN, KubectlResult } from '../../../src/cli/cluster/kubectl';
+import { CommandResult, errorResult } from '../../../src/cli/command/answer';
 import { isClusterScoped } from '../../../src/core/manifests/kinds';
-import { kindOf, KubeObject } from '../../../src/core/manifests/kube-object';
+import { groupKindOf, KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
 
 export const NOW = Date.parse('2027-03-10T12:00:00Z');
@@ -20,7 +20,7 @@ function pluralOf(kind: string): string {
 
 /** A kubectl that answers from a list of objects. It starts no process, and reads no kubeconfig. */
 export class FakeCluster implements Host {
-  public readonly calls: Call[] = [];
+  public readonly calls: KubectlCall[] = [];
   public version = 'v1.34.4';
   /** The kinds that it serves beside those of its objects. */
   public served: Type[] = [];
@@ -33,11 +33,11 @@ export class FakeCluster implements Host {
 
   public constructor(public objects: KubeObject[]) {}
 
-  public exec: (pod: string, args: string[]) => Read<string> = () => ({ failure: FORBIDDEN });
+  public exec: (pod: string, args: string[]) => KubectlResult<string> = () => ({ failure: FORBIDDEN });
   public may: (access: Fields) => boolean = () => true;
   public afterPause: () => void = () => {};
 
-  public readonly kubectl = async (call: Call): Promise<Read<string>> => {
+  public readonly kubectl = async (call: KubectlCall): Promise<KubectlResult<string>> => {
     this.calls.push(call);
     const failure = this.failures.find(([pattern]) => pattern.test(call.args.join(' ')))?.[1];
     if (failure !== undefined) return { failure };
@@ -74,8 +74,11 @@ export class FakeCluster implements Host {
   };
 
   /** Runs a command as the command line does. */
-  public run(command: (words: string[], host: Host) => Promise<Answer>, ...words: string[]): Promise<Answer> {
-    return command(words, this).catch(failed);
+  public run(
+    command: (words: string[], host: Host) => Promise<CommandResult>,
+    ...words: string[]
+  ): Promise<CommandResult> {
+    return command(words, this).catch(errorResult);
   }
 
   /** Returns the first object of a kind whose name begins like this. */
@@ -96,7 +99,7 @@ export class FakeCluster implements Host {
     );
   }
 
-  private get(path: string): Read<string> {
+  private get(path: string): KubectlResult<string> {
     const json = (value: unknown) => ({ value: JSON.stringify(value) });
     const types = [...this.objects, ...this.served];
     if (path === '/version') return json({ gitVersion: this.version });
@@ -116,7 +119,7 @@ export class FakeCluster implements Host {
         resources: kinds.map((type) => ({
           name: pluralOf(type.kind),
           kind: type.kind,
-          namespaced: !isClusterScoped(kindOf(type)),
+          namespaced: !isClusterScoped(groupKindOf(type)),
         })),
       });
     }

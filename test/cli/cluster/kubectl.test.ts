@@ -1,7 +1,7 @@
 import { chmodSync } from 'fs';
 import { FakeCluster } from './fake-cluster';
-import { thisHost } from '../../../src/cli/cluster/host';
-import { commandLine, installedKubectl, Kubectl } from '../../../src/cli/cluster/kubectl';
+import { processHost } from '../../../src/cli/cluster/host';
+import { formatShellCommand, kubectlRunner, Kubectl } from '../../../src/cli/cluster/kubectl';
 import * as preflight from '../../../src/cli/preflight/cli';
 import * as status from '../../../src/cli/status/cli';
 import { Folders } from '../check/folders';
@@ -13,7 +13,7 @@ afterEach(() => folders.remove());
 /** Runs a script as the only kubectl. */
 function call(script: string, seconds: number = 30) {
   chmodSync(folders.write('kubectl', `#!/bin/sh\nPATH=/usr/bin:/bin\n${script}\n`), 0o755);
-  return installedKubectl({ PATH: folders.home })({ args: ['get', 'two words'], seconds, input: 'input' });
+  return kubectlRunner({ PATH: folders.home })({ args: ['get', 'two words'], seconds, input: 'input' });
 }
 
 test('kubectl gets its arguments and its input, and may print much', async () => {
@@ -38,7 +38,7 @@ test('a kubectl that hangs is ended', async () => {
 
 describe.each([status.run, preflight.run])('a command', (run) => {
   test('says that kubectl is missing', async () => {
-    await expect(run([], thisHost({ PATH: folders.home }))).rejects.toThrow(
+    await expect(run([], processHost({ PATH: folders.home }))).rejects.toThrow(
       'kubectl: it is not on the PATH. Install it',
     );
   });
@@ -75,9 +75,9 @@ test("an older kubectl gets the path of the server's address", async () => {
     if (args.includes('config')) return { value: 'test\n\nhttps://proxy.example.com/k8s/clusters/c-1' };
     return { value: args.at(-1)!.startsWith('/k8s/clusters/c-1/') ? '{"groups":[]}' : '<html>' };
   }, {});
-  expect([await kubectl.groups(), kubectl.namespace]).toEqual([{ groups: [] }, 'default']);
+  expect([await kubectl.readApiGroups(), kubectl.namespace]).toEqual([{ groups: [] }, 'default']);
 });
 
 test('a printed command quotes what a shell would interpret', () => {
-  expect(commandLine(['--context=a b', "it's $HOME", 'db-0'])).toBe("'--context=a b' 'it'\\''s $HOME' db-0");
+  expect(formatShellCommand(['--context=a b', "it's $HOME", 'db-0'])).toBe("'--context=a b' 'it'\\''s $HOME' db-0");
 });

@@ -1,12 +1,12 @@
-import { CATALOGUE } from '../../../src/catalogue/operators';
-import { costOptionsOf } from '../../../src/cli/cost/options';
+import { OPERATOR_CATALOGUE } from '../../../src/catalogue/operators';
+import { resolveCostOptions } from '../../../src/cli/cost/options';
 import { parseAnswer } from '../../../src/cli/decide/answers';
 import { QUESTIONS } from '../../../src/cli/decide/questions';
 import { SYSTEMS } from '../../../src/cli/decide/systems';
 import { parseArguments } from '../../../src/cli/survives/arguments';
 import { parseArguments as parseRelease } from '../../../src/cli/vendor/arguments';
 
-const cost = (options: Parameters<typeof costOptionsOf>[0]) => costOptionsOf(options, '2027-01-01');
+const cost = (options: Parameters<typeof resolveCostOptions>[0]) => resolveCostOptions(options, '2027-01-01');
 
 test('clouds may have capital letters', () => {
   expect(cost({ on: ['AWS,Azure,aws'] }).prices.clouds.map(({ name }) => name)).toEqual(['aws', 'azure']);
@@ -52,5 +52,7 @@ test.each([
 });
 
 test('a release may be written like its Git tag', () => {
-  expect(parseRelease(CATALOGUE, ['Strimzi@v1.2.0'])).toEqual(parseRelease(CATALOGUE, ['strimzi@1.2.0']));
+  expect(parseRelease(OPERATOR_CATALOGUE, ['Strimzi@v1.2.0'])).toEqual(
+    parseRelease(OPERATOR_CATALOGUE, ['strimzi@1.2.0']),
+  );
 });

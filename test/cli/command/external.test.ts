@@ -2,7 +2,7 @@ import { readFileSync } from 'fs';
 import { App, Chart } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-27';
 import { ServerCa, ValkeyCluster, ValkeyVersion } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 import { run as survives } from '../../../src/cli/survives/cli';
 import { cost, inEmptyFolder, write } from '../cost/command';
 import { decide } from '../decide/command';
@@ -46,7 +46,9 @@ test.each([
   ['a declared cluster', true],
   ['an existing system', false],
 ])('check stops the switch to %s', (_, wasExisting) => {
-  expect(compare(program(wasExisting), program(!wasExisting)).map(({ rule }) => rule)).toContain('change/existing');
+  expect(compareManifests(program(wasExisting), program(!wasExisting)).map(({ rule }) => rule)).toContain(
+    'change/existing',
+  );
 });
 
 test('decide prints the line to write only if its answer is a system elsewhere', () => {

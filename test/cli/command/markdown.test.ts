@@ -1,4 +1,4 @@
-import { htmlText, prose } from '../../../src/cli/command/markdown';
+import { escapeHtmlText, escapeMarkdown } from '../../../src/cli/command/markdown';
 
 test.each([
   ['__NAME__', '\\_\\_NAME\\_\\_'],
@@ -13,9 +13,9 @@ test.each([
   ['1. a', '1\\. a'],
   ['-12.50', '-12.50'],
 ])('%s stays text', (text, escaped) => {
-  expect(prose(text)).toBe(escaped);
+  expect(escapeMarkdown(text)).toBe(escaped);
 });
 
 test('a text in an HTML element gets no backslashes, which would be shown', () => {
-  expect(htmlText('_a_ <b>')).toBe('_a_ &lt;b>');
+  expect(escapeHtmlText('_a_ <b>')).toBe('_a_ &lt;b>');
 });

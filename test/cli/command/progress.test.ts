@@ -1,4 +1,4 @@
-import { progress, withProgress } from '../../../src/cli/command/progress';
+import { reportProgress, withProgress } from '../../../src/cli/command/progress';
 
 afterEach(() => jest.useRealTimers());
 
@@ -7,7 +7,7 @@ async function written(isTTY: boolean, milliseconds: number): Promise<string[]> 
   jest.useFakeTimers();
   await withProgress({ isTTY, write: (text) => texts.push(text) }, async () => {
     jest.advanceTimersByTime(milliseconds);
-    for (const index of [4, 5]) progress('reading file', index, 9);
+    for (const index of [4, 5]) reportProgress('reading file', index, 9);
   });
   return texts;
 }

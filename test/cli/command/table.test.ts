@@ -1,4 +1,4 @@
-import { code, prose } from '../../../src/cli/command/markdown';
+import { markdownCode, escapeMarkdown } from '../../../src/cli/command/markdown';
 import { markdownHeader, markdownRow, markdownTable, textTable } from '../../../src/cli/command/table';
 
 describe('a Markdown table', () => {
@@ -23,7 +23,7 @@ describe('a Markdown table', () => {
   });
 
   test('does not escape a pipe twice', () => {
-    expect(markdownRow([prose('a|b'), code('c|d')])).toBe('| a\\|b | `c\\|d` |');
+    expect(markdownRow([escapeMarkdown('a|b'), markdownCode('c|d')])).toBe('| a\\|b | `c\\|d` |');
   });
 });
 

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'fs';
 import { dirname } from 'path';
-import { Answer, failed } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/answer';
 import { run } from '../../../src/cli/cost/cli';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
@@ -14,11 +14,11 @@ export function write(file: string, ...objects: KubeObject[]): void {
 }
 
 /** Runs the command on a fixed day, unless the words name another. */
-export function cost(...words: string[]): Answer {
+export function cost(...words: string[]): CommandResult {
   try {
     return run(words.includes('--today') ? words : [...words, '--today', '2026-12-26']);
   } catch (error) {
-    return failed(error);
+    return errorResult(error);
   }
 }
 

@@ -21,7 +21,7 @@ import {
 } from '../../../src';
 import { decide } from '../../../src/cli/decide/decision';
 import { CHECKED_ON } from '../../../src/cli/decide/projects';
-import { systemNamed } from '../../../src/cli/decide/systems';
+import { findSystemByName } from '../../../src/cli/decide/systems';
 
 const storage = DataStorage.persistent(Size.gibibytes(10));
 const backup = { store: ObjectStore.s3({ bucket: 'backups' }), speed: Size.gibibytes(10) };
@@ -109,7 +109,7 @@ function declared(
 describe.each(WAYS)('%s on %s', (id, way, declare) => {
   function judged(answers: typeof STRONGEST) {
     const given = { ...answers, data: DataRole.REBUILDABLE, onCall: OnCall.ALWAYS, mayInstallOperators: true };
-    const { gaps, candidates } = decide({ system: systemNamed(id)!, given }, CHECKED_ON);
+    const { gaps, candidates } = decide({ system: findSystemByName(id)!, given }, CHECKED_ON);
     const candidate = candidates.find(({ mechanism }) => mechanism.id === way)!;
     return {
       operations: candidate.mechanism.operations,

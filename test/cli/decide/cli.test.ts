@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, writeFileSync } from 'fs';
 import { decide, decisions, ids, inEmptyFolder } from './command';
 import { USAGE } from '../../../src/cli/decide/arguments';
 import { QUESTION_NAMES } from '../../../src/cli/decide/questions';
-import { SYSTEMS, UNKNOWN } from '../../../src/cli/decide/systems';
+import { SYSTEMS, UNSUPPORTED_SYSTEMS } from '../../../src/cli/decide/systems';
 
 inEmptyFolder();
 
@@ -85,7 +85,7 @@ test.each([
   expect(readdirSync('.')).toEqual([]);
 });
 
-test.each(UNKNOWN.map(({ names: [name], title }) => [name, title]))(
+test.each(UNSUPPORTED_SYSTEMS.map(({ names: [name], title }) => [name, title]))(
   '%s is unknown by name, with the reason',
   (name, title) => {
     expect(decide(name)).toMatchObject({

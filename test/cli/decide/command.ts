@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { Answer, failed } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/answer';
 import { run } from '../../../src/cli/decide/cli';
 import { CHECKED_ON } from '../../../src/cli/decide/projects';
 
@@ -22,11 +22,11 @@ interface JsonDecision {
 }
 
 /** Runs the command on the day on which the library's facts were checked, unless the words name another. */
-export function decide(...words: string[]): Answer {
+export function decide(...words: string[]): CommandResult {
   try {
     return run(words.includes('--today') ? words : [...words, '--today', CHECKED_ON]);
   } catch (error) {
-    return failed(error);
+    return errorResult(error);
   }
 }
 

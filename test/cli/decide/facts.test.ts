@@ -1,10 +1,10 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { decidingPages } from '../../../build/deciding-md';
-import { CATALOGUE } from '../../../src/catalogue/operators';
-import { withDefaults } from '../../../src/cli/decide/answers';
-import { belowFloor, maturityRisks } from '../../../src/cli/decide/maturity';
-import { needsOf } from '../../../src/cli/decide/needs';
+import { OPERATOR_CATALOGUE } from '../../../src/catalogue/operators';
+import { withDefaultAnswers } from '../../../src/cli/decide/answers';
+import { maturityGaps, maturityRisks } from '../../../src/cli/decide/maturity';
+import { requiredOperations } from '../../../src/cli/decide/needs';
 import { Project, STRIMZI, VOLCANO } from '../../../src/cli/decide/projects';
 import { isService } from '../../../src/cli/decide/system';
 import { SYSTEMS } from '../../../src/cli/decide/systems';
@@ -12,7 +12,7 @@ import { DataRole } from '../../../src/core/props/decision';
 import { fragments } from '../../docs/fragments';
 
 const MECHANISMS = SYSTEMS.flatMap((system) =>
-  system.mechanisms(withDefaults(system, {})).map((mechanism) => ({ system, mechanism })),
+  system.mechanisms(withDefaultAnswers(system, {})).map((mechanism) => ({ system, mechanism })),
 );
 
 test('the pages about deciding are up to date (npx tsx build/deciding-md.ts updates them)', () => {
@@ -53,12 +53,12 @@ test('an operator that no test ran has that risk', () => {
 test.each(MECHANISMS.map(({ system, mechanism }) => [system.id, mechanism.title, system, mechanism] as const))(
   '%s on %s has the rows that a YES needs',
   (_, __, system, mechanism) => {
-    const answers = withDefaults(system, {
+    const answers = withDefaultAnswers(system, {
       data: DataRole.RECORD,
       grows: isService(system),
       needs: Object.keys(system.features ?? {}).filter((name) => name !== 'sweep'),
     });
-    const found = needsOf(system, answers)
+    const found = requiredOperations(system, answers)
       .filter((need) => mechanism.operations.some(({ name }) => need.operations.includes(name)))
       .map(({ id }) => id.split('/')[1]);
     expect(found).toEqual(
@@ -90,7 +90,7 @@ test('the facts about each operator describe the version and the API that the li
     ({ partOf }) => partOf === undefined,
   );
   for (const { id, version, api } of projects) {
-    const { proven, writtenAs } = CATALOGUE.find(({ name }) => name === id)!;
+    const { proven, writtenAs } = OPERATOR_CATALOGUE.find(({ name }) => name === id)!;
     expect(proven.at(-1)!.replace(/\.\d+$/, '')).toBe(version);
     if (writtenAs) expect(Object.values(writtenAs)).toContain(api);
   }
@@ -114,7 +114,7 @@ test.each<[string, Partial<Project>, string[]]>([
     [],
   ],
 ])('the floor of maturity: %s', (_, facts, gaps) => {
-  expect(belowFloor({ ...STRIMZI, ...facts }).map(({ id, acceptedBy }) => [id, acceptedBy])).toEqual(
+  expect(maturityGaps({ ...STRIMZI, ...facts }).map(({ id, acceptedBy }) => [id, acceptedBy])).toEqual(
     gaps.map((id) => [id, [id]]),
   );
 });

@@ -1,8 +1,8 @@
 import { decide as run, decisions, inEmptyFolder } from './command';
-import { contradiction, Given, withDefaults } from '../../../src/cli/decide/answers';
+import { findContradiction, GivenAnswers, withDefaultAnswers } from '../../../src/cli/decide/answers';
 import { decide } from '../../../src/cli/decide/decision';
 import { CHECKED_ON } from '../../../src/cli/decide/projects';
-import { printed, QuestionName, questionsOf, SKILLS } from '../../../src/cli/decide/questions';
+import { formatAnswer, QuestionName, questionsOf, SKILLS } from '../../../src/cli/decide/questions';
 import { System } from '../../../src/cli/decide/system';
 import { SYSTEMS } from '../../../src/cli/decide/systems';
 import { DECISION_RISKS } from '../../../src/core/guarantees/decision-risks';
@@ -48,13 +48,14 @@ const cases = fc.constantFrom(...SYSTEMS).chain((system) =>
       accept: fc.subarray([...DECISION_RISKS, 'gang/all-or-nothing', 'recovery/provided'].sort()),
     })
     .chain((all) =>
-      fc
-        .subarray(questionsOf(system))
-        .map((names) => ({ system, given: Object.fromEntries(names.map((name) => [name, all[name]])) as Given })),
+      fc.subarray(questionsOf(system)).map((names) => ({
+        system,
+        given: Object.fromEntries(names.map((name) => [name, all[name]])) as GivenAnswers,
+      })),
     ),
 );
 
-const isYes = (system: System, given: Given) => decide({ system, given }, CHECKED_ON).chosen !== undefined;
+const isYes = (system: System, given: GivenAnswers) => decide({ system, given }, CHECKED_ON).chosen !== undefined;
 
 test('a stronger guarantee never turns NO into YES', () => {
   let turnedToNo = 0;
@@ -79,7 +80,7 @@ test('a further skill never turns YES into NO', () => {
   let turnedToYes = 0;
   fc.assert(
     fc.property(cases, ({ system, given }) => {
-      const { knows } = withDefaults(system, given);
+      const { knows } = withDefaultAnswers(system, given);
       const before = isYes(system, given);
       for (const skill of SKILLS.filter((one) => !knows.includes(one))) {
         const after = isYes(system, { ...given, knows: [...knows, skill] });
@@ -95,7 +96,7 @@ test('a further skill never turns YES into NO', () => {
 test('permitted operators, a team on call and an accepted risk never turn YES into NO', () => {
   fc.assert(
     fc.property(cases, fc.constantFrom(...DECISION_RISKS, 'gang/all-or-nothing'), ({ system, given }, risk) => {
-      const changes: Given[] = [
+      const changes: GivenAnswers[] = [
         { mayInstallOperators: true },
         { onCall: OnCall.ALWAYS },
         { accept: [...(given.accept ?? []), risk] },
@@ -110,11 +111,11 @@ test('each printed flip, passed to --set, gives the verdict that it announced, a
   let flipped = 0;
   fc.assert(
     fc.property(
-      cases.filter(({ given }) => contradiction(given) === undefined),
+      cases.filter(({ given }) => findContradiction(given) === undefined),
       ({ system, given }) => {
-        const answers = withDefaults(system, given);
+        const answers = withDefaultAnswers(system, given);
         const words = (names: string[]) =>
-          (names as QuestionName[]).flatMap((name) => ['--set', `${name}=${printed(name, answers[name])}`]);
+          (names as QuestionName[]).flatMap((name) => ['--set', `${name}=${formatAnswer(name, answers[name])}`]);
         const [{ flips }] = decisions(system.id, ...words(Object.keys(given)));
         for (const { set, verdict } of flips) {
           const others = words(Object.keys(given).filter((name) => !set.startsWith(`${name}=`)));

@@ -1,10 +1,10 @@
 import { readFileSync } from 'fs';
 import { decide, inEmptyFolder } from './command';
-import { withDefaults } from '../../../src/cli/decide/answers';
-import { needsOf } from '../../../src/cli/decide/needs';
+import { withDefaultAnswers } from '../../../src/cli/decide/answers';
+import { requiredOperations } from '../../../src/cli/decide/needs';
 import { QUESTION_NAMES, questionsOf } from '../../../src/cli/decide/questions';
 import { SYSTEMS } from '../../../src/cli/decide/systems';
-import { operationInWords, timeInWords } from '../../../src/cli/decide/words';
+import { describeOperation, describeSeconds } from '../../../src/cli/decide/words';
 
 inEmptyFolder();
 
@@ -62,11 +62,16 @@ describe.each(SYSTEMS.map((system) => [system.id, system] as const))('%s', (_, s
 
   test('each operation that it can need has plain words', () => {
     const needs = Object.keys(system.features ?? {});
-    const answers = withDefaults(system, { grows: true, servesDuringMaintenance: true, recoveryPoint: 60, needs });
+    const answers = withDefaultAnswers(system, {
+      grows: true,
+      servesDuringMaintenance: true,
+      recoveryPoint: 60,
+      needs,
+    });
     expect(
-      needsOf(system, answers)
+      requiredOperations(system, answers)
         .flatMap(({ operations }) => operations)
-        .filter((name) => operationInWords(name) === name),
+        .filter((name) => describeOperation(name) === name),
     ).toEqual([]);
   });
 });
@@ -79,5 +84,5 @@ test.each([
   [3 * 86400, '3 days'],
   [86460, '1 day and 1 minute'],
 ])('%d seconds are %s', (seconds, words) => {
-  expect(timeInWords(seconds)).toBe(words);
+  expect(describeSeconds(seconds)).toBe(words);
 });

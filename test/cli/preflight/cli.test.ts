@@ -12,7 +12,7 @@ import {
 } from '../../../src';
 import { run } from '../../../src/cli/preflight/cli';
 import { checkSecrets } from '../../../src/cli/preflight/references';
-import { wantedBy } from '../../../src/cli/preflight/wanted';
+import { readRequirements } from '../../../src/cli/preflight/wanted';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
 import { appsOf, NAMES } from '../../examples/programs';
@@ -316,7 +316,7 @@ test('what is forbidden is unknown, which only --strict fails on', async () => {
 test('the examples lack only the Secrets that their users must create', () => {
   const missing = NAMES.flatMap((name) =>
     appsOf(name).flatMap(({ charts }) => {
-      const wanted = wantedBy(
+      const wanted = readRequirements(
         charts.flatMap((chart) => chart.toJson()),
         'default',
       );

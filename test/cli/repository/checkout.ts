@@ -2,15 +2,15 @@ import { execFileSync } from 'child_process';
 import { chmodSync, mkdirSync, readFileSync, symlinkSync } from 'fs';
 import { join } from 'path';
 import * as check from '../../../src/cli/check/cli';
-import { Answer, failed } from '../../../src/cli/command/answer';
-import { installed } from '../../../src/cli/repository/tools';
+import { CommandResult, errorResult } from '../../../src/cli/command/answer';
+import { findExecutable } from '../../../src/cli/repository/tools';
 import * as survives from '../../../src/cli/survives/cli';
 import { Folders } from '../check/folders';
 
 /** The real tools of this machine. The stand-in for Helm is none. */
 export const TOOLS = Object.fromEntries(
   ['git', 'helm', 'kubectl', 'kustomize']
-    .map((name) => [name, installed(name)])
+    .map((name) => [name, findExecutable(name)])
     .filter(([, path]) => path && !path.includes('stand-ins')),
 );
 
@@ -66,24 +66,24 @@ export class Checkout {
     return this.git('rev-parse', 'HEAD');
   }
 
-  public survives(...words: string[]): Answer {
+  public survives(...words: string[]): CommandResult {
     return this.answer(() => survives.run([this.root, ...words]));
   }
 
   /** Compares the working tree, or a folder of it, with the last commit. */
-  public check(folder: string = '.', ...words: string[]): Answer {
+  public check(folder: string = '.', ...words: string[]): CommandResult {
     return this.answer(() =>
       check.run([...(words.includes('--base') ? [] : ['--base', 'HEAD']), join(this.root, folder), ...words]),
     );
   }
 
-  private answer(run: () => Answer): Answer {
+  private answer(run: () => CommandResult): CommandResult {
     process.env.GITHUB_WORKSPACE = this.root;
-    let answer: Answer;
+    let answer: CommandResult;
     try {
       answer = run();
     } catch (error) {
-      answer = failed(error);
+      answer = errorResult(error);
     }
     const [out, err] = [answer.out, answer.err].map((text) => text.replaceAll(`${this.root}/`, ''));
     return { ...answer, out, err };

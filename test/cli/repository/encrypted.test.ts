@@ -1,7 +1,7 @@
 import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { Checkout } from './checkout';
-import { manifestFile } from '../../../src/core/manifests/read/folder';
+import { decodeManifestFile } from '../../../src/core/manifests/read/folder';
 import { statefulSet } from '../survives/manifests';
 
 const GIT_CRYPT = Buffer.from('\0GITCRYPT\0\xfe\xa0\xd6', 'latin1');
@@ -31,5 +31,5 @@ test('a Secret of which SOPS has encrypted only the data is read', () => {
 });
 
 test('outside of a repository, the error names the tool', () => {
-  expect(() => manifestFile('locked.yaml', GIT_CRYPT)).toThrow('encrypted with git-crypt');
+  expect(() => decodeManifestFile('locked.yaml', GIT_CRYPT)).toThrow('encrypted with git-crypt');
 });

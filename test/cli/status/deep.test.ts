@@ -1,6 +1,6 @@
 import { spawnSync } from 'child_process';
 import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
-import { questionScript } from '../../../src/cli/survives/live';
+import { healthCheckScript } from '../../../src/cli/survives/live';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Folders } from '../check/folders';
 import { FakeCluster } from '../cluster/fake-cluster';
@@ -159,7 +159,7 @@ describe('the check of a volume', () => {
   /** `tick` stands for the passing of a second. */
   function check(state: string, tick: string = ':'): string {
     const status = folders.write('proc/7/task/7/status', `State:\t${state}\nvoluntary_ctxt_switches:\t5\n`);
-    const script = `sleep() { ${tick}; }\n${questionScript('pooler.sh')}\nreport_volume "$PROC"`;
+    const script = `sleep() { ${tick}; }\n${healthCheckScript('pooler.sh')}\nreport_volume "$PROC"`;
     return spawnSync('bash', ['-c', script], {
       env: { PATH: process.env.PATH, PROC: `${folders.home}/proc`, status },
       encoding: 'utf8',

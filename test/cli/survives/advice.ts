@@ -3,12 +3,12 @@
  */
 
 import { NODE, resource, ZONE } from './manifests';
-import { isWorse } from '../../../src/cli/survives/judge/explain';
+import { isWorseVerdict } from '../../../src/cli/survives/judge/explain';
 import { Pool, System } from '../../../src/cli/survives/model';
 import { findSystems } from '../../../src/cli/survives/read/find';
 import { Inventory } from '../../../src/cli/survives/read/inventory';
 import { EVENTS, Verdict } from '../../../src/cli/survives/report';
-import { survey } from '../../../src/cli/survives/survey';
+import { surveyManifests } from '../../../src/cli/survives/survey';
 import { plural } from '../../../src/cli/survives/words';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
@@ -297,7 +297,7 @@ interface Followed {
 
 /** Follows each piece of advice for the manifests, in a copy of them. */
 export function followAll(objects: KubeObject[]): Followed[] {
-  return survey({ objects, notes: [] }).systems.flatMap(({ name, objects: references, events }) =>
+  return surveyManifests({ objects, notes: [] }).systems.flatMap(({ name, objects: references, events }) =>
     EVENTS.flatMap((event): Followed[] => {
       const { verdict: was, change } = events[event];
       if (change === undefined || FOR_PEOPLE.test(change)) return [];
@@ -311,10 +311,10 @@ export function followAll(objects: KubeObject[]): Followed[] {
       );
       if (actions.some((some) => some.length === 0)) return [{ system: name, event, change, was, improves: false }];
       for (const act of actions.flat()) act();
-      const is = survey({ objects: editor.objects, notes: [] }).systems.find((system) =>
+      const is = surveyManifests({ objects: editor.objects, notes: [] }).systems.find((system) =>
         system.objects.some((one) => references.map(nameIn).includes(nameIn(one))),
       )!.events[event].verdict;
-      return [{ system: name, event, change, was, is, improves: isWorse(was, is) }];
+      return [{ system: name, event, change, was, is, improves: isWorseVerdict(was, is) }];
     }),
   );
 }

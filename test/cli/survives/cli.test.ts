@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { budget, configMap, resource, spread, statefulSet, ZONE, ZONED } from './manifests';
-import { Answer, failed } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/answer';
 import { run } from '../../../src/cli/survives/cli';
 import { Folders } from '../check/folders';
 
@@ -11,11 +11,11 @@ beforeEach(() => {
 });
 afterEach(() => folders.remove());
 
-function survives(...words: string[]): Answer {
+function survives(...words: string[]): CommandResult {
   try {
     return run([join(folders.home, 'in'), ...words]);
   } catch (error) {
-    return failed(error);
+    return errorResult(error);
   }
 }
 

@@ -2,7 +2,7 @@ import { apart, budget, NODE, resource, SERVES, spread, statefulSet, systemOf, v
 import { exported, node, NODES, pod, pods } from './running';
 import { run } from '../../../src/cli/survives/cli';
 import { htmlPage } from '../../../src/cli/survives/page/page';
-import { survey } from '../../../src/cli/survives/survey';
+import { surveyManifests } from '../../../src/cli/survives/survey';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Folders } from '../check/folders';
 
@@ -116,7 +116,7 @@ test('an export of a ready system without Pods is judged as manifests are', () =
 });
 
 test.each(['Abc', '---'])('the page shows the members %s', (nodes) => {
-  const report = survey({ objects: [...ETCD, ...NODES, ...pods('db', nodes)], notes: [] });
+  const report = surveyManifests({ objects: [...ETCD, ...NODES, ...pods('db', nodes)], notes: [] });
   expect(htmlPage(report, 'export')).toContain('down already');
 });
 

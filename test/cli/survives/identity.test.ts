@@ -1,5 +1,5 @@
 import { configMap, deployment, statefulSet, systemOf, WorkloadOptions } from './manifests';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 
 const single = (image: string, options: WorkloadOptions = {}) =>
@@ -91,5 +91,5 @@ test.each<[string, string, KubeObject, KubeObject]>([
   ['the default node name', 'change/pod-template', named('a'), named('a', { RABBITMQ_NODENAME: 'rabbit@a' })],
   ['an unknown node name', 'change/unknown-data', named('a'), named('a', { RABBITMQ_NODENAME: '$(NAME)' })],
 ])('check judges %s of RabbitMQ by %s', (_, rule, before, after) => {
-  expect(compare([before], [after]).map((finding) => finding.rule)).toEqual([rule]);
+  expect(compareManifests([before], [after]).map((finding) => finding.rule)).toEqual([rule]);
 });

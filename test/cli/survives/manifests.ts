@@ -1,5 +1,5 @@
 import { EVENTS, Report, SystemReport } from '../../../src/cli/survives/report';
-import { survey } from '../../../src/cli/survives/survey';
+import { surveyManifests } from '../../../src/cli/survives/survey';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
 
@@ -106,7 +106,7 @@ export function spread(topologyKey: string, matchLabels: Fields, more: Fields = 
 export const ZONED: WorkloadOptions = { replicas: 3, pod: apart(ZONE, { app: 'db' }) };
 
 export function reportOf(...objects: KubeObject[]): Report {
-  return survey({ objects, notes: [] });
+  return surveyManifests({ objects, notes: [] });
 }
 
 export function systemOf(...objects: KubeObject[]): SystemReport {

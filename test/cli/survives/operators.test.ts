@@ -1,14 +1,14 @@
 import { reportOf, resource, systemOf, verdictsOf } from './manifests';
 import { OPERATOR_CASES } from './operator-cases';
 import { OPERATORS } from '../../../src/cli/survives/operators';
-import { kindOf } from '../../../src/core/manifests/kube-object';
+import { groupKindOf } from '../../../src/core/manifests/kube-object';
 
 test.each(OPERATOR_CASES)('%s: %s', (_, verdicts, objects) => {
   expect(verdictsOf(systemOf(...objects))).toBe(verdicts);
 });
 
 test('each kind of custom resource has a case', () => {
-  expect([...new Set(OPERATOR_CASES.map(([, , [first]]) => kindOf(first)))].sort()).toEqual(
+  expect([...new Set(OPERATOR_CASES.map(([, , [first]]) => groupKindOf(first)))].sort()).toEqual(
     OPERATORS.flatMap(({ kinds }) => kinds).sort(),
   );
 });

@@ -1,7 +1,7 @@
 import { App, Chart, Duration, Size, Testing } from 'cdk8s';
 import { DataStorage, KafkaCluster, KafkaVersion } from '../../../src';
 import { Certificates, IssuerKind } from '../../../src/core/certificates';
-import { secretNameOf } from '../../../src/core/certificates/certificates';
+import { secretNameForCertificate } from '../../../src/core/certificates/certificates';
 import { WorkloadCertificates } from '../../../src/core/certificates/workload-certificates';
 import { CertificatePlan } from '../../../src/core/plan';
 
@@ -169,8 +169,8 @@ describe('Certificates.secrets()', () => {
   });
 
   test('replaces the default names of the Secrets', () => {
-    expect(secretNameOf(given, 'events', 'broker')).toBe('my-broker');
-    expect(secretNameOf(Certificates.selfSigned(), 'events', 'broker')).toBe('events-broker-tls');
+    expect(secretNameForCertificate(given, 'events', 'broker')).toBe('my-broker');
+    expect(secretNameForCertificate(Certificates.selfSigned(), 'events', 'broker')).toBe('events-broker-tls');
   });
 
   test('names all missing Secrets of members, users and the authority at once, and accepts the fix', () => {

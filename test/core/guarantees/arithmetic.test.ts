@@ -1,7 +1,7 @@
 import { capped, copies, member, plan, voters, ZONE } from './plans';
-import { evenShare, majorityOf, toleratedBy } from '../../../src/core/guarantees/arithmetic';
-import { copiesLost } from '../../../src/core/guarantees/loss';
-import { verify } from '../../../src/core/guarantees/verify';
+import { evenShare, majorityOf, toleratedFailures } from '../../../src/core/guarantees/arithmetic';
+import { maxCopiesLost } from '../../../src/core/guarantees/loss';
+import { verifyPlan } from '../../../src/core/guarantees/verify';
 import { Domain, Failure, WorkloadPlan } from '../../../src/core/plan';
 import { fc } from '../../seeded';
 
@@ -35,18 +35,18 @@ function anywhere(copiesOfPiece: number, members: number[]): number[][] {
 }
 
 function broken(p: WorkloadPlan, ...ids: string[]): boolean {
-  return verify(p, p.name).errors.some((line) => ids.some((id) => line.includes(`${id}: `)));
+  return verifyPlan(p, p.name).errors.some((line) => ids.some((id) => line.includes(`${id}: `)));
 }
 
 test('n voters tolerate the loss of floor((n-1)/2), and one more than an odd number tolerates no further loss', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 99 }), (n) => {
-      expect(toleratedBy(n)).toBe(Math.floor((n - 1) / 2));
+      expect(toleratedFailures(n)).toBe(Math.floor((n - 1) / 2));
       // Any two majorities overlap. Two smaller sets may not.
       expect(2 * majorityOf(n)).toBeGreaterThan(n);
       expect(2 * (majorityOf(n) - 1)).toBeLessThanOrEqual(n);
       if (n % 2 === 1) {
-        expect(toleratedBy(n + 1)).toBe(toleratedBy(n));
+        expect(toleratedFailures(n + 1)).toBe(toleratedFailures(n));
       }
     }),
   );
@@ -55,14 +55,14 @@ test('n voters tolerate the loss of floor((n-1)/2), and one more than an odd num
 test('with any number of voters in two zones, the loss of a zone may break the majority', () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 99 }), (n) => {
-      expect(evenShare(n, 2)).toBeGreaterThan(toleratedBy(n));
+      expect(evenShare(n, 2)).toBeGreaterThan(toleratedFailures(n));
       const p = plan({
         promise: ZONE,
         site: { zones: ['a', 'b'] },
         components: [member({ replicas: n, placement: capped(evenShare(n, 2)) })],
         groups: [voters(n)],
       });
-      const complaint = verify(p, 'x').errors.find((line) => line.includes('quorum/majority'));
+      const complaint = verifyPlan(p, 'x').errors.find((line) => line.includes('quorum/majority'));
       expect(complaint).toContain('one of two zones always holds half of the voters or more');
     }),
   );
@@ -112,7 +112,7 @@ test('copiesLost() is never less than the worst result of a simulation of every 
             .flatMap((zones) => (spread ? spreads : anywhere)(pieces, zones))
             .map((c) => Math.max(...c)),
         );
-        const claimed = copiesLost(p, group, Failure.ZONE);
+        const claimed = maxCopiesLost(p, group, Failure.ZONE);
         expect(claimed).toBeGreaterThanOrEqual(worst);
         // The number is exact without spreading, and if each zone has the same number of members.
         if (!spread || cap * z === n) {
@@ -148,7 +148,7 @@ test('if a plan satisfies the rules, no lost zone and no drain stops the service
           ],
           rest: { budgets: [{ components: ['node'], maxUnavailable: drained }] },
         });
-        if (verify(p, 'x').errors.some((line) => !line.includes('placement/equal-zones'))) {
+        if (verifyPlan(p, 'x').errors.some((line) => !line.includes('placement/equal-zones'))) {
           return;
         }
         for (const zones of placements(n, z, cap)) {

@@ -4,7 +4,7 @@ import { CASES } from './cases';
 import { SYSTEMS } from './plans';
 import { Rule } from '../../../src/core/guarantees';
 import { RULES } from '../../../src/core/guarantees/rules';
-import { constantOf, verify } from '../../../src/core/guarantees/verify';
+import { formatRuleConstant, verifyPlan } from '../../../src/core/guarantees/verify';
 
 const FOLDER = join(__dirname, '../../../src/core/guarantees/rules');
 
@@ -14,7 +14,7 @@ function complaintsOf(id: string, lines: string[]): string[] {
 
 describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) => {
   test.each(CASES[id].map((c) => [c.when, c] as const))('%s', (_, { plan, says }) => {
-    const complaints = complaintsOf(id, verify(plan, 'shop/store').errors);
+    const complaints = complaintsOf(id, verifyPlan(plan, 'shop/store').errors);
     if (!says) {
       expect(complaints).toEqual([]);
       return;
@@ -41,7 +41,7 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
   });
 
   test('has a constant with its ID', () => {
-    const name = constantOf(id).replace('Rule.', '') as keyof typeof Rule;
+    const name = formatRuleConstant(id).replace('Rule.', '') as keyof typeof Rule;
     expect(String(Rule[name])).toBe(id);
   });
 
@@ -55,7 +55,7 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
 
   test('can be accepted as a risk', () => {
     const broken = CASES[id].find((c) => c.says)!.plan;
-    const verdict = verify({ ...broken, acceptedRisks: [{ rule: id, reason: 'seen by the tests' }] }, 'shop/store');
+    const verdict = verifyPlan({ ...broken, acceptedRisks: [{ rule: id, reason: 'seen by the tests' }] }, 'shop/store');
     expect(complaintsOf(id, verdict.errors)).toEqual([]);
     expect(verdict.warnings).toEqual([]);
   });
@@ -73,5 +73,5 @@ test('every file in the folder and every constant belongs to a rule', () => {
 });
 
 test.each(Object.entries(SYSTEMS))('%s satisfies every rule', (_, plan) => {
-  expect(verify(plan, plan.name)).toEqual({ errors: [], warnings: [] });
+  expect(verifyPlan(plan, plan.name)).toEqual({ errors: [], warnings: [] });
 });

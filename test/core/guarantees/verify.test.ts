@@ -1,10 +1,10 @@
 import { copies, member, plan, ZONE } from './plans';
-import { verify } from '../../../src/core/guarantees/verify';
+import { verifyPlan } from '../../../src/core/guarantees/verify';
 
 const nothingDurable = { components: [member({ volumes: [] })] };
 
 test('an error contains the path, the rule, the problem, the fix and how to accept the risk', () => {
-  expect(verify(plan(nothingDurable), 'orders/store').errors).toEqual([
+  expect(verifyPlan(plan(nothingDurable), 'orders/store').errors).toEqual([
     'orders/store: storage/durable: the node pods have no persistent volume, so their data is lost with them. ' +
       "Use DataStorage.persistent(), or set keepsAcknowledgedWrites: false, or accept the risk: acceptedRisks: [Risk.accept(Rule.STORAGE_DURABLE, 'why')]",
   ]);
@@ -15,14 +15,14 @@ test('an accepted risk disables its rule and no other', () => {
     components: [member({ volumes: [], gate: undefined })],
     acceptedRisks: [{ rule: 'storage/durable', reason: 'rebuilt from the log' }],
   });
-  const { errors, warnings } = verify(broken, 'orders/store');
+  const { errors, warnings } = verifyPlan(broken, 'orders/store');
   expect(errors).toHaveLength(1);
   expect(errors[0]).toContain('update/serial');
   expect(warnings).toEqual([]);
 });
 
 test('an accepted risk that is not needed is a warning', () => {
-  const { errors, warnings } = verify(
+  const { errors, warnings } = verifyPlan(
     plan({ acceptedRisks: [{ rule: 'storage/durable', reason: 'rebuilt from the log' }] }),
     'orders/store',
   );
@@ -34,7 +34,7 @@ test('an accepted risk that is not needed is a warning', () => {
 });
 
 test('an accepted risk with an unknown rule is an error that suggests the closest rule', () => {
-  const { errors } = verify(
+  const { errors } = verifyPlan(
     plan({ ...nothingDurable, acceptedRisks: [{ rule: 'storage/durabel', reason: 'rebuilt from the log' }] }),
     'orders/store',
   );
@@ -51,16 +51,16 @@ test('a custom rule is checked, named and accepted like any other', () => {
     source: '',
     check: () => [{ problem: 'there are 3 copies instead of 2', change: 'remove one' }],
   };
-  expect(verify(plan(), 'orders/store', [own]).errors).toEqual([
+  expect(verifyPlan(plan(), 'orders/store', [own]).errors).toEqual([
     "orders/store: shop/two-copies: there are 3 copies instead of 2. Remove one, or accept the risk: acceptedRisks: [Risk.accept(Rule.of('shop/two-copies'), 'why')]",
   ]);
   expect(
-    verify(plan({ acceptedRisks: [{ rule: 'shop/two-copies', reason: 'three are fine' }] }), 'orders/store', [own]),
+    verifyPlan(plan({ acceptedRisks: [{ rule: 'shop/two-copies', reason: 'three are fine' }] }), 'orders/store', [own]),
   ).toEqual({ errors: [], warnings: [] });
 });
 
 test('a plan with an unknown component in a group is refused before the rules are checked', () => {
-  expect(verify(plan({ groups: [copies({ components: ['nodes'] })] }), 'orders/store').errors).toEqual([
+  expect(verifyPlan(plan({ groups: [copies({ components: ['nodes'] })] }), 'orders/store').errors).toEqual([
     "orders/store: group data: got component 'nodes', expected one of node. Correct the name, or add the component 'nodes' to the plan",
   ]);
 });
@@ -68,7 +68,7 @@ test('a plan with an unknown component in a group is refused before the rules ar
 test.each([[[]], [['a']]])(
   'a cluster that must survive the loss of a zone and has the zones %j causes one error, not one per rule',
   (zones) => {
-    const { errors } = verify(
+    const { errors } = verifyPlan(
       plan({ promise: ZONE, site: { zones }, components: [member({ replicas: 3 })], groups: [copies()] }),
       'orders/store',
     );

@@ -16,7 +16,7 @@ import {
   StrimziOperator,
   VendoredOperator,
 } from '../../../src';
-import { foundImages } from '../../../src/cli/images/found';
+import { listImages } from '../../../src/cli/images/found';
 import { run } from '../../../src/cli/main';
 import { podTemplates } from '../../examples/programs';
 import { broom, folderWith, strimzi, vendored } from '../../operators/vendor/stand-ins';
@@ -27,7 +27,7 @@ const DIGEST = `@sha256:${'a'.repeat(64)}`;
 const TOKEN = { name: 'TOKEN', secretName: 'login', key: 'token' };
 const TOKEN_RENDERED = { name: 'TOKEN', valueFrom: { secretKeyRef: { name: 'login', key: 'token' } } };
 
-const imagesOf = (manifests: any[]) => foundImages(manifests).map(({ image }) => image);
+const imagesOf = (manifests: any[]) => listImages(manifests).map(({ image }) => image);
 const find = (manifests: any[], kind: string) => manifests.find((object) => object.kind === kind);
 const templatesOf = (manifests: any[]) => podTemplates(manifests).map(({ template }) => template);
 

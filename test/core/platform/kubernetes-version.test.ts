@@ -1,4 +1,4 @@
-import { kubernetesMinor } from '../../../src/core/platform/kubernetes-version';
+import { resolveKubernetesMinor } from '../../../src/core/platform/kubernetes-version';
 
 describe('a Kubernetes version', () => {
   test.each([
@@ -11,7 +11,7 @@ describe('a Kubernetes version', () => {
     ['v1.34.1-eks-abc1234', 34],
     ['v1.30.5+k3s1', 30],
   ])('%s has the minor version %i', (version, minor) => {
-    expect(kubernetesMinor(version, 'here')).toBe(minor);
+    expect(resolveKubernetesMinor(version, 'here')).toBe(minor);
   });
 
   test.each([
@@ -19,23 +19,23 @@ describe('a Kubernetes version', () => {
     ['1.37', 37],
     ['1.52.0', 52],
   ])('%s is accepted, although it is newer than all known versions', (version, minor) => {
-    expect(kubernetesMinor(version, 'here')).toBe(minor);
+    expect(resolveKubernetesMinor(version, 'here')).toBe(minor);
   });
 
   test.each(['', '1', '34', '2.0', '1.x', '1.34.', '1.340', 'latest', ' 1.34'])('%j is refused', (version) => {
-    expect(() => kubernetesMinor(version, 'here')).toThrow(
+    expect(() => resolveKubernetesMinor(version, 'here')).toThrow(
       `here: kubernetesVersion: got '${version}', expected a Kubernetes version, major and minor. Write kubernetesVersion: '1.34'`,
     );
   });
 
   test('1.26 is refused, because it is too old', () => {
-    expect(() => kubernetesMinor('1.26', 'here')).toThrow(
+    expect(() => resolveKubernetesMinor('1.26', 'here')).toThrow(
       "here: kubernetesVersion: got '1.26', expected 1.27 or later. Upgrade the cluster to 1.27 or later",
     );
   });
 
   test('1.3 is refused, because it is probably 1.30 after a conversion to a number', () => {
-    expect(() => kubernetesMinor('1.3', 'here')).toThrow(
+    expect(() => resolveKubernetesMinor('1.3', 'here')).toThrow(
       "Write kubernetesVersion: '1.30' as text, because a number loses its last zero",
     );
   });

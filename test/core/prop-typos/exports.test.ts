@@ -6,7 +6,7 @@ import { Cpu } from 'cdk8s-plus-27';
 import * as source from '../../../src';
 import { FAMILIAR_NAMES } from '../../../src/core/prop-typos/familiar-names';
 import { Shapes } from '../../../src/core/prop-typos/shapes';
-import { typeAt } from '../../../src/core/prop-typos/unknown-names';
+import { propTypeAt } from '../../../src/core/prop-typos/unknown-names';
 
 const ROOT = join(__dirname, '../../..');
 const compiled = jest.requireActual<typeof source>('../../../lib');
@@ -184,7 +184,7 @@ describe('names from Kubernetes and Helm', () => {
   test('are mapped to existing props, and are not props themselves', () => {
     for (const [struct, names] of Object.entries(FAMILIAR_NAMES)) {
       for (const [name, { prop }] of Object.entries(names)) {
-        expect([struct, prop, typeAt(shapes, struct, prop)]).toEqual([struct, prop, expect.any(String)]);
+        expect([struct, prop, propTypeAt(shapes, struct, prop)]).toEqual([struct, prop, expect.any(String)]);
         expect(shapes.structs[struct]).not.toHaveProperty(name);
       }
     }

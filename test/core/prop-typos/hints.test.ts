@@ -4,8 +4,8 @@ import { Chart, Duration, Size, Testing } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { checked as d, shapes } from './checked-source';
 import { FAMILIAR_NAMES } from '../../../src/core/prop-typos/familiar-names';
-import { typeAt } from '../../../src/core/prop-typos/unknown-names';
-import { wrongValues } from '../../../src/core/prop-typos/wrong-values';
+import { propTypeAt } from '../../../src/core/prop-typos/unknown-names';
+import { validateArgumentTypes } from '../../../src/core/prop-typos/wrong-values';
 import { warningsOf } from '../../warnings';
 
 const chart = () => new Chart(Testing.app(), 'shop', { namespace: 'shop' });
@@ -75,7 +75,7 @@ describe('a value of a wrong type is in the hint', () => {
       for (const [prop, type] of Object.entries(props).filter(([, each]) => each in TYPED)) {
         const [typed, code] = TYPED[type];
         const call = { type: 'Any', callee: 'any', shape: { takes: { props: struct } }, args: [{ [prop]: typed }] };
-        const { change } = wrongValues(library, call).find(({ what }) => what === prop)!;
+        const { change } = validateArgumentTypes(library, call).find(({ what }) => what === prop)!;
         if (change !== `write ${prop}: ${code}`) lost.push(`${struct}.${prop}: ${change}`);
         count++;
       }
@@ -104,7 +104,7 @@ describe('a value of a wrong type is in the hint', () => {
     ['SparkPythonOptions', (props) => batch({ application: spark(props) })],
   ])('whichever check of %s refuses it', (struct, declare) => {
     const lost = pathsOf(struct).flatMap((path) => {
-      const [typed, code] = TYPED[typeAt(shapes, struct, path.join('.'))];
+      const [typed, code] = TYPED[propTypeAt(shapes, struct, path.join('.'))];
       const props = path.reduceRight((value, name) => ({ [name]: value }), typed) as object;
       const hints = messageOf(() => declare(props))
         .split('\n')
@@ -251,7 +251,7 @@ describe('the hints in the sources', () => {
   test('replace names of other tools with props that exist', () => {
     for (const [struct, names] of Object.entries(FAMILIAR_NAMES)) {
       for (const { convert } of Object.values(names)) {
-        for (const path of Object.keys(convert?.('1') ?? {})) expect(typeAt(shapes, struct, path)).toBeDefined();
+        for (const path of Object.keys(convert?.('1') ?? {})) expect(propTypeAt(shapes, struct, path)).toBeDefined();
       }
     }
   });

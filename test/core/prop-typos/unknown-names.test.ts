@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { Shapes } from '../../../src/core/prop-typos/shapes';
-import { unknownNames } from '../../../src/core/prop-typos/unknown-names';
+import { findUnknownNames } from '../../../src/core/prop-typos/unknown-names';
 
 class Disk {
   public readonly gigabytes = 5;
@@ -40,8 +40,9 @@ const shapes: Shapes = {
 const library = { shapes, origins: new WeakMap(), exported: () => undefined };
 
 function find(declaration: unknown) {
-  return unknownNames(shapes, 'Database', 'DatabaseProps', declaration).map(
-    ({ at, meant, perhaps }) => `${at.join('.')} -> ${meant?.join('.') ?? `? ${perhaps(library).join(' | ')}`.trim()}`,
+  return findUnknownNames(shapes, 'Database', 'DatabaseProps', declaration).map(
+    ({ at, intendedPath, suggestions }) =>
+      `${at.join('.')} -> ${intendedPath?.join('.') ?? `? ${suggestions(library).join(' | ')}`.trim()}`,
   );
 }
 

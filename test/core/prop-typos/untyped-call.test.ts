@@ -2,7 +2,7 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { Chart, Testing } from 'cdk8s';
 import { checked } from './checked-source';
-import { FIRST_GUESSES } from '../../../src/core/prop-typos/first-guesses';
+import { DECLARATION_EXAMPLES } from '../../../src/core/prop-typos/first-guesses';
 
 // test/python/first_runs.py runs these calls in Python.
 const { UntypedCall, ValkeyVersion } = checked;
@@ -28,5 +28,5 @@ test("Python's own error stays if the library has none, or if the scope or the i
 test('the Python package wraps each class that has a whole declaration', () => {
   const hints = readFileSync(join(__dirname, '../../../build/python-package/_hints.py'), 'utf8');
   const [, names] = /^DECLARED = \(([^)]*)\)/m.exec(hints)!;
-  expect(names.match(/\w+/g)).toEqual(Object.keys(FIRST_GUESSES).sort());
+  expect(names.match(/\w+/g)).toEqual(Object.keys(DECLARATION_EXAMPLES).sort());
 });

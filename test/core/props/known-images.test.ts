@@ -3,7 +3,7 @@ import { join } from 'path';
 import { namesOf } from '../../../build/images/tags';
 import { imagesMarkdown } from '../../../build/images-md';
 import { Metrics, ValkeyCluster, ValkeyVersion } from '../../../src';
-import { foundImages } from '../../../src/cli/images/found';
+import { listImages } from '../../../src/cli/images/found';
 import { IMAGES, KnownImage } from '../../../src/core/props/known-images';
 import { chartOn, collectWarnings, DECLARATIONS, KINDS, manifestsOf, postgres } from '../platform/stack';
 
@@ -29,7 +29,7 @@ function withOptions(): any[] {
 
 test('the images that the constructs choose are exactly the defaults of the table', () => {
   const chosen = [...KINDS.map((kind) => manifestsOf(kind)), withOptions()]
-    .flatMap((manifests) => foundImages(manifests).map(({ image }) => image))
+    .flatMap((manifests) => listImages(manifests).map(({ image }) => image))
     .filter((image) => !image.startsWith('registry.example.com/'));
   const defaults = TABLE.filter(({ onlyRecommended }) => !onlyRecommended).map(namesOf);
   expect(chosen.filter((image) => !defaults.flat().includes(image))).toEqual([]);

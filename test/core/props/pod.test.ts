@@ -1,5 +1,5 @@
 import { PodPlan } from '../../../src/core/plan';
-import { checkedPods } from '../../../src/core/props/pod';
+import { checkPodsProp } from '../../../src/core/props/pod';
 
 test.each<[string, PodPlan, string]>([
   ['a label with a space', { labels: { 'a b': 'c' } }, "x/y: pods.labels: got 'a b', expected a key"],
@@ -16,7 +16,7 @@ test.each<[string, PodPlan, string]>([
   ['a Secret with capital letters', { imagePullSecrets: ['Pull'] }, "pods.imagePullSecrets: got 'Pull'"],
   ['an empty priority class', { priorityClass: '' }, "pods.priorityClass: got ''"],
 ])('%s is refused, because custom resources of operators may accept it', (_, pods, error) => {
-  expect(() => checkedPods('x/y', pods)).toThrow(error);
+  expect(() => checkPodsProp('x/y', pods)).toThrow(error);
 });
 
 test('values that Kubernetes accepts are accepted', () => {
@@ -29,6 +29,6 @@ test('values that Kubernetes accepts are accepted', () => {
     imagePullSecrets: ['pull.secret'],
     priorityClass: 'system-node-critical',
   };
-  expect(checkedPods('x/y', pods)).toBe(pods);
-  expect(checkedPods('x/y', undefined)).toBeUndefined();
+  expect(checkPodsProp('x/y', pods)).toBe(pods);
+  expect(checkPodsProp('x/y', undefined)).toBeUndefined();
 });

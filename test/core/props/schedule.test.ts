@@ -1,5 +1,5 @@
 import { cronWithSeconds } from '../../../src/core/props/cron';
-import { checkedSchedule, longestInterval, mostStarts } from '../../../src/core/props/schedule';
+import { resolveSchedule, maxCronIntervalSeconds, maxStartsWithinDays } from '../../../src/core/props/schedule';
 
 const [HOUR, DAY] = [3600, 24 * 3600];
 
@@ -26,7 +26,7 @@ test.each([
   ['@every 1h30m', 90 * 60],
   ['@every 10s', 60],
 ])('the longest interval of %s is %i s', (schedule, seconds) => {
-  expect(longestInterval('db', 'schedule', schedule)).toBe(seconds);
+  expect(maxCronIntervalSeconds('db', 'schedule', schedule)).toBe(seconds);
 });
 
 test.each([
@@ -42,7 +42,7 @@ test.each([
   '@every',
   3,
 ])('%j is no schedule', (schedule) => {
-  expect(() => longestInterval('db', 'backup.schedule', schedule as string)).toThrow(
+  expect(() => maxCronIntervalSeconds('db', 'backup.schedule', schedule as string)).toThrow(
     /five fields.*Correct it; for example, backup: \{ schedule: '0 3 \* \* \*' \}/,
   );
 });
@@ -57,7 +57,7 @@ test.each([
   ['04:30', "'30 4 * * *'"],
   ['CRON_TZ=Asia/Tokyo 30 4 * * *', "'30 4 * * *', timeZone: 'Asia/Tokyo'"],
 ])('the hint for %j has the same times', (schedule, hint) => {
-  expect(() => checkedSchedule('job', { schedule })).toThrow(`Write schedule: ${hint}`);
+  expect(() => resolveSchedule('job', { schedule })).toThrow(`Write schedule: ${hint}`);
 });
 
 test.each([
@@ -72,18 +72,18 @@ test.each([
 });
 
 test('a schedule that never starts is refused', () => {
-  expect(() => longestInterval('db', 'schedule', '0 3 30 2 *')).toThrow('a date that exists');
+  expect(() => maxCronIntervalSeconds('db', 'schedule', '0 3 30 2 *')).toThrow('a date that exists');
 });
 
 describe('the schedule of work', () => {
   test('is in UTC and forbids concurrent runs by default', () => {
-    expect(checkedSchedule('job', { schedule: '0 3 * * *' })).toEqual({ cron: '0 3 * * *', timeZone: 'Etc/UTC' });
+    expect(resolveSchedule('job', { schedule: '0 3 * * *' })).toEqual({ cron: '0 3 * * *', timeZone: 'Etc/UTC' });
   });
 
   test.each(['Europe/Berlin', 'CET', 'Japan', 'UTC', 'Etc/GMT+5', 'Asia/Kolkata', 'America/Argentina/Buenos_Aires'])(
     'accepts the time zone %s',
     (timeZone) => {
-      expect(checkedSchedule('job', { schedule: '0 3 * * *', timeZone, concurrentRuns: true })).toEqual({
+      expect(resolveSchedule('job', { schedule: '0 3 * * *', timeZone, concurrentRuns: true })).toEqual({
         cron: '0 3 * * *',
         timeZone,
         concurrent: true,
@@ -94,7 +94,7 @@ describe('the schedule of work', () => {
   test.each(['Europe/Berln', 'Europe/BERLIN', 'PST', '+01:00', 'Local', ''])(
     "refuses the time zone '%s'",
     (timeZone) => {
-      expect(() => checkedSchedule('job', { schedule: '0 3 * * *', timeZone })).toThrow(
+      expect(() => resolveSchedule('job', { schedule: '0 3 * * *', timeZone })).toThrow(
         'expected a name from the IANA time zone database',
       );
     },
@@ -105,11 +105,11 @@ describe('the schedule of work', () => {
     ['Asia/Tokio', 'Asia/Tokyo'],
     ['New York', 'America/New_York'],
   ])("corrects the time zone '%s' in the hint", (timeZone, meant) => {
-    expect(() => checkedSchedule('job', { schedule: '@daily', timeZone })).toThrow(`Write timeZone: '${meant}'`);
+    expect(() => resolveSchedule('job', { schedule: '@daily', timeZone })).toThrow(`Write timeZone: '${meant}'`);
   });
 
   test('refuses a time zone without a schedule', () => {
-    expect(() => checkedSchedule('job', { timeZone: 'UTC' })).toThrow(
+    expect(() => resolveSchedule('job', { timeZone: 'UTC' })).toThrow(
       'job: timeZone: it has no effect without a schedule',
     );
   });
@@ -123,5 +123,5 @@ test.each([
   ['0 3 1 * *', 1, 1],
   ['@every 7h', 2, 7],
 ])('%s starts on %i days at most %i times', (schedule, days, starts) => {
-  expect(mostStarts('db', 'schedule', schedule, days)).toBe(starts);
+  expect(maxStartsWithinDays('db', 'schedule', schedule, days)).toBe(starts);
 });

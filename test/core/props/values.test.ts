@@ -1,5 +1,5 @@
 import { App, Chart } from 'cdk8s';
-import { shown } from '../../../src/core/props/values';
+import { formatValue } from '../../../src/core/props/values';
 
 test.each<[unknown, string]>([
   ['a', "'a'"],
@@ -8,5 +8,5 @@ test.each<[unknown, string]>([
   [{ a: [1] }, '{"a":[1]}'],
   [new Chart(new App(), 'c'), 'an instance of Chart'],
 ])('a wrong value can be shown in a message, also if it refers to itself: %#', (value, text) => {
-  expect(shown(value)).toBe(text);
+  expect(formatValue(value)).toBe(text);
 });

@@ -1,5 +1,5 @@
 import { spawnSync } from 'child_process';
-import { runAddedScript } from '../../../src/core/script/added-script';
+import { optionalScriptCommand } from '../../../src/core/script/added-script';
 import { Sandbox } from '../../render/builtin/scripts/sandbox';
 
 let box: Sandbox;
@@ -16,6 +16,6 @@ test.each<[string, string[], number]>([
   ['a server starts with the former script after a revert', ['removed.sh', 'former.sh'], 8],
 ])('%s', (_, files, code) => {
   const [path, fallback] = files.map((file) => box.path(file));
-  const [program, ...args] = runAddedScript(path, fallback);
+  const [program, ...args] = optionalScriptCommand(path, fallback);
   expect(spawnSync(program, args).status).toBe(code);
 });

@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { parse } from 'yaml';
 import { Kueue, KueueProps, OperatorInstall } from '../../../src';
-import { onByItself } from '../../../src/operators/kueue/frameworks';
+import { defaultFrameworks } from '../../../src/operators/kueue/frameworks';
 import { BY, EVERYTHING, operators, valuesOf } from '../in-the-cluster';
 
 function asked(props: Partial<KueueProps> = {}) {
@@ -49,8 +49,8 @@ test('Kueue suspends the declared kinds of work, by default those that are not d
 });
 
 test('the kinds of work that an existing Kueue suspends by default depend on its version', () => {
-  expect(onByItself('0.18.6')).toContain('kubeflow.org/tfjob');
-  expect(onByItself('0.19.0')).toEqual(['batch/job', 'jobset.x-k8s.io/jobset', 'trainer.kubeflow.org/trainjob']);
+  expect(defaultFrameworks('0.18.6')).toContain('kubeflow.org/tfjob');
+  expect(defaultFrameworks('0.19.0')).toEqual(['batch/job', 'jobset.x-k8s.io/jobset', 'trainer.kubeflow.org/trainjob']);
 });
 
 test('all props that the chart supports become its values', () => {

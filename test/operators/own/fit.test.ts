@@ -2,10 +2,10 @@ import { withDefaults, wrong } from './api-server';
 import { cacheSpec } from './cache';
 import { cases, defaults } from './schemas';
 import { Schema, SchemaFormat } from '../../../src';
-import { sentences } from '../../../src/core/guarantees/message';
-import { fit } from '../../../src/operators/own/fit';
-import { openApi } from '../../../src/operators/own/open-api';
-import { schemaFindings } from '../../../src/operators/own/schema-check';
+import { formatProblemAndFix } from '../../../src/core/guarantees/message';
+import { validateValue } from '../../../src/operators/own/fit';
+import { toOpenApi } from '../../../src/operators/own/open-api';
+import { validateSchema } from '../../../src/operators/own/schema-check';
 import { fc } from '../../seeded';
 
 /** Converts a value to JSON, in which null replaces undefined. The API server drops invalid nulls before it validates the value. */
@@ -16,11 +16,11 @@ describe('a random value', () => {
     let taken = 0;
     fc.assert(
       fc.property(cases, ({ schema, value }) => {
-        const { misfits } = fit(schema, plain(value), 'spec');
-        const server = openApi(schema);
+        const { errors } = validateValue(schema, plain(value), 'spec');
+        const server = toOpenApi(schema);
         const refused = wrong(server, withDefaults(server, plain(value)));
-        taken += misfits.length === 0 ? 1 : 0;
-        expect(misfits.length === 0).toBe(refused.length === 0);
+        taken += errors.length === 0 ? 1 : 0;
+        expect(errors.length === 0).toBe(refused.length === 0);
       }),
       { numRuns: 2000 },
     );
@@ -30,10 +30,10 @@ describe('a random value', () => {
   test('is accepted again in the form in which it is written, and does not change any more', () => {
     fc.assert(
       fc.property(cases, ({ schema, value }) => {
-        const first = fit(schema, plain(value), 'spec');
-        fc.pre(first.misfits.length === 0);
-        expect(wrong(openApi(schema), first.value)).toEqual([]);
-        expect(fit(schema, first.value, 'spec')).toEqual(first);
+        const first = validateValue(schema, plain(value), 'spec');
+        fc.pre(first.errors.length === 0);
+        expect(wrong(toOpenApi(schema), first.value)).toEqual([]);
+        expect(validateValue(schema, first.value, 'spec')).toEqual(first);
       }),
       { numRuns: 1000 },
     );
@@ -43,10 +43,10 @@ describe('a random value', () => {
     fc.assert(
       fc.property(defaults, ({ schema, value }) => {
         fc.pre(value !== undefined);
-        const findings = schemaFindings(Schema.object({ field: schema }), 'path').filter((finding) =>
+        const findings = validateSchema(Schema.object({ field: schema }), 'path').filter((finding) =>
           / default[^a-z]/.test(finding),
         );
-        expect(findings.length === 0).toBe(fit(schema, value, 'default').misfits.length === 0);
+        expect(findings.length === 0).toBe(validateValue(schema, value, 'default').errors.length === 0);
       }),
       { numRuns: 1000 },
     );
@@ -55,12 +55,12 @@ describe('a random value', () => {
 
 const good = { version: '7.2' };
 const lines = (spec: any) =>
-  fit(cacheSpec(), spec, 'spec').misfits.map((misfit) => `${misfit.path}: ${sentences(misfit)}`);
+  validateValue(cacheSpec(), spec, 'spec').errors.map((misfit) => `${misfit.path}: ${formatProblemAndFix(misfit)}`);
 
 test('defaults are set, and quantities are written in canonical form', () => {
-  expect(fit(cacheSpec(), { ...good, memory: '1.5Gi' }, 'spec')).toEqual({
+  expect(validateValue(cacheSpec(), { ...good, memory: '1.5Gi' }, 'spec')).toEqual({
     value: { replicas: 3, version: '7.2', memory: '1536Mi', eviction: 'lru', maxUnavailable: '25%' },
-    misfits: [],
+    errors: [],
   });
 });
 
@@ -142,7 +142,7 @@ test.each<[string, any, string]>([
 });
 
 test('lengths are counted in characters, not in UTF-16 units', () => {
-  expect(fit(Schema.string({ maxLength: 3 }), '😀😀😀', 'x').misfits).toEqual([]);
+  expect(validateValue(Schema.string({ maxLength: 3 }), '😀😀😀', 'x').errors).toEqual([]);
 });
 
 test('every error is reported, not only the first', () => {
@@ -150,11 +150,11 @@ test('every error is reported, not only the first', () => {
 });
 
 test('an invalid null counts as a missing value, as in the API server', () => {
-  expect(fit(cacheSpec(), { ...good, labels: { a: null, b: 'c' } }, 'spec')).toMatchObject({
-    misfits: [],
+  expect(validateValue(cacheSpec(), { ...good, labels: { a: null, b: 'c' } }, 'spec')).toMatchObject({
+    errors: [],
     value: { labels: { b: 'c' } },
   });
-  expect(fit(cacheSpec(), { ...good, replicas: null, labels: null }, 'spec').misfits).toEqual([]);
+  expect(validateValue(cacheSpec(), { ...good, replicas: null, labels: null }, 'spec').errors).toEqual([]);
 });
 
 test.each([
@@ -164,13 +164,13 @@ test.each([
   [SchemaFormat.IPV6, 'fe80::1', 'fe80::1%eth0'],
   [SchemaFormat.UUID, '123e4567-e89b-12d3-a456-426614174000', '123e4567'],
 ])('the format %s is checked', (format, right, other) => {
-  expect(fit(Schema.string({ format }), right, 'x').misfits).toEqual([]);
-  expect(fit(Schema.string({ format }), other, 'x').misfits).toHaveLength(1);
+  expect(validateValue(Schema.string({ format }), right, 'x').errors).toEqual([]);
+  expect(validateValue(Schema.string({ format }), other, 'x').errors).toHaveLength(1);
 });
 
 test('text is not checked against a pattern that has another meaning in JavaScript', () => {
-  expect(fit(Schema.string({ pattern: '(?i)^abc$' }), 'ABC', 'x').misfits).toEqual([]);
-  expect(fit(Schema.string({ pattern: '^[[:alpha:]]+$' }), 'abc', 'x').misfits).toEqual([]);
+  expect(validateValue(Schema.string({ pattern: '(?i)^abc$' }), 'ABC', 'x').errors).toEqual([]);
+  expect(validateValue(Schema.string({ pattern: '^[[:alpha:]]+$' }), 'abc', 'x').errors).toEqual([]);
   // RE2 does not treat this character as a space
-  expect(fit(Schema.string({ pattern: '^\\S+$' }), '\u00a0', 'x').misfits).toEqual([]);
+  expect(validateValue(Schema.string({ pattern: '^\\S+$' }), '\u00a0', 'x').errors).toEqual([]);
 });

@@ -1,18 +1,18 @@
 import { ApiResource } from 'cdk8s-plus-27';
 import { cacheResource } from './cache';
 import { ResourceScope } from '../../../src';
-import { resourceOf } from '../../../src/operators/own/definition';
-import { permissionsOf, Reach } from '../../../src/operators/own/rights';
+import { resolveCustomResource } from '../../../src/operators/own/definition';
+import { controllerPermissions, ControllerAccess } from '../../../src/operators/own/rights';
 
-function rights(changes: Partial<Reach>, scope?: ResourceScope): string[] {
-  const resources = [resourceOf('path', 'cache.example.com', cacheResource({ scope }))];
-  return permissionsOf({
+function rights(changes: Partial<ControllerAccess>, scope?: ResourceScope): string[] {
+  const resources = [resolveCustomResource('path', 'cache.example.com', cacheResource({ scope }))];
+  return controllerPermissions({
     resources,
     owns: [],
     watches: [],
     finalizes: [],
     emitsEvents: false,
-    home: 'operators',
+    controllerNamespace: 'operators',
     ...changes,
   }).map(
     ({ apiGroup, resource, verbs, clusterWide, namespaces, resourceNames }) =>

@@ -1,4 +1,4 @@
-import { fromLiteral, literal } from '../../../src/render/builtin/command';
+import { unescapeDollars, escapeDollars } from '../../../src/render/builtin/command';
 
 /** Expands a text as Kubernetes does, with B as the only variable: third_party/forked/golang/expansion/expand.go. */
 function expanded(text: string): string {
@@ -11,8 +11,8 @@ function expanded(text: string): string {
 test.each(['plain', '$(B)', '$$(B)', '$$', '$$$', 'a$b', '$', '$$$$(B)', '$(X)', 'cost: 5$'])(
   '%s reaches the container unchanged',
   (text) => {
-    expect(expanded(literal(text))).toBe(text);
-    expect(fromLiteral(literal(text))).toBe(text);
+    expect(expanded(escapeDollars(text))).toBe(text);
+    expect(unescapeDollars(escapeDollars(text))).toBe(text);
   },
 );
 

@@ -1,6 +1,6 @@
 import { App, Chart } from 'cdk8s';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 import { ComponentPlan, WorkloadPlan } from '../../../src/core/plan';
 import { BuiltinWorkload } from '../../../src/render/builtin/builtin-workload';
 import { passwordsTask } from '../../../src/render/builtin/passwords';
@@ -118,7 +118,7 @@ describe('values that the volumes were created with', () => {
       { prepare: { zones: ['north', 'south', 'east'] } },
     ],
   ])('make check stop %s', (_, before, after) => {
-    const { exitCode, findings } = verdictOf(compare(render(before), render(after)), []);
+    const { exitCode, findings } = decideVerdict(compareManifests(render(before), render(after)), []);
     expect([exitCode, findings.map(({ rule }) => rule)]).toEqual([1, ['change/fixed-on-disk']]);
   });
 

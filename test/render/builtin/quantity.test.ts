@@ -1,4 +1,4 @@
-import { bytes, canonicalQuantity, cpu, parseQuantity } from '../../../src/render/builtin/quantity';
+import { byteQuantity, canonicalQuantity, cpuQuantity, parseQuantity } from '../../../src/render/builtin/quantity';
 
 test.each([
   [0, '0'],
@@ -14,7 +14,7 @@ test.each([
   [4e9, '3906250Ki'],
   [1500001000, '1500001k'],
 ])('%d bytes are %s', (value, text) => {
-  expect(bytes(value)).toBe(text);
+  expect(byteQuantity(value)).toBe(text);
   expect(parseQuantity(text)).toBe(value);
 });
 
@@ -26,7 +26,7 @@ test.each([
   [64000, '64'],
   [1000000, '1k'],
 ])('%d thousandths of a core are %s', (value, text) => {
-  expect(cpu(value)).toBe(text);
+  expect(cpuQuantity(value)).toBe(text);
   expect(parseQuantity(text)! * 1000).toBe(value);
 });
 

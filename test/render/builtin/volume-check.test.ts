@@ -4,7 +4,7 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { App, Size } from 'cdk8s';
 import { Checkpoints, Platform, SharedVolume, TrainingJobProps } from '../../../src';
-import { fromLiteral } from '../../../src/render/builtin/command';
+import { unescapeDollars } from '../../../src/render/builtin/command';
 import { declare, templatesOf, TIMES, warningsOf } from '../../workloads/training/declare';
 
 const NOBODY = 65534;
@@ -28,7 +28,7 @@ describe('the check of a shared volume', () => {
   function run(mode: number) {
     chmodSync(volume, mode);
     const [program, ...words] = checkOf()
-      .command.map(fromLiteral)
+      .command.map(unescapeDollars)
       .map((word: string) => (word === '/checkpoints' ? volume : word));
     return spawnSync(program, words, {
       encoding: 'utf8',

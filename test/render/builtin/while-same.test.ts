@@ -1,8 +1,8 @@
-import { whileSame } from '../../../src/render/builtin/while-same';
+import { memoizeLast } from '../../../src/render/builtin/while-same';
 
 test('equal input in other objects is not computed again', () => {
   const compute = jest.fn(() => ({}));
-  const cached = whileSame<unknown, object>(compute);
+  const cached = memoizeLast<unknown, object>(compute);
   expect(cached({ a: [1, { b: 'text' }], c: null })).toBe(cached({ a: [1, { b: 'text' }], c: null }));
   expect(compute).toHaveBeenCalledTimes(1);
 });
@@ -16,14 +16,14 @@ test.each<[string, unknown, unknown]>([
   ['a field that moved out of a map', { a: { b: 1 } }, { a: {}, b: 1 }],
   ['a list instead of a map', { a: 'b' }, ['a', 'b']],
 ])('input with %s is computed again', (_, first, second) => {
-  const cached = whileSame(JSON.stringify);
+  const cached = memoizeLast(JSON.stringify);
   expect([first, second, first].map((input) => cached(input))).toEqual(
     [first, second, first].map((input) => JSON.stringify(input)),
   );
 });
 
 test('a change inside of the same object is computed again', () => {
-  const cached = whileSame(JSON.stringify);
+  const cached = memoizeLast(JSON.stringify);
   const input = { list: [{ a: 1 }] };
   cached(input);
   input.list[0].a = 2;
@@ -31,7 +31,7 @@ test('a change inside of the same object is computed again', () => {
 });
 
 test('input that was refused is refused again', () => {
-  const cached = whileSame((count: number) => 'x'.repeat(count));
+  const cached = memoizeLast((count: number) => 'x'.repeat(count));
   cached(1);
   expect(() => cached(-1)).toThrow(RangeError);
   expect(() => cached(-1)).toThrow(RangeError);

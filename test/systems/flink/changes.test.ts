@@ -17,8 +17,8 @@ import {
   StreamProcessor,
   StreamProcessorProps,
 } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 import { released } from '../../cli/check/released';
 import { jar } from '../../workloads/stream/declare';
 
@@ -95,12 +95,12 @@ function formerly(program: Program): any[] {
 
 function check(was: Program | any[], is: Program | any[]) {
   const [previous, next] = [was, is].map((side) => (Array.isArray(side) ? side : manifests(side)));
-  const { exitCode, findings } = verdictOf(compare(previous, next), []);
-  return { exitCode, says: findings.map(({ todo }) => todo ?? '').join('\n') };
+  const { exitCode, findings } = decideVerdict(compareManifests(previous, next), []);
+  return { exitCode, says: findings.map(({ remedy }) => remedy ?? '').join('\n') };
 }
 
 function findingsOf(was: Program, is: Program, allowed: string[] = []) {
-  return verdictOf(compare(manifests(was), manifests(is)), allowed);
+  return decideVerdict(compareManifests(manifests(was), manifests(is)), allowed);
 }
 
 const { at, named, none, startOfRelease, to } = Savepoint;
@@ -128,7 +128,7 @@ const needsConsent = (...cases: Case[]) =>
   test.each(cases)('check stops until it is accepted, and says so first, if %s', (_, was, is, says) => {
     const { exitCode, findings } = findingsOf(was, is);
     expect([exitCode, findings[0].rule]).toEqual([1, 'change/stream-state']);
-    expect(findings.map(({ todo }) => todo).join()).toContain(says);
+    expect(findings.map(({ remedy }) => remedy).join()).toContain(says);
     expect(findingsOf(was, is, ['change/stream-state']).exitCode).toBe(0);
   });
 
@@ -491,12 +491,12 @@ describe('after manifests of 622ad5b', () => {
   });
 
   test('the update of a FlinkDeployment restarts the job with its state', () => {
-    const { findings } = verdictOf(
-      compare(released('flink-operator'), manifests({ operator: 'native', version: '1.20.3' })),
+    const { findings } = decideVerdict(
+      compareManifests(released('flink-operator'), manifests({ operator: 'native', version: '1.20.3' })),
       [],
     );
     expect(findings.filter(({ path }) => path.includes('initContainers'))).toEqual([
-      expect.objectContaining({ todo: expect.stringContaining('with a savepoint') }),
+      expect.objectContaining({ remedy: expect.stringContaining('with a savepoint') }),
     ]);
   });
 });

@@ -1,5 +1,5 @@
 import { Savepoint } from '../../../src';
-import { jobIdOf } from '../../../src/systems/flink/identity';
+import { deriveJobId } from '../../../src/systems/flink/identity';
 import { configuration, synth } from '../../workloads/stream/declare';
 
 /**
@@ -39,7 +39,7 @@ describe('the identity of a stream processor on Flink never changes', () => {
   test.each([
     ['/default', '000000006e6b13320000000000000000'],
     ['kept-r1', 'ffffffffcef3f54e0000000000000000'],
-  ])('the ID of the job for %s', (id, job) => expect(jobIdOf(id)).toBe(job));
+  ])('the ID of the job for %s', (id, job) => expect(deriveJobId(id)).toBe(job));
 
   test('the ID of a run never equals the name of another processor', () => {
     const dotted = () => synth({ processorName: 'fraud.r8' });

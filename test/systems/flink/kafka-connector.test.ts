@@ -1,6 +1,6 @@
 import { withKafka } from './with-kafka';
 import { Delivery, FlinkApplication, FlinkVersion } from '../../../src';
-import { shaded } from '../../../src/core/flow/shaded';
+import { withShadedClassNames } from '../../../src/core/flow/shaded';
 import { jar } from '../../workloads/stream/declare';
 
 const PROVIDER = 'org.apache.kafka.common.config.provider.DirectoryConfigProvider';
@@ -31,7 +31,7 @@ test.each([
   ['of Kafka is renamed too', 'org.apache.kafka.Login required;', 'x.org.apache.kafka.Login required;'],
   ['of a cloud keeps its name', 'software.amazon.Login required;', 'software.amazon.Login required;'],
 ])('a login module %s', (_, written, expected) => {
-  expect(shaded({ 'sasl.jaas.config': written, 'sasl.mechanism': 'SCRAM-SHA-512' }, 'x')).toEqual({
+  expect(withShadedClassNames({ 'sasl.jaas.config': written, 'sasl.mechanism': 'SCRAM-SHA-512' }, 'x')).toEqual({
     'sasl.jaas.config': expected,
     'sasl.mechanism': 'SCRAM-SHA-512',
   });

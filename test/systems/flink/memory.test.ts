@@ -3,11 +3,11 @@ import { join } from 'path';
 import { check, double, integer, property, RunDetails } from 'fast-check';
 import { MIB } from '../../../src/core/props/bytes';
 import {
-  checkedLeaderMemory,
-  checkedWorkerMemory,
-  Division,
+  resolveLeaderMemory,
+  resolveWorkerMemory,
+  MemoryDivision,
   leaderMemory,
-  part,
+  fractionOfBytes,
   WorkerMemory,
   workerMemory,
   workerMemorySettings,
@@ -31,7 +31,7 @@ test.each<any>(recorded.leaders)('a leader with $process bytes is divided as in 
   expect(heap <= 0 ? null : { overhead, heap }).toEqual(answer);
 });
 
-const divisions = (managedFraction: number, networkFraction: number): Division => ({
+const divisions = (managedFraction: number, networkFraction: number): MemoryDivision => ({
   managedFraction,
   networkFraction,
   metaspace: 256 * MIB,
@@ -87,7 +87,7 @@ test('the memory that an error suggests is the smallest accepted value', () => {
   holds(
     check(
       property(integer({ min: 1, max: 4000 }), fractions(), fractions(), (mebibytes, managed, network) => {
-        const refused = (mib: number) => asked(() => checkedWorkerMemory('p', mib * MIB, divisions(managed, network)));
+        const refused = (mib: number) => asked(() => resolveWorkerMemory('p', mib * MIB, divisions(managed, network)));
         const enough = refused(mebibytes);
         return enough === undefined || (refused(enough) === undefined && refused(enough - 1) === enough);
       }),
@@ -96,7 +96,7 @@ test('the memory that an error suggests is the smallest accepted value', () => {
   holds(
     check(
       property(integer({ min: 1, max: 703 }), (mebibytes) => {
-        const refused = (mib: number) => asked(() => checkedLeaderMemory('p', mib * MIB));
+        const refused = (mib: number) => asked(() => resolveLeaderMemory('p', mib * MIB));
         const enough = refused(mebibytes)!;
         return refused(enough) === undefined && refused(enough - 1) === enough;
       }),
@@ -133,5 +133,5 @@ test('the heap of a worker has at most three quarters of the memory', () => {
 });
 
 test('fractions have single precision, as in Java', () => {
-  expect([part(3597035104, 0.1), part(3597035104, 0.4)]).toEqual([359703515, 1438814063]);
+  expect([fractionOfBytes(3597035104, 0.1), fractionOfBytes(3597035104, 0.4)]).toEqual([359703515, 1438814063]);
 });

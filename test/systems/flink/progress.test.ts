@@ -1,9 +1,9 @@
 import { Duration } from 'cdk8s';
 import { Delivery, Sink } from '../../../src';
-import { flinkSeconds, progressOf } from '../../../src/systems/flink/progress';
+import { parseFlinkSeconds, checkpointProgress } from '../../../src/systems/flink/progress';
 import { complaint, declare, findings } from '../../workloads/stream/declare';
 
-const progress = (config: Record<string, string> = {}) => progressOf('shop/fraud', config, true, 60);
+const progress = (config: Record<string, string> = {}) => checkpointProgress('shop/fraud', config, true, 60);
 
 test('by default, a checkpoint may take 10 minutes, and a restart 110 seconds', () => {
   expect(progress()).toEqual({
@@ -13,7 +13,7 @@ test('by default, a checkpoint may take 10 minutes, and a restart 110 seconds', 
     takesSetting: 'execution.checkpointing.timeout',
     resumesSeconds: 110,
   });
-  expect(progressOf('shop/fraud', {}, false)).toEqual({ keptOutside: false });
+  expect(checkpointProgress('shop/fraud', {}, false)).toEqual({ keptOutside: false });
 });
 
 test('settings in config change these times', () => {
@@ -44,16 +44,18 @@ test.each([
   ['P1DT1H', 90000],
   ['PT0.01S', 1],
   ['5 Seconds', 5],
-])('%s is %d s', (text, seconds) => expect(flinkSeconds('p', 'k', text)).toBe(seconds));
+])('%s is %d s', (text, seconds) => expect(parseFlinkSeconds('p', 'k', text)).toBe(seconds));
 
 test.each(['soon', '10 parsecs', 'P', 'PT', ''])('%p is refused as a duration', (text) => {
-  expect(complaint(() => flinkSeconds('shop/fraud', 'heartbeat.timeout', text))).toBe(
+  expect(complaint(() => parseFlinkSeconds('shop/fraud', 'heartbeat.timeout', text))).toBe(
     `shop/fraud: config['heartbeat.timeout']: got '${text}', expected a duration, which is a whole number with a unit. Write 'heartbeat.timeout': '50 s'`,
   );
 });
 
 test('the hint for a fraction of a unit has the same duration', () => {
-  expect(() => flinkSeconds('shop/fraud', 'heartbeat.timeout', '1.5 min')).toThrow("Write 'heartbeat.timeout': '90 s'");
+  expect(() => parseFlinkSeconds('shop/fraud', 'heartbeat.timeout', '1.5 min')).toThrow(
+    "Write 'heartbeat.timeout': '90 s'",
+  );
 });
 
 test('a fraction is refused as the number of failed checkpoints', () => {

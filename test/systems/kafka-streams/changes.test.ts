@@ -1,16 +1,16 @@
 import { Duration, Size } from 'cdk8s';
 import { synth, Totals } from './declare';
 import { Delivery, Failure, KafkaStreamsOptions, KafkaStreamsVersion, Source } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 
 /* The changes that docs/kafka-streams/README.md describes. */
 
 /** Returns the worst class of a change, and what `check` says about the processor. */
 function checked(from: Totals, to: Totals): { worst?: string; said: string } {
-  const findings = compare(synth(from).objects, synth(to).objects);
+  const findings = compareManifests(synth(from).objects, synth(to).objects);
   return {
-    worst: verdictOf(findings, []).worst,
+    worst: decideVerdict(findings, []).worst,
     said: JSON.stringify(findings.filter(({ object }) => object.name.startsWith('totals'))),
   };
 }
@@ -119,7 +119,7 @@ test.each<[string, Totals, Totals]>([
   ['more partitions for a program without stores', { options: STATELESS }, { options: STATELESS, partitions: 12 }],
   ['another port of an external cluster', external('kafka:9092'), external('kafka:9093')],
 ])('%s can be applied', (_, from, to) =>
-  expect(verdictOf(compare(synth(from).objects, synth(to).objects), []).exitCode).toBe(0),
+  expect(decideVerdict(compareManifests(synth(from).objects, synth(to).objects), []).exitCode).toBe(0),
 );
 
 test.each<Case>([

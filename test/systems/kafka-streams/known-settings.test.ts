@@ -2,7 +2,7 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { declare, synth, warnings } from './declare';
 import { settingNames } from '../../../build/kafka-streams-settings';
-import { isKnown } from '../../../src/systems/kafka-streams/known-settings';
+import { isKnownSetting } from '../../../src/systems/kafka-streams/known-settings';
 
 const warningsOf = (...keys: string[]) =>
   warnings(() => declare({ options: { config: Object.fromEntries(keys.map((key) => [key, '1'])) } }));
@@ -71,7 +71,7 @@ test('settings of serdes and of the program get no warning', () => {
 
 test('Kafka Streams has each setting that the library generates', () => {
   const { settings } = synth({ options: { http: { port: 8080 } } });
-  expect(Object.keys(settings).filter((key) => !isKnown(key))).toEqual([
+  expect(Object.keys(settings).filter((key) => !isKnownSetting(key))).toEqual([
     'config.providers.directory.class',
     'config.providers.env.class',
   ]);

@@ -5,13 +5,18 @@ import { alertsMarkdown } from '../../../build/alerts-md';
 import { cluster, OPERATIONS, operationsMarkdown } from '../../../build/operations-md';
 import { DataStorage, KafkaAuthentication, KafkaCluster, KafkaVersion } from '../../../src';
 import { RULES } from '../../../src/core/guarantees/rules';
-import { ALERTS, alerts, Watched } from '../../../src/systems/kafka/alerts';
-import { CERTIFICATE_END, CERTIFICATE_START, CLUSTER_LABEL, EXPORTED } from '../../../src/systems/kafka/metrics';
+import { ALERTS, alerts, MonitoredCluster } from '../../../src/systems/kafka/alerts';
+import {
+  CERTIFICATE_END,
+  CERTIFICATE_START,
+  CLUSTER_LABEL,
+  EXPORTED_METRICS,
+} from '../../../src/systems/kafka/metrics';
 import { dashboard } from '../../../src/systems/kafka/panels';
 
 const docs = join(__dirname, '../../../docs/kafka');
 const OPERATIONS_PAGE = readFileSync(join(docs, 'operations.md'), 'utf8');
-const EVENTS: Watched = {
+const EVENTS: MonitoredCluster = {
   name: 'events',
   namespaceName: 'orders',
   claimPrefix: 'data-events-',
@@ -39,7 +44,7 @@ const EXPRESSIONS: [string, string][] = [
 describe.each(EXPRESSIONS)('%s', (_, expression) => {
   test("uses only series of the exporter's rules, the kubelet, cert-manager or kube-state-metrics", () => {
     const known = [
-      ...EXPORTED.map(({ name }) => name),
+      ...EXPORTED_METRICS.map(({ name }) => name),
       'kubelet_volume_stats_available_bytes',
       'kubelet_volume_stats_capacity_bytes',
       CERTIFICATE_START,
@@ -119,7 +124,7 @@ test('KafkaMembersSilent fires if fewer members than declared export metrics', (
 });
 
 test('alerts on free disk space select only the claims of components with persistent volumes', () => {
-  const claims = (members: Watched['members']) =>
+  const claims = (members: MonitoredCluster['members']) =>
     alerts({ ...EVENTS, members })
       .filter(({ expression }) => expression.includes('kubelet_'))
       .map(({ expression }) => /"data-[^"]*"/.exec(expression)![0]);

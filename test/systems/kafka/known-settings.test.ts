@@ -3,8 +3,8 @@ import { join } from 'path';
 import { recorded } from './scripts/member';
 import { settingDefinitions } from '../../../build/kafka-settings';
 import { KafkaVersion } from '../../../src';
-import { checkedSetting, checkedTopicSettings, KNOWN_SETTINGS } from '../../../src/systems/kafka/known-settings';
-import { checkedConfig } from '../../../src/systems/kafka/settings';
+import { checkBrokerSetting, checkTopicSettings, KNOWN_SETTINGS } from '../../../src/systems/kafka/known-settings';
+import { checkBrokerConfig } from '../../../src/systems/kafka/settings';
 
 interface Recorded {
   name: string;
@@ -25,7 +25,7 @@ const all = [...answer('4.2.0'), ...answer('4.3.1'), ...answer('4.4.0')];
 const ours = all.filter(({ name }) => KNOWN_SETTINGS.includes(name));
 const takes = (name: string, value: string) => {
   try {
-    checkedSetting('events', name, value);
+    checkBrokerSetting('events', name, value);
     return true;
   } catch {
     return false;
@@ -115,7 +115,7 @@ test.each([
   ['an unknown value in a list', 'log.cleanup.policy', 'compact, keep', 'must be some of compact, delete'],
   ['a value in the wrong case', 'log.message.timestamp.type', 'createtime', 'must be one of CreateTime, LogAppendTime'],
 ])('%s is refused', (_, name, value, message) => {
-  expect(() => checkedSetting('events', name, value)).toThrow(message);
+  expect(() => checkBrokerSetting('events', name, value)).toThrow(message);
 });
 
 test.each([
@@ -125,14 +125,14 @@ test.each([
   ['a number with an exponent', 'log.cleaner.io.max.bytes.per.second', '1.0E7'],
   ['a list of values', 'log.cleanup.policy', 'compact, delete'],
 ])('%s is accepted', (_, name, value) => {
-  expect(() => checkedSetting('events', name, value)).not.toThrow();
+  expect(() => checkBrokerSetting('events', name, value)).not.toThrow();
 });
 
 describe('settings that no broker reads', () => {
   const warnings = (config: Record<string, string>) => {
     const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
     try {
-      checkedConfig('orders/events', KafkaVersion.V4_3_1, config);
+      checkBrokerConfig('orders/events', KafkaVersion.V4_3_1, config);
       return write.mock.calls.map(([text]) => text);
     } finally {
       write.mockRestore();
@@ -159,7 +159,7 @@ describe('settings that no broker reads', () => {
 });
 
 describe('topic settings', () => {
-  const check = (config: Record<string, string>) => () => checkedTopicSettings('events', "addTopic('orders')", config);
+  const check = (config: Record<string, string>) => () => checkTopicSettings('events', "addTopic('orders')", config);
 
   test('that exist in Kafka are accepted', () => {
     expect(

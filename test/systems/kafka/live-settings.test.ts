@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { App, Chart, Size, Testing } from 'cdk8s';
 import { recorded } from './scripts/member';
 import { DataStorage, KafkaCluster, KafkaClusterProps, KafkaVersion } from '../../../src';
-import { KEPT_SETTINGS, LIVE_SETTINGS } from '../../../src/systems/kafka/live-settings';
+import { EXCLUDED_LIVE_SETTINGS, LIVE_SETTINGS } from '../../../src/systems/kafka/live-settings';
 
 function declare(config?: Record<string, string>, props: Partial<KafkaClusterProps> = {}) {
   const chart = new Chart(new App(), 'shop', { namespace: 'orders' });
@@ -42,7 +42,7 @@ describe('the lists of dynamic settings', () => {
       .split('\n')
       .filter((line) => line.startsWith(`${mode} `))
       .map((line) => line.slice(mode.length + 1));
-  const ours = [...LIVE_SETTINGS, ...Object.keys(KEPT_SETTINGS)];
+  const ours = [...LIVE_SETTINGS, ...Object.keys(EXCLUDED_LIVE_SETTINGS)];
 
   test('contain all cluster-wide dynamic settings of Kafka 4.4.0', () => {
     expect(named('4.4.0', 'cluster-wide')).toHaveLength(73);

@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { MBEANS, SERIES } from '../../../conformance/systems/kafka/mbeans';
-import { CLUSTER_LABEL, EXPORTED, exporterRules } from '../../../src/systems/kafka/metrics';
+import { CLUSTER_LABEL, EXPORTED_METRICS, exporterRules } from '../../../src/systems/kafka/metrics';
 
 interface Rules {
   readonly includeObjectNames: string[];
@@ -46,15 +46,15 @@ test("the exporter yields exactly the expected series from Kafka's beans", () =>
 
 test('every rule matches a bean of a real Kafka', () => {
   const found = new Set(exported().map((series) => /^\w+/.exec(series)![0]));
-  expect(EXPORTED.map(({ name }) => name).filter((name) => !found.has(name))).toEqual([]);
+  expect(EXPORTED_METRICS.map(({ name }) => name).filter((name) => !found.has(name))).toEqual([]);
 });
 
 test('every series has the label of its cluster', () => {
-  expect(rules.rules.map(({ labels }) => labels[CLUSTER_LABEL])).toEqual(EXPORTED.map(() => 'orders/events'));
+  expect(rules.rules.map(({ labels }) => labels[CLUSTER_LABEL])).toEqual(EXPORTED_METRICS.map(() => 'orders/events'));
 });
 
 test('names are lower case, counters end in _total, and no name has an ending that the exporter would remove', () => {
-  for (const { name, type } of EXPORTED) {
+  for (const { name, type } of EXPORTED_METRICS) {
     expect(name).toMatch(/^[a-z][a-z0-9_]*$/);
     expect([name, name.endsWith('_total')]).toEqual([name, type === 'COUNTER']);
     expect(name).not.toMatch(/_(created|bucket|info)$/);

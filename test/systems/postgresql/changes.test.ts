@@ -2,7 +2,7 @@ import { Duration, Size } from 'cdk8s';
 import { parseAllDocuments } from 'yaml';
 import { declare, OPERATED, STORE } from './declare';
 import { DataStorage, ObjectStore, PostgresClusterProps } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 import { releasedText } from '../../released/releases';
 
 type Props = Partial<PostgresClusterProps>;
@@ -17,9 +17,9 @@ function objects(props: Props, ...databases: string[]): any[] {
 
 /** Returns the findings about the declaration, without those about Kubernetes objects. */
 const findings = (before: any[], after: any[]) =>
-  compare(before, after)
+  compareManifests(before, after)
     .filter(({ object }) => object.kind.startsWith('Postgres'))
-    .map((finding) => `${finding.object.name} ${finding.class} ${finding.rule}: ${finding.todo}`);
+    .map((finding) => `${finding.object.name} ${finding.class} ${finding.rule}: ${finding.remedy}`);
 
 describe.each([
   ['without an operator', {}],

@@ -11,7 +11,7 @@ import {
   PostgresVersion,
   SecretSync,
 } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
+import { compareManifests } from '../../../src/cli/check/compare';
 
 const ONE = {
   replicas: 1,
@@ -281,7 +281,7 @@ describe.each([
       declare({ ...props, version: PostgresVersion.of(version) }).objects(),
     );
     write.mockRestore();
-    return JSON.stringify(compare(before, after));
+    return JSON.stringify(compareManifests(before, after));
   };
 
   test.each([
@@ -300,7 +300,7 @@ test.each([
   ['adding', {}, OPERATED],
   ['removing', OPERATED, {}],
 ])('check stops %s the operator, because the new cluster would be empty', (_, before, after) => {
-  expect(compare(declare(before).objects(), declare(after).objects()).map(({ rule }) => rule)).toContain(
+  expect(compareManifests(declare(before).objects(), declare(after).objects()).map(({ rule }) => rule)).toContain(
     'change/removed-state',
   );
 });

@@ -13,14 +13,14 @@ import {
   SparkVersion,
   StreamProcessor,
 } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 
 /* The changes that the pages in docs/spark describe. */
 
 function judged(was: BatchJob | StreamProcessor, is: BatchJob | StreamProcessor) {
-  const findings = compare(manifestsOf(was), manifestsOf(is));
-  return { worst: verdictOf(findings, []).worst, text: JSON.stringify(findings) };
+  const findings = compareManifests(manifestsOf(was), manifestsOf(is));
+  return { worst: decideVerdict(findings, []).worst, text: JSON.stringify(findings) };
 }
 
 const application = python({ image: 'registry.example.com/report:2' });
@@ -46,9 +46,9 @@ function moved(way: object, was: [reads: string[], writes: string], is: typeof w
     sessions({ ...way, reads: reads.map((id) => topics[id]), writes: [topics[writes]] }, chart);
     return Testing.synth(chart);
   });
-  return compare(before, after)
+  return compareManifests(before, after)
     .filter(({ object }) => object.kind === 'StreamProcessor')
-    .map((finding) => `${finding.class}: ${finding.todo}`);
+    .map((finding) => `${finding.class}: ${finding.remedy}`);
 }
 
 describe.each([

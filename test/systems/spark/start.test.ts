@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { driverOf, report, sessions } from './declare';
 import { BatchJob, StreamProcessor } from '../../../src';
-import { fromLiteral } from '../../../src/render/builtin/command';
+import { unescapeDollars } from '../../../src/render/builtin/command';
 
 /** Runs the command of a driver in a folder with stand-ins for wget and the image's entry point, which print their arguments. */
 function start(work: BatchJob | StreamProcessor, environment: Record<string, string> = {}, wgetCode = 0) {
@@ -18,7 +18,7 @@ function start(work: BatchJob | StreamProcessor, environment: Record<string, str
       mode: 0o755,
     });
     const { command, variables } = driverOf(work);
-    const [shell, flag, script, ...words] = command.map(fromLiteral);
+    const [shell, flag, script, ...words] = command.map(unescapeDollars);
     const moved = script.replace(
       /\/var\/run\/secrets\/kubernetes.io\/serviceaccount|\/opt(?=\/entrypoint)|(?<=>)\/tmp/g,
       root,

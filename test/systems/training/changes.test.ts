@@ -9,8 +9,8 @@ import {
   TensorFlow,
   TrainingJobProps,
 } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 import { CONTROLLERS, declare, gang, research, TIMES } from '../../workloads/training/declare';
 
 /** `cdk8s-data check` agrees with docs/training about each change of a job. */
@@ -32,9 +32,9 @@ function manifests(job: Props, evaluation?: Props) {
 }
 
 function check(before: ReturnType<typeof manifests>, after: ReturnType<typeof manifests>) {
-  const { exitCode, findings } = verdictOf(compare(before, after), []);
+  const { exitCode, findings } = decideVerdict(compareManifests(before, after), []);
   expect(findings.length).toBeGreaterThan(0);
-  return { exitCode, said: findings.map(({ class: of, todo }) => `${of}: ${todo}`).join('\n') };
+  return { exitCode, said: findings.map(({ class: of, remedy }) => `${of}: ${remedy}`).join('\n') };
 }
 
 const stopped = (advice: string | RegExp) => ({ exitCode: 1, said: expect.stringMatching(advice) });

@@ -1,8 +1,8 @@
 import { Duration, Size } from 'cdk8s';
 import { sessions } from './sessions';
 import { DataStorage, ObjectStore, ValkeyClusterProps, ValkeyVersion } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 
 type Props = Partial<ValkeyClusterProps>;
 
@@ -137,8 +137,8 @@ test.each<[string, Props, Props, number, RegExp]>([
   ['a restore is added', BACKED_UP, { ...BACKED_UP, restore }, 0, /only an empty volume is filled/],
   ['a new word is added', BACKED_UP, { ...BACKED_UP, initializeAgain: 'lost' }, 0, /the primary starts without data/],
 ])('check: %s', (_, was, is, code, text) => {
-  const { exitCode, findings } = verdictOf(compare(sessions(was).objects, sessions(is).objects), []);
-  expect({ exitCode, text: findings.map((finding) => `${finding.class}: ${finding.todo}`).join('\n') }).toEqual({
+  const { exitCode, findings } = decideVerdict(compareManifests(sessions(was).objects, sessions(is).objects), []);
+  expect({ exitCode, text: findings.map((finding) => `${finding.class}: ${finding.remedy}`).join('\n') }).toEqual({
     exitCode: code,
     text: expect.stringMatching(text),
   });

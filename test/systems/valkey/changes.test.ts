@@ -2,8 +2,8 @@ import { Duration, Size } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-27';
 import { sessions } from './sessions';
 import { DataStorage, ValkeyClusterProps, ValkeyEviction, ValkeyVersion } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 
 type Declared = Partial<ValkeyClusterProps> & { readonly keys?: string; readonly secret?: string };
 
@@ -20,11 +20,11 @@ function checked(...states: [Declared, Declared]) {
         if (keys) cache.addUser('report', { passwordSecret }).allowRead(keys);
       }).objects,
   );
-  const { exitCode, findings } = verdictOf(compare(was, is), []);
+  const { exitCode, findings } = decideVerdict(compareManifests(was, is), []);
   return {
     exitCode,
     allJudged: findings.every(({ judged }) => judged),
-    text: findings.map((finding) => `${finding.class}: ${finding.todo}`).join('\n'),
+    text: findings.map((finding) => `${finding.class}: ${finding.remedy}`).join('\n'),
   };
 }
 

@@ -1,6 +1,9 @@
-import { certificateNotRenewed } from '../../../src/workloads/cluster/certificate-alert';
+import { certificateNotRenewedAlert } from '../../../src/workloads/cluster/certificate-alert';
 
-const { expression } = certificateNotRenewed('Postgres', { name: 'db', namespaceName: 'shop' }, ['server', 'postgres']);
+const { expression } = certificateNotRenewedAlert('Postgres', { name: 'db', namespaceName: 'shop' }, [
+  'server',
+  'postgres',
+]);
 const selects = (certificate: string) => new RegExp(`^(${/name=~"(.*?)"/.exec(expression)![1]})$`).test(certificate);
 
 test.each(['db-ca', 'db-server', 'db-postgres', 'db-public'])('the alert covers the certificate %s', (certificate) => {

@@ -14,8 +14,8 @@ import {
   Takeover,
   WorkloadPlan,
 } from '../../../src';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 import { reportOf, SERVES, systemOf, verdictsOf } from '../../cli/survives/manifests';
 import { chartOn, collectWarnings, postgres } from '../../core/platform/stack';
 import { LogEngine } from '../../fixtures/log-engine';
@@ -225,7 +225,7 @@ describe('survives', () => {
 describe('check', () => {
   const ONE = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
   const full = member({ fullCopies: true });
-  const rulesOf = (before: any[], after: any[]) => JSON.stringify(compare(before, after));
+  const rulesOf = (before: any[], after: any[]) => JSON.stringify(compareManifests(before, after));
   const released = (objects: any[]) => {
     delete objects.find(({ kind }) => kind === 'StatefulSet').metadata.annotations[GROUPS];
     return objects;
@@ -233,7 +233,7 @@ describe('check', () => {
 
   test('stops three voters from becoming one, although each has all data', () => {
     const [before, after] = [log({}, full), log(ONE, full)].map(manifestsOf);
-    expect(verdictOf(compare(before, after), []).worst).toBe('destroys data');
+    expect(decideVerdict(compareManifests(before, after), []).worst).toBe('destroys data');
     expect(rulesOf(before, after)).toContain('the quorum would still count members 1, 2');
     expect(rulesOf(released(before), after)).toContain('change/voters');
   });
@@ -250,7 +250,7 @@ describe('check', () => {
   });
 
   test('finds no restart when an installed cluster gets the annotation', () => {
-    const findings = compare(released(manifestsOf(log())), manifestsOf(log()));
-    expect(verdictOf(findings, []).worst ?? 'in place').toBe('in place');
+    const findings = compareManifests(released(manifestsOf(log())), manifestsOf(log()));
+    expect(decideVerdict(findings, []).worst ?? 'in place').toBe('in place');
   });
 });

@@ -3,7 +3,7 @@ import { parseAllDocuments } from 'yaml';
 import { unclear } from './complaint';
 import { Declaration, declarations, declare, externalSecrets, plausible } from './declarations';
 import { readProperties } from './java-properties';
-import { withKeptTexts } from '../../../src/core/manifests/write/yaml-texts';
+import { runWithSafeQuoting } from '../../../src/core/manifests/write/yaml-texts';
 import { serverProperties, structuralFindings } from '../../render/builtin/structure';
 import { fc } from '../../seeded';
 
@@ -105,7 +105,7 @@ test.each(['1.1', '1.2'] as const)(
         const result = outcome({ ...told, accepted: 'all' });
         fc.pre('objects' in result);
         const objects = (result as { objects: any[] }).objects;
-        const written = withKeptTexts(() => Yaml.stringify(...objects));
+        const written = runWithSafeQuoting(() => Yaml.stringify(...objects));
         expect(parseAllDocuments(written, { version }).map((document) => (document as any).toJS())).toEqual(objects);
       }),
       { numRuns: 8 },

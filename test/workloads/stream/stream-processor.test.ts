@@ -27,8 +27,8 @@ import {
   StreamProcessorProps,
 } from '../../../src';
 import { ChangeClass } from '../../../src/cli/check/change-class';
-import { compare } from '../../../src/cli/check/compare';
-import { verdictOf } from '../../../src/cli/check/verdict';
+import { compareManifests } from '../../../src/cli/check/compare';
+import { decideVerdict } from '../../../src/cli/check/verdict';
 import { structuralFindings } from '../../render/builtin/structure';
 
 const STATELESS: Partial<StreamProcessorProps> = {
@@ -118,11 +118,11 @@ describe('leaders', () => {
       find('Deployment', 'fraud-leader').spec.template.metadata.annotations['cdk8s-data/files'];
     expect(files(after)).not.toBe(files(before));
     expect(after.find('ConfigMap', 'fraud-leader').data.image).toBe('registry.example.com/fraud:2\n');
-    const found = compare(before.objects, after.objects);
+    const found = compareManifests(before.objects, after.objects);
     expect(found.map(({ object }) => `${object.kind} ${object.name}`)).toEqual(
       expect.arrayContaining(['Deployment fraud-leader', 'Deployment fraud-worker']),
     );
-    expect(verdictOf(found, [])).toMatchObject({ exitCode: 0, worst: ChangeClass.ROLLING_RESTART });
+    expect(decideVerdict(found, [])).toMatchObject({ exitCode: 0, worst: ChangeClass.ROLLING_RESTART });
   });
 
   test.each<[string, Platform, string]>([
@@ -338,10 +338,10 @@ describe('runs', () => {
   describe('cdk8s-data check', () => {
     const changed = { image: 'registry.example.com/fraud:2' };
     const judged = (before: any[], after: any[]) => {
-      const found = compare(before, after);
+      const found = compareManifests(before, after);
       const says = (kind: string, name: string) =>
-        found.find(({ object }) => object.kind === kind && object.name === name)?.todo;
-      return { ...verdictOf(found, []), says };
+        found.find(({ object }) => object.kind === kind && object.name === name)?.remedy;
+      return { ...decideVerdict(found, []), says };
     };
 
     test('accepts both commits, one after the other', () => {

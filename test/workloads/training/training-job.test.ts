@@ -19,7 +19,7 @@ import {
   TrainingJobProps,
   WorkloadPlan,
 } from '../../../src';
-import { BUILTIN } from '../../../src/render/builtin/builtin-renderer';
+import { BUILTIN_RENDERER } from '../../../src/render/builtin/builtin-renderer';
 import { structuralFindings } from '../../render/builtin/structure';
 
 const TIMES = { every: Duration.minutes(10), takes: Duration.seconds(40) };
@@ -508,7 +508,7 @@ describe('gangs', () => {
         issuesCertificates: false,
         render: (scope, plan) => {
           plans.push(plan);
-          return BUILTIN.render(scope, plan);
+          return BUILTIN_RENDERER.render(scope, plan);
         },
       }),
     };

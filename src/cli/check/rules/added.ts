@@ -7,9 +7,11 @@ export const ADDED: RuleDefinition = {
   class: ChangeClass.IN_PLACE,
   proves: 'Objects that are not in the previous manifests are created.',
   source: 'By definition: a new object does not affect existing objects.',
-  judge: ({ before, after }, open) => {
+  judge: ({ before, after }, remaining) => {
     if (before || !after) return [];
-    const todo = needsServerSideApply(after) ? { todo: 'it is too large for kubectl apply without --server-side' } : {};
-    return open.map((field) => ({ ...field, ...todo }));
+    const remedy = needsServerSideApply(after)
+      ? { remedy: 'it is too large for kubectl apply without --server-side' }
+      : {};
+    return remaining.map((field) => ({ ...field, ...remedy }));
   },
 };

@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
-import { jsonText } from '../../../core/manifests/json-text';
-import { dataBytes, MOST_DATA, needsServerSideApply } from '../../../core/manifests/size';
+import { stringifyJson } from '../../../core/manifests/json-text';
+import { dataBytes, MAX_DATA_BYTES, needsServerSideApply } from '../../../core/manifests/size';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
 
@@ -12,19 +12,19 @@ export const APPLY_SIZE: RuleDefinition = {
   source:
     'Kubernetes, Server-Side Apply: https://kubernetes.io/docs/reference/using-api/server-side-apply/; apimachinery, pkg/api/validation/objectmeta.go, TotalAnnotationSizeLimitB: ' +
     'https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go',
-  judge: ({ before, after }, open) => {
+  judge: ({ before, after }, remaining) => {
     if (!before || !after || needsServerSideApply(before) || !needsServerSideApply(after)) return [];
     // server-side apply does not help against change/data-size
-    if (['ConfigMap', 'Secret'].includes(after.kind) && dataBytes(after) > MOST_DATA) return [];
-    const todo =
+    if (['ConfigMap', 'Secret'].includes(after.kind) && dataBytes(after) > MAX_DATA_BYTES) return [];
+    const remedy =
       'it becomes too large for kubectl apply, which stores the whole object in an annotation of at most 262,144 bytes: apply it with --server-side, ' +
       'or set ServerSideApply=true in Argo CD before this change. Flux always applies on the server';
     // one difference reports the problem, and other rules judge the rest
-    const [largest] = [...open].sort((a, b) => length(b) - length(a));
-    return largest ? [{ ...largest, todo }] : [];
+    const [largest] = [...remaining].sort((a, b) => newValueLength(b) - newValueLength(a));
+    return largest ? [{ ...largest, remedy }] : [];
   },
 };
 
-function length({ is }: Difference): number {
-  return jsonText(is)?.length ?? 0;
+function newValueLength({ is }: Difference): number {
+  return stringifyJson(is)?.length ?? 0;
 }

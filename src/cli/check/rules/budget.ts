@@ -1,12 +1,12 @@
 import { Judgement, RuleDefinition } from './rule-definition';
-import { KubeObject, nameOf, nameText } from '../../../core/manifests/kube-object';
+import { KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { BUDGET_KIND, budgetsOf, Disruptions, disruptionsOf, endangersMajority } from '../budget';
-import { under } from '../change';
+import { BUDGET_KIND, budgetsSelecting, Disruptions, calculateDisruptions, endangersMajority } from '../budget';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { counterpartOf } from '../lookup';
-import { World } from '../world';
+import { findCounterpart } from '../lookup';
+import { ManifestDiff } from '../world';
 
 export const BUDGET: RuleDefinition = {
   id: 'change/budget',
@@ -16,47 +16,60 @@ export const BUDGET: RuleDefinition = {
   source:
     'Kubernetes, Specifying a Disruption Budget for your Application: https://kubernetes.io/docs/tasks/run-application/configure-pdb/#think-about-how-your-application-reacts-to-disruptions; ' +
     'pkg/controller/disruption/disruption.go: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/controller/disruption/disruption.go',
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     if (!change.after) return [];
-    if (change.kind === BUDGET_KIND) return ofBudget(change.before, change.after, open, world);
-    return change.before ? ofReplicas(change.after, open, world) : [];
+    if (change.kind === BUDGET_KIND) return judgeBudgetChange(change.before, change.after, remaining, diff);
+    return change.before ? judgeReplicaChange(change.after, remaining, diff) : [];
   },
 };
 
-function ofBudget(
+function judgeBudgetChange(
   before: KubeObject | undefined,
   after: KubeObject,
-  open: Difference[],
-  { previous, next }: World,
+  remaining: Difference[],
+  { previous, next }: ManifestDiff,
 ): Judgement[] {
-  const now = disruptionsOf(after, next);
+  const disruptions = calculateDisruptions(after, next);
   // in a first installation no pods run yet that a drain could interrupt
-  if (!now || !now.workloads.some((workload) => counterpartOf(workload, previous))) return [];
-  const todo = problem(after, now, before && disruptionsOf(before, previous));
-  return todo === undefined ? [] : (before ? under(open, ['spec']) : open).map((field) => ({ ...field, todo }));
+  if (!disruptions || !disruptions.workloads.some((workload) => findCounterpart(workload, previous))) return [];
+  const remedy = findNewProblem(after, disruptions, before && calculateDisruptions(before, previous));
+  return remedy === undefined
+    ? []
+    : (before ? differencesUnder(remaining, ['spec']) : remaining).map((field) => ({ ...field, remedy }));
 }
 
 /** Judges a changed number of pods under a budget that fitted the previous number. */
-function ofReplicas(after: KubeObject, open: Difference[], { previous, next }: World): Judgement[] {
-  const [field] = under(open, ['spec', 'replicas']);
+function judgeReplicaChange(after: KubeObject, remaining: Difference[], { previous, next }: ManifestDiff): Judgement[] {
+  const [field] = differencesUnder(remaining, ['spec', 'replicas']);
   if (!field) return [];
-  for (const budget of budgetsOf(after, next)) {
-    const former = counterpartOf(budget, previous);
-    const [was, is] = [former && disruptionsOf(former, previous), disruptionsOf(budget, next)];
-    const todo = was && is && was.pods > 1 ? problem(budget, is, was) : undefined;
-    if (todo !== undefined) return [{ ...field, todo: `${nameText(nameOf(budget))}: ${todo}` }];
+  for (const budget of budgetsSelecting(after, next)) {
+    const previousBudget = findCounterpart(budget, previous);
+    const [previousDisruptions, nextDisruptions] = [
+      previousBudget && calculateDisruptions(previousBudget, previous),
+      calculateDisruptions(budget, next),
+    ];
+    const remedy =
+      previousDisruptions && nextDisruptions && previousDisruptions.pods > 1
+        ? findNewProblem(budget, nextDisruptions, previousDisruptions)
+        : undefined;
+    if (remedy !== undefined) return [{ ...field, remedy: `${formatObjectName(objectNameOf(budget))}: ${remedy}` }];
   }
   return [];
 }
 
 /** Returns the problem, if the budget did not have it before, and how to fix it. */
-function problem(budget: KubeObject, is: Disruptions, was: Disruptions | undefined): string | undefined {
-  const { pods, allowed } = is;
-  if (allowed === 0 && was?.allowed !== 0) {
+function findNewProblem(
+  budget: KubeObject,
+  nextDisruptions: Disruptions,
+  previousDisruptions: Disruptions | undefined,
+): string | undefined {
+  const { pods, allowed } = nextDisruptions;
+  if (allowed === 0 && previousDisruptions?.allowed !== 0) {
     const fix = suggestLooserBudget(budget, pods);
     return `none of the ${pods} selected pods may be evicted, so a drain of their nodes, also by an upgrade of the cluster, never ends: ${fix}`;
   }
-  if (!was || !endangersMajority(is) || endangersMajority(was)) return undefined;
+  if (!previousDisruptions || !endangersMajority(nextDisruptions) || endangersMajority(previousDisruptions))
+    return undefined;
   return `drains may evict ${allowed} of ${pods} members at once, and a system that needs a majority then stops: write maxUnavailable: 1`;
 }
 

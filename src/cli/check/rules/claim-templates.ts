@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
 import { parseQuantity } from '../../../render/builtin/quantity';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { pathOf } from '../path';
+import { parseFieldPath } from '../path';
 
 export const CLAIM_TEMPLATES: RuleDefinition = {
   id: 'change/claim-templates',
@@ -13,38 +13,38 @@ export const CLAIM_TEMPLATES: RuleDefinition = {
   source:
     'Kubernetes, pkg/apis/apps/validation/validation.go, ValidateStatefulSetUpdate: ' +
     'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/apps/validation/validation.go ("updates to statefulset spec for fields other than [...] are forbidden")',
-  judge: ({ kind, before }, open) => {
+  judge: ({ kind, before }, remaining) => {
     if (kind !== 'apps/StatefulSet' || !before) return [];
-    return under(open, pathOf('spec.volumeClaimTemplates'))
-      .filter(differs)
-      .map((field) => ({ ...field, todo: todo(field) }));
+    return differencesUnder(remaining, parseFieldPath('spec.volumeClaimTemplates'))
+      .filter(differsForApiServer)
+      .map((field) => ({ ...field, remedy: suggestRemedy(field) }));
   },
 };
 
-function size(field: Difference): [number, number] | undefined {
+function parseSizeChange(field: Difference): [number, number] | undefined {
   if (field.path[field.path.length - 1] !== 'storage') return undefined;
-  const [was, is] = [parseQuantity(field.was), parseQuantity(field.is)];
-  return was === undefined || is === undefined ? undefined : [was, is];
+  const [before, after] = [parseQuantity(field.was), parseQuantity(field.is)];
+  return before === undefined || after === undefined ? undefined : [before, after];
 }
 
 /** Fields that the API server adds to claim templates: pkg/apis/apps/v1/conversion.go. */
 const NOT_COMPARED = ['apiVersion', 'kind', 'status'];
 
 /** Whether the values differ. `1Gi` and `1024Mi` are equal to the API server. */
-function differs(field: Difference): boolean {
-  const sizes = size(field);
+function differsForApiServer(field: Difference): boolean {
+  const sizes = parseSizeChange(field);
   return sizes ? sizes[0] !== sizes[1] : !NOT_COMPARED.includes(field.path[3]);
 }
 
-const ANEW = 'then delete the StatefulSet with --cascade=orphan (its pods and PVCs stay) and apply';
+const RECREATE_STEP = 'then delete the StatefulSet with --cascade=orphan (its pods and PVCs stay) and apply';
 
-function todo(field: Difference): string {
-  const sizes = size(field);
+function suggestRemedy(field: Difference): string {
+  const sizes = parseSizeChange(field);
   if (!sizes) {
-    return `keep it; if it must change, only new PVCs get the new value: make sure that the existing PVCs are retained, ${ANEW}`;
+    return `keep it; if it must change, only new PVCs get the new value: make sure that the existing PVCs are retained, ${RECREATE_STEP}`;
   }
   if (sizes[1] < sizes[0]) {
     return "a volume can't shrink: keep the size, or let the system copy its data to members with smaller volumes";
   }
-  return `enlarge each PVC first (kubectl patch pvc; its class must allow expansion), ${ANEW}; let this rule through for that`;
+  return `enlarge each PVC first (kubectl patch pvc; its class must allow expansion), ${RECREATE_STEP}; let this rule through for that`;
 }

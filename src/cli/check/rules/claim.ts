@@ -1,13 +1,13 @@
 import { RuleDefinition } from './rule-definition';
 import { parseQuantity } from '../../../render/builtin/quantity';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { isUnder, pathOf } from '../path';
+import { isUnder, parseFieldPath } from '../path';
 
-const SIZE = pathOf('spec.resources.requests.storage');
-const ATTRIBUTES = pathOf('spec.volumeAttributesClassName');
-const VOLUME = pathOf('spec.volumeName');
+const SIZE_PATH = parseFieldPath('spec.resources.requests.storage');
+const ATTRIBUTES_CLASS_PATH = parseFieldPath('spec.volumeAttributesClassName');
+const VOLUME_NAME_PATH = parseFieldPath('spec.volumeName');
 
 export const CLAIM: RuleDefinition = {
   id: 'change/claim',
@@ -16,13 +16,13 @@ export const CLAIM: RuleDefinition = {
   source:
     'Kubernetes, pkg/apis/core/validation/validation.go, ValidatePersistentVolumeClaimUpdate: ' +
     'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/core/validation/validation.go ("spec is immutable after creation except resources.requests and volumeAttributesClassName")',
-  judge: ({ kind, before }, open) => {
+  judge: ({ kind, before }, remaining) => {
     if (kind !== 'PersistentVolumeClaim' || !before) return [];
-    return under(open, ['spec'])
+    return differencesUnder(remaining, ['spec'])
       .filter((field) => !mayChange(field))
       .map((field) => ({
         ...field,
-        todo: isUnder(field.path, SIZE)
+        remedy: isUnder(field.path, SIZE_PATH)
           ? "a volume can't shrink: keep the size, or create a new PVC and copy the data there"
           : 'keep it, or create a new PVC, copy the data there, and let the pods use the new PVC',
       }));
@@ -30,8 +30,8 @@ export const CLAIM: RuleDefinition = {
 };
 
 function mayChange({ path, was, is }: Difference): boolean {
-  if (isUnder(path, ATTRIBUTES)) return is !== undefined;
-  if (isUnder(path, VOLUME)) return was === undefined;
+  if (isUnder(path, ATTRIBUTES_CLASS_PATH)) return is !== undefined;
+  if (isUnder(path, VOLUME_NAME_PATH)) return was === undefined;
   const [before, after] = [parseQuantity(was), parseQuantity(is)];
-  return isUnder(path, SIZE) && before !== undefined && after !== undefined && after >= before;
+  return isUnder(path, SIZE_PATH) && before !== undefined && after !== undefined && after >= before;
 }

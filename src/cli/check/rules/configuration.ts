@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { contentFields, readersOf } from '../configuration';
+import { configDataDifferences, readersByRestart } from '../configuration';
 
 export const CONFIGURATION: RuleDefinition = {
   id: 'change/configuration',
@@ -9,16 +9,16 @@ export const CONFIGURATION: RuleDefinition = {
     'A changed ConfigMap or Secret restarts no pods. Pods that mount it see the change with a delay, and other pods only after a restart.',
   source:
     'Kubernetes, ConfigMaps, Mounted ConfigMaps are updated automatically: https://kubernetes.io/docs/concepts/configuration/configmap/',
-  judge: (change, open, world) => {
-    const fields = contentFields(change, open);
+  judge: (change, remaining, diff) => {
+    const fields = configDataDifferences(change, remaining);
     if (fields.length === 0) return [];
-    const { others } = readersOf(change.after!, world);
-    const todo =
+    const { others } = readersByRestart(change.after!, diff);
+    const remedy =
       others.length > 0
         ? {
-            todo: `pods of ${others.join(', ')} see the change after a minute or more if they mount it, and only after a restart if they use it as environment variables or by subPath`,
+            remedy: `pods of ${others.join(', ')} see the change after a minute or more if they mount it, and only after a restart if they use it as environment variables or by subPath`,
           }
         : {};
-    return fields.map((field) => ({ ...field, ...todo }));
+    return fields.map((field) => ({ ...field, ...remedy }));
   },
 };

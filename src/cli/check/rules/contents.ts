@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
+import { judgementsWithEffect } from '../known-kinds';
 
 export const CONTENTS: RuleDefinition = {
   id: 'change/contents',
@@ -10,5 +10,5 @@ export const CONTENTS: RuleDefinition = {
     'Changes of topics, permissions and other resources inside of a system that lose no data, but that clients or operators should know about.',
   source:
     "Kafka, Basic Operations, Modifying topics: https://kafka.apache.org/43/operations/basic-kafka-operations/ (additional partitions don't move existing records)",
-  judge: (change, open, world) => having(Effect.CONTENTS, change, open, world),
+  judge: (change, remaining, diff) => judgementsWithEffect(Effect.RESOURCES_CHANGED, change, remaining, diff),
 };

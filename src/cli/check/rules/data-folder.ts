@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { folderFields, lostFolder } from '../server-folders';
-import { storingServers, withTodo } from '../servers';
+import { folderDifferences, describeLostFolder } from '../server-folders';
+import { affectedDurableServers, withRemedy } from '../servers';
 
 export const DATA_FOLDER: RuleDefinition = {
   id: 'change/data-folder',
@@ -10,8 +10,8 @@ export const DATA_FOLDER: RuleDefinition = {
     'A server keeps looking for its data in the same folder of the same volume, and under the same name. The folder follows from its image, variables, arguments, configuration files and mounts.',
   source:
     'By definition: a server that finds an empty folder starts without its data. The folders of each image are in src/cli/survives/systems.',
-  judge: (change, open, world) =>
-    storingServers(change, world).flatMap((servers) =>
-      withTodo(folderFields(servers, change, open), lostFolder(servers)),
+  judge: (change, remaining, diff) =>
+    affectedDurableServers(change, diff).flatMap((servers) =>
+      withRemedy(folderDifferences(servers, change, remaining), describeLostFolder(servers)),
     ),
 };

@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
-import { dataBytes, MOST_DATA } from '../../../core/manifests/size';
+import { dataBytes, MAX_DATA_BYTES } from '../../../core/manifests/size';
 import { ChangeClass } from '../change-class';
 import { isUnder } from '../path';
 
-const DATA = ['data', 'binaryData', 'stringData'];
+const DATA_FIELDS = ['data', 'binaryData', 'stringData'];
 
 export const DATA_SIZE: RuleDefinition = {
   id: 'change/data-size',
@@ -12,11 +12,13 @@ export const DATA_SIZE: RuleDefinition = {
   source:
     'Kubernetes, ConfigMaps: https://kubernetes.io/docs/concepts/configuration/configmap/#motivation (the data "cannot exceed 1 MiB"); ' +
     'pkg/apis/core/types.go, MaxSecretSize: https://github.com/kubernetes/kubernetes/blob/v1.37.3/pkg/apis/core/types.go',
-  judge: ({ kind, after }, open) => {
-    const fields = open.filter(({ path }) => path.length === 0 || DATA.some((field) => isUnder(path, [field])));
+  judge: ({ kind, after }, remaining) => {
+    const fields = remaining.filter(
+      ({ path }) => path.length === 0 || DATA_FIELDS.some((field) => isUnder(path, [field])),
+    );
     if (!after || !['ConfigMap', 'Secret'].includes(kind) || fields.length === 0) return [];
     const size = dataBytes(after);
-    const todo = `its values have ${size.toLocaleString('en')} bytes, and ${MOST_DATA.toLocaleString('en')} are allowed: split it, or put the large files into an image or a volume`;
-    return size > MOST_DATA ? fields.map((field) => ({ ...field, todo })) : [];
+    const remedy = `its values have ${size.toLocaleString('en')} bytes, and ${MAX_DATA_BYTES.toLocaleString('en')} are allowed: split it, or put the large files into an image or a volume`;
+    return size > MAX_DATA_BYTES ? fields.map((field) => ({ ...field, remedy })) : [];
   },
 };

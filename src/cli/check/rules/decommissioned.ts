@@ -1,10 +1,10 @@
 import { RuleDefinition } from './rule-definition';
 import { DRAINING_ANNOTATION } from '../../../render/builtin/remembered';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { manualScalingOf } from '../manual-scaling';
-import { pathOf } from '../path';
-import { drainingOf, membersText } from '../scaling';
+import { findManualScaling } from '../manual-scaling';
+import { parseFieldPath } from '../path';
+import { readDrainingOrdinals, formatMemberOrdinals } from '../scaling';
 
 export const DECOMMISSIONED: RuleDefinition = {
   id: 'change/decommissioned',
@@ -14,16 +14,20 @@ export const DECOMMISSIONED: RuleDefinition = {
   source:
     'By definition of `decommissioned`: it only records a manual step (docs/cassandra/README.md, Fewer members); Kubernetes, StatefulSets, Rolling Updates: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#rolling-updates (an update waits until the pod with the highest ordinal is Ready)',
-  judge: ({ before, after }, open) => {
-    const manual = manualScalingOf(after);
-    const declared = drainingOf(after);
-    if (!before || !manual || declared.length === 0) return [];
-    const added = declared.filter((ordinal) => !drainingOf(before).includes(ordinal));
-    const declaration = added.length > 0 ? under(open, ['metadata', 'annotations', DRAINING_ANNOTATION]) : [];
-    const stuck = `the rolling update stops at ${membersText(declared.slice(-1))}, which is decommissioned and never Ready: lower replicas first, or in this change`;
+  judge: ({ before, after }, remaining) => {
+    const instructions = findManualScaling(after);
+    const declared = readDrainingOrdinals(after);
+    if (!before || !instructions || declared.length === 0) return [];
+    const added = declared.filter((ordinal) => !readDrainingOrdinals(before).includes(ordinal));
+    const declaration =
+      added.length > 0 ? differencesUnder(remaining, ['metadata', 'annotations', DRAINING_ANNOTATION]) : [];
+    const stuckRolloutRemedy = `the rolling update stops at ${formatMemberOrdinals(declared.slice(-1))}, which is decommissioned and never Ready: lower replicas first, or in this change`;
     return [
-      ...declaration.map((field) => ({ ...field, todo: manual.declared(membersText(added)) })),
-      ...under(open, pathOf('spec.template')).map((field) => ({ ...field, todo: stuck })),
+      ...declaration.map((field) => ({ ...field, remedy: instructions.declared(formatMemberOrdinals(added)) })),
+      ...differencesUnder(remaining, parseFieldPath('spec.template')).map((field) => ({
+        ...field,
+        remedy: stuckRolloutRemedy,
+      })),
     ];
   },
 };

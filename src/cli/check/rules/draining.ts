@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
 import { DRAINING_ANNOTATION } from '../../../render/builtin/remembered';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { manualScalingOf } from '../manual-scaling';
-import { drainingOf, membersText } from '../scaling';
+import { findManualScaling } from '../manual-scaling';
+import { readDrainingOrdinals, formatMemberOrdinals } from '../scaling';
 import { ordinalsOf } from '../workload';
 
 export const DRAINING: RuleDefinition = {
@@ -12,23 +12,30 @@ export const DRAINING: RuleDefinition = {
   proves:
     'Data moves away from members that are declared as draining. When they are no longer declared, data may move back to them.',
   source: 'By definition of `draining`: the annotation lists the members that should hold no data.',
-  judge: ({ before, after }, open) => {
-    const [field] = under(open, ['metadata', 'annotations', DRAINING_ANNOTATION]);
+  judge: ({ before, after }, remaining) => {
+    const [field] = differencesUnder(remaining, ['metadata', 'annotations', DRAINING_ANNOTATION]);
     if (!field) return [];
-    const [was, is] = [drainingOf(before), drainingOf(after)];
+    const [previous, next] = [readDrainingOrdinals(before), readDrainingOrdinals(after)];
     const { first, count } = ordinalsOf(after);
-    const begun = is.filter((ordinal) => !was.includes(ordinal));
+    const begun = next.filter((ordinal) => !previous.includes(ordinal));
     // no data can move back to a member that was removed
-    const stopped = was.filter((ordinal) => !is.includes(ordinal) && ordinal >= first && ordinal < first + count);
+    const stopped = previous.filter(
+      (ordinal) => !next.includes(ordinal) && ordinal >= first && ordinal < first + count,
+    );
     if (begun.length + stopped.length === 0) return [];
-    const todo = [
+    const remedy = [
       ...(begun.length > 0
-        ? [`data moves away from ${membersText(begun)}: lower replicas in a later change, when nothing is left there`]
+        ? [
+            `data moves away from ${formatMemberOrdinals(begun)}: lower replicas in a later change, when nothing is left there`,
+          ]
         : []),
       ...(stopped.length > 0
-        ? [manualScalingOf(after)?.undeclared(membersText(stopped)) ?? `data may move back to ${membersText(stopped)}`]
+        ? [
+            findManualScaling(after)?.undeclared(formatMemberOrdinals(stopped)) ??
+              `data may move back to ${formatMemberOrdinals(stopped)}`,
+          ]
         : []),
     ].join('; ');
-    return [{ ...field, todo }];
+    return [{ ...field, remedy }];
   },
 };

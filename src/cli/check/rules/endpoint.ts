@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
+import { judgementsWithEffect } from '../known-kinds';
 
 export const ENDPOINT: RuleDefinition = {
   id: 'change/endpoint',
@@ -12,5 +12,5 @@ export const ENDPOINT: RuleDefinition = {
   source:
     'Strimzi 1.2.0, Listeners: https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/api/io.strimzi.api.kafka.model.kafka.listener.GenericKafkaListener.adoc; ' +
     'Kafka, Authorization and ACLs: https://kafka.apache.org/43/security/authorization-and-acls/; Kafka, Topic Configs, max.message.bytes: https://kafka.apache.org/43/configuration/topic-configs/',
-  judge: (change, open, world) => having(Effect.ENDPOINT, change, open, world),
+  judge: (change, remaining, diff) => judgementsWithEffect(Effect.CLIENTS_BROKEN, change, remaining, diff),
 };

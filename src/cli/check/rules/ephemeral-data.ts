@@ -1,19 +1,19 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { keyOf, KubeObject } from '../../../core/manifests/kube-object';
+import { objectKeyOf, KubeObject } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
 import { isDurable } from '../../survives/read/storage';
 import { Verdict } from '../../survives/report';
-import { prepare } from '../../survives/survey';
-import { under } from '../change';
+import { prepareSurvey } from '../../survives/survey';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { having } from '../known-kinds';
-import { indexed, once } from '../once';
-import { isOurs } from '../ours';
-import { rollsByItself } from '../rolling';
-import { inventoryOf, Server, serversOf, withTodo } from '../servers';
-import { Change, World } from '../world';
+import { judgementsWithEffect } from '../known-kinds';
+import { groupByKeys, memoize } from '../once';
+import { isLibraryObject } from '../ours';
+import { rollsOutAutomatically } from '../rolling';
+import { inventoryOf, Server, serversOf, withRemedy } from '../servers';
+import { Change, ManifestDiff } from '../world';
 
 export const EPHEMERAL_DATA: RuleDefinition = {
   id: 'change/ephemeral-data',
@@ -22,26 +22,27 @@ export const EPHEMERAL_DATA: RuleDefinition = {
     'A server with data outside of a persistent volume is neither removed nor restarted, unless other members keep copies. Redis, Valkey and NATS without a volume count as caches.',
   source:
     'Kubernetes, Volumes, emptyDir: https://kubernetes.io/docs/concepts/storage/volumes/#emptydir (its data is deleted with the pod)',
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     const { before, after } = change;
     // a program of this library has declared its storage as ephemeral, and accepted the risk
-    if (!before || isOurs(before)) return [];
-    const server = serversOf(before, world.previous).find(isExposed);
-    if (!server) return ofRestart(having(Effect.RESTARTED, change, open, world), before, world);
+    if (!before || isLibraryObject(before)) return [];
+    const server = serversOf(before, diff.previous).find(hasEphemeralData);
+    if (!server) return judgeRestart(judgementsWithEffect(Effect.RESTARTED, change, remaining, diff), before, diff);
     if (after && at(after, 'spec', 'replicas') !== 0) {
-      return ofRestart(restartFields(change, open), before, world, server);
+      return judgeRestart(restartFields(change, remaining), before, diff, server);
     }
-    return withTodo(
-      under(open, after ? ['spec', 'replicas'] : []),
-      `${whyOf(server)}, so it is deleted with the pods: ${SAVE}`,
+    return withRemedy(
+      differencesUnder(remaining, after ? ['spec', 'replicas'] : []),
+      `${describeEphemeralStorage(server)}, so it is deleted with the pods: ${SAVE_DATA_REMEDY}`,
     );
   },
 };
 
-const SAVE = 'save the data first, and restore it to a persistent volume; if it is not needed, let this rule through';
+const SAVE_DATA_REMEDY =
+  'save the data first, and restore it to a persistent volume; if it is not needed, let this rule through';
 
 /** A cache that mounts a volume is meant to keep its data. */
-function isExposed({ system, pool, data, inMemory }: Server): boolean {
+function hasEphemeralData({ system, pool, data, inMemory }: Server): boolean {
   return (
     pool.storage.value === 'pod' &&
     pool.replicas !== 0 &&
@@ -49,33 +50,37 @@ function isExposed({ system, pool, data, inMemory }: Server): boolean {
   );
 }
 
-function whyOf(server: Server | undefined): string {
+function describeEphemeralStorage(server: Server | undefined): string {
   return server?.pool.misplaced?.reason ?? 'no persistent volume holds the data';
 }
 
-function restartFields({ after }: Change, open: Difference[]): Difference[] {
-  return after && rollsByItself(after) ? under(open, ['spec', 'template']) : [];
+function restartFields({ after }: Change, remaining: Difference[]): Difference[] {
+  return after && rollsOutAutomatically(after) ? differencesUnder(remaining, ['spec', 'template']) : [];
 }
 
-function ofRestart(fields: Difference[], before: KubeObject, world: World, server?: Server): Judgement[] {
+function judgeRestart(fields: Difference[], before: KubeObject, diff: ManifestDiff, server?: Server): Judgement[] {
   if (fields.length === 0) return [];
-  const verdict = restartVerdict(before, world) ?? (server && 'loses-data');
-  if (verdict === 'loses-data') return withTodo(fields, `${whyOf(server)}, so the restart deletes it: ${SAVE}`);
+  const verdict = restartVerdict(before, diff) ?? (server && 'loses-data');
+  if (verdict === 'loses-data')
+    return withRemedy(fields, `${describeEphemeralStorage(server)}, so the restart deletes it: ${SAVE_DATA_REMEDY}`);
   const mayLose = verdict === 'unknown' && server !== undefined;
   return mayLose
-    ? withTodo(fields, `${whyOf(server)}, so the restart deletes all data without a copy on another member: ${SAVE}`)
+    ? withRemedy(
+        fields,
+        `${describeEphemeralStorage(server)}, so the restart deletes all data without a copy on another member: ${SAVE_DATA_REMEDY}`,
+      )
     : [];
 }
 
-const surveyOf = once(({ previous }) => {
-  const { systems, judge } = prepare(inventoryOf(previous));
-  return { judge: once(judge), byObject: indexed(systems, ({ objects }) => objects.map(keyOf)) };
+const survivalModel = memoize(({ previous }) => {
+  const { systems, judge } = prepareSurvey(inventoryOf(previous));
+  return { judge: memoize(judge), byObject: groupByKeys(systems, ({ objects }) => objects.map(objectKeyOf)) };
 });
 
 /** Returns the worst result of a rolling restart of the system that an object belongs to. */
-function restartVerdict(object: KubeObject, world: World): Verdict | undefined {
-  const { judge, byObject } = surveyOf(world);
-  const [system] = byObject.get(keyOf(object)) ?? [];
+function restartVerdict(object: KubeObject, diff: ManifestDiff): Verdict | undefined {
+  const { judge, byObject } = survivalModel(diff);
+  const [system] = byObject.get(objectKeyOf(object)) ?? [];
   if (!system) return undefined;
   return system.pools.some(({ storage }) => storage.value === 'pod')
     ? judge(system).events['rolling-restart'].verdict

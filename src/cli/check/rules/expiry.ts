@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
+import { judgementsWithEffect } from '../known-kinds';
 
 export const EXPIRY: RuleDefinition = {
   id: 'change/expiry',
@@ -10,5 +10,5 @@ export const EXPIRY: RuleDefinition = {
     'A system keeps its data as long as before: no changed setting lets it delete records that it would have kept, such as a shorter retention of a topic or another cleanup policy.',
   source:
     'Kafka, Topic Configs, cleanup.policy, retention.bytes and retention.ms: https://kafka.apache.org/43/configuration/topic-configs/',
-  judge: (change, open, world) => having(Effect.EXPIRED, change, open, world),
+  judge: (change, remaining, diff) => judgementsWithEffect(Effect.RETENTION_SHORTENED, change, remaining, diff),
 };

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
 import { isHarmless } from '../harmless';
-import { signOfChange } from '../touched-data';
+import { dataSignOfChange } from '../touched-data';
 
 export const FIELD: RuleDefinition = {
   id: 'change/field',
@@ -10,6 +10,9 @@ export const FIELD: RuleDefinition = {
     'Fields that can be changed without losing data or restarting pods, such as labels and the strategy of a Deployment. All other fields that no rule recognizes are reported as not judged, unless their object touches no data.',
   source:
     'The list of fields in src/cli/check/harmless.ts names a source for each: https://github.com/cdk8s-data/cdk8s-data/blob/main/src/cli/check/harmless.ts',
-  judge: (change, open, world) =>
-    open.map((field) => ({ ...field, judged: isHarmless(change, field) || signOfChange(change, world) === 'none' })),
+  judge: (change, remaining, diff) =>
+    remaining.map((field) => ({
+      ...field,
+      judged: isHarmless(change, field) || dataSignOfChange(change, diff) === 'none',
+    })),
 };

@@ -1,9 +1,15 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { contentFields } from '../configuration';
+import { configDataDifferences } from '../configuration';
 import { Difference } from '../difference';
-import { ChangedVariable, changedVariables } from '../server-variables';
-import { containerFields, ServerChange, storingServers, withTodo, workloadText } from '../servers';
+import { ChangedVariable, changedFirstStartVariables } from '../server-variables';
+import {
+  containerDifferences,
+  ServerChange,
+  affectedDurableServers,
+  withRemedy,
+  formatServerWorkload,
+} from '../servers';
 import { Change } from '../world';
 
 export const FIRST_START: RuleDefinition = {
@@ -14,31 +20,36 @@ export const FIRST_START: RuleDefinition = {
     'so the change is reported as not judged.',
   source:
     'Docker Official Images, Environment Variables: https://hub.docker.com/_/postgres, https://hub.docker.com/_/mysql, https://hub.docker.com/_/mongo',
-  judge: (change, open, world) =>
-    storingServers(change, world).flatMap((servers) =>
-      changedVariables(servers, world).flatMap((variable) => {
-        const todo =
-          `${variable.name} counts only at the first start of ${workloadText(servers.is)}, and its data keeps the old value: ` +
+  judge: (change, remaining, diff) =>
+    affectedDurableServers(change, diff).flatMap((servers) =>
+      changedFirstStartVariables(servers, diff).flatMap((variable) => {
+        const remedy =
+          `${variable.name} counts only at the first start of ${formatServerWorkload(servers.next)}, and its data keeps the old value: ` +
           'keep the value, or change it in the running server first';
-        return withTodo(fieldsOf(variable, servers, change, open), todo, false);
+        return withRemedy(variableDifferences(variable, servers, change, remaining), remedy, false);
       }),
     ),
 };
 
-function fieldsOf(
+function variableDifferences(
   { name, values }: ChangedVariable,
   servers: ServerChange,
   change: Change,
-  open: Difference[],
+  remaining: Difference[],
 ): Difference[] {
-  if (change.after !== servers.is.pool.source) {
+  if (change.after !== servers.next.pool.source) {
     const keys = values
       .filter(({ holder }) => holder === change.before || holder === change.after)
       .map(({ key }) => key);
-    return contentFields(change, open).filter(({ path }) =>
+    return configDataDifferences(change, remaining).filter(({ path }) =>
       path.length === 1 ? keys.length > 0 : keys.includes(path[1]),
     );
   }
-  const whole = containerFields(servers, open, ['env']).filter(({ path }) => path[path.length - 1] === 'env');
-  return [...whole, ...containerFields(servers, open, ['env', `[${name}]`], ['env', `[${name}_FILE]`], ['envFrom'])];
+  const wholeEnvList = containerDifferences(servers, remaining, ['env']).filter(
+    ({ path }) => path[path.length - 1] === 'env',
+  );
+  return [
+    ...wholeEnvList,
+    ...containerDifferences(servers, remaining, ['env', `[${name}]`], ['env', `[${name}_FILE]`], ['envFrom']),
+  ];
 }

@@ -1,13 +1,13 @@
 import { RuleDefinition } from './rule-definition';
 import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/remembered';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { isOurs } from '../ours';
+import { isLibraryObject } from '../ours';
 import { claimTemplatesOf } from '../workload';
 
 /** The zones in which the library's init container lets a member start. */
-const ZONES = ['spec', 'template', 'spec', 'initContainers', '[prepare]', 'env', '[ZONES]', 'value'];
+const ZONES_PATH = ['spec', 'template', 'spec', 'initContainers', '[prepare]', 'env', '[ZONES]', 'value'];
 
 export const FIXED_ON_DISK: RuleDefinition = {
   id: 'change/fixed-on-disk',
@@ -16,28 +16,28 @@ export const FIXED_ON_DISK: RuleDefinition = {
   source:
     'Kubernetes, Running in multiple zones, Storage access for zones: https://kubernetes.io/docs/setup/best-practices/multiple-zones/#storage-access-for-zones; ' +
     'by definition of `fixedOnDisk` in the plan of an engine',
-  judge: ({ before, after }, open) => {
-    if (!before || !after || !isOurs(before) || claimTemplatesOf(before).length === 0) return [];
+  judge: ({ before, after }, remaining) => {
+    if (!before || !after || !isLibraryObject(before) || claimTemplatesOf(before).length === 0) return [];
     return [
-      ...under(open, ['metadata', 'annotations']).flatMap(changedValue),
-      ...under(open, ZONES).flatMap(removedZones),
+      ...differencesUnder(remaining, ['metadata', 'annotations']).flatMap(judgeFixedValue),
+      ...differencesUnder(remaining, ZONES_PATH).flatMap(judgeRemovedZones),
     ];
   },
 };
 
-function changedValue(field: Difference) {
+function judgeFixedValue(field: Difference) {
   const [, , annotation = ''] = field.path;
   if (!annotation.startsWith(FIXED_ANNOTATION_PREFIX) || field.was === undefined) return [];
   const name = annotation.slice(FIXED_ANNOTATION_PREFIX.length);
   return [
     {
       ...field,
-      todo: `the volumes were created with ${name} '${field.was}', which can't change: declare it again, or create a new cluster and move the data`,
+      remedy: `the volumes were created with ${name} '${field.was}', which can't change: declare it again, or create a new cluster and move the data`,
     },
   ];
 }
 
-function removedZones(field: Difference) {
+function judgeRemovedZones(field: Difference) {
   if (typeof field.was !== 'string' || typeof field.is !== 'string') return [];
   const kept = field.is.split(' ');
   const removed = field.was.split(' ').filter((zone) => !kept.includes(zone));
@@ -45,7 +45,7 @@ function removedZones(field: Difference) {
   return [
     {
       ...field,
-      todo: `volumes stay in their zone, and members in ${removed.join(', ')} can't start again: keep all zones on the platform until no member has its volume there`,
+      remedy: `volumes stay in their zone, and members in ${removed.join(', ')} can't start again: keep all zones on the platform until no member has its volume there`,
     },
   ];
 }

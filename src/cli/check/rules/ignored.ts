@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
+import { judgementsWithEffect } from '../known-kinds';
 
 export const IGNORED: RuleDefinition = {
   id: 'change/ignored',
@@ -12,5 +12,5 @@ export const IGNORED: RuleDefinition = {
     "Kafka, Basic Operations, Modifying topics: https://kafka.apache.org/43/operations/basic-kafka-operations/ (partitions can't be removed); Strimzi 1.2.0, StorageDiff: " +
     'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/model/StorageDiff.java; BatchingTopicController: ' +
     'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/topic-operator/src/main/java/io/strimzi/operator/topic/BatchingTopicController.java',
-  judge: (change, open, world) => having(Effect.IGNORED, change, open, world),
+  judge: (change, remaining, diff) => judgementsWithEffect(Effect.IGNORED, change, remaining, diff),
 };

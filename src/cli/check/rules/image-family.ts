@@ -1,11 +1,11 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { otherLibraries } from '../databases';
-import { having } from '../known-kinds';
-import { familyProblem } from '../server-images';
-import { containerFields, storingServers, withTodo } from '../servers';
+import { cLibraryChanges } from '../databases';
+import { judgementsWithEffect } from '../known-kinds';
+import { findImageFamilyProblem } from '../server-images';
+import { containerDifferences, affectedDurableServers, withRemedy } from '../servers';
 
 export const IMAGE_FAMILY: RuleDefinition = {
   id: 'change/image-family',
@@ -14,11 +14,11 @@ export const IMAGE_FAMILY: RuleDefinition = {
     "A server with data keeps the family of its image, such as the official one or Bitnami's; a mirror is the same family. PostgreSQL also keeps the distribution, " +
     'because another C library may sort text differently, which corrupts indexes.',
   source: 'PostgreSQL wiki, Locale data changes: https://wiki.postgresql.org/wiki/Locale_data_changes',
-  judge: (change, open, world) => [
-    ...having(Effect.IMAGE_FAMILY, change, open, world),
-    ...storingServers(change, world).flatMap((servers) =>
-      withTodo(containerFields(servers, open, ['image']), familyProblem(servers)),
+  judge: (change, remaining, diff) => [
+    ...judgementsWithEffect(Effect.IMAGE_FAMILY_CHANGED, change, remaining, diff),
+    ...affectedDurableServers(change, diff).flatMap((servers) =>
+      withRemedy(containerDifferences(servers, remaining, ['image']), findImageFamilyProblem(servers)),
     ),
-    ...otherLibraries(change).flatMap(({ path, todo }) => withTodo(under(open, path), todo)),
+    ...cLibraryChanges(change).flatMap(({ path, remedy }) => withRemedy(differencesUnder(remaining, path), remedy)),
   ],
 };

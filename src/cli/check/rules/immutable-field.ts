@@ -1,33 +1,33 @@
 import { RuleDefinition } from './rule-definition';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { isUnder, pathOf, pathText } from '../path';
+import { isUnder, parseFieldPath, formatFieldPath } from '../path';
 
 /** The immutable fields of a kind: the listed fields, or all fields under a path except the listed ones. */
-interface Immutable {
+interface ImmutableFields {
   readonly fields?: string[];
   readonly under?: string;
-  readonly but?: string[];
+  readonly except?: string[];
   /** Fields that can be set if they had no value before. */
-  readonly once?: string[];
-  readonly todo?: string;
+  readonly settableOnce?: string[];
+  readonly remedy?: string;
 }
 
-const RUN = "a run can't be changed: declare another run with another name";
-const ROLE: Immutable = {
+const NEW_RUN_REMEDY = "a run can't be changed: declare another run with another name";
+const ROLE_BINDING_FIELDS: ImmutableFields = {
   fields: ['roleRef'],
-  todo: 'create a binding to the other role with another name, or run kubectl auth reconcile',
+  remedy: 'create a binding to the other role with another name, or run kubectl auth reconcile',
 };
 
 /**
  * Immutable fields without a separate rule. Sources: the validation of Kubernetes 1.28, 1.34 and 1.36, and of the operators of training jobs
  * in docs/operators/README.md.
  */
-const IMMUTABLE: Record<string, Immutable> = {
+const IMMUTABLE_BY_KIND: Record<string, ImmutableFields> = {
   'apps/StatefulSet': {
     under: 'spec',
     // selector and volumeClaimTemplates have separate rules
-    but: [
+    except: [
       'minReadySeconds',
       'ordinals',
       'persistentVolumeClaimRetentionPolicy',
@@ -38,19 +38,19 @@ const IMMUTABLE: Record<string, Immutable> = {
       'updateStrategy',
       'volumeClaimTemplates',
     ],
-    todo:
+    remedy:
       'keep it; if it must change, delete the StatefulSet with --cascade=orphan (its pods and PVCs stay) and apply. ' +
       'With another serviceName its pods get other host names',
   },
   'apps/ControllerRevision': { fields: ['data'] },
   'Pod': {
     under: 'spec',
-    but: ['activeDeadlineSeconds', 'containers.*.image', 'initContainers.*.image', 'schedulingGates', 'tolerations'],
-    todo: 'delete the pod and apply, or let a Deployment or a StatefulSet replace it',
+    except: ['activeDeadlineSeconds', 'containers.*.image', 'initContainers.*.image', 'schedulingGates', 'tolerations'],
+    remedy: 'delete the pod and apply, or let a Deployment or a StatefulSet replace it',
   },
   'PersistentVolume': {
     under: 'spec',
-    but: [
+    except: [
       'accessModes',
       'capacity',
       'claimRef',
@@ -59,18 +59,18 @@ const IMMUTABLE: Record<string, Immutable> = {
       'storageClassName',
       'volumeAttributesClassName',
     ],
-    once: ['spec.csi.controllerExpandSecretRef', 'spec.nodeAffinity'],
-    todo: 'keep it, and create another volume for another place or source',
+    settableOnce: ['spec.csi.controllerExpandSecretRef', 'spec.nodeAffinity'],
+    remedy: 'keep it, and create another volume for another place or source',
   },
   'Secret': { fields: ['type'] },
   'apiextensions.k8s.io/CustomResourceDefinition': {
     fields: ['spec.group', 'spec.names.kind', 'spec.names.plural', 'spec.scope'],
-    todo: 'keep it, because deleting and creating it again deletes all objects of its kind',
+    remedy: 'keep it, because deleting and creating it again deletes all objects of its kind',
   },
   'batch.volcano.sh/Job': {
     under: 'spec',
-    but: ['minAvailable', 'priorityClassName', 'tasks.*.minAvailable', 'tasks.*.replicas'],
-    todo: RUN,
+    except: ['minAvailable', 'priorityClassName', 'tasks.*.minAvailable', 'tasks.*.replicas'],
+    remedy: NEW_RUN_REMEDY,
   },
   'certificates.k8s.io/CertificateSigningRequest': { fields: ['spec'] },
   'certificates.k8s.io/ClusterTrustBundle': { fields: ['spec.signerName'] },
@@ -84,13 +84,13 @@ const IMMUTABLE: Record<string, Immutable> = {
       'spec.startupPolicy',
       'spec.successPolicy',
     ],
-    todo: RUN,
+    remedy: NEW_RUN_REMEDY,
   },
   'networking.k8s.io/IngressClass': { fields: ['spec.controller'] },
   'networking.k8s.io/IPAddress': { fields: ['spec.parentRef'] },
   'node.k8s.io/RuntimeClass': { fields: ['handler'] },
-  'rbac.authorization.k8s.io/ClusterRoleBinding': ROLE,
-  'rbac.authorization.k8s.io/RoleBinding': ROLE,
+  'rbac.authorization.k8s.io/ClusterRoleBinding': ROLE_BINDING_FIELDS,
+  'rbac.authorization.k8s.io/RoleBinding': ROLE_BINDING_FIELDS,
   'resource.k8s.io/ResourceClaim': { fields: ['spec'] },
   'resource.k8s.io/ResourceClaimTemplate': { fields: ['spec'] },
   'scheduling.k8s.io/PriorityClass': { fields: ['preemptionPolicy', 'value'] },
@@ -98,13 +98,13 @@ const IMMUTABLE: Record<string, Immutable> = {
   'storage.k8s.io/CSIDriver': { fields: ['spec.attachRequired', 'spec.volumeLifecycleModes'] },
   'storage.k8s.io/StorageClass': {
     fields: ['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'],
-    todo: 'create a class with another name, and use it in new PVCs: existing PVCs keep their class',
+    remedy: 'create a class with another name, and use it in new PVCs: existing PVCs keep their class',
   },
   'storage.k8s.io/VolumeAttachment': { fields: ['spec'] },
   'storage.k8s.io/VolumeAttributesClass': { fields: ['driverName', 'parameters'] },
   'trainer.kubeflow.org/TrainJob': {
     fields: ['spec.activeDeadlineSeconds', 'spec.managedBy', 'spec.runtimeRef', 'spec.trainer'],
-    todo: RUN,
+    remedy: NEW_RUN_REMEDY,
   },
 };
 
@@ -116,22 +116,23 @@ export const IMMUTABLE_FIELD: RuleDefinition = {
     'the parameters of a class, the training job of an operator, and others.',
   source:
     'Kubernetes, the functions Validate...Update in pkg/apis/*/validation/validation.go: https://github.com/kubernetes/kubernetes/tree/master/pkg/apis',
-  judge: ({ kind, before, after }, open) => {
-    if (!before || !after || !Object.hasOwn(IMMUTABLE, kind)) return [];
+  judge: ({ kind, before, after }, remaining) => {
+    if (!before || !after || !Object.hasOwn(IMMUTABLE_BY_KIND, kind)) return [];
     const {
       fields = [],
-      under: whole,
-      but = [],
-      once = [],
-      todo = 'keep it, or delete the object before the new one is applied',
-    } = IMMUTABLE[kind];
-    const mutable = but.map((field) => pathOf(`${whole}.${field}`));
-    return [...fields, ...(whole === undefined ? [] : [whole])]
-      .flatMap((path) => under(open, pathOf(path)))
+      under: parentPath,
+      except = [],
+      settableOnce = [],
+      remedy = 'keep it, or delete the object before the new one is applied',
+    } = IMMUTABLE_BY_KIND[kind];
+    const mutable = except.map((field) => parseFieldPath(`${parentPath}.${field}`));
+    return [...fields, ...(parentPath === undefined ? [] : [parentPath])]
+      .flatMap((path) => differencesUnder(remaining, parseFieldPath(path)))
       .filter(
         ({ path, was }) =>
-          !mutable.some((one) => isUnder(path, one)) && !(was === undefined && once.includes(pathText(path))),
+          !mutable.some((one) => isUnder(path, one)) &&
+          !(was === undefined && settableOnce.includes(formatFieldPath(path))),
       )
-      .map((field) => ({ ...field, todo }));
+      .map((field) => ({ ...field, remedy }));
   },
 };

@@ -1,14 +1,14 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { ANOTHER_RUN, trainingRunOf } from '../../../systems/training/changes';
-import { under } from '../change';
+import { ANOTHER_RUN_HINT, findTrainingRun } from '../../../systems/training/changes';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { isIgnoredHook } from '../marks';
-import { asksOf } from '../ours';
-import { pathOf } from '../path';
+import { readChangeHint } from '../ours';
+import { parseFieldPath } from '../path';
 import { isNamedByContent } from '../tasks';
 
-const FIELDS = [
+const IMMUTABLE_PATHS = [
   'template',
   'selector',
   'manualSelector',
@@ -17,10 +17,10 @@ const FIELDS = [
   'successPolicy',
   'backoffLimitPerIndex',
   'managedBy',
-].map((field) => pathOf(`spec.${field}`));
-const COMPLETIONS = pathOf('spec.completions');
+].map((field) => parseFieldPath(`spec.${field}`));
+const COMPLETIONS_PATH = parseFieldPath('spec.completions');
 
-const CHANGED_AFTERWARDS =
+const CHANGED_AFTER_SYNTHESIS =
   'the Job was changed after synthesis, for example by images: or a patch of a Kustomize overlay. Its name is a hash of what was synthesized, so the name ' +
   "stays the same and the API server refuses the new template. Set image or imageRegistry in the program instead, and exclude this library's Jobs from the overlay";
 
@@ -35,19 +35,19 @@ export const JOB: RuleDefinition = {
     'Kubernetes, pkg/apis/batch/validation/validation.go, ValidateJobSpecUpdate: ' +
     'https://github.com/kubernetes/kubernetes/blob/master/pkg/apis/batch/validation/validation.go; Kubernetes, Jobs, Elastic Indexed Jobs: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/job/#elastic-indexed-jobs',
-  judge: ({ kind, before, after }, open) => {
+  judge: ({ kind, before, after }, remaining) => {
     if (kind !== 'batch/Job' || !before || !after) return [];
-    const asks = trainingRunOf(before) === undefined ? asksOf(before) : ANOTHER_RUN;
-    const todo =
-      asks ??
+    const hint = findTrainingRun(before) === undefined ? readChangeHint(before) : ANOTHER_RUN_HINT;
+    const remedy =
+      hint ??
       (isIgnoredHook(after) ? IGNORED_HOOK : undefined) ??
-      (isNamedByContent(before) ? CHANGED_AFTERWARDS : undefined) ??
+      (isNamedByContent(before) ? CHANGED_AFTER_SYNTHESIS : undefined) ??
       'give the changed Job another name, such as one that ends in a hash of its content, or delete the old Job before the new one is applied';
-    const elastic =
+    const isElastic =
       at(after, 'spec', 'completionMode') === 'Indexed' &&
       at(after, 'spec', 'completions') === at(after, 'spec', 'parallelism');
-    return [...FIELDS, ...(elastic ? [] : [COMPLETIONS])]
-      .flatMap((path) => under(open, path))
-      .map((field): Judgement => ({ ...field, todo }));
+    return [...IMMUTABLE_PATHS, ...(isElastic ? [] : [COMPLETIONS_PATH])]
+      .flatMap((path) => differencesUnder(remaining, path))
+      .map((field): Judgement => ({ ...field, remedy }));
   },
 };

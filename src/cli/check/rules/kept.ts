@@ -1,7 +1,7 @@
 import { hasSuccessor } from './removed-state';
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { reasonToStay } from '../marks';
+import { findRetentionReason } from '../marks';
 
 export const KEPT: RuleDefinition = {
   id: 'change/kept',
@@ -12,10 +12,10 @@ export const KEPT: RuleDefinition = {
     'Helm, Tell Helm Not To Uninstall a Resource: https://helm.sh/docs/howto/charts_tips_and_tricks/#tell-helm-not-to-uninstall-a-resource; ' +
     'Argo CD, Sync Options, No Prune Resources: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#no-prune-resources (Argo CD prunes objects that have only the mark of Helm); ' +
     'Flux, Kustomization, Prune: https://fluxcd.io/flux/components/kustomize/kustomizations/#prune',
-  judge: ({ before, after }, open, world) => {
-    const reason = before && !after ? reasonToStay(before, world) : undefined;
+  judge: ({ before, after }, remaining, diff) => {
+    const reason = before && !after ? findRetentionReason(before, diff) : undefined;
     // a new object that replaces it would start without its data
-    if (!before || reason === undefined || open.length === 0 || hasSuccessor(before, world)) return [];
-    return [{ ...open[0], todo: `${reason}. Delete it by hand when nothing needs it any more` }];
+    if (!before || reason === undefined || remaining.length === 0 || hasSuccessor(before, diff)) return [];
+    return [{ ...remaining[0], remedy: `${reason}. Delete it by hand when nothing needs it any more` }];
   },
 };

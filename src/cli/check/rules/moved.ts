@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
+import { judgementsWithEffect } from '../known-kinds';
 
 export const MOVED: RuleDefinition = {
   id: 'change/moved',
@@ -11,5 +11,5 @@ export const MOVED: RuleDefinition = {
   source:
     'Strimzi 1.2.0, Triggering auto-rebalances when scaling clusters: ' +
     'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/modules/cruise-control/proc-automating-rebalances.adoc',
-  judge: (change, open, world) => having(Effect.MOVED, change, open, world),
+  judge: (change, remaining, diff) => judgementsWithEffect(Effect.DATA_MOVED, change, remaining, diff),
 };

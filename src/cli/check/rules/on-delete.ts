@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { templatePath } from '../workload';
 
@@ -12,14 +12,17 @@ export const ON_DELETE: RuleDefinition = {
   source:
     'Kubernetes, StatefulSets, Update strategies: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies ' +
     '(with OnDelete pods are not replaced automatically)',
-  judge: ({ kind, before, after }, open) => {
+  judge: ({ kind, before, after }, remaining) => {
     const path = templatePath(kind);
     if (!path || !before || !after) return [];
-    return under(open, path).map((field) => ({ ...field, todo: todo(kind, at(after, 'spec', 'paused') === true) }));
+    return differencesUnder(remaining, path).map((field) => ({
+      ...field,
+      remedy: describeDelayedUpdate(kind, at(after, 'spec', 'paused') === true),
+    }));
   },
 };
 
-function todo(kind: string, paused: boolean): string {
+function describeDelayedUpdate(kind: string, paused: boolean): string {
   if (kind === 'batch/CronJob') return 'its next run uses the new template';
   return paused
     ? 'its pods get the new template when it is resumed'

@@ -1,13 +1,13 @@
-import { lostWith } from './removed-state';
+import { describeDataLoss } from './removed-state';
 import { RuleDefinition } from './rule-definition';
-import { kindOf, KubeObject } from '../../../core/manifests/kube-object';
+import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { asOwner, Owner, ownerOf } from '../../repository/delivery/owner';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { changesCluster, DEPLOYED_BY, fateOf, fateWithOwner } from '../owners';
+import { changesCluster, DEPLOYED_BY, findPruningOutcome, outcomeOfOwnerDeletion } from '../owners';
 import { isReleaseWithData } from '../releases';
-import { retentionOf } from '../workload';
-import { World } from '../world';
+import { claimRetentionPolicy } from '../workload';
+import { ManifestDiff } from '../world';
 
 const PROTECTIONS: Record<Owner['controller'], string> = {
   'Argo CD': 'argocd.argoproj.io/sync-options: Prune=false,Delete=false',
@@ -24,37 +24,41 @@ export const OWNER: RuleDefinition = {
   source:
     'Flux, Kustomization, Deletion policy: https://fluxcd.io/flux/components/kustomize/kustomizations/#deletion-policy; ' +
     'Argo CD, App Deletion: https://argo-cd.readthedocs.io/en/stable/user-guide/app_deletion/',
-  judge: ({ before, after }, open, world) => {
-    const [field] = under(open, [DEPLOYED_BY]);
-    const [was, is] = [ownerOf(before), ownerOf(after)];
-    if (!field || !before || !was || !is) return [];
-    if (changesCluster(was, is) && lostWith(before, world) !== undefined) {
+  judge: ({ before, after }, remaining, diff) => {
+    const [field] = differencesUnder(remaining, [DEPLOYED_BY]);
+    const [previous, next] = [ownerOf(before), ownerOf(after)];
+    if (!field || !before || !previous || !next) return [];
+    if (changesCluster(previous, next) && describeDataLoss(before, diff) !== undefined) {
       return [
-        { ...field, todo: 'it starts without its data in the other cluster: keep the cluster, or copy the data first' },
+        {
+          ...field,
+          remedy: 'it starts without its data in the other cluster: keep the cluster, or copy the data first',
+        },
       ];
     }
-    const fate = fateOf(before);
-    if (fate?.deleted !== 'automatically' || !losesDataIfCreatedAgain(before, world)) return [];
-    const todo =
-      `${fate.reason}, unless the new owner applies it first. It would be created again without its data: ` +
-      `deploy ${PROTECTIONS[was.controller]} for it in a first commit`;
-    return [{ ...field, todo }];
+    const outcome = findPruningOutcome(before);
+    if (outcome?.deleted !== 'automatically' || !losesDataIfCreatedAgain(before, diff)) return [];
+    const remedy =
+      `${outcome.reason}, unless the new owner applies it first. It would be created again without its data: ` +
+      `deploy ${PROTECTIONS[previous.controller]} for it in a first commit`;
+    return [{ ...field, remedy }];
   },
 };
 
-/** `outer`: the owners that deploy the object, one of which it may be itself. */
-function losesDataIfCreatedAgain(object: KubeObject, world: World, outer: readonly Owner[] = []): boolean {
+/** `ancestors`: the owners that deploy the object. It may be one of them, because an owner can deploy itself. */
+function losesDataIfCreatedAgain(object: KubeObject, diff: ManifestDiff, ancestors: readonly Owner[] = []): boolean {
   const owner = asOwner(object);
   if (!owner) {
-    const findsItsClaims = kindOf(object) === 'apps/StatefulSet' && retentionOf(object, 'whenDeleted') !== 'Delete';
-    return !findsItsClaims && lostWith(object, world) !== undefined;
+    const reusesClaims =
+      groupKindOf(object) === 'apps/StatefulSet' && claimRetentionPolicy(object, 'whenDeleted') !== 'Delete';
+    return !reusesClaims && describeDataLoss(object, diff) !== undefined;
   }
-  if (outer.includes(owner)) return false;
-  if (fateWithOwner(owner).deleted === 'never') return false;
+  if (ancestors.includes(owner)) return false;
+  if (outcomeOfOwnerDeletion(owner).deleted === 'never') return false;
   return (
     owner.charts.some(isReleaseWithData) ||
     owner.objects
-      .filter((deployed) => fateWithOwner(owner, deployed).deleted !== 'never')
-      .some((deployed) => losesDataIfCreatedAgain(deployed, world, [...outer, owner]))
+      .filter((deployed) => outcomeOfOwnerDeletion(owner, deployed).deleted !== 'never')
+      .some((deployed) => losesDataIfCreatedAgain(deployed, diff, [...ancestors, owner]))
   );
 }

@@ -1,15 +1,15 @@
 import { RuleDefinition } from './rule-definition';
-import { KubeObject, nameOf } from '../../../core/manifests/kube-object';
+import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { ofKind } from '../lookup';
-import { isOurs } from '../ours';
-import { pathOf } from '../path';
-import { isOfPod, rollsByItself, startsToRoll } from '../rolling';
+import { objectsOfKind } from '../lookup';
+import { isLibraryObject } from '../ours';
+import { parseFieldPath } from '../path';
+import { isPodImageChange, rollsOutAutomatically, resumesRollout } from '../rolling';
 import { ordinalsOf, templatePath } from '../workload';
-import { World } from '../world';
+import { ManifestDiff } from '../world';
 
 export const POD_TEMPLATE: RuleDefinition = {
   id: 'change/pod-template',
@@ -18,29 +18,32 @@ export const POD_TEMPLATE: RuleDefinition = {
   source:
     'Kubernetes, StatefulSets, Update strategies: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#update-strategies; Kubernetes, Deployments, ' +
     'Strategy: https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy',
-  judge: ({ kind, before, after }, open, world) => {
+  judge: ({ kind, before, after }, remaining, diff) => {
     if (!before || !after) return [];
-    const strategy = startsToRoll(before, after)
-      ? [...under(open, pathOf('spec.updateStrategy')), ...under(open, pathOf('spec.paused'))]
+    const strategy = resumesRollout(before, after)
+      ? [
+          ...differencesUnder(remaining, parseFieldPath('spec.updateStrategy')),
+          ...differencesUnder(remaining, parseFieldPath('spec.paused')),
+        ]
       : [];
-    const template = restartingFields(kind, after, open);
+    const template = restartingFields(kind, after, remaining);
     return [
-      ...strategy.map((field) => ({ ...field, todo: 'pods that still have an older template restart now' })),
-      ...template.map((field) => ({ ...field, todo: how(kind, after, world) })),
+      ...strategy.map((field) => ({ ...field, remedy: 'pods that still have an older template restart now' })),
+      ...template.map((field) => ({ ...field, remedy: describeRestart(kind, after, diff) })),
     ];
   },
 };
 
-function restartingFields(kind: string, after: KubeObject, open: Difference[]): Difference[] {
-  if (kind === 'Pod') return open.filter(isOfPod);
-  return rollsByItself(after) ? under(open, templatePath(kind)!) : [];
+function restartingFields(kind: string, after: KubeObject, remaining: Difference[]): Difference[] {
+  if (kind === 'Pod') return remaining.filter(isPodImageChange);
+  return rollsOutAutomatically(after) ? differencesUnder(remaining, templatePath(kind)!) : [];
 }
 
-function how(kind: string, after: KubeObject, world: World): string {
+function describeRestart(kind: string, after: KubeObject, diff: ManifestDiff): string {
   switch (kind) {
     case 'apps/StatefulSet':
       return ordinalsOf(after).count > 1
-        ? `its pods restart one after the other, highest ordinal first, each when the previous one is ready${isOurs(after) ? unlessDown(after, world) : ''}`
+        ? `its pods restart one after the other, highest ordinal first, each when the previous one is ready${isLibraryObject(after) ? describeUnreadyPodRisk(after, diff) : ''}`
         : 'its only pod restarts, and is unavailable meanwhile';
     case 'apps/DaemonSet':
       return 'its pods restart, node after node';
@@ -54,15 +57,15 @@ function how(kind: string, after: KubeObject, world: World): string {
 }
 
 /** The condition for pods that are down before the restart begins. From Kubernetes 1.37 on, the feature MaxUnavailableStatefulSet is enabled by default. */
-function unlessDown(set: KubeObject, { next }: World): string {
-  return isRolloutGuarded(set, next)
+function describeUnreadyPodRisk(statefulSet: KubeObject, { next }: ManifestDiff): string {
+  return isRolloutGuarded(statefulSet, next)
     ? '; while one of them is down, the API server refuses to restart the others'
     : '. Apply only while all are Ready: Kubernetes before 1.37 restarts the others although one is down; guards.rollout prevents that, as do operators such as Strimzi';
 }
 
-function isRolloutGuarded(set: KubeObject, objects: readonly KubeObject[]): boolean {
-  const { name, namespace } = nameOf(set);
-  return ofKind('admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding', objects).some(
+function isRolloutGuarded(statefulSet: KubeObject, objects: readonly KubeObject[]): boolean {
+  const { name, namespace } = objectNameOf(statefulSet);
+  return objectsOfKind('admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding', objects).some(
     (object) =>
       at(object, 'spec', 'paramRef', 'name') === name && at(object, 'spec', 'paramRef', 'namespace') === namespace,
   );

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
+import { judgementsWithEffect } from '../known-kinds';
 
 export const PROMOTION: RuleDefinition = {
   id: 'change/promotion',
@@ -10,5 +10,5 @@ export const PROMOTION: RuleDefinition = {
     'Only one of two sites accepts writes. A replica site is promoted only with the token of the demoted primary, or in a declared failover.',
   source:
     'CloudNativePG, Replica clusters, Distributed Topology: https://cloudnative-pg.io/docs/1.30/replica_cluster (a promotion without the token is a failover)',
-  judge: (change, open, world) => having(Effect.PROMOTED, change, open, world),
+  judge: (change, remaining, diff) => judgementsWithEffect(Effect.PROMOTED, change, remaining, diff),
 };

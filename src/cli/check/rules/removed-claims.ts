@@ -1,13 +1,13 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { at } from '../../../core/manifests/value';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
-import { pathOf } from '../path';
+import { judgementsWithEffect } from '../known-kinds';
+import { parseFieldPath } from '../path';
 import { claimTemplatesOf } from '../workload';
 
-const TEMPLATES = pathOf('spec.volumeClaimTemplates');
+const TEMPLATES_PATH = parseFieldPath('spec.volumeClaimTemplates');
 
 export const REMOVED_CLAIMS: RuleDefinition = {
   id: 'change/removed-claims',
@@ -17,26 +17,26 @@ export const REMOVED_CLAIMS: RuleDefinition = {
   source:
     'Kubernetes, StatefulSets, Stable Storage: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-storage ' +
     '(a PVC is found by `<template>-<pod>`)',
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     const { kind, before, after } = change;
-    if (kind !== 'apps/StatefulSet') return having(Effect.VOLUME_GONE, change, open, world);
-    if (!before || !after || under(open, TEMPLATES).length === 0) return [];
-    const [was, is] = [before, after].map((one) =>
+    if (kind !== 'apps/StatefulSet') return judgementsWithEffect(Effect.VOLUME_REMOVED, change, remaining, diff);
+    if (!before || !after || differencesUnder(remaining, TEMPLATES_PATH).length === 0) return [];
+    const [previous, next] = [before, after].map((one) =>
       claimTemplatesOf(one)
         .map((claim) => at(claim, 'metadata', 'name'))
         .filter((name) => name !== undefined),
     );
-    const gone = was.filter((name) => !is.includes(name));
-    const come = is.filter((name) => !was.includes(name));
-    if (gone.length === 0) return [];
-    const then = come.length > 0 ? `, and the volumes with the name ${come.join(', ')} are empty` : '';
+    const removed = previous.filter((name) => !next.includes(name));
+    const added = next.filter((name) => !previous.includes(name));
+    if (removed.length === 0) return [];
+    const emptyVolumesNote = added.length > 0 ? `, and the volumes with the name ${added.join(', ')} are empty` : '';
     return [
       {
-        path: TEMPLATES,
-        was,
-        is: is.length > 0 ? is : undefined,
-        todo:
-          `pods can no longer find ${gone.map((name) => `${name}-<pod>`).join(', ')}${then}. Keep the name; to move to another volume, ` +
+        path: TEMPLATES_PATH,
+        was: previous,
+        is: next.length > 0 ? next : undefined,
+        remedy:
+          `pods can no longer find ${removed.map((name) => `${name}-<pod>`).join(', ')}${emptyVolumesNote}. Keep the name; to move to another volume, ` +
           'let the system copy its data to new members first. Kubernetes only accepts the change if the StatefulSet is deleted and created again',
       },
     ];

@@ -1,12 +1,12 @@
 import { RuleDefinition } from './rule-definition';
 import { isClusterScoped } from '../../../core/manifests/kinds';
-import { kindOf, KubeObject, nameOf, nameText } from '../../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
 import { ChangeClass } from '../change-class';
-import { knownKind } from '../known-kinds';
-import { indexed, once } from '../once';
-import { claimTemplatesOf, templateOf, usersOf } from '../workload';
-import { World } from '../world';
+import { findKnownKind } from '../known-kinds';
+import { groupByKeys, memoize } from '../once';
+import { claimTemplatesOf, findPodTemplate, workloadsReading } from '../workload';
+import { ManifestDiff } from '../world';
 
 export const REMOVED_IN_USE: RuleDefinition = {
   id: 'change/removed-in-use',
@@ -19,48 +19,50 @@ export const REMOVED_IN_USE: RuleDefinition = {
     'https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/#restrictions (a pod does not start without it); ' +
     'Kubernetes, Storage Classes: https://kubernetes.io/docs/concepts/storage/storage-classes/; Kubernetes, Pod Priority and Preemption: ' +
     'https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#pod-priority (a pod with an unknown class is rejected)',
-  judge: ({ before, after }, open, world) => {
-    if (!before || after || open.length === 0) return [];
-    const names = usersIn(world, before)
-      .map((user) => nameText(nameOf(user)))
+  judge: ({ before, after }, remaining, diff) => {
+    if (!before || after || remaining.length === 0) return [];
+    const names = objectsReferringTo(diff, before)
+      .map((user) => formatObjectName(objectNameOf(user)))
       .sort();
-    const todo = `${names.join(', ')} still ${names.length === 1 ? 'uses' : 'use'} it, and new pods or volumes there need it: remove the reference first, and the object in a later change`;
-    return names.length > 0 ? [{ ...open[0], todo }] : [];
+    const remedy = `${names.join(', ')} still ${names.length === 1 ? 'uses' : 'use'} it, and new pods or volumes there need it: remove the reference first, and the object in a later change`;
+    return names.length > 0 ? [{ ...remaining[0], remedy }] : [];
   },
 };
 
 /** The fields of a pod that contain the names of objects which must exist first. */
-const NAMED_BY_PODS: Record<string, string> = {
+const POD_REFERENCE_FIELDS: Record<string, string> = {
   'ServiceAccount': 'serviceAccountName',
   'node.k8s.io/RuntimeClass': 'runtimeClassName',
   'scheduling.k8s.io/PriorityClass': 'priorityClassName',
 };
 
-const namingWorkloads = once(({ workloads }) =>
-  indexed(workloads, (object) => {
-    const { namespace } = nameOf(object);
+const workloadsByReference = memoize(({ workloads }) =>
+  groupByKeys(workloads, (object) => {
+    const { namespace } = objectNameOf(object);
     const service =
-      kindOf(object) === 'apps/StatefulSet' ? [useKey('Service', namespace, at(object, 'spec', 'serviceName'))] : [];
+      groupKindOf(object) === 'apps/StatefulSet'
+        ? [referenceKey('Service', namespace, at(object, 'spec', 'serviceName'))]
+        : [];
     return [
       ...service,
-      ...Object.entries(NAMED_BY_PODS).map(([kind, field]) =>
-        useKey(kind, namespace, at(templateOf(object), 'spec', field)),
+      ...Object.entries(POD_REFERENCE_FIELDS).map(([kind, field]) =>
+        referenceKey(kind, namespace, at(findPodTemplate(object), 'spec', field)),
       ),
     ];
   }),
 );
 
-function useKey(kind: string, namespace: string | undefined, name: unknown): string {
+function referenceKey(kind: string, namespace: string | undefined, name: unknown): string {
   return `${kind} ${isClusterScoped(kind) ? '' : (namespace ?? '')}/${name}`;
 }
 
-/** Returns the new objects that use it. */
-function usersIn(world: World, object: KubeObject): KubeObject[] {
-  const kind = kindOf(object);
-  const { name, namespace } = nameOf(object);
-  const secretName = knownKind(object)?.secretName?.(object);
+/** Returns the objects of the new manifests that refer to an object. */
+function objectsReferringTo(diff: ManifestDiff, object: KubeObject): KubeObject[] {
+  const kind = groupKindOf(object);
+  const { name, namespace } = objectNameOf(object);
+  const secretName = findKnownKind(object)?.secretName?.(object);
   if (secretName !== undefined) {
-    return usersOf(world, {
+    return workloadsReading(diff, {
       ...object,
       apiVersion: 'v1',
       kind: 'Secret',
@@ -70,15 +72,15 @@ function usersIn(world: World, object: KubeObject): KubeObject[] {
   switch (kind) {
     case 'ConfigMap':
     case 'Secret':
-      return usersOf(world, object);
+      return workloadsReading(diff, object);
     case 'storage.k8s.io/StorageClass':
-      return world.next.filter((other) =>
+      return diff.next.filter((other) =>
         claimsOf(other).some((claim) => at(claim, 'spec', 'storageClassName') === name),
       );
   }
-  return namingWorkloads(world).get(useKey(kind, namespace, name)) ?? [];
+  return workloadsByReference(diff).get(referenceKey(kind, namespace, name)) ?? [];
 }
 
 function claimsOf(object: KubeObject): unknown[] {
-  return kindOf(object) === 'PersistentVolumeClaim' ? [object] : claimTemplatesOf(object);
+  return groupKindOf(object) === 'PersistentVolumeClaim' ? [object] : claimTemplatesOf(object);
 }

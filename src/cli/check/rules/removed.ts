@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
-import { kindOf } from '../../../core/manifests/kube-object';
+import { groupKindOf } from '../../../core/manifests/kube-object';
 import { ChangeClass } from '../change-class';
-import { knownKind } from '../known-kinds';
+import { findKnownKind } from '../known-kinds';
 
 export const REMOVED: RuleDefinition = {
   id: 'change/removed',
@@ -10,21 +10,21 @@ export const REMOVED: RuleDefinition = {
     'Other objects that are no longer declared are deleted, immediately by a tool that prunes, and otherwise by hand.',
   source:
     'Kubernetes, Declarative Management, How to delete objects: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config/#how-to-delete-objects',
-  judge: ({ before, after }, open) => {
-    if (!before || after || open.length === 0) return [];
-    return [{ ...open[0], todo: knownKind(before)?.gone ?? CONSEQUENCES[kindOf(before)] }];
+  judge: ({ before, after }, remaining) => {
+    if (!before || after || remaining.length === 0) return [];
+    return [{ ...remaining[0], remedy: findKnownKind(before)?.deletionEffect ?? CONSEQUENCES[groupKindOf(before)] }];
   },
 };
 
-const PODS = 'its pods are stopped and not replaced';
+const PODS_STOP = 'its pods are stopped and not replaced';
 
 /** Effects that are easy to overlook. */
 const CONSEQUENCES: Record<string, string> = {
   'Service': 'clients can no longer use its name and address',
   'admissionregistration.k8s.io/ValidatingAdmissionPolicyBinding': 'requests that it refused are accepted',
-  'apps/DaemonSet': PODS,
-  'apps/Deployment': PODS,
-  'apps/StatefulSet': PODS,
+  'apps/DaemonSet': PODS_STOP,
+  'apps/Deployment': PODS_STOP,
+  'apps/StatefulSet': PODS_STOP,
   'batch/Job': 'if no tool prunes, a Job that has not ended continues: delete it before you apply the rest',
   'networking.k8s.io/NetworkPolicy':
     'connections that it allowed are refused, or, if no other policy selects its pods, all connections are allowed',

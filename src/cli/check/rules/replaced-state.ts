@@ -2,9 +2,9 @@ import { CLAIM } from './claim';
 import { IMMUTABLE_FIELD } from './immutable-field';
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { replacementOf } from '../marks';
+import { describeRecreation } from '../marks';
 
-const KINDS = ['PersistentVolumeClaim', 'apiextensions.k8s.io/CustomResourceDefinition'];
+const KINDS_WITH_DATA = ['PersistentVolumeClaim', 'apiextensions.k8s.io/CustomResourceDefinition'];
 
 export const REPLACED_STATE: RuleDefinition = {
   id: 'change/replaced-state',
@@ -14,13 +14,15 @@ export const REPLACED_STATE: RuleDefinition = {
   source:
     'Flux, Kustomization, Force: https://fluxcd.io/flux/components/kustomize/kustomizations/#force; Argo CD, Sync Options, Force Sync: ' +
     'https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#force-sync ("This sync option has a destructive action")',
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     const replacement =
-      change.before && change.after && KINDS.includes(change.kind) ? replacementOf(change.after) : undefined;
+      change.before && change.after && KINDS_WITH_DATA.includes(change.kind)
+        ? describeRecreation(change.after)
+        : undefined;
     if (replacement === undefined) return [];
-    const todo = `${replacement}, and its data is deleted with it: keep the field, or remove the mark that allows this`;
+    const remedy = `${replacement}, and its data is deleted with it: keep the field, or remove the mark that allows this`;
     return [CLAIM, IMMUTABLE_FIELD]
-      .flatMap((rule) => rule.judge(change, open, world))
-      .map((field) => ({ ...field, todo }));
+      .flatMap((rule) => rule.judge(change, remaining, diff))
+      .map((field) => ({ ...field, remedy }));
   },
 };

@@ -1,14 +1,14 @@
 import { RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { hookReplacementOf, replacementOf } from '../marks';
-import { asksOf } from '../ours';
+import { describeHookRecreation, describeRecreation } from '../marks';
+import { readChangeHint } from '../ours';
 import { Change } from '../world';
 
 /** Immutable fields of objects that hold no data and run no pods. */
-const FIELDS: Record<string, string[]> = {
+const IMMUTABLE_FIELDS: Record<string, string[]> = {
   'ConfigMap': ['binaryData', 'data', 'immutable'],
   'Secret': ['data', 'immutable', 'stringData', 'type'],
   'rbac.authorization.k8s.io/ClusterRoleBinding': ['roleRef'],
@@ -24,19 +24,21 @@ export const REPLACED: RuleDefinition = {
   source:
     'Helm, Chart Hooks: https://helm.sh/docs/topics/charts_hooks/; Argo CD, Sync Options, Force Sync: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/#force-sync; ' +
     'Flux, Kustomization, Force: https://fluxcd.io/flux/components/kustomize/kustomizations/#force',
-  judge: (change, open) => {
+  judge: (change, remaining) => {
     const { before, after } = change;
-    const todo = before && after && replacementOf(after);
+    const remedy = before && after && describeRecreation(after);
     // The state of a run is stored under its name, so a Job that is created again continues the previous run.
-    if (!todo || asksOf(before) !== undefined) return [];
-    const fields = immutableFields(change, open);
-    return fields.map((field) => ({ ...field, todo }));
+    if (!remedy || readChangeHint(before) !== undefined) return [];
+    const fields = immutableFields(change, remaining);
+    return fields.map((field) => ({ ...field, remedy }));
   },
 };
 
-function immutableFields({ kind, before, after }: Change, open: Difference[]): Difference[] {
+function immutableFields({ kind, before, after }: Change, remaining: Difference[]): Difference[] {
   const isMutable = ['ConfigMap', 'Secret'].includes(kind) && at(before, 'immutable') !== true;
-  const runsOnce = kind === 'batch/Job' || (kind === 'Pod' && hookReplacementOf(after!) !== undefined);
-  if (runsOnce) return open;
-  return isMutable || !Object.hasOwn(FIELDS, kind) ? [] : FIELDS[kind].flatMap((field) => under(open, [field]));
+  const runsOnce = kind === 'batch/Job' || (kind === 'Pod' && describeHookRecreation(after!) !== undefined);
+  if (runsOnce) return remaining;
+  return isMutable || !Object.hasOwn(IMMUTABLE_FIELDS, kind)
+    ? []
+    : IMMUTABLE_FIELDS[kind].flatMap((field) => differencesUnder(remaining, [field]));
 }

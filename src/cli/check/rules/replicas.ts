@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { manualScalingOf } from '../manual-scaling';
-import { pathOf } from '../path';
-import { hasFullCopies, membersText, restoresState, scalingOf } from '../scaling';
+import { findManualScaling } from '../manual-scaling';
+import { parseFieldPath } from '../path';
+import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../scaling';
 import { claimTemplatesOf, templatePath } from '../workload';
 
 export const REPLICAS: RuleDefinition = {
@@ -11,25 +11,25 @@ export const REPLICAS: RuleDefinition = {
   class: ChangeClass.IN_PLACE,
   proves: 'The number of pods changes, but no removed pod has data, and no new pod needs data.',
   source: 'By definition: pods with data have separate rules (`change/scale-in`, `change/scale-out`).',
-  judge: (change, open) => {
+  judge: (change, remaining) => {
     if (!templatePath(change.kind) || !change.before || !change.after) return [];
-    const scaling = scalingOf(change, open);
-    const kept =
+    const scaling = findScaling(change, remaining);
+    const removesMembersWithData =
       scaling !== undefined &&
       scaling.removed.length > 0 &&
       claimTemplatesOf(change.before).length > 0 &&
       !hasFullCopies(change.before) &&
       !restoresState(change.before);
-    const members = membersText(scaling?.removed ?? []);
-    const todo = kept
+    const members = formatMemberOrdinals(scaling?.removed ?? []);
+    const remedy = removesMembersWithData
       ? {
-          todo:
-            manualScalingOf(change.before)?.removed(members) ??
+          remedy:
+            findManualScaling(change.before)?.removed(members) ??
             `${members} should be empty by now: check that no data is left there`,
         }
       : {};
     return ['spec.replicas', 'spec.ordinals']
-      .flatMap((path) => under(open, pathOf(path)))
-      .map((field) => ({ ...field, ...todo }));
+      .flatMap((path) => differencesUnder(remaining, parseFieldPath(path)))
+      .map((field) => ({ ...field, ...remedy }));
   },
 };

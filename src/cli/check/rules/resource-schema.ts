@@ -1,9 +1,9 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { DEFINITION_KIND, narrowerIn } from '../definitions';
-import { keysAbove, pathKey } from '../path';
+import { CRD_KIND, crdRestrictions } from '../definitions';
+import { pathPrefixKeys, pathKey } from '../path';
 
-const ORDER =
+const MIGRATION_REMEDY =
   'If any object has such values, change all objects first, and the CRD in a later commit; or add a version with the new schema and a conversion webhook. ' +
   'If none has, let this rule through';
 
@@ -15,22 +15,27 @@ export const RESOURCE_SCHEMA: RuleDefinition = {
   source:
     'Operator Lifecycle Manager, Custom Resource Definition Upgrade Safety: https://operator-framework.github.io/operator-controller/concepts/crd-upgrade-safety/; ' +
     'Kubernetes, Custom resource definitions, Field pruning: https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#field-pruning',
-  judge: ({ kind, before, after }, open) => {
-    if (kind !== DEFINITION_KIND || !before || !after || open.length === 0) return [];
-    const [exact, above] = [new Map<string, Set<string>>(), new Map<string, Set<string>>()];
-    for (const { path, loss } of narrowerIn(before, after)) {
-      add(exact, pathKey(path), loss);
-      for (const key of keysAbove(path)) add(above, key, loss);
+  judge: ({ kind, before, after }, remaining) => {
+    if (kind !== CRD_KIND || !before || !after || remaining.length === 0) return [];
+    const [lossesAtPath, lossesUnderPath] = [new Map<string, Set<string>>(), new Map<string, Set<string>>()];
+    for (const { path, loss } of crdRestrictions(before, after)) {
+      addLoss(lossesAtPath, pathKey(path), loss);
+      for (const key of pathPrefixKeys(path)) addLoss(lossesUnderPath, key, loss);
     }
-    return open.flatMap((difference): Judgement[] => {
+    return remaining.flatMap((difference): Judgement[] => {
       // a difference may contain several places, or be part of one
-      const losses = [above.get(pathKey(difference.path)), ...keysAbove(difference.path).map((key) => exact.get(key))];
+      const losses = [
+        lossesUnderPath.get(pathKey(difference.path)),
+        ...pathPrefixKeys(difference.path).map((key) => lossesAtPath.get(key)),
+      ];
       const found = losses.flatMap((some) => [...(some ?? [])]);
-      return found.length > 0 ? [{ ...difference, todo: `${[...new Set(found)].sort().join('; ')}. ${ORDER}` }] : [];
+      return found.length > 0
+        ? [{ ...difference, remedy: `${[...new Set(found)].sort().join('; ')}. ${MIGRATION_REMEDY}` }]
+        : [];
     });
   },
 };
 
-function add(losses: Map<string, Set<string>>, key: string, loss: string): void {
+function addLoss(losses: Map<string, Set<string>>, key: string, loss: string): void {
   losses.set(key, (losses.get(key) ?? new Set()).add(loss));
 }

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { DEFINITION_KIND, versionPath, versionsOf } from '../definitions';
+import { CRD_KIND, versionPath, crdVersions } from '../definitions';
 import { isUnder } from '../path';
 
 export const RESOURCE_VERSIONS: RuleDefinition = {
@@ -12,22 +12,22 @@ export const RESOURCE_VERSIONS: RuleDefinition = {
   source:
     'Kubernetes, Versions in CustomResourceDefinitions, Upgrade existing objects to a new stored version: ' +
     'https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#upgrade-existing-objects-to-a-new-stored-version',
-  judge: ({ kind, before, after }, open) => {
-    if (kind !== DEFINITION_KIND || !before || !after) return [];
-    const served = versionsOf(after)
+  judge: ({ kind, before, after }, remaining) => {
+    if (kind !== CRD_KIND || !before || !after) return [];
+    const served = crdVersions(after)
       .filter((version) => version.served !== false)
       .map((version) => version.name);
-    return versionsOf(before)
+    return crdVersions(before)
       .filter((version) => version.served !== false && !served.includes(version.name))
       .flatMap((version) => {
         const path = versionPath(version);
-        const field = under(open, path).find(
+        const field = differencesUnder(remaining, path).find(
           (one) => one.path.length <= path.length + 1 && isUnder([...path, 'served'], one.path),
         );
-        const todo =
+        const remedy =
           `change everything that uses ${version.name} to another version first` +
           `${version.storage === true ? ', then store all objects again (they are stored in this version)' : ''}, and remove it from status.storedVersions if it is there; then remove it here`;
-        return field ? [{ ...field, todo }] : [];
+        return field ? [{ ...field, remedy }] : [];
       });
   },
 };

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
+import { judgementsWithEffect } from '../known-kinds';
 
 export const RESTARTED: RuleDefinition = {
   id: 'change/restarted',
@@ -12,5 +12,5 @@ export const RESTARTED: RuleDefinition = {
     'Strimzi 1.2.0, RestartReason and KafkaRoller: ' +
     'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/resource/KafkaRoller.java; ' +
     'Flink Kubernetes Operator, Job Lifecycle Management: https://github.com/apache/flink-kubernetes-operator/blob/main/docs/content/docs/custom-resource/job-management.md',
-  judge: (change, open, world) => having(Effect.RESTARTED, change, open, world),
+  judge: (change, remaining, diff) => judgementsWithEffect(Effect.RESTARTED, change, remaining, diff),
 };

@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { contentFields, readersOf } from '../configuration';
+import { configDataDifferences, readersByRestart } from '../configuration';
 
 export const ROLLED_CONFIGURATION: RuleDefinition = {
   id: 'change/rolled-configuration',
@@ -9,14 +9,14 @@ export const ROLLED_CONFIGURATION: RuleDefinition = {
   source:
     'Kubernetes, ConfigMaps, Mounted ConfigMaps are updated automatically: https://kubernetes.io/docs/concepts/configuration/configmap/ ' +
     '(pods see it with a delay or not at all; a changed hash in their template restarts them)',
-  judge: (change, open, world) => {
-    const fields = contentFields(change, open);
+  judge: (change, remaining, diff) => {
+    const fields = configDataDifferences(change, remaining);
     if (fields.length === 0) return [];
-    const { restarted, others } = readersOf(change.after!, world);
+    const { restarted, others } = readersByRestart(change.after!, diff);
     if (restarted.length === 0 || others.length > 0) return [];
     return fields.map((field) => ({
       ...field,
-      todo: `the pods of ${restarted.join(', ')} get it when they restart in this change`,
+      remedy: `the pods of ${restarted.join(', ')} get it when they restart in this change`,
     }));
   },
 };

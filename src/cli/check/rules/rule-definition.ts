@@ -1,7 +1,7 @@
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
 import { Path } from '../path';
-import { Change, World } from '../world';
+import { Change, ManifestDiff } from '../world';
 
 /** The verdict of a rule on a part of a change. It applies to all differences at the path and below it. */
 export interface Judgement {
@@ -9,7 +9,7 @@ export interface Judgement {
   readonly was?: unknown;
   readonly is?: unknown;
   /** The reason, and what to do. Omitted if nothing needs to be done. */
-  readonly todo?: string;
+  readonly remedy?: string;
   /** False if the effect of the change is not known. The class is then the mildest possible one. */
   readonly judged?: boolean;
 }
@@ -28,8 +28,8 @@ export interface RuleDefinition {
    * Judges the differences that the rule recognizes.
    *
    * @param change an object before and after the change
-   * @param open the differences that no earlier rule recognized
-   * @param world all objects before and after the change
+   * @param remaining the differences that no earlier rule recognized
+   * @param diff all objects before and after the change
    */
-  judge(change: Change, open: Difference[], world: World): Judgement[];
+  judge(change: Change, remaining: Difference[], diff: ManifestDiff): Judgement[];
 }

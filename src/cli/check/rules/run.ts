@@ -1,12 +1,12 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
-import { isUnder, pathOf } from '../path';
+import { judgementsWithEffect } from '../known-kinds';
+import { isUnder, parseFieldPath } from '../path';
 
 /** Fields of a training job that may change while it runs. */
-const MUTABLE: Record<string, string[]> = {
+const MUTABLE_FIELDS: Record<string, string[]> = {
   'kubeflow.org/PyTorchJob': ['spec.pytorchReplicaSpecs.Worker.replicas', 'spec.runPolicy.suspend'],
   'kubeflow.org/TFJob': ['spec.runPolicy.suspend'],
 };
@@ -21,14 +21,15 @@ export const RUN: RuleDefinition = {
     'Kubeflow training-operator, pkg/webhooks (an updated job is validated like a new one) and pkg/controller.v1/common/pod.go (existing pods are not ' +
     'changed): https://github.com/kubeflow/trainer/tree/v1.9.4/pkg; Kubeflow spark-operator, event_filter.go: ' +
     'https://github.com/kubeflow/spark-operator/tree/v2.5.2/internal/controller/sparkapplication',
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     const { kind, before, after } = change;
-    if (!before || !after || !Object.hasOwn(MUTABLE, kind)) return having(Effect.RUN_AGAIN, change, open, world);
-    const todo =
+    if (!before || !after || !Object.hasOwn(MUTABLE_FIELDS, kind))
+      return judgementsWithEffect(Effect.RUN_AGAIN, change, remaining, diff);
+    const remedy =
       "a run can't be changed: declare another run with another name; pods that are created later would differ from the existing ones";
-    const mutable = MUTABLE[kind].map(pathOf);
-    return under(open, pathOf('spec'))
+    const mutable = MUTABLE_FIELDS[kind].map(parseFieldPath);
+    return differencesUnder(remaining, parseFieldPath('spec'))
       .filter(({ path }) => !mutable.some((one) => isUnder(path, one)))
-      .map((field): Judgement => ({ ...field, todo }));
+      .map((field): Judgement => ({ ...field, remedy }));
   },
 };

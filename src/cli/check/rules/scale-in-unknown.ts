@@ -3,8 +3,8 @@ import { holdsData } from '../../../catalogue/data-kinds';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { having, knownKind } from '../known-kinds';
-import { membersText, scalingOf } from '../scaling';
+import { judgementsWithEffect, findKnownKind } from '../known-kinds';
+import { formatMemberOrdinals, findScaling } from '../scaling';
 import { claimTemplatesOf } from '../workload';
 import { Change } from '../world';
 
@@ -18,20 +18,20 @@ export const SCALE_IN_UNKNOWN: RuleDefinition = {
     'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (PVCs are kept by default, and nothing reads them); ' +
     "each operator's documentation",
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     const { before, after } = change;
-    if (after && knownKind(after)) return having(Effect.MEMBERS_HELD, change, open, world);
+    if (after && findKnownKind(after)) return judgementsWithEffect(Effect.SCALE_IN_BLOCKED, change, remaining, diff);
     if (before && after && holdsData(before)) {
-      const todo =
+      const remedy =
         'check in the documentation of its operator whether it empties members before it removes them; if not, empty them first. Then let this rule through';
-      return open.filter(counts).map((field) => ({ ...field, todo }));
+      return remaining.filter(lowersMemberCount).map((field) => ({ ...field, remedy }));
     }
-    return ofStatefulSet(change, open);
+    return judgeStatefulSetScaleIn(change, remaining);
   },
 };
 
 /** The names of the fields in which operators declare the number of a cluster's members. */
-const NUMBERS = [
+const MEMBER_COUNT_KEYS = [
   'clusterSize',
   'count',
   'instances',
@@ -45,21 +45,21 @@ const NUMBERS = [
   'size',
 ];
 
-function counts({ path, was, is }: Difference): boolean {
+function lowersMemberCount({ path, was, is }: Difference): boolean {
   return (
     path[0] === 'spec' &&
-    NUMBERS.includes(path[path.length - 1]) &&
+    MEMBER_COUNT_KEYS.includes(path[path.length - 1]) &&
     typeof was === 'number' &&
     typeof is === 'number' &&
     is < was
   );
 }
 
-function ofStatefulSet(change: Change, open: Difference[]) {
-  const scaling = scalingOf(change, open);
+function judgeStatefulSetScaleIn(change: Change, remaining: Difference[]) {
+  const scaling = findScaling(change, remaining);
   if (!scaling || scaling.undrained.length === 0 || claimTemplatesOf(change.before).length === 0) return [];
-  const todo =
-    `${membersText(scaling.undrained)} may hold data that no other member has: remove them from the system first, as its documentation describes, ` +
+  const remedy =
+    `${formatMemberOrdinals(scaling.undrained)} may hold data that no other member has: remove them from the system first, as its documentation describes, ` +
     'then let this rule through for the change that lowers replicas';
-  return scaling.fields.map((field) => ({ ...field, todo }));
+  return scaling.fields.map((field) => ({ ...field, remedy }));
 }

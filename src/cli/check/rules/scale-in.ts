@@ -1,11 +1,11 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
-import { manualScalingOf } from '../manual-scaling';
-import { isOurs } from '../ours';
-import { membersText, scalingOf } from '../scaling';
-import { claimTemplatesOf, retentionOf } from '../workload';
+import { judgementsWithEffect } from '../known-kinds';
+import { findManualScaling } from '../manual-scaling';
+import { isLibraryObject } from '../ours';
+import { formatMemberOrdinals, findScaling } from '../scaling';
+import { claimTemplatesOf, claimRetentionPolicy } from '../workload';
 
 export const SCALE_IN: RuleDefinition = {
   id: 'change/scale-in',
@@ -17,25 +17,25 @@ export const SCALE_IN: RuleDefinition = {
     'Kubernetes, StatefulSets, Deployment and Scaling Guarantees: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#deployment-and-scaling-guarantees (members are not asked before a scale-in); ' +
     "Kafka, Basic Operations: https://kafka.apache.org/42/operations/basic-kafka-operations/ (a broker's partitions are moved away first)",
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     const { before, after } = change;
-    const scaling = scalingOf(change, open);
-    const deletes = retentionOf(after, 'whenScaled') === 'Delete';
+    const scaling = findScaling(change, remaining);
+    const deletesClaims = claimRetentionPolicy(after, 'whenScaled') === 'Delete';
     if (
       !scaling ||
       scaling.undrained.length === 0 ||
       claimTemplatesOf(before).length === 0 ||
-      !(isOurs(before) || deletes)
+      !(isLibraryObject(before) || deletesClaims)
     ) {
-      return having(Effect.MEMBERS_GONE, change, open, world);
+      return judgementsWithEffect(Effect.MEMBERS_REMOVED, change, remaining, diff);
     }
     const { undrained, fields } = scaling;
     const ordinals = `[${undrained.slice(0, 10).join(', ')}]`;
-    const first = isOurs(before)
-      ? (manualScalingOf(before)?.beforeRemoval(ordinals) ??
+    const firstStep = isLibraryObject(before)
+      ? (findManualScaling(before)?.beforeRemoval(ordinals) ??
         `keep replicas, declare draining: ${ordinals}, apply, and wait until no data is left there`)
       : 'keep replicas, set persistentVolumeClaimRetentionPolicy.whenScaled: Retain, apply, and move the data away from there';
-    const todo = `${membersText(undrained)} would be removed without being drained${deletes ? ', and the PVCs are deleted too' : ''}: ${first}; lower replicas in a later change`;
-    return fields.map((field) => ({ ...field, todo }));
+    const remedy = `${formatMemberOrdinals(undrained)} would be removed without being drained${deletesClaims ? ', and the PVCs are deleted too' : ''}: ${firstStep}; lower replicas in a later change`;
+    return fields.map((field) => ({ ...field, remedy }));
   },
 };

@@ -1,8 +1,8 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { manualScalingOf } from '../manual-scaling';
-import { isOurs } from '../ours';
-import { hasFullCopies, membersText, restoresState, scalingOf } from '../scaling';
+import { findManualScaling } from '../manual-scaling';
+import { isLibraryObject } from '../ours';
+import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../scaling';
 import { Change } from '../world';
 
 export const SCALE_OUT: RuleDefinition = {
@@ -11,12 +11,13 @@ export const SCALE_OUT: RuleDefinition = {
   proves: "New members of this library's systems start empty, and get load only after data was moved to them.",
   source:
     'Kafka, Basic Operations, Expanding your cluster: https://kafka.apache.org/42/operations/basic-kafka-operations/ (new servers "will not automatically be assigned any data partitions")',
-  judge: (change, open) => {
-    const scaling = scalingOf(change, open);
-    if (!scaling || !isOurs(change.after) || scaling.added.length === 0 || scaling.removed.length > 0) return [];
-    const then = describeDataMove(change);
-    const todo = `${membersText(scaling.added)} ${scaling.added.length === 1 ? 'starts' : 'start'} empty${then}`;
-    return scaling.fields.map((field) => ({ ...field, todo }));
+  judge: (change, remaining) => {
+    const scaling = findScaling(change, remaining);
+    if (!scaling || !isLibraryObject(change.after) || scaling.added.length === 0 || scaling.removed.length > 0)
+      return [];
+    const dataMove = describeDataMove(change);
+    const remedy = `${formatMemberOrdinals(scaling.added)} ${scaling.added.length === 1 ? 'starts' : 'start'} empty${dataMove}`;
+    return scaling.fields.map((field) => ({ ...field, remedy }));
   },
 };
 
@@ -24,5 +25,5 @@ function describeDataMove(change: Change): string {
   if (restoresState(change.after)) return ', and the system moves work there and restores its state';
   return hasFullCopies(change.after!)
     ? ', and each copies all data'
-    : `: ${manualScalingOf(change.after)?.afterGrowth ?? 'move data there if the system does not do it automatically'}`;
+    : `: ${findManualScaling(change.after)?.afterGrowth ?? 'move data there if the system does not do it automatically'}`;
 }

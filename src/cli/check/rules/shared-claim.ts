@@ -1,12 +1,12 @@
 import { RuleDefinition } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { effectOfSharing, Sharing, sharingOf } from '../../survives/read/sharing';
-import { under } from '../change';
+import { describeSharingEffect, FolderSharing, folderSharingByServer } from '../../survives/read/sharing';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
 import { Difference } from '../difference';
-import { once } from '../once';
-import { rollsByItself } from '../rolling';
-import { serversOf, withTodo } from '../servers';
+import { memoize } from '../once';
+import { rollsOutAutomatically } from '../rolling';
+import { serversOf, withRemedy } from '../servers';
 
 export const SHARED_CLAIM: RuleDefinition = {
   id: 'change/shared-claim',
@@ -16,23 +16,29 @@ export const SHARED_CLAIM: RuleDefinition = {
   source:
     'Kubernetes, Persistent Volumes, Access Modes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes (ReadWriteOnce permits several pods on one node); ' +
     'Kubernetes, Run a Single-Instance Stateful Application: https://kubernetes.io/docs/tasks/run-application/run-single-instance-stateful-application/#updating',
-  judge: ({ before, after }, open, world) => {
+  judge: ({ before, after }, remaining, diff) => {
     if (!after) return [];
-    return serversOf(after, world.next).flatMap((server) => {
-      const sharing = sharingIn(world.next).get(server);
-      if (!sharing || (sharing.inRestart && !rollsByItself(after))) return [];
-      const fields = triggeringFields(sharing, before, open);
-      return withTodo(fields, `${sharing.reason}, and ${effectOfSharing(server)}: ${sharing.change}`);
+    return serversOf(after, diff.next).flatMap((server) => {
+      const sharing = sharingByServer(diff.next).get(server);
+      if (!sharing || (sharing.inRestart && !rollsOutAutomatically(after))) return [];
+      const fields = triggeringFields(sharing, before, remaining);
+      return withRemedy(fields, `${sharing.reason}, and ${describeSharingEffect(server)}: ${sharing.change}`);
     });
   },
 };
 
-function triggeringFields(sharing: Sharing, before: KubeObject | undefined, open: Difference[]): Difference[] {
-  const restart = under(open, ['spec', 'template']);
+function triggeringFields(
+  sharing: FolderSharing,
+  before: KubeObject | undefined,
+  remaining: Difference[],
+): Difference[] {
+  const restart = differencesUnder(remaining, ['spec', 'template']);
   if (sharing.inRestart) return restart;
-  return before ? [...restart, ...under(open, ['spec', 'replicas'])] : open;
+  return before ? [...restart, ...differencesUnder(remaining, ['spec', 'replicas'])] : remaining;
 }
 
-const sharingIn = once((objects: readonly KubeObject[]) =>
-  sharingOf(objects.flatMap((object) => serversOf(object, objects)).filter(({ pool }) => pool.replicas !== 0)),
+const sharingByServer = memoize((objects: readonly KubeObject[]) =>
+  folderSharingByServer(
+    objects.flatMap((object) => serversOf(object, objects)).filter(({ pool }) => pool.replicas !== 0),
+  ),
 );

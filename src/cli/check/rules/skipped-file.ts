@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { ChangeClass } from '../change-class';
-import { isSkippedFile, signOfSkipped } from '../skipped-files';
+import { isSkippedFile, dataSignOfSkippedFile } from '../skipped-files';
 
 export const SKIPPED_FILE: RuleDefinition = {
   id: 'change/skipped-file',
@@ -9,13 +9,13 @@ export const SKIPPED_FILE: RuleDefinition = {
   proves:
     "A changed file that is no manifest, such as values or a kustomization that can't be rendered, is reported as not judged. Dashboards and the settings of development tools are harmless.",
   source: 'By definition: a tool may turn the file into manifests.',
-  judge: ({ name, before, after }, open) => {
+  judge: ({ name, before, after }, remaining) => {
     if (!isSkippedFile(name)) return [];
     const file = (after ?? before)!;
-    return open.map((field) => ({
+    return remaining.map((field) => ({
       ...field,
-      judged: signOfSkipped(file) === 'none',
-      todo: at(file, 'status', 'todo'),
+      judged: dataSignOfSkippedFile(file) === 'none',
+      remedy: at(file, 'status', 'remedy'),
     }));
   },
 };

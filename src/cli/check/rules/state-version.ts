@@ -1,17 +1,17 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { softwareOf, stateVersionFields } from '../software';
+import { readSoftwareVersions, stateVersionDifferences } from '../software';
 
 export const STATE_VERSION: RuleDefinition = {
   id: 'change/state-version',
   class: ChangeClass.IN_PLACE,
   proves: 'The version of the stored data is raised while the members run, if the system supports the step.',
   source: 'By definition: this version is raised separately from the binaries.',
-  judge: ({ before, after }, open) =>
-    after && softwareOf(before) && softwareOf(after)
-      ? stateVersionFields(after, open).map((field) => ({
+  judge: ({ before, after }, remaining) =>
+    after && readSoftwareVersions(before) && readSoftwareVersions(after)
+      ? stateVersionDifferences(after, remaining).map((field) => ({
           ...field,
-          todo: 'after this change, members with older binaries can no longer join',
+          remedy: 'after this change, members with older binaries can no longer join',
         }))
       : [],
 };

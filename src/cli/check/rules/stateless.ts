@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
-import { isKnown } from '../../../core/manifests/kinds';
-import { isWorkload, RELEASES } from '../../survives/read/not-judged';
-import { under } from '../change';
+import { isStandardKind } from '../../../core/manifests/kinds';
+import { isWorkload, RELEASE_KINDS } from '../../survives/read/not-judged';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { signOfChange } from '../touched-data';
+import { dataSignOfChange } from '../touched-data';
 
 export const STATELESS: RuleDefinition = {
   id: 'change/stateless',
@@ -11,10 +11,10 @@ export const STATELESS: RuleDefinition = {
   proves:
     'A release or a Rollout without data may restart its pods when it changes, as does a release that only gets another tag of an application image.',
   source: 'By definition: pods without data lose none when they are replaced.',
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     const { kind, before, after } = change;
-    if (!before || !after || isKnown(kind)) return [];
-    const makesPods = RELEASES.includes(kind) || isWorkload(after);
-    return makesPods && signOfChange(change, world) === 'none' ? under(open, ['spec']) : [];
+    if (!before || !after || isStandardKind(kind)) return [];
+    const makesPods = RELEASE_KINDS.includes(kind) || isWorkload(after);
+    return makesPods && dataSignOfChange(change, diff) === 'none' ? differencesUnder(remaining, ['spec']) : [];
   },
 };

@@ -1,12 +1,12 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, Fields } from '../../../core/manifests/value';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { DEFINITION_KIND, narrowerThan, versionPath, versionsOf } from '../definitions';
+import { CRD_KIND, versionRestrictions, versionPath, crdVersions } from '../definitions';
 import { Difference } from '../difference';
 
-const MOST_FIELDS = 3;
+const MAX_LISTED_FIELDS = 3;
 
 export const STORAGE_VERSION: RuleDefinition = {
   id: 'change/storage-version',
@@ -16,52 +16,63 @@ export const STORAGE_VERSION: RuleDefinition = {
   source:
     'Kubernetes, Versions in CustomResourceDefinitions: https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definition-versioning/#webhook-conversion ' +
     '(without a webhook only apiVersion changes)',
-  judge: ({ kind, before, after }, open) => {
-    if (kind !== DEFINITION_KIND || !before || !after) return [];
-    const [was, is] = [before, after].map((definition) =>
-      versionsOf(definition).find(({ storage }) => storage === true),
-    );
-    if (!was || !is) return [];
-    return was.name === is.name ? withoutWebhook(before, after, is, open) : moved(before, after, was, is, open);
+  judge: ({ kind, before, after }, remaining) => {
+    if (kind !== CRD_KIND || !before || !after) return [];
+    const [previous, next] = [before, after].map((crd) => crdVersions(crd).find(({ storage }) => storage === true));
+    if (!previous || !next) return [];
+    return previous.name === next.name
+      ? judgeRemovedWebhook(before, after, next, remaining)
+      : judgeNewStorageVersion(before, after, previous, next, remaining);
   },
 };
 
-function converts(definition: KubeObject): boolean {
-  return at(definition, 'spec', 'conversion', 'strategy') === 'Webhook';
+function hasConversionWebhook(crd: KubeObject): boolean {
+  return at(crd, 'spec', 'conversion', 'strategy') === 'Webhook';
 }
 
-function moved(before: KubeObject, after: KubeObject, was: Fields, is: Fields, open: Difference[]): Judgement[] {
-  const later = `and make ${is.name} the storage version in a later one`;
-  const lost = lostFields(was, is);
-  if (lost === undefined || (converts(before) && converts(after))) return [];
-  const todo = converts(after)
-    ? `the conversion webhook comes with the same change, and until it answers, no object of the kind can be read: add the webhook and ${is.name} with storage: false in a first commit, ${later}`
-    : `without a conversion webhook the API server reads objects stored in ${was.name} as ${is.name}, and drops or refuses ${lost}: add the webhook in a first commit, ${later}`;
+function judgeNewStorageVersion(
+  before: KubeObject,
+  after: KubeObject,
+  previous: Fields,
+  next: Fields,
+  remaining: Difference[],
+): Judgement[] {
+  const secondStep = `and make ${next.name} the storage version in a later one`;
+  const lost = describeLostFields(previous, next);
+  if (lost === undefined || (hasConversionWebhook(before) && hasConversionWebhook(after))) return [];
+  const remedy = hasConversionWebhook(after)
+    ? `the conversion webhook comes with the same change, and until it answers, no object of the kind can be read: add the webhook and ${next.name} with storage: false in a first commit, ${secondStep}`
+    : `without a conversion webhook the API server reads objects stored in ${previous.name} as ${next.name}, and drops or refuses ${lost}: add the webhook in a first commit, ${secondStep}`;
   // the whole version is new, or only its field `storage` changes
-  const path = versionPath(is);
-  return under(open, path)
+  const path = versionPath(next);
+  return differencesUnder(remaining, path)
     .filter((field) => field.path.length === path.length || field.path[path.length] === 'storage')
-    .map((field) => ({ ...field, todo }));
+    .map((field) => ({ ...field, remedy }));
 }
 
 /** Reports that the webhook is removed although a version that is still served needs it. */
-function withoutWebhook(before: KubeObject, after: KubeObject, storage: Fields, open: Difference[]): Judgement[] {
-  if (!converts(before) || converts(after)) return [];
-  const [needs] = versionsOf(after).filter(
-    (version) => version.served !== false && lostFields(storage, version) !== undefined,
+function judgeRemovedWebhook(
+  before: KubeObject,
+  after: KubeObject,
+  storage: Fields,
+  remaining: Difference[],
+): Judgement[] {
+  if (!hasConversionWebhook(before) || hasConversionWebhook(after)) return [];
+  const [convertedVersion] = crdVersions(after).filter(
+    (version) => version.served !== false && describeLostFields(storage, version) !== undefined,
   );
-  if (!needs) return [];
-  const todo =
-    `without the conversion webhook the API server reads objects stored in ${storage.name} as ${needs.name}, and drops or refuses ${lostFields(storage, needs)}: ` +
-    `keep the webhook until ${needs.name} has served: false`;
-  return under(open, ['spec', 'conversion']).map((field) => ({ ...field, todo }));
+  if (!convertedVersion) return [];
+  const remedy =
+    `without the conversion webhook the API server reads objects stored in ${storage.name} as ${convertedVersion.name}, and drops or refuses ${describeLostFields(storage, convertedVersion)}: ` +
+    `keep the webhook until ${convertedVersion.name} has served: false`;
+  return differencesUnder(remaining, ['spec', 'conversion']).map((field) => ({ ...field, remedy }));
 }
 
 /** Returns the fields of a version that another version lacks or restricts, as text. */
-function lostFields(from: Fields, to: Fields): string | undefined {
-  const fields = [...new Set(narrowerThan(from, to).map(({ field }) => field))];
-  const more = fields.length - MOST_FIELDS;
+function describeLostFields(from: Fields, to: Fields): string | undefined {
+  const fields = [...new Set(versionRestrictions(from, to).map(({ field }) => field))];
+  const more = fields.length - MAX_LISTED_FIELDS;
   return fields.length === 0
     ? undefined
-    : `${fields.slice(0, MOST_FIELDS).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
+    : `${fields.slice(0, MAX_LISTED_FIELDS).join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }

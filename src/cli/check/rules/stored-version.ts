@@ -1,8 +1,8 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { DEFINITION_KIND, versionPath, versionsOf } from '../definitions';
+import { CRD_KIND, versionPath, crdVersions } from '../definitions';
 
 export const STORED_VERSION: RuleDefinition = {
   id: 'change/stored-version',
@@ -12,20 +12,23 @@ export const STORED_VERSION: RuleDefinition = {
   source:
     'Kubernetes, apiextensions-apiserver, pkg/apis/apiextensions/validation/validation.go, ValidateCustomResourceDefinitionStoredVersions: ' +
     'https://github.com/kubernetes/apiextensions-apiserver/blob/v0.37.3/pkg/apis/apiextensions/validation/validation.go',
-  judge: ({ kind, before, after }, open) => {
-    if (kind !== DEFINITION_KIND || !before || !after) return [];
+  judge: ({ kind, before, after }, remaining) => {
+    if (kind !== CRD_KIND || !before || !after) return [];
     const stored: unknown = at(before, 'status', 'storedVersions');
-    const removed = versionsOf(before).filter(
-      ({ name }) => !versionsOf(after).some((version) => version.name === name),
+    const removed = crdVersions(before).filter(
+      ({ name }) => !crdVersions(after).some((version) => version.name === name),
     );
     return removed
       .filter(({ name, storage }) => storage === true || (Array.isArray(stored) && stored.includes(name)))
       .flatMap((version) => {
-        const todo =
+        const remedy =
           `objects are stored in ${version.name}: keep it with served: true and storage: false, and make another version the storage version in this commit. ` +
           `Then write all objects again, remove ${version.name} from status.storedVersions, and remove it here in a later commit. ` +
           'If a migration of the operator did all this in the cluster already, let this rule through';
-        return under(open, versionPath(version)).map((field): Judgement => ({ ...field, todo }));
+        return differencesUnder(remaining, versionPath(version)).map((field): Judgement => ({
+          ...field,
+          remedy,
+        }));
       });
   },
 };

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
+import { judgementsWithEffect } from '../known-kinds';
 
 export const STREAM_STATE: RuleDefinition = {
   id: 'change/stream-state',
@@ -10,9 +10,9 @@ export const STREAM_STATE: RuleDefinition = {
     'A Flink job continues from its last state. It does not start without state, go back to a savepoint, skip the state of removed operators, or move ' +
     'to another store.',
   source: 'Flink, Savepoints: https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/savepoints/',
-  judge: (change, open, world) =>
-    having(Effect.STATE_REPLACED, change, open, world).map((field) => ({
+  judge: (change, remaining, diff) =>
+    judgementsWithEffect(Effect.STATE_REPLACED, change, remaining, diff).map((field) => ({
       ...field,
-      todo: `${field.todo}. If this is intended, let this rule through once`,
+      remedy: `${field.remedy}. If this is intended, let this rule through once`,
     })),
 };

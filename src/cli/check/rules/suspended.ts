@@ -1,13 +1,13 @@
 import { RuleDefinition } from './rule-definition';
 import { SUSPENDED_ANNOTATION } from '../../../render/builtin/remembered';
-import { under } from '../change';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { pathOf } from '../path';
+import { parseFieldPath } from '../path';
 import { isSuspended } from '../suspension';
-import { claimTemplatesOf, retentionOf } from '../workload';
+import { claimTemplatesOf, claimRetentionPolicy } from '../workload';
 
-const FIELDS = [
-  ...['spec.replicas', 'spec.persistentVolumeClaimRetentionPolicy.whenScaled', 'spec.template'].map(pathOf),
+const SUSPENSION_PATHS = [
+  ...['spec.replicas', 'spec.persistentVolumeClaimRetentionPolicy.whenScaled', 'spec.template'].map(parseFieldPath),
   ['metadata', 'annotations', SUSPENDED_ANNOTATION],
 ];
 
@@ -19,16 +19,19 @@ export const SUSPENDED: RuleDefinition = {
   source:
     'Kubernetes, StatefulSets, PersistentVolumeClaim retention: ' +
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention (with Retain, a scale-in keeps the PVCs)',
-  judge: ({ kind, before, after }, open) => {
+  judge: ({ kind, before, after }, remaining) => {
     if (kind !== 'apps/StatefulSet' || !before || !after || !(isSuspended(before) || isSuspended(after))) return [];
-    const claims =
+    const volumesNote =
       claimTemplatesOf(after).length === 0
         ? ''
-        : `, and their volumes are ${retentionOf(after, 'whenScaled') === 'Retain' ? 'kept' : 'deleted'}`;
-    const stopped = isSuspended(before)
+        : `, and their volumes are ${claimRetentionPolicy(after, 'whenScaled') === 'Retain' ? 'kept' : 'deleted'}`;
+    const suspensionNote = isSuspended(before)
       ? 'it stays suspended, and the change applies when it is resumed'
-      : `all its pods stop${claims}. Resume it before its sources delete records that it has not read`;
-    const todo = isSuspended(after) ? stopped : 'all its pods start, and continue where they stopped';
-    return FIELDS.flatMap((path) => under(open, path)).map((field) => ({ ...field, todo }));
+      : `all its pods stop${volumesNote}. Resume it before its sources delete records that it has not read`;
+    const remedy = isSuspended(after) ? suspensionNote : 'all its pods start, and continue where they stopped';
+    return SUSPENSION_PATHS.flatMap((path) => differencesUnder(remaining, path)).map((field) => ({
+      ...field,
+      remedy,
+    }));
   },
 };

@@ -8,17 +8,17 @@ export const TASK: RuleDefinition = {
   proves:
     'A changed task of this library is a new Job, whose name ends with a hash of its content. It runs once, and can safely run again.',
   source: 'By definition of a task: one-shot work that is safe to repeat (docs/design-decisions.md).',
-  judge: ({ kind, before, after }, open) => {
+  judge: ({ kind, before, after }, remaining) => {
     if (!before || !after || !isReplacedTask(before, after)) return [];
-    const finished = deletesEarlierJobs(before)
+    const finishedJobNote = deletesEarlierJobs(before)
       ? ''
       : '; if a finished Job with that name still exists, because no tool prunes, delete it first';
-    const todo =
+    const remedy =
       kind === 'batch/Job'
         ? {
-            todo: `it runs with its new name${finished}. Resources with data that it no longer declares stay in the system`,
+            remedy: `it runs with its new name${finishedJobNote}. Resources with data that it no longer declares stay in the system`,
           }
         : {};
-    return open.map((field) => ({ ...field, ...todo }));
+    return remaining.map((field) => ({ ...field, ...remedy }));
   },
 };

@@ -1,8 +1,8 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { folderDoubt, folderFields } from '../server-folders';
-import { imageDoubt } from '../server-images';
-import { containerFields, storingServers, withTodo } from '../servers';
+import { describeUnknownFolder, folderDifferences } from '../server-folders';
+import { describeUnknownImageEffect } from '../server-images';
+import { containerDifferences, affectedDurableServers, withRemedy } from '../servers';
 
 export const UNKNOWN_DATA: RuleDefinition = {
   id: 'change/unknown-data',
@@ -10,9 +10,9 @@ export const UNKNOWN_DATA: RuleDefinition = {
   proves:
     'If a server with data gets an image, a version or a folder of which the effect is not known, the change is reported as not judged.',
   source: 'By definition: manifests show neither the content of an image nor the result of a script.',
-  judge: (change, open, world) =>
-    storingServers(change, world).flatMap((servers) => [
-      ...withTodo(containerFields(servers, open, ['image']), imageDoubt(servers), false),
-      ...withTodo(folderFields(servers, change, open), folderDoubt(servers), false),
+  judge: (change, remaining, diff) =>
+    affectedDurableServers(change, diff).flatMap((servers) => [
+      ...withRemedy(containerDifferences(servers, remaining, ['image']), describeUnknownImageEffect(servers), false),
+      ...withRemedy(folderDifferences(servers, change, remaining), describeUnknownFolder(servers), false),
     ]),
 };

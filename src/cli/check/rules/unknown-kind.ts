@@ -1,16 +1,16 @@
 import { RuleDefinition } from './rule-definition';
-import { isKnown } from '../../../core/manifests/kinds';
+import { isStandardKind } from '../../../core/manifests/kinds';
 import { at } from '../../../core/manifests/value';
 import { addedObjects } from '../added-objects';
 import { ChangeClass } from '../change-class';
-import { DEFINITION_KIND } from '../definitions';
+import { CRD_KIND } from '../definitions';
 import { isHarmless } from '../harmless';
-import { knownKind } from '../known-kinds';
-import { ofKind } from '../lookup';
-import { once } from '../once';
-import { isOurs } from '../ours';
-import { signOfChange } from '../touched-data';
-import { World } from '../world';
+import { findKnownKind } from '../known-kinds';
+import { objectsOfKind } from '../lookup';
+import { memoize } from '../once';
+import { isLibraryObject } from '../ours';
+import { dataSignOfChange } from '../touched-data';
+import { ManifestDiff } from '../world';
 
 export const UNKNOWN_KIND: RuleDefinition = {
   id: 'change/unknown-kind',
@@ -18,26 +18,26 @@ export const UNKNOWN_KIND: RuleDefinition = {
   proves:
     'The effect of changing a custom resource depends on its controller. If that effect is not known and may touch data, the change is reported as not judged.',
   source: 'By definition: only the controller of a custom resource defines its meaning.',
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     const { kind, before, after } = change;
-    if (isKnown(kind) || knownKind((after ?? before)!)) return [];
-    if (!(before && after) && isOurs(after ?? before)) return [];
-    if (!before && isInstalledWithDefinition(kind, world)) return [];
-    const touchesNoData = signOfChange(change, world) === 'none';
-    return open.map((field) => ({ ...field, judged: touchesNoData || isHarmless(change, field) }));
+    if (isStandardKind(kind) || findKnownKind((after ?? before)!)) return [];
+    if (!(before && after) && isLibraryObject(after ?? before)) return [];
+    if (!before && isInstalledWithCrd(kind, diff)) return [];
+    const touchesNoData = dataSignOfChange(change, diff) === 'none';
+    return remaining.map((field) => ({ ...field, judged: touchesNoData || isHarmless(change, field) }));
   },
 };
 
-const addedKinds = once(
-  (world) =>
+const addedCrdKinds = memoize(
+  (diff) =>
     new Set(
-      ofKind(DEFINITION_KIND, addedObjects(world)).map(
+      objectsOfKind(CRD_KIND, addedObjects(diff)).map(
         ({ spec }) => `${at(spec, 'group')}/${at(spec, 'names', 'kind')}`,
       ),
     ),
 );
 
 /** An operator that is installed by the same change has no earlier objects that a new one could affect. */
-function isInstalledWithDefinition(kind: string, world: World): boolean {
-  return addedKinds(world).has(kind);
+function isInstalledWithCrd(kind: string, diff: ManifestDiff): boolean {
+  return addedCrdKinds(diff).has(kind);
 }

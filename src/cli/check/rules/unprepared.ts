@@ -1,12 +1,12 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { annotationOf, KubeObject, labelOf, nameOf } from '../../../core/manifests/kube-object';
-import { LEAVES_ANNOTATION, WAITS_ANNOTATION } from '../../../render/builtin/change-marks';
+import { annotationOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { CREATED_CONFIG_MAPS_ANNOTATION, WAITS_FOR_ANNOTATION } from '../../../render/builtin/change-marks';
 import { INSTANCE_LABEL } from '../../../render/builtin/names';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
-import { asksOf, isOurs } from '../ours';
-import { World } from '../world';
+import { judgementsWithEffect } from '../known-kinds';
+import { readChangeHint, isLibraryObject } from '../ours';
+import { ManifestDiff } from '../world';
 
 export const UNPREPARED: RuleDefinition = {
   id: 'change/unprepared',
@@ -18,41 +18,44 @@ export const UNPREPARED: RuleDefinition = {
     'Kubernetes, Configure a Pod to Use a ConfigMap, Restrictions: ' +
     'https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/#restrictions (a pod does not start without the ConfigMaps that it uses); ' +
     'Flink, Savepoints: https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/savepoints/',
-  judge: (change, open, world) => {
+  judge: (change, remaining, diff) => {
     const { before, after } = change;
-    if (change.consequences || before) return having(Effect.UNPREPARED, change, open, world);
-    if (!after || !isOurs(after) || open.length === 0) return [];
-    const missing = marked(after, WAITS_ANNOTATION).filter((name) => !isLeft(name, after, world));
-    if (missing.length === 0 || isJudged(after, world)) return [];
-    const first = asksOf(after) ?? 'apply a change with the task that creates it first';
-    const todo = `its pods wait for the ConfigMap ${missing.join(', ')}, which no previous object creates: ${first}. If it already exists, let this rule through once`;
-    return [{ ...open[0], todo }];
+    if (change.consequences || before)
+      return judgementsWithEffect(Effect.PREREQUISITE_MISSING, change, remaining, diff);
+    if (!after || !isLibraryObject(after) || remaining.length === 0) return [];
+    const missing = annotatedNames(after, WAITS_FOR_ANNOTATION).filter((name) => !configMapExists(name, after, diff));
+    if (missing.length === 0 || isReportedBySystem(after, diff)) return [];
+    const firstStep = readChangeHint(after) ?? 'apply a change with the task that creates it first';
+    const remedy = `its pods wait for the ConfigMap ${missing.join(', ')}, which no previous object creates: ${firstStep}. If it already exists, let this rule through once`;
+    return [{ ...remaining[0], remedy }];
   },
 };
 
 /** Whether the comparison of the object's system already reports it. */
-function isJudged(object: KubeObject, { changes }: World): boolean {
-  const { namespace } = nameOf(object);
+function isReportedBySystem(object: KubeObject, { changes }: ManifestDiff): boolean {
+  const { namespace } = objectNameOf(object);
   const system = labelOf(object, INSTANCE_LABEL);
   return changes.some(
     ({ name, consequences = [] }) =>
       name.name === system &&
       name.namespace === namespace &&
-      consequences.some(({ effect }) => effect === Effect.UNPREPARED),
+      consequences.some(({ effect }) => effect === Effect.PREREQUISITE_MISSING),
   );
 }
 
-function marked(object: KubeObject, annotation: string): string[] {
+function annotatedNames(object: KubeObject, annotation: string): string[] {
   return (annotationOf(object, annotation) ?? '').split(' ').filter((name) => name !== '');
 }
 
 /** Whether the ConfigMap already exists: a previous task creates it, or a previous workload waited for it. */
-function isLeft(name: string, reader: KubeObject, { previous }: World): boolean {
-  const { namespace } = nameOf(reader);
+function configMapExists(name: string, reader: KubeObject, { previous }: ManifestDiff): boolean {
+  const { namespace } = objectNameOf(reader);
   return previous.some(
     (object) =>
-      isOurs(object) &&
-      nameOf(object).namespace === namespace &&
-      [LEAVES_ANNOTATION, WAITS_ANNOTATION].some((annotation) => marked(object, annotation).includes(name)),
+      isLibraryObject(object) &&
+      objectNameOf(object).namespace === namespace &&
+      [CREATED_CONFIG_MAPS_ANNOTATION, WAITS_FOR_ANNOTATION].some((annotation) =>
+        annotatedNames(object, annotation).includes(name),
+      ),
   );
 }

@@ -1,13 +1,13 @@
 import { RuleDefinition } from './rule-definition';
 import { TRANSITIONS } from '../../../catalogue/transitions';
-import { Objection } from '../../../core/changes/transition';
-import { sentences } from '../../../core/guarantees/message';
-import { under } from '../change';
+import { UpgradeProblem } from '../../../core/changes/transition';
+import { formatProblemAndFix } from '../../../core/guarantees/message';
+import { differencesUnder } from '../change';
 import { ChangeClass } from '../change-class';
-import { refusedSteps } from '../databases';
+import { unsupportedVersionSteps } from '../databases';
 import { versionObjections } from '../server-images';
-import { containerFields, ServerChange, serverChanges, withTodo } from '../servers';
-import { softwareOf, stateVersionFields, versionFields } from '../software';
+import { containerDifferences, ServerChange, serverChanges, withRemedy } from '../servers';
+import { readSoftwareVersions, stateVersionDifferences, versionDifferences } from '../software';
 
 export const VERSION_STEP: RuleDefinition = {
   id: 'change/version-step',
@@ -23,32 +23,37 @@ export const VERSION_STEP: RuleDefinition = {
     'Elastic, Upgrade from 7.17: https://www.elastic.co/docs/deploy-manage/upgrade/deployment-or-cluster/upgrade-717; ' +
     'OpenSearch, Rolling upgrade: https://docs.opensearch.org/3.8/migrate-or-upgrade/rolling-upgrade/; etcd, Upgrading: https://etcd.io/docs/v3.6/upgrades/upgrading-etcd/; ' +
     'RabbitMQ, Upgrading: https://www.rabbitmq.com/docs/upgrade; Redis, RDB_VERSION: https://github.com/redis/redis/blob/unstable/src/rdb.h',
-  judge: ({ before, after }, open, world) => {
+  judge: ({ before, after }, remaining, diff) => {
     if (!before || !after) return [];
     const steps = [
-      ...refusedSteps(before, after).flatMap(({ path, objections }) => withTodo(under(open, path), text(objections))),
-      ...serverChanges(before, after, world)
-        .filter(meetsOldData)
+      ...unsupportedVersionSteps(before, after).flatMap(({ path, objections }) =>
+        withRemedy(differencesUnder(remaining, path), describeObjections(objections)),
+      ),
+      ...serverChanges(before, after, diff)
+        .filter(readsExistingData)
         .flatMap((servers) =>
-          withTodo(containerFields(servers, open, ['image']), text(versionObjections(servers)) || undefined),
+          withRemedy(
+            containerDifferences(servers, remaining, ['image']),
+            describeObjections(versionObjections(servers)) || undefined,
+          ),
         ),
     ];
-    const [from, to] = [before, after].map(softwareOf);
+    const [from, to] = [before, after].map(readSoftwareVersions);
     if (!from || !to || !Object.hasOwn(TRANSITIONS, to.system)) return steps;
-    const fields = [...versionFields(after, open), ...stateVersionFields(after, open)];
+    const fields = [...versionDifferences(after, remaining), ...stateVersionDifferences(after, remaining)];
     const objections = fields.length > 0 ? TRANSITIONS[to.system](from, to) : [];
     return [
       ...steps,
-      ...(objections.length === 0 ? [] : fields.map((field) => ({ ...field, todo: text(objections) }))),
+      ...(objections.length === 0 ? [] : fields.map((field) => ({ ...field, remedy: describeObjections(objections) }))),
     ];
   },
 };
 
 /** A server without a volume starts empty, but in a StatefulSet it gets the data of the other members. */
-function meetsOldData({ was: { pool } }: ServerChange): boolean {
+function readsExistingData({ previous: { pool } }: ServerChange): boolean {
   return pool.storage.value !== 'pod' || (pool.source.kind === 'StatefulSet' && pool.replicas > 1);
 }
 
-function text(objections: Objection[]): string {
-  return objections.map(sentences).join('. ');
+function describeObjections(objections: UpgradeProblem[]): string {
+  return objections.map(formatProblemAndFix).join('. ');
 }

@@ -1,17 +1,17 @@
 import { RuleDefinition } from './rule-definition';
 import { ChangeClass } from '../change-class';
-import { softwareOf, versionFields } from '../software';
+import { readSoftwareVersions, versionDifferences } from '../software';
 
 export const VERSION: RuleDefinition = {
   id: 'change/version',
   class: ChangeClass.ROLLING_RESTART,
   proves: 'If a system supports the step to another version, its members restart.',
   source: 'By definition: a process runs the version that it was started with.',
-  judge: ({ before, after }, open) =>
-    after && softwareOf(before) && softwareOf(after)
-      ? versionFields(after, open).map((field) => ({
+  judge: ({ before, after }, remaining) =>
+    after && readSoftwareVersions(before) && readSoftwareVersions(after)
+      ? versionDifferences(after, remaining).map((field) => ({
           ...field,
-          todo: 'apply it while all members are ready, and wait for all of them before the next change',
+          remedy: 'apply it while all members are ready, and wait for all of them before the next change',
         }))
       : [],
 };

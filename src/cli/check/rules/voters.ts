@@ -1,11 +1,11 @@
-import { recordOf } from './founded-again';
+import { findBootstrapRecord } from './founded-again';
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { declaredGroupsOf } from '../../survives/read/declared-groups';
+import { readDeclaredGroups } from '../../survives/read/declared-groups';
 import { ChangeClass } from '../change-class';
-import { having } from '../known-kinds';
-import { drainingOf, membersText, Scaling, scalingOf } from '../scaling';
-import { isOfSystem } from '../systems';
+import { judgementsWithEffect } from '../known-kinds';
+import { readDrainingOrdinals, formatMemberOrdinals, Scaling, findScaling } from '../scaling';
+import { belongsToComparedSystem } from '../systems';
 import { Change } from '../world';
 
 export const VOTERS: RuleDefinition = {
@@ -17,19 +17,19 @@ export const VOTERS: RuleDefinition = {
     'Strimzi 1.2.0, Changing node pool roles: ' +
     'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/modules/configuring/con-config-node-pool-roles.adoc (scaling controllers is not supported); ' +
     'https://issues.apache.org/jira/browse/KAFKA-16538',
-  judge: (change, open, world) => {
-    const scaling = scalingOf(change, open);
+  judge: (change, remaining, diff) => {
+    const scaling = findScaling(change, remaining);
     const voters = scaling ? removedVoters(change, scaling) : [];
-    if (!scaling || voters.length === 0) return having(Effect.VOTERS, change, open, world);
-    const todo = `the quorum would still count ${membersText(voters)}, so it may lose its majority, and voters can't be drained: keep their number, or create a new cluster`;
-    return scaling.fields.map((field) => ({ ...field, todo }));
+    if (!scaling || voters.length === 0) return judgementsWithEffect(Effect.VOTERS_CHANGED, change, remaining, diff);
+    const remedy = `the quorum would still count ${formatMemberOrdinals(voters)}, so it may lose its majority, and voters can't be drained: keep their number, or create a new cluster`;
+    return scaling.fields.map((field) => ({ ...field, remedy }));
   },
 };
 
 function removedVoters({ before, after }: Change, { removed, undrained }: Scaling): number[] {
   // The members that bootstrap a system of this library are its voters.
-  if (isOfSystem(before)) return recordOf(before) === undefined ? [] : undrained;
+  if (belongsToComparedSystem(before)) return findBootstrapRecord(before) === undefined ? [] : undrained;
   // Manifests of an earlier release lack the groups. A full copy on each member does not make a smaller quorum safe.
-  const votes = [before, after].flatMap(declaredGroupsOf).some((group) => group.votes);
-  return votes ? removed.filter((ordinal) => !drainingOf(before).includes(ordinal)) : [];
+  const hasVoters = [before, after].flatMap(readDeclaredGroups).some((group) => group.votes);
+  return hasVoters ? removed.filter((ordinal) => !readDrainingOrdinals(before).includes(ordinal)) : [];
 }

@@ -20,13 +20,13 @@ interface Table {
 let table: Table | undefined;
 
 /** Reads the table on the first call, because only `check` needs it. */
-function loaded(): Table {
+function loadTable(): Table {
   return (table ??= JSON.parse(readFileSync(join(__dirname, 'kubernetes-fields.json'), 'utf8')) as Table);
 }
 
 /** The type of the whole object, or undefined for a kind that is not part of Kubernetes. */
 export function typeOfObject({ apiVersion, kind }: KubeObject): FieldType | undefined {
-  const { kinds } = loaded();
+  const { kinds } = loadTable();
   const key = `${apiVersion}/${kind}`;
   return Object.hasOwn(kinds, key) ? kinds[key] : undefined;
 }
@@ -40,9 +40,9 @@ const fieldsOfTypes = new Map<FieldType, Map<string, FieldType>>();
 
 /** The fields of a type with their types; none for a type without fields. */
 function fieldsOf(type: FieldType): Map<string, FieldType> {
-  const { types } = loaded();
-  const known = fieldsOfTypes.get(type);
-  if (known) return known;
+  const { types } = loadTable();
+  const cached = fieldsOfTypes.get(type);
+  if (cached) return cached;
   const fields = Object.hasOwn(types, type)
     ? types[type].split(' ').map((field) => field.split(':') as [string, FieldType])
     : [];

@@ -1,5 +1,5 @@
-import { limits } from './limits';
-import { Fields, isMap, mapOf } from '../../../core/manifests/value';
+import { tightenedKeywords } from './limits';
+import { Fields, isMap, asMap } from '../../../core/manifests/value';
 import { Path } from '../path';
 
 /** The reaction of the API server to stored values that do not fit a narrower schema. */
@@ -9,7 +9,7 @@ enum Loss {
 }
 
 /** A place where a schema has fewer fields than another one, or accepts fewer values. */
-export interface NarrowerSchema {
+export interface SchemaRestriction {
   /** The keyword or the field in the schema. */
   readonly path: Path;
   /** The field of the custom resource, such as `spec.replicas`. */
@@ -18,24 +18,30 @@ export interface NarrowerSchema {
 }
 
 /** Controllers write all fields of the status again. A status that is invalid still blocks changes of the whole object. */
-const WRITTEN_AGAIN = 'status';
+const STATUS_FIELD = 'status';
 
 /** Compares two structural schemas, field by field. Text, defaults and everything that accepts more values are skipped. */
-export function narrower(was: unknown, is: unknown, path: Path = [], field: Path = []): NarrowerSchema[] {
-  if (!isMap(was) || !isMap(is) || was === is) return [];
-  const found = (key: Path, loss: Loss, child: Path = field): NarrowerSchema => ({
+export function schemaRestrictions(
+  previous: unknown,
+  next: unknown,
+  path: Path = [],
+  field: Path = [],
+): SchemaRestriction[] {
+  if (!isMap(previous) || !isMap(next) || previous === next) return [];
+  const restriction = (key: Path, loss: Loss, child: Path = field): SchemaRestriction => ({
     path: [...path, ...key],
     field: child.join('.'),
     loss,
   });
-  const [from, to] = [was, is].map(typeOf);
-  if (!accepts(to, from)) return [found([was.type === is.type ? INT_OR_STRING : 'type'], Loss.INVALID)];
+  const [from, to] = [previous, next].map(typeOf);
+  if (!includesType(to, from))
+    return [restriction([previous.type === next.type ? INT_OR_STRING : 'type'], Loss.INVALID)];
   return [
-    ...limits(was, is).map((key) => found([key], Loss.INVALID)),
-    ...(was.nullable === true && is.nullable !== true ? [found(['nullable'], Loss.DROPPED)] : []),
-    ...newlyRequired(was, is).map((name) => found(['required'], Loss.INVALID, [...field, name])),
-    ...inFields(was, is, path, field),
-    ...narrower(was.items, is.items, [...path, 'items'], [...field, '*']),
+    ...tightenedKeywords(previous, next).map((key) => restriction([key], Loss.INVALID)),
+    ...(previous.nullable === true && next.nullable !== true ? [restriction(['nullable'], Loss.DROPPED)] : []),
+    ...newlyRequired(previous, next).map((name) => restriction(['required'], Loss.INVALID, [...field, name])),
+    ...propertyRestrictions(previous, next, path, field),
+    ...schemaRestrictions(previous.items, next.items, [...path, 'items'], [...field, '*']),
   ];
 }
 
@@ -47,7 +53,7 @@ function typeOf(schema: Fields): string {
 }
 
 /** Whether a type accepts all values of the other one. A schema without a type accepts any value. */
-function accepts(type: string, other: string): boolean {
+function includesType(type: string, other: string): boolean {
   return (
     type === other ||
     type === '' ||
@@ -57,37 +63,47 @@ function accepts(type: string, other: string): boolean {
 }
 
 /** Fields that were optional. The API server fills in those with a default. */
-function newlyRequired(was: Fields, is: Fields): string[] {
-  const [before, after] = [was, is].map(({ required }) => new Set(Array.isArray(required) ? required.map(String) : []));
-  const properties = mapOf(is.properties);
-  return [...after].filter((name) => !before.has(name) && mapOf(properties[name]).default === undefined);
+function newlyRequired(previous: Fields, next: Fields): string[] {
+  const [before, after] = [previous, next].map(
+    ({ required }) => new Set(Array.isArray(required) ? required.map(String) : []),
+  );
+  const properties = asMap(next.properties);
+  return [...after].filter((name) => !before.has(name) && asMap(properties[name]).default === undefined);
 }
 
-/** The named fields of a map, those with free names, and those that no schema describes. */
-function inFields(was: Fields, is: Fields, path: Path, field: Path): NarrowerSchema[] {
-  const [before, after] = [was, is].map(({ properties }) => mapOf(properties));
-  const free = is.additionalProperties;
-  const keepsOthers = is[KEEPS_UNKNOWN] === true || free === true || isMap(free);
-  const dropped = (key: Path, child: Path): NarrowerSchema => ({
+/** Compares the fields of a map: its `properties`, its `additionalProperties`, and preserved unknown fields. */
+function propertyRestrictions(previous: Fields, next: Fields, path: Path, field: Path): SchemaRestriction[] {
+  const [before, after] = [previous, next].map(({ properties }) => asMap(properties));
+  const additional = next.additionalProperties;
+  const keepsOthers = next[KEEPS_UNKNOWN] === true || additional === true || isMap(additional);
+  const dropped = (key: Path, child: Path): SchemaRestriction => ({
     path: [...path, ...key],
     field: child.join('.'),
     loss: Loss.DROPPED,
   });
   const named = Object.keys(before).flatMap((name) => {
     const child = [...field, name];
-    if (after[name] !== undefined) return narrower(before[name], after[name], [...path, 'properties', name], child);
-    return keepsOthers || field[0] === WRITTEN_AGAIN || child.join() === WRITTEN_AGAIN
+    if (after[name] !== undefined)
+      return schemaRestrictions(before[name], after[name], [...path, 'properties', name], child);
+    return keepsOthers || field[0] === STATUS_FIELD || child.join() === STATUS_FIELD
       ? []
       : [dropped(['properties', name], child)];
   });
-  const keptOthers = [KEEPS_UNKNOWN, 'additionalProperties'].find((key) => was[key] === true || isMap(was[key]));
+  const previousOpenKeyword = [KEEPS_UNKNOWN, 'additionalProperties'].find(
+    (key) => previous[key] === true || isMap(previous[key]),
+  );
   const others =
-    keptOthers !== undefined && !keepsOthers && field[0] !== WRITTEN_AGAIN
-      ? [dropped([keptOthers], [...field, '*'])]
+    previousOpenKeyword !== undefined && !keepsOthers && field[0] !== STATUS_FIELD
+      ? [dropped([previousOpenKeyword], [...field, '*'])]
       : [];
   return [
     ...named,
     ...others,
-    ...narrower(was.additionalProperties, free, [...path, 'additionalProperties'], [...field, '*']),
+    ...schemaRestrictions(
+      previous.additionalProperties,
+      additional,
+      [...path, 'additionalProperties'],
+      [...field, '*'],
+    ),
   ];
 }

@@ -1,50 +1,50 @@
-import { bestSavings, verdictOf } from './remarks';
-import { Change, changeType } from '../changes';
-import { Estimate, isComplete, isMonthComplete, Report, totalOf } from '../estimate';
-import { ByKind, KINDS } from '../model';
+import { bestSavings, selfHostingVerdict } from './remarks';
+import { CostChange, changeType } from '../changes';
+import { Estimate, isFullyCounted, isMonthFullyCounted, CostReport, totalCost } from '../estimate';
+import { ByKind, COST_KINDS } from '../model';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
-const FORMAT = 1;
+const FORMAT_VERSION = 1;
 
 /** Formats a report as JSON for programs. docs/commands/cost.md describes the format. */
-export function json(
-  report: Report,
-  compared?: { readonly previous: Report; readonly changes: readonly Change[] },
+export function formatCostJson(
+  report: CostReport,
+  comparison?: { readonly previous: CostReport; readonly changes: readonly CostChange[] },
 ): string {
-  const changes = compared?.changes.map(({ was, is, estimate, differences }) => ({
+  const changes = comparison?.changes.map(({ previous, next, estimate, differences }) => ({
     name: estimate.name,
     period: estimate.item.period,
-    change: changeType(was, is),
-    difference: byCloud(report, (cloud) => rounded(differences[cloud])),
+    change: changeType(previous, next),
+    difference: byCloud(report, (cloud) => roundOrNull(differences[cloud])),
   }));
   const value = {
-    format: FORMAT,
+    format: FORMAT_VERSION,
     currency: report.prices.currency,
-    ...stateOf(report),
+    ...reportJson(report),
     savings: bestSavings(report).map((saving) => ({
       cloud: report.prices.clouds[0].name,
       ...saving,
-      amount: rounded(saving.amount),
+      amount: roundOrNull(saving.amount),
     })),
-    rates: report.rates.map((rate) => ({ ...rate, olderThanAYear: report.old.includes(rate) })),
-    previous: compared && stateOf(compared.previous),
+    rates: report.rates.map((rate) => ({ ...rate, olderThanAYear: report.outdatedRates.includes(rate) })),
+    previous: comparison && reportJson(comparison.previous),
     changes,
   };
   return `${JSON.stringify(value, undefined, 2)}\n`;
 }
 
-function stateOf(report: Report) {
+function reportJson(report: CostReport) {
   return {
     month: byCloud(report, (cloud) => ({
-      total: rounded(totalOf(report, 'month', cloud)),
-      complete: isMonthComplete(report, cloud),
+      total: roundOrNull(totalCost(report, 'month', cloud)),
+      complete: isMonthFullyCounted(report, cloud),
     })),
     items: report.estimates.map((estimate) => itemJson(estimate, report)),
     unknown: report.unknown,
   };
 }
 
-export function itemJson(estimate: Estimate, report: Report) {
+export function itemJson(estimate: Estimate, report: CostReport) {
   const {
     name,
     item: { namespace, environment, summary, period, data },
@@ -56,34 +56,34 @@ export function itemJson(estimate: Estimate, report: Report) {
   const costIn = (cloud: number) => {
     const { total, amounts, unpriced, managed } = bills[cloud];
     return {
-      total: rounded(total),
-      complete: isComplete(estimate, cloud),
-      amounts: kindsOf(amounts),
+      total: roundOrNull(total),
+      complete: isFullyCounted(estimate, cloud),
+      amounts: roundByKind(amounts),
       missingRates: [...new Set(unpriced.flatMap(({ rates }) => rates.slice(-1)))],
       managed: !managed
         ? null
         : {
             service: managed.service,
             instances: managed.instances,
-            total: rounded(managed.total),
-            verdict: verdictOf(bills[cloud]),
-            cheaperAboveMegabytesPerSecond: rounded(managed.cheaperAbove),
+            total: roundOrNull(managed.total),
+            verdict: selfHostingVerdict(bills[cloud]),
+            cheaperAboveMegabytesPerSecond: roundOrNull(managed.cheaperAbove),
           },
     };
   };
   const notCounted = gaps.map((gap) => ({ ...gap, next: gap.next.replace('<name>', () => name) }));
   const described = { name, namespace, environment, engine: data?.engine, summary, period };
-  return { ...described, quantities: kindsOf(quantities), notCounted, assumptions, cost: byCloud(report, costIn) };
+  return { ...described, quantities: roundByKind(quantities), notCounted, assumptions, cost: byCloud(report, costIn) };
 }
 
-function byCloud<Value>({ prices }: Report, valueOf: (cloud: number) => Value): Record<string, Value> {
+function byCloud<Value>({ prices }: CostReport, valueOf: (cloud: number) => Value): Record<string, Value> {
   return Object.fromEntries(prices.clouds.map(({ name }, cloud) => [name, valueOf(cloud)]));
 }
 
-function kindsOf(numbers: ByKind): Record<string, number | null> {
-  return Object.fromEntries(KINDS.map((kind) => [kind, rounded(numbers[kind])]));
+function roundByKind(numbers: ByKind): Record<string, number | null> {
+  return Object.fromEntries(COST_KINDS.map((kind) => [kind, roundOrNull(numbers[kind])]));
 }
 
-function rounded(number: number | undefined): number | null {
+function roundOrNull(number: number | undefined): number | null {
   return number === undefined ? null : Number(number.toFixed(6));
 }

@@ -2,12 +2,12 @@
  * The sentences below the tables, which all formats share.
  */
 
-import { money } from './words';
-import { count } from '../../../core/guarantees/words';
-import { indexed } from '../../../core/manifests/once';
-import { someOf } from '../../command/lines';
-import { Bill, Report } from '../estimate';
-import { Managed } from '../managed';
+import { formatMoney } from './words';
+import { formatCount } from '../../../core/guarantees/words';
+import { groupByKeys } from '../../../core/manifests/once';
+import { formatShortList } from '../../command/lines';
+import { Bill, CostReport } from '../estimate';
+import { ManagedCost } from '../managed';
 import { Saving } from '../savings';
 
 export interface Section {
@@ -15,44 +15,48 @@ export interface Section {
   readonly lines: readonly string[];
 }
 
-/** A smaller share of the managed price is called little. */
-const LITTLE = 0.25;
-const MOST_SAVINGS = 2;
-const MOST_NAMES = 6;
+/** A saving below this share of the managed price is reported as little. */
+const SMALL_SAVING_SHARE = 0.25;
+const MAX_SAVINGS = 2;
+const MAX_NAMES = 6;
 
-export function verdictOf({ total = 0, managed }: Bill): 'saves-nothing' | 'saves-little' | 'saves' | undefined {
+export function selfHostingVerdict({
+  total = 0,
+  managed,
+}: Bill): 'saves-nothing' | 'saves-little' | 'saves' | undefined {
   if (!managed) return undefined;
   if (managed.total <= total) return 'saves-nothing';
-  return managed.total - total < LITTLE * managed.total ? 'saves-little' : 'saves';
+  return managed.total - total < SMALL_SAVING_SHARE * managed.total ? 'saves-little' : 'saves';
 }
 
-function comparison(bill: Bill, currency: string): string[] {
+function describeComparison(bill: Bill, currency: string): string[] {
   if (!bill.managed) return [];
   const { service, instances, total } = bill.managed;
   const saved = total - (bill.total ?? 0);
   const [amount, other] = [
-    `${money(Math.abs(saved))} ${currency} a month`,
-    `${service} with ${count(instances, 'instance')}`,
+    `${formatMoney(Math.abs(saved))} ${currency} a month`,
+    `${service} with ${formatCount(instances, 'instance')}`,
   ];
-  if (verdictOf(bill) === 'saves-nothing') return [`running it yourself saves nothing: ${other} costs ${amount} less`];
+  if (selfHostingVerdict(bill) === 'saves-nothing')
+    return [`running it yourself saves nothing: ${other} costs ${amount} less`];
   return [
-    `running it yourself saves ${verdictOf(bill) === 'saves-little' ? 'little, ' : ''}${amount} (${Math.round((100 * saved) / total)}%) against ${other}${turnOf(bill.managed)}`,
+    `running it yourself saves ${selfHostingVerdict(bill) === 'saves-little' ? 'little, ' : ''}${amount} (${Math.round((100 * saved) / total)}%) against ${other}${describeBreakEven(bill.managed)}`,
   ];
 }
 
 /** Returns a clause for the end of a comparison that the unknown traffic may reverse. */
-export function turnOf({ cheaperAbove }: Managed): string {
+export function describeBreakEven({ cheaperAbove }: ManagedCost): string {
   return cheaperAbove === undefined
     ? ''
     : `; above ${Number(cheaperAbove.toPrecision(2))} MB/s of writes it saves nothing`;
 }
 
-function managedSection({ estimates, prices: { clouds, currency } }: Report): Section {
+function managedSection({ estimates, prices: { clouds, currency } }: CostReport): Section {
   const systems = estimates.filter(({ item }) => item.data);
-  const without = systems.filter(({ bills }) => bills.every(({ managed }) => !managed));
+  const uncompared = systems.filter(({ bills }) => bills.every(({ managed }) => !managed));
   const isOffered = (engine = '') =>
     clouds.some(({ services }) => services.some(({ engines }) => engines.includes(engine)));
-  const reasons = indexed(without, ({ item }) => [
+  const reasons = groupByKeys(uncompared, ({ item }) => [
     isOffered(item.data?.engine)
       ? 'no comparison, because requests or rates are missing'
       : 'no price of a managed service is known',
@@ -61,13 +65,15 @@ function managedSection({ estimates, prices: { clouds, currency } }: Report): Se
     title: 'Against a managed service, before the hours of people',
     lines: [
       ...systems.flatMap(({ name, bills }) =>
-        bills.flatMap((bill, i) => comparison(bill, currency).map((text) => `${name} on ${clouds[i].name}: ${text}`)),
+        bills.flatMap((bill, i) =>
+          describeComparison(bill, currency).map((text) => `${name} on ${clouds[i].name}: ${text}`),
+        ),
       ),
       ...[...reasons].map(
-        ([reason, some]) =>
-          `${someOf(
-            some.map(({ name }) => name),
-            MOST_NAMES,
+        ([reason, group]) =>
+          `${formatShortList(
+            group.map(({ name }) => name),
+            MAX_NAMES,
           )}: ${reason}`,
       ),
     ],
@@ -75,19 +81,19 @@ function managedSection({ estimates, prices: { clouds, currency } }: Report): Se
 }
 
 /** Returns the changes that save most in the first cloud, each with the items that it helps. */
-export function bestSavings({ estimates }: Report): (Saving & { readonly names: string[] })[] {
-  const all = estimates.flatMap(({ name, bills: [bill] }) => bill.savings.map((saving) => ({ ...saving, name })));
-  return [...indexed(all, ({ change }) => [change])]
-    .map(([change, some]) => ({
+export function bestSavings({ estimates }: CostReport): (Saving & { readonly names: string[] })[] {
+  const savings = estimates.flatMap(({ name, bills: [bill] }) => bill.savings.map((saving) => ({ ...saving, name })));
+  return [...groupByKeys(savings, ({ change }) => [change])]
+    .map(([change, group]) => ({
       change,
-      amount: some.reduce((total, { amount }) => total + amount, 0),
-      names: some.map(({ name }) => name),
+      amount: group.reduce((total, { amount }) => total + amount, 0),
+      names: group.map(({ name }) => name),
     }))
     .sort((a, b) => b.amount - a.amount)
-    .slice(0, MOST_SAVINGS);
+    .slice(0, MAX_SAVINGS);
 }
 
-function savingsSection(report: Report): Section {
+function savingsSection(report: CostReport): Section {
   const {
     clouds: [cloud],
     currency,
@@ -95,55 +101,56 @@ function savingsSection(report: Report): Section {
   return {
     title: `To save on ${cloud.name} without weakening a guarantee`,
     lines: bestSavings(report).map(
-      ({ change, amount, names }) => `${money(amount)} ${currency} a month for ${someOf(names, MOST_NAMES)}: ${change}`,
+      ({ change, amount, names }) =>
+        `${formatMoney(amount)} ${currency} a month for ${formatShortList(names, MAX_NAMES)}: ${change}`,
     ),
   };
 }
 
-export function gapsSection({ estimates, unknown, prices: { clouds } }: Report): Section {
-  const gaps = estimates.flatMap(({ name, gaps: own }) => own.map((gap) => ({ ...gap, name })));
+export function gapsSection({ estimates, unknown, prices: { clouds } }: CostReport): Section {
+  const gaps = estimates.flatMap(({ name, gaps: itemGaps }) => itemGaps.map((gap) => ({ ...gap, name })));
   const rates = estimates.flatMap(({ name, bills }) =>
     bills.flatMap(({ unpriced }, i) =>
       unpriced.flatMap((one) => one.rates.slice(-1)).map((key) => ({ name, key, cloud: clouds[i].name })),
     ),
   );
-  const distinct = (names: string[]) => someOf([...new Set(names)], MOST_NAMES);
+  const formatDistinct = (names: string[]) => formatShortList([...new Set(names)], MAX_NAMES);
   return {
     title: 'Not counted (amounts with + lack a part)',
     lines: [
-      ...[...indexed(gaps, ({ what }) => [what])].map(
-        ([what, some]) =>
-          `${what}, in ${distinct(some.map(({ name, detail }) => (detail ? `${name} (${detail})` : name)))}: ${some[0].next.replace('<name>', () => some[0].name)}`,
+      ...[...groupByKeys(gaps, ({ what }) => [what])].map(
+        ([what, group]) =>
+          `${what}, in ${formatDistinct(group.map(({ name, detail }) => (detail ? `${name} (${detail})` : name)))}: ${group[0].next.replace('<name>', () => group[0].name)}`,
       ),
-      ...[...indexed(rates, ({ key }) => [key])].map(
-        ([key, some]) =>
-          `the rate ${key} on ${distinct(some.map(({ cloud }) => cloud))}, for ${distinct(some.map(({ name }) => name))}: add it to a file for --prices`,
+      ...[...groupByKeys(rates, ({ key }) => [key])].map(
+        ([key, group]) =>
+          `the rate ${key} on ${formatDistinct(group.map(({ cloud }) => cloud))}, for ${formatDistinct(group.map(({ name }) => name))}: add it to a file for --prices`,
       ),
-      ...[...indexed(unknown, ({ reason }) => [reason])].map(
-        ([reason, some]) => `${distinct(some.map(({ name }) => name))}: ${reason}`,
+      ...[...groupByKeys(unknown, ({ reason }) => [reason])].map(
+        ([reason, group]) => `${formatDistinct(group.map(({ name }) => name))}: ${reason}`,
       ),
     ],
   };
 }
 
-export function assumptionsSection({ estimates }: Report): Section {
-  const byText = indexed(estimates, ({ assumptions }) => assumptions);
+export function assumptionsSection({ estimates }: CostReport): Section {
+  const byText = groupByKeys(estimates, ({ assumptions }) => assumptions);
   return {
     title: 'Assumed',
     lines: [...byText].map(
-      ([text, some]) => `${someOf([...new Set(some.map(({ name }) => name))], MOST_NAMES)}: ${text}`,
+      ([text, group]) => `${formatShortList([...new Set(group.map(({ name }) => name))], MAX_NAMES)}: ${text}`,
     ),
   };
 }
 
 /** Returns a line if rates are older than a year. */
-export function ageOf({ rates, old }: Report): string[] {
-  const [oldest] = old.map(({ date }) => date).sort();
-  const share = `${old.length} of the ${count(rates.length, 'rate')} used ${old.length === 1 ? 'is' : 'are'}`;
-  return old.length > 0 ? [`${share} older than a year, back to ${oldest}`] : [];
+export function describeOutdatedRates({ rates, outdatedRates }: CostReport): string[] {
+  const [oldest] = outdatedRates.map(({ date }) => date).sort();
+  const share = `${outdatedRates.length} of the ${formatCount(rates.length, 'rate')} used ${outdatedRates.length === 1 ? 'is' : 'are'}`;
+  return outdatedRates.length > 0 ? [`${share} older than a year, back to ${oldest}`] : [];
 }
 
-export function pricesSection(report: Report): Section {
+export function pricesSection(report: CostReport): Section {
   const { file, clouds } = report.prices;
   const places = clouds.map(({ name, region }) => [name, region].filter(Boolean).join(' ')).join(', ');
   return {
@@ -152,16 +159,18 @@ export function pricesSection(report: Report): Section {
       file === undefined
         ? `list prices without discounts or taxes, for ${places}; --prices takes your own`
         : `from ${file}, for ${places}`,
-      ...ageOf(report).map((age) => `${age}: ${someOf(report.old.map(({ name }) => name))}`),
+      ...describeOutdatedRates(report).map(
+        (age) => `${age}: ${formatShortList(report.outdatedRates.map(({ name }) => name))}`,
+      ),
       'never included: the hours of people, unused parts of nodes, the control plane, load balancers, licences, and other traffic',
     ],
   };
 }
 
-export function sectionsOf(report: Report, ...makers: ((of: Report) => Section)[]): Section[] {
+export function nonEmptySections(report: CostReport, ...makers: ((report: CostReport) => Section)[]): Section[] {
   return makers.map((make) => make(report)).filter(({ lines }) => lines.length > 0);
 }
 
-export function remarksOf(report: Report): Section[] {
-  return sectionsOf(report, managedSection, savingsSection, gapsSection, assumptionsSection, pricesSection);
+export function remarkSections(report: CostReport): Section[] {
+  return nonEmptySections(report, managedSection, savingsSection, gapsSection, assumptionsSection, pricesSection);
 }

@@ -2,10 +2,17 @@
  * The tables of the text and of Markdown: a name, a quantity, and an amount for each cloud.
  */
 
-import { amountText, differenceText, figure, KIND_WORDS, quantity } from './words';
-import { areComparable, Change, changeType, differenceIn, differenceOf, differs } from '../changes';
-import { Estimate, isComplete, isMonthComplete, kindsOf, Report, totalOf } from '../estimate';
-import { Kind, KINDS, Period } from '../model';
+import { formatAmount, formatCostDifference, formatFigure, COST_KIND_LABELS, formatUsage } from './words';
+import {
+  areComparable,
+  CostChange,
+  changeType,
+  costDifference,
+  amountDifference,
+  differsBeyondRounding,
+} from '../changes';
+import { Estimate, isFullyCounted, isMonthFullyCounted, costKindsOf, CostReport, totalCost } from '../estimate';
+import { CostKind, COST_KINDS, Period } from '../model';
 
 const CHANGE_PREFIXES = { added: 'added: ', removed: 'removed: ', changed: '' };
 
@@ -22,7 +29,7 @@ export interface Table {
 
 const PERIOD_WORDS: Readonly<Record<Period, string>> = { month: 'a month', hour: 'an hour of a job' };
 
-function tables({ prices: { currency, clouds } }: Report, rowsOf: (period: Period) => Row[]): Table[] {
+function tablesByPeriod({ prices: { currency, clouds } }: CostReport, rowsOf: (period: Period) => Row[]): Table[] {
   return (['month', 'hour'] as const)
     .map((period) => ({
       head: [`${currency} for ${PERIOD_WORDS[period]}`, '', ...clouds.map(({ name }) => name)],
@@ -31,35 +38,35 @@ function tables({ prices: { currency, clouds } }: Report, rowsOf: (period: Perio
     .filter(({ rows }) => rows.length > 0);
 }
 
-export function costTables(report: Report): Table[] {
+export function costTables(report: CostReport): Table[] {
   const total: Row = { cells: ['total', '', ...monthCells(report)] };
-  return tables(report, (period) => {
+  return tablesByPeriod(report, (period) => {
     const estimates = report.estimates.filter(({ item }) => item.period === period);
     return [...estimates.flatMap(itemRows), ...(period === 'month' && estimates.length > 1 ? [total] : [])];
   });
 }
 
-function monthCells(report: Report): string[] {
+function monthCells(report: CostReport): string[] {
   return report.prices.clouds.map((_, cloud) =>
-    amountText(totalOf(report, 'month', cloud), isMonthComplete(report, cloud)),
+    formatAmount(totalCost(report, 'month', cloud), isMonthFullyCounted(report, cloud)),
   );
 }
 
 /** A workload with only cores and memory takes one row. */
 function itemRows(estimate: Estimate): Row[] {
   const { name, item, quantities, bills } = estimate;
-  const kinds = kindsOf(estimate);
-  const totals = bills.map(({ total }, cloud) => amountText(total, isComplete(estimate, cloud)));
+  const kinds = costKindsOf(estimate);
+  const totals = bills.map(({ total }, cloud) => formatAmount(total, isFullyCounted(estimate, cloud)));
   if (!item.data && kinds.every((kind) => kind === 'cores' || kind === 'memory')) {
     const { cores, memory } = quantities;
     const sizes = [
-      ...(cores === undefined ? [] : [`${figure(cores)} ${cores === 1 ? 'core' : 'cores'}`]),
-      ...(memory === undefined ? [] : [quantity('memory', memory)]),
+      ...(cores === undefined ? [] : [`${formatFigure(cores)} ${cores === 1 ? 'core' : 'cores'}`]),
+      ...(memory === undefined ? [] : [formatUsage('memory', memory)]),
     ];
     return [{ cells: [name, [item.summary, ...sizes].join(', '), ...totals] }];
   }
   const managed = bills.map((bill, cloud) =>
-    bill.managed ? amountText(bill.managed.total, isComplete(estimate, cloud)) : 'no price',
+    bill.managed ? formatAmount(bill.managed.total, isFullyCounted(estimate, cloud)) : 'no price',
   );
   return [
     { cells: [name, item.summary, ...totals] },
@@ -70,20 +77,20 @@ function itemRows(estimate: Estimate): Row[] {
   ];
 }
 
-function kindRow({ quantities, gaps, bills }: Estimate, kind: Kind): Row {
+function kindRow({ quantities, gaps, bills }: Estimate, kind: CostKind): Row {
   const amounts = bills.map(({ amounts: { [kind]: amount }, unpriced }) =>
     quantities[kind] === undefined
       ? ''
-      : amountText(amount, ![...gaps, ...unpriced].some((missing) => missing.kind === kind)),
+      : formatAmount(amount, ![...gaps, ...unpriced].some((missing) => missing.kind === kind)),
   );
-  return { isPart: true, cells: [KIND_WORDS[kind], quantity(kind, quantities[kind]), ...amounts] };
+  return { isPart: true, cells: [COST_KIND_LABELS[kind], formatUsage(kind, quantities[kind]), ...amounts] };
 }
 
-export function changeTables(changes: readonly Change[], previous: Report, next: Report): Table[] {
-  const monthly = ({ estimates }: Report) => estimates.filter(({ item }) => item.period === 'month');
+export function changeTables(changes: readonly CostChange[], previous: CostReport, next: CostReport): Table[] {
+  const monthly = ({ estimates }: CostReport) => estimates.filter(({ item }) => item.period === 'month');
   const differences = next.prices.clouds.map((_, cloud) =>
     areComparable(monthly(previous), monthly(next), cloud)
-      ? differenceOf(totalOf(previous, 'month', cloud), totalOf(next, 'month', cloud))
+      ? amountDifference(totalCost(previous, 'month', cloud), totalCost(next, 'month', cloud))
       : undefined,
   );
   const before =
@@ -91,34 +98,40 @@ export function changeTables(changes: readonly Change[], previous: Report, next:
       ? [{ isPart: true, cells: ['before', '', ...monthCells(previous)] }]
       : [];
   const totals = [
-    { cells: ['total', '', ...differences.map(differenceText)] },
+    { cells: ['total', '', ...differences.map(formatCostDifference)] },
     ...before,
     { isPart: true, cells: ['after', '', ...monthCells(next)] },
   ];
-  return tables(next, (period) => {
+  return tablesByPeriod(next, (period) => {
     const rows = changes.filter(({ estimate }) => estimate.item.period === period).flatMap(changeRows);
     return period === 'month' && rows.length > 0 ? [...rows, ...totals] : rows;
   });
 }
 
-function changeRows({ was, is, estimate: { name, item, bills }, differences }: Change): Row[] {
-  const shown = (side: Estimate | undefined, kind: Kind) =>
-    side && kindsOf(side).includes(kind) ? quantity(kind, side.quantities[kind]) : 'none';
-  const amountsDiffer = (kind: Kind) =>
-    bills.some((_, cloud) => differs(was?.bills[cloud].amounts[kind], is?.bills[cloud].amounts[kind]));
-  const parts = KINDS.filter((kind) => differs(was?.quantities[kind], is?.quantities[kind]) || amountsDiffer(kind)).map(
-    (kind) => ({
-      isPart: true,
-      cells: [
-        KIND_WORDS[kind],
-        `${shown(was, kind)} -> ${shown(is, kind)}`,
-        ...bills.map((_, cloud) => differenceText(differenceIn(was, is, cloud, kind))),
-      ],
-    }),
-  );
+function changeRows({ previous, next, estimate: { name, item, bills }, differences }: CostChange): Row[] {
+  const quantityCell = (side: Estimate | undefined, kind: CostKind) =>
+    side && costKindsOf(side).includes(kind) ? formatUsage(kind, side.quantities[kind]) : 'none';
+  const amountsDiffer = (kind: CostKind) =>
+    bills.some((_, cloud) =>
+      differsBeyondRounding(previous?.bills[cloud].amounts[kind], next?.bills[cloud].amounts[kind]),
+    );
+  const parts = COST_KINDS.filter(
+    (kind) => differsBeyondRounding(previous?.quantities[kind], next?.quantities[kind]) || amountsDiffer(kind),
+  ).map((kind) => ({
+    isPart: true,
+    cells: [
+      COST_KIND_LABELS[kind],
+      `${quantityCell(previous, kind)} -> ${quantityCell(next, kind)}`,
+      ...bills.map((_, cloud) => formatCostDifference(costDifference(previous, next, cloud, kind))),
+    ],
+  }));
   return [
     {
-      cells: [name, `${CHANGE_PREFIXES[changeType(was, is)]}${item.summary}`, ...differences.map(differenceText)],
+      cells: [
+        name,
+        `${CHANGE_PREFIXES[changeType(previous, next)]}${item.summary}`,
+        ...differences.map(formatCostDifference),
+      ],
     },
     ...parts,
   ];

@@ -1,39 +1,45 @@
 import { Section } from './remarks';
 import { Table } from './tables';
-import { joined } from '../../command/lines';
-import { prose } from '../../command/markdown';
+import { joinBlocks } from '../../command/lines';
+import { escapeMarkdown } from '../../command/markdown';
 import { markdownTable, textTable } from '../../command/table';
 
 /** The columns before the amounts. */
-const LABELS = 2;
+const LABEL_COLUMNS = 2;
 
-export function text(tables: readonly Table[], sections: readonly Section[]): string {
-  return joined([...tables.map(tableLines), ...sections.map(sectionLines)]);
+export function formatCostText(tables: readonly Table[], sections: readonly Section[]): string {
+  return joinBlocks([...tables.map(tableLines), ...sections.map(sectionLines)]);
 }
 
 function tableLines({ head, rows }: Table): string[] {
-  const all = [head, ...rows.map(({ isPart, cells: [first, ...others] }) => [isPart ? `  ${first}` : first, ...others])]
+  const paddedRows = [
+    head,
+    ...rows.map(({ isPart, cells: [first, ...others] }) => [isPart ? `  ${first}` : first, ...others]),
+  ]
     // the digits stay aligned if a plus follows them
-    .map((cells) => cells.map((cell, i) => (i < LABELS || cell.endsWith('+') ? cell : `${cell} `)));
-  return textTable(all, { rightFrom: LABELS });
+    .map((cells) => cells.map((cell, i) => (i < LABEL_COLUMNS || cell.endsWith('+') ? cell : `${cell} `)));
+  return textTable(paddedRows, { rightFrom: LABEL_COLUMNS });
 }
 
 function sectionLines({ title, lines }: Section): string[] {
   return [title, ...lines.map((line) => `  ${line}`)];
 }
 
-export function markdown(tables: readonly Table[], sections: readonly Section[]): string {
-  return joined([
+export function formatCostMarkdown(tables: readonly Table[], sections: readonly Section[]): string {
+  return joinBlocks([
     ...tables.map(tableMarkdown),
-    ...sections.flatMap(({ title, lines }) => [[`**${prose(title)}**`], lines.map((line) => `- ${prose(line)}`)]),
+    ...sections.flatMap(({ title, lines }) => [
+      [`**${escapeMarkdown(title)}**`],
+      lines.map((line) => `- ${escapeMarkdown(line)}`),
+    ]),
   ]);
 }
 
 function tableMarkdown({ head, rows }: Table): string[] {
   const cellsOf = ({ isPart, cells }: Table['rows'][number]) =>
     cells.map((cell, i) => {
-      if (isPart) return `${i === 0 ? '&emsp;' : ''}${prose(cell)}`;
-      return cell === '' || i === 1 ? prose(cell) : `**${prose(cell)}**`;
+      if (isPart) return `${i === 0 ? '&emsp;' : ''}${escapeMarkdown(cell)}`;
+      return cell === '' || i === 1 ? escapeMarkdown(cell) : `**${escapeMarkdown(cell)}**`;
     });
-  return markdownTable(head.map(prose), rows.map(cellsOf), { rightFrom: LABELS });
+  return markdownTable(head.map(escapeMarkdown), rows.map(cellsOf), { rightFrom: LABEL_COLUMNS });
 }

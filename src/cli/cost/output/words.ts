@@ -1,8 +1,8 @@
-import { Kind } from '../model';
+import { CostKind } from '../model';
 
 const NOT_COUNTED = 'not counted';
 
-export const KIND_WORDS: Readonly<Record<Kind, string>> = {
+export const COST_KIND_LABELS: Readonly<Record<CostKind, string>> = {
   cores: 'cores',
   memory: 'memory',
   accelerators: 'accelerators',
@@ -11,31 +11,31 @@ export const KIND_WORDS: Readonly<Record<Kind, string>> = {
   traffic: 'traffic between zones',
 };
 
-const UNITS: Partial<Record<Kind, string>> = { memory: ' GiB', volumes: ' GiB', backups: ' GiB', traffic: ' GB' };
+const UNITS: Partial<Record<CostKind, string>> = { memory: ' GiB', volumes: ' GiB', backups: ' GiB', traffic: ' GB' };
 
 /** `1,752`, `7.5`. */
-export function figure(number: number): string {
+export function formatFigure(number: number): string {
   return number.toLocaleString('en-US', { maximumFractionDigits: number >= 1000 ? 0 : 2 });
 }
 
-export function quantity(kind: Kind, number: number | undefined): string {
-  return number === undefined ? NOT_COUNTED : `${figure(number)}${UNITS[kind] ?? ''}`;
+export function formatUsage(kind: CostKind, number: number | undefined): string {
+  return number === undefined ? NOT_COUNTED : `${formatFigure(number)}${UNITS[kind] ?? ''}`;
 }
 
 /** `1,752`, `7.50`, `<0.01`. */
-export function money(amount: number): string {
+export function formatMoney(amount: number): string {
   if (amount > 0 && amount < 0.005) return '<0.01';
   const digits = amount >= 99.995 ? 0 : 2;
   return amount.toLocaleString('en-US', { minimumFractionDigits: digits, maximumFractionDigits: digits });
 }
 
-/** An amount of which a part is not counted has a plus behind it. */
-export function amountText(amount: number | undefined, isComplete: boolean): string {
-  return amount === undefined ? NOT_COUNTED : `${money(amount)}${isComplete ? '' : '+'}`;
+/** Formats an amount, followed by `+` if a part of it is not counted. */
+export function formatAmount(amount: number | undefined, isComplete: boolean): string {
+  return amount === undefined ? NOT_COUNTED : `${formatMoney(amount)}${isComplete ? '' : '+'}`;
 }
 
-export function differenceText(difference: number | undefined): string {
+export function formatCostDifference(difference: number | undefined): string {
   return difference === undefined
     ? NOT_COUNTED
-    : `${difference < -1e-9 ? '-' : '+'}${money(Math.abs(difference) < 1e-9 ? 0 : Math.abs(difference))}`;
+    : `${difference < -1e-9 ? '-' : '+'}${formatMoney(Math.abs(difference) < 1e-9 ? 0 : Math.abs(difference))}`;
 }

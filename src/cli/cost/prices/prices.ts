@@ -11,7 +11,7 @@ export interface Rate {
 /** Rates by their keys: `core`, `volume/premium-rwo`. */
 export type Rates = ReadonlyMap<string, Rate>;
 
-/** A managed service. The rates that it lacks are part of its others. */
+/** A managed service. If it has no rate for a resource, its other rates include that resource. */
 export interface Service {
   readonly name: string;
   readonly engines: readonly string[];
@@ -37,7 +37,7 @@ export interface Prices {
 }
 
 /** Returns the rates that are more than a year older than a day such as `2027-03-01`. */
-export function olderThanAYear(rates: readonly Rate[], today: string): Rate[] {
+export function ratesOlderThanAYear(rates: readonly Rate[], today: string): Rate[] {
   const yearAgo = `${String(Number(today.slice(0, 4)) - 1).padStart(4, '0')}${today.slice(4)}`;
   return rates.filter(({ date }) => date < yearAgo);
 }

@@ -2,30 +2,36 @@
  * The pods of a FlinkDeployment. Source: https://nightlies.apache.org/flink/flink-kubernetes-operator-docs-stable/docs/custom-resource/reference/
  */
 
-import { AUTOSCALED, javaBytes, podsOf, uncounted, withRequests } from './pods';
-import { Spec } from '../../survives/operators/pools';
-import { Pods } from '../model';
+import { AUTOSCALER_GAP, parseJavaBytes, readPodUsage, uncountedPods, withRequests } from './pods';
+import { SpecField } from '../../survives/operators/pools';
+import { PodUsage } from '../model';
 
-export function flinkPods(spec: Spec): Pods[] {
+export function flinkPods(spec: SpecField): PodUsage[] {
   if (spec.at('job.state').text === 'suspended') return [];
   const settings = spec.at('flinkConfiguration').settings;
-  const [leaders, workers] = [spec.at('jobManager'), spec.at('taskManager')];
+  const [jobManager, taskManager] = [spec.at('jobManager'), spec.at('taskManager')];
   const slots = settings.number('taskmanager.numberOfTaskSlots')?.value || 1;
-  const needed = Math.ceil(
+  const neededTaskManagers = Math.ceil(
     spec.at('job.parallelism').count(settings.number('parallelism.default')?.value ?? 1).value / slots,
   );
   return [
-    managers(leaders, leaders.at('replicas').count(1).value),
-    spec.at('job').isSet || workers.at('replicas').isSet
-      ? managers(workers, workers.at('replicas').count(needed).value)
-      : uncounted({ what: 'the TaskManagers of a session cluster', next: 'add the parallelism of its jobs yourself' }),
-    ...(settings.enabled('job.autoscaler.enabled') ? [uncounted(AUTOSCALED)] : []),
+    managerPods(jobManager, jobManager.at('replicas').count(1).value),
+    spec.at('job').isSet || taskManager.at('replicas').isSet
+      ? managerPods(taskManager, taskManager.at('replicas').count(neededTaskManagers).value)
+      : uncountedPods({
+          what: 'the TaskManagers of a session cluster',
+          next: 'add the parallelism of its jobs yourself',
+        }),
+    ...(settings.enabled('job.autoscaler.enabled') ? [uncountedPods(AUTOSCALER_GAP)] : []),
   ];
 }
 
-function managers(spec: Spec, replicas: number): Pods {
+function managerPods(spec: SpecField, replicas: number): PodUsage {
   const template = { ...spec.root.at('podTemplate.spec').map, ...spec.at('podTemplate.spec').map };
-  const older = { cpu: spec.at('resource.cpu').value, memory: javaBytes(spec.at('resource.memory').value, 1) };
-  const requests = { ...older, ...spec.at('resources.limits').map, ...spec.at('resources.requests').map };
-  return podsOf(replicas, { pod: withRequests(template, requests, 'flink-main-container'), claims: [] });
+  const legacyRequests = {
+    cpu: spec.at('resource.cpu').value,
+    memory: parseJavaBytes(spec.at('resource.memory').value, 1),
+  };
+  const requests = { ...legacyRequests, ...spec.at('resources.limits').map, ...spec.at('resources.requests').map };
+  return readPodUsage(replicas, { pod: withRequests(template, requests, 'flink-main-container'), claims: [] });
 }

@@ -1,48 +1,50 @@
-import { podsOf } from './pods';
-import { workloadOf } from './workloads';
+import { readPodUsage } from './pods';
+import { readWorkloadUsage } from './workloads';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { isZoneKey, valuesOf } from '../../survives/judge/rules';
-import { Pool, sizeOf, System } from '../../survives/model';
+import { isZoneKey, permittedLabelValues } from '../../survives/judge/rules';
+import { Pool, totalReplicas, System } from '../../survives/model';
 import { Inventory } from '../../survives/read/inventory';
-import { DataFacts, Pods } from '../model';
+import { DataFacts, PodUsage } from '../model';
 
 /** The roles that store no data of clients, although they may have a volume. */
-const WITHOUT_DATA = ['controller', 'master', 'config server', 'arbiter', 'proxy'];
+const ROLES_WITHOUT_DATA = ['controller', 'master', 'config server', 'arbiter', 'proxy'];
 
 /** Returns the pods of a data system, and its facts. `claimsOf` returns the claims that a workload mounts by name. */
-export function readSystem(
+export function readSystemUsage(
   system: System,
   inventory: Inventory,
-  claimsOf: (workload: KubeObject) => Pods,
-): { pods: Pods[]; data: DataFacts } {
-  const podsOfPool = ({ source, replicas, demand, scheduling, role }: Pool): Pods[] => {
+  claimsOf: (workload: KubeObject) => PodUsage,
+): { pods: PodUsage[]; data: DataFacts } {
+  const podsOfPool = ({ source, replicas, demand, scheduling, role }: Pool): PodUsage[] => {
     const pods = demand
-      ? [podsOf(replicas, demand, scheduling.spec)]
-      : [...(workloadOf(source, inventory)?.pods ?? []), claimsOf(source)];
+      ? [readPodUsage(replicas, demand, scheduling.spec)]
+      : [...(readWorkloadUsage(source, inventory)?.pods ?? []), claimsOf(source)];
     return pods.map((one) => ({ ...one, role }));
   };
   const byPool = new Map(system.pools.map((pool) => [pool, podsOfPool(pool)]));
-  const storing = system.pools.filter(({ role, storage }) => !WITHOUT_DATA.includes(role) && storage.value !== 'none');
-  const members = storing.length > 0 ? storing : system.pools;
-  const pinned = members.map(({ scheduling }) => valuesOf(scheduling.spec, isZoneKey));
+  const dataPools = system.pools.filter(
+    ({ role, storage }) => !ROLES_WITHOUT_DATA.includes(role) && storage.value !== 'none',
+  );
+  const members = dataPools.length > 0 ? dataPools : system.pools;
+  const pinnedZones = members.map(({ scheduling }) => permittedLabelValues(scheduling.spec, isZoneKey));
   return {
     pods: [
       ...[...byPool.values()].flat(),
-      ...(system.helpers ?? []).map(({ replicas, demand }) => podsOf(replicas, demand)),
+      ...(system.helpers ?? []).map(({ replicas, demand }) => readPodUsage(replicas, demand)),
     ],
     data: {
       engine: system.engine,
       members: members.flatMap((pool) => byPool.get(pool) ?? []),
-      copies: copiesOf(system) || 1,
-      zones: pinned.includes(undefined) ? undefined : new Set(pinned.flat()).size,
+      copies: replicationFactor(system) || 1,
+      zones: pinnedZones.includes(undefined) ? undefined : new Set(pinnedZones.flat()).size,
       hasBackups: system.hasBackups ?? false,
     },
   };
 }
 
-/** If clients choose the copies, the most careful choice counts. Without such a part, each member of a quorum has all data. */
-function copiesOf({ parts }: System): number {
+/** Returns the number of copies of each write. If clients choose it, the safest choice counts. If no part declares it, each member of a quorum has all data. */
+function replicationFactor({ parts }: System): number {
   const chosen = parts.map((part) => ('cases' in part ? part.cases[part.cases.length - 1].part : part));
   const declared = chosen.flatMap(({ copies }) => copies ?? []);
-  return declared.length > 0 ? Math.max(...declared) : sizeOf(chosen[0]?.pools ?? []);
+  return declared.length > 0 ? Math.max(...declared) : totalReplicas(chosen[0]?.pools ?? []);
 }

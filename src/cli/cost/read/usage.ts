@@ -3,70 +3,78 @@
  */
 
 import { relative } from 'path';
-import { claimsOnly } from './pods';
-import { readSystem } from './systems';
-import { Workload, workloadOf } from './workloads';
-import { holdsNoData } from '../../../catalogue/data-kinds';
-import { count } from '../../../core/guarantees/words';
-import { jsonText } from '../../../core/manifests/json-text';
-import { isKnown } from '../../../core/manifests/kinds';
-import { kindOf, KubeObject, labelOf, nameOf } from '../../../core/manifests/kube-object';
-import { indexed } from '../../../core/manifests/once';
-import { at, mapsOf } from '../../../core/manifests/value';
-import { isOurs } from '../../check/ours';
-import { externalSystemsIn, externalText } from '../../command/external';
+import { claimUsage } from './pods';
+import { readSystemUsage } from './systems';
+import { WorkloadUsage, readWorkloadUsage } from './workloads';
+import { runsNoDataSystem } from '../../../catalogue/data-kinds';
+import { formatCount } from '../../../core/guarantees/words';
+import { stringifyJson } from '../../../core/manifests/json-text';
+import { isStandardKind } from '../../../core/manifests/kinds';
+import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { groupByKeys } from '../../../core/manifests/once';
+import { at, asMaps } from '../../../core/manifests/value';
+import { isLibraryObject } from '../../check/ours';
+import { readExternalSystems, formatExternalSystem } from '../../command/external';
 import { Repository } from '../../repository/model';
 import { System } from '../../survives/model';
 import { findSystems } from '../../survives/read/find';
 import { Inventory } from '../../survives/read/inventory';
-import { RELEASES } from '../../survives/read/not-judged';
-import { textOf } from '../../survives/read/selectors';
+import { RELEASE_KINDS } from '../../survives/read/not-judged';
+import { scalarText } from '../../survives/read/selectors';
 import { claimTemplatesOf } from '../../survives/read/workload';
-import { summaryOf } from '../../survives/survey';
-import { referenceTo } from '../../survives/words';
-import { Item, Pods, sum, Unknown, Usage } from '../model';
+import { summarizeSystem } from '../../survives/survey';
+import { kindAndName } from '../../survives/words';
+import { CostItem, PodUsage, sum, UncountedObject, Usage } from '../model';
 
-const [INSTANCE, APPLICATION, COMPONENT] = ['instance', 'name', 'component'].map((name) => `app.kubernetes.io/${name}`);
+const [INSTANCE_LABEL, NAME_LABEL, COMPONENT_LABEL] = ['instance', 'name', 'component'].map(
+  (name) => `app.kubernetes.io/${name}`,
+);
 
 /** Kinds that have pods, in the groups that are known to hold no data. */
-const WITH_PODS = /(Job|Application|Rollout|Workflow|Notebook|Collector|Kibana|Pooler|KafkaNodePool|Run)$/;
+const KINDS_WITH_PODS = /(Job|Application|Rollout|Workflow|Notebook|Collector|Kibana|Pooler|KafkaNodePool|Run)$/;
 
-const EXTERNAL = 'external, so its cost is on the bill of whoever runs it';
+const EXTERNAL_REASON = 'external, so its cost is on the bill of whoever runs it';
 
-interface Read extends Workload {
+interface ObjectUsage extends WorkloadUsage {
   readonly object: KubeObject;
   /** The data system that it belongs to. */
   readonly owner?: System;
 }
 
-/** Reads each environment apart. `shorten` returns the path of an environment below the input. */
-export function usageOf({ environments, skipped }: Repository, shorten: (name: string) => string): Usage {
-  const all = environments.map(({ name, objects }) => {
-    const { items, unknown } = usageOfObjects(objects);
-    const environment = environments.length > 1 ? shorten(name).replace(/[\\/]?\*$/, '') || '.' : undefined;
+/** Reads each environment separately. `relativePath` returns the path of an environment below the input. */
+export function readRepositoryUsage(
+  { environments, skipped }: Repository,
+  relativePath: (name: string) => string,
+): Usage {
+  const usages = environments.map(({ name, objects }) => {
+    const { items, unknown } = readObjectsUsage(objects);
+    const environment = environments.length > 1 ? relativePath(name).replace(/[\\/]?\*$/, '') || '.' : undefined;
     return { items: items.map((item) => ({ ...item, environment })), unknown };
   });
   const files = skipped.filter(({ next }) => next !== undefined).map(({ file, reason }) => ({ name: file, reason }));
-  return { items: all.flatMap(({ items }) => items), unknown: [...files, ...all.flatMap(({ unknown }) => unknown)] };
+  return {
+    items: usages.flatMap(({ items }) => items),
+    unknown: [...files, ...usages.flatMap(({ unknown }) => unknown)],
+  };
 }
 
-/** Returns the `shorten` of `usageOf` for the inputs of a command. */
-export function below(inputs: readonly string[]): (name: string) => string {
+/** Returns a function that makes paths relative to the only input. With several inputs, paths are unchanged. */
+export function relativeToInput(inputs: readonly string[]): (name: string) => string {
   return (name) => (inputs.length === 1 ? relative(inputs[0], name) : name);
 }
 
-export function usageOfObjects(objects: readonly KubeObject[]): Usage {
+export function readObjectsUsage(objects: readonly KubeObject[]): Usage {
   const inventory = new Inventory(objects);
   const { systems } = findSystems(inventory);
-  const taken = new Set(systems.flatMap(objectsOf));
-  const claimsOf = (workload: KubeObject) => takeClaims(workload, inventory, taken);
-  const ofSystems = systems.map((system) => readSystem(system, inventory, claimsOf));
+  const counted = new Set(systems.flatMap(objectsOf));
+  const claimsOf = (workload: KubeObject) => takeClaims(workload, inventory, counted);
+  const systemUsages = systems.map((system) => readSystemUsage(system, inventory, claimsOf));
 
-  const others = withoutOwned(objects).filter((object) => !taken.has(object));
-  const workloads = others.flatMap((object): Read[] => {
-    const workload = workloadOf(object, inventory);
+  const others = withoutOwned(objects).filter((object) => !counted.has(object));
+  const workloads = others.flatMap((object): ObjectUsage[] => {
+    const workload = readWorkloadUsage(object, inventory);
     if (!workload) return [];
-    taken.add(object);
+    counted.add(object);
     return [
       { object, ...workload, pods: [...workload.pods, ...(workload.period === 'month' ? [claimsOf(object)] : [])] },
     ];
@@ -75,30 +83,33 @@ export function usageOfObjects(objects: readonly KubeObject[]): Usage {
   const claims = others
     .filter(
       (object) =>
-        object.kind === 'PersistentVolumeClaim' && !taken.has(object) && at(object, 'metadata', 'uid') === undefined,
+        object.kind === 'PersistentVolumeClaim' && !counted.has(object) && at(object, 'metadata', 'uid') === undefined,
     )
-    .map((object): Read => ({ object, period: 'month', pods: [claimsOnly([object], inventory)] }));
+    .map((object): ObjectUsage => ({ object, period: 'month', pods: [claimUsage([object], inventory)] }));
 
   // exporters and backups have the labels of their system, but some charts give one name to all their parts
-  const owners = indexed(systems.filter(isNamedAfterEngine), (system) => [installationOf(system.objects[0])]);
-  const all = [...workloads, ...claims].map((read) => ({
-    ...read,
-    owner: owners.get(installationOf(read.object))?.[0],
+  const owners = groupByKeys(systems.filter(isNamedAfterEngine), (system) => [installationKey(system.objects[0])]);
+  const entries = [...workloads, ...claims].map((entry) => ({
+    ...entry,
+    owner: owners.get(installationKey(entry.object))?.[0],
   }));
-  const attached = indexed(
-    all.filter(({ owner }) => owner),
-    ({ object }) => [installationOf(object)],
+  const attached = groupByKeys(
+    entries.filter(({ owner }) => owner),
+    ({ object }) => [installationKey(object)],
   );
   const attachedTo = (system: System) =>
-    (attached.get(installationOf(system.objects[0])) ?? []).filter(({ owner }) => owner === system);
+    (attached.get(installationKey(system.objects[0])) ?? []).filter(({ owner }) => owner === system);
   return {
     items: [
-      ...systems.map((system, i) => systemItem(system, ofSystems[i], attachedTo(system))),
-      ...grouped(all.filter(({ owner, period }) => !owner || period === 'hour')),
+      ...systems.map((system, i) => systemItem(system, systemUsages[i], attachedTo(system))),
+      ...groupByRelease(entries.filter(({ owner, period }) => !owner || period === 'hour')),
     ],
     unknown: [
-      ...others.filter((object) => !taken.has(object)).flatMap(unknownOf),
-      ...externalSystemsIn(objects).map((system) => ({ name: externalText(system), reason: EXTERNAL })),
+      ...others.filter((object) => !counted.has(object)).flatMap(uncountedObjects),
+      ...readExternalSystems(objects).map((system) => ({
+        name: formatExternalSystem(system),
+        reason: EXTERNAL_REASON,
+      })),
       ...workloads.filter(({ period }) => period === 'hour').flatMap(({ object }) => missingClaims(object, inventory)),
     ],
   };
@@ -108,63 +119,69 @@ function objectsOf({ objects, pools, helpers = [] }: System): KubeObject[] {
   return [...objects, ...[...pools, ...helpers].flatMap(({ source }) => source ?? [])];
 }
 
-function systemItem(system: System, { pods, data }: ReturnType<typeof readSystem>, attached: readonly Read[]): Item {
+function systemItem(
+  system: System,
+  { pods, data }: ReturnType<typeof readSystemUsage>,
+  attached: readonly ObjectUsage[],
+): CostItem {
   const [first] = system.objects;
   const hasBackups =
     data.hasBackups ||
-    attached.some(({ object }) => object.kind === 'CronJob' && /backup|dump/.test(nameOf(object).name));
+    attached.some(({ object }) => object.kind === 'CronJob' && /backup|dump/.test(objectNameOf(object).name));
   return {
     // the name in the program
-    name: (isOurs(first) && labelOf(first, INSTANCE)) || system.name,
-    namespace: nameOf(first).namespace,
-    summary: summaryOf(system),
+    name: (isLibraryObject(first) && labelOf(first, INSTANCE_LABEL)) || system.name,
+    namespace: objectNameOf(first).namespace,
+    summary: summarizeSystem(system),
     period: 'month',
-    pods: [...pods, ...attached.filter(({ period }) => period === 'month').flatMap((read) => read.pods)],
+    pods: [...pods, ...attached.filter(({ period }) => period === 'month').flatMap((entry) => entry.pods)],
     data: { ...data, hasBackups },
   };
 }
 
 function isNamedAfterEngine({ engine, objects: [first] }: System): boolean {
-  return labelOf(first, INSTANCE) !== undefined && (labelOf(first, APPLICATION) ?? '').includes(engine.slice(0, 5));
+  return (
+    labelOf(first, INSTANCE_LABEL) !== undefined && (labelOf(first, NAME_LABEL) ?? '').includes(engine.slice(0, 5))
+  );
 }
 
-function installationOf(object: KubeObject): string {
-  return [nameOf(object).namespace, labelOf(object, INSTANCE), labelOf(object, APPLICATION)].join(' ');
+function installationKey(object: KubeObject): string {
+  return [objectNameOf(object).namespace, labelOf(object, INSTANCE_LABEL), labelOf(object, NAME_LABEL)].join(' ');
 }
 
 /** The output of `kubectl get` also has the objects that controllers made. */
 function withoutOwned(objects: readonly KubeObject[]): KubeObject[] {
-  const names = new Set(objects.map((object) => `${nameOf(object).namespace} ${referenceTo(object)}`));
+  const names = new Set(objects.map((object) => `${objectNameOf(object).namespace} ${kindAndName(object)}`));
   return objects.filter(
     (object) =>
-      !mapsOf(at(object, 'metadata', 'ownerReferences')).some(
+      !asMaps(at(object, 'metadata', 'ownerReferences')).some(
         ({ kind, name }) =>
           ['Pod', 'ReplicaSet'].includes(object.kind) ||
-          names.has(`${nameOf(object).namespace} ${textOf(kind)}/${textOf(name)}`),
+          names.has(`${objectNameOf(object).namespace} ${scalarText(kind)}/${scalarText(name)}`),
       ),
   );
 }
 
 /** Returns the names of the claims that a workload mounts, at any depth of a custom resource. */
 function claimNamesIn({ spec }: KubeObject): string[] {
-  return [...new Set([...jsonText(spec ?? null).matchAll(/"claimName":"([^"]+)"/g)].map(([, name]) => name))];
+  return [...new Set([...stringifyJson(spec ?? null).matchAll(/"claimName":"([^"]+)"/g)].map(([, name]) => name))];
 }
 
 /** A claim counts for the first workload that mounts it. */
-function takeClaims(workload: KubeObject, inventory: Inventory, taken: Set<KubeObject>): Pods {
+function takeClaims(workload: KubeObject, inventory: Inventory, counted: Set<KubeObject>): PodUsage {
   const templates = claimTemplatesOf(workload).map((template) => at(template, 'metadata', 'name'));
   const claims = claimNamesIn(workload)
     .filter((name) => !templates.includes(name))
-    .map((name) => inventory.named('PersistentVolumeClaim', name, workload))
-    .filter((claim) => !claim || !taken.has(claim));
-  for (const claim of claims) if (claim) taken.add(claim);
-  return claimsOnly(claims, inventory);
+    .map((name) => inventory.findByName('PersistentVolumeClaim', name, workload))
+    .filter((claim) => !claim || !counted.has(claim));
+  for (const claim of claims) if (claim) counted.add(claim);
+  return claimUsage(claims, inventory);
 }
 
-/** The claims of a job cost money all month. */
-function missingClaims(job: KubeObject, inventory: Inventory): Unknown[] {
+/** Reports the PVCs that a job mounts and the input lacks. Unlike the job, they cost money all month. */
+function missingClaims(job: KubeObject, inventory: Inventory): UncountedObject[] {
   return claimNamesIn(job)
-    .filter((name) => !inventory.named('PersistentVolumeClaim', name, job))
+    .filter((name) => !inventory.findByName('PersistentVolumeClaim', name, job))
     .map((name) => ({
       name: `PersistentVolumeClaim/${name}`,
       reason: 'a job mounts this PVC, and the input lacks it',
@@ -172,39 +189,46 @@ function missingClaims(job: KubeObject, inventory: Inventory): Unknown[] {
 }
 
 /** Joins the workloads of one release that have the same period. */
-function grouped(workloads: readonly Read[]): Item[] {
-  const releaseOf = ({ object }: Read) =>
-    labelOf(object, INSTANCE) ?? labelOf(object, 'release') ?? nameOf(object).name;
+function groupByRelease(workloads: readonly ObjectUsage[]): CostItem[] {
+  const releaseOf = ({ object }: ObjectUsage) =>
+    labelOf(object, INSTANCE_LABEL) ?? labelOf(object, 'release') ?? objectNameOf(object).name;
   const used = workloads.filter(({ pods }) =>
     pods.some(({ replicas, volumes, gaps }) => replicas + volumes.length + gaps.length > 0),
   );
   return [
-    ...indexed(used, (read) => [[nameOf(read.object).namespace, releaseOf(read), read.period].join(' ')]).values(),
+    ...groupByKeys(used, (entry) => [
+      [objectNameOf(entry.object).namespace, releaseOf(entry), entry.period].join(' '),
+    ]).values(),
   ].map((group) => ({
     name: releaseOf(group[0]),
-    namespace: nameOf(group[0].object).namespace,
-    summary: describe(group),
+    namespace: objectNameOf(group[0].object).namespace,
+    summary: describeGroup(group),
     period: group[0].period,
     pods: group.flatMap(({ pods }) => pods),
   }));
 }
 
 /** `Deployment, 3 pods`, `flink, 5 pods`, `its Jobs (setup, backup), 2 pods`. */
-function describe(group: readonly Read[]): string {
-  const pods = sum(group.flatMap((read) => read.pods.map(({ replicas }) => replicas)));
+function describeGroup(group: readonly ObjectUsage[]): string {
+  const pods = sum(group.flatMap((entry) => entry.pods.map(({ replicas }) => replicas)));
   const titles = (label: string) => [
-    ...new Set(group.map(({ object }) => (pods > 0 && isOurs(object) && labelOf(object, label)) || object.kind)),
+    ...new Set(
+      group.map(({ object }) => (pods > 0 && isLibraryObject(object) && labelOf(object, label)) || object.kind),
+    ),
   ];
   const title = group.every(({ owner }) => owner)
-    ? `its Jobs (${titles(COMPONENT).join(', ')})`
-    : titles(APPLICATION).join(' and ');
-  return pods > 0 ? `${title}, ${count(pods, 'pod')}` : title;
+    ? `its Jobs (${titles(COMPONENT_LABEL).join(', ')})`
+    : titles(NAME_LABEL).join(' and ');
+  return pods > 0 ? `${title}, ${formatCount(pods, 'pod')}` : title;
 }
 
-function unknownOf(object: KubeObject): Unknown[] {
-  const [kind, name] = [kindOf(object), [nameOf(object).namespace, referenceTo(object)].filter(Boolean).join('/')];
-  if (RELEASES.includes(kind)) return [{ name, reason: 'a controller renders its manifests in the cluster' }];
-  return isKnown(kind) || (holdsNoData(object) && !WITH_PODS.test(kind))
+function uncountedObjects(object: KubeObject): UncountedObject[] {
+  const [kind, name] = [
+    groupKindOf(object),
+    [objectNameOf(object).namespace, kindAndName(object)].filter(Boolean).join('/'),
+  ];
+  if (RELEASE_KINDS.includes(kind)) return [{ name, reason: 'a controller renders its manifests in the cluster' }];
+  return isStandardKind(kind) || (runsNoDataSystem(object) && !KINDS_WITH_PODS.test(kind))
     ? []
     : [{ name, reason: 'the pods and volumes of this kind are not known' }];
 }

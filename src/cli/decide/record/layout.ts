@@ -1,7 +1,7 @@
-import { region } from './regions';
+import { formatRegion } from './regions';
 
 /** The generated parts of a record. */
-export const REGIONS = [
+export const REGION_NAMES = [
   'decision',
   'context',
   'solves',
@@ -14,11 +14,11 @@ export const REGIONS = [
   'result',
 ] as const;
 
-export type Contents = Readonly<Record<(typeof REGIONS)[number], string>>;
+export type RecordContents = Readonly<Record<(typeof REGION_NAMES)[number], string>>;
 
 /** Returns a new record. Its headings and prompts are written once, and then belong to the people who edit it. */
-export function newRecord(title: string, contents: Contents): string {
-  const generated = (name: keyof Contents) => region(name, contents[name]);
+export function newRecord(title: string, contents: RecordContents): string {
+  const generated = (name: keyof RecordContents) => formatRegion(name, contents[name]);
   const prompt = (text: string) => `_Your text: ${text}_`;
   return `${[
     `# ${title}: should it run on Kubernetes?`,

@@ -5,7 +5,7 @@
  *     <!-- cdk8s-data end -->
  */
 import { createHash } from 'crypto';
-import { message } from '../../../core/guarantees/message';
+import { formatMessage } from '../../../core/guarantees/message';
 import { UsageError } from '../../../core/manifests/read/usage-error';
 
 /** A generated part of a record. */
@@ -21,10 +21,10 @@ export interface Region {
   readonly end: number;
 }
 
-const COMMENT = /(?<=^[ \t\ufeff]*)<!--\s*cdk8s-data\s+(?:end|begin\s+([a-z]+)\s+([0-9a-f]+))\s*-->/gm;
+const REGION_MARKER = /(?<=^[ \t\ufeff]*)<!--\s*cdk8s-data\s+(?:end|begin\s+([a-z]+)\s+([0-9a-f]+))\s*-->/gm;
 const LINE_END = /\r\n|\r|\n/;
 
-export const UNDO = 'undo the edit, such as with git restore';
+export const UNDO_REMEDY = 'undo the edit, such as with git restore';
 
 /** Whether a file is a record, even a damaged one or one in an encoding with null bytes. */
 export function looksLikeRecord(bytes: Buffer): boolean {
@@ -32,46 +32,46 @@ export function looksLikeRecord(bytes: Buffer): boolean {
 }
 
 /** Returns a region with its comments, with \n as line ending. */
-export function region(name: string, content: string): string {
+export function formatRegion(name: string, content: string): string {
   return `<!-- cdk8s-data begin ${name} ${fingerprint(content)} -->\n\n${content}\n\n<!-- cdk8s-data end -->`;
 }
 
 /** Finds the regions of a record. @throws unless each of the names has exactly one */
-export function regionsOf(file: string, text: string, names: readonly string[]): Region[] {
+export function parseRegions(file: string, text: string, names: readonly string[]): Region[] {
   const regions: Region[] = [];
-  const comments = [...text.matchAll(COMMENT)];
+  const comments = [...text.matchAll(REGION_MARKER)];
   const lineOf = (index: number) => text.slice(0, index).split(LINE_END).length;
   for (let i = 0; i < comments.length; i += 2) {
     const [begin, end] = [comments[i], comments.at(i + 1)];
-    const [comment, name, written] = begin;
+    const [comment, name, storedFingerprint] = begin;
     const line = lineOf(begin.index);
     if (name === undefined) {
-      damaged(`${file}:${line}`, 'the comment "cdk8s-data end" has no "cdk8s-data begin" before it');
+      refuseRecord(`${file}:${line}`, 'the comment "cdk8s-data end" has no "cdk8s-data begin" before it');
     }
     if (end === undefined || end[1] !== undefined) {
-      damaged(`${file}:${line}`, `the generated part '${name}' has no comment "cdk8s-data end"`);
+      refuseRecord(`${file}:${line}`, `the generated part '${name}' has no comment "cdk8s-data end"`);
     }
     if (regions.some((other) => other.name === name)) {
-      damaged(`${file}:${line}`, `the generated part '${name}' appears twice`);
+      refuseRecord(`${file}:${line}`, `the generated part '${name}' appears twice`);
     }
-    if (!names.includes(name)) damaged(`${file}:${line}`, `there is no generated part '${name}'`);
+    if (!names.includes(name)) refuseRecord(`${file}:${line}`, `there is no generated part '${name}'`);
     const content = text.slice(begin.index + comment.length, end.index);
     regions.push({
       name,
       content,
-      edited: content.trim() !== '' && fingerprint(content) !== written,
+      edited: content.trim() !== '' && fingerprint(content) !== storedFingerprint,
       line,
       start: begin.index,
       end: end.index + end[0].length,
     });
   }
   const missing = names.find((name) => !regions.some((one) => one.name === name));
-  if (missing !== undefined) damaged(file, `the generated part '${missing}' is missing`);
+  if (missing !== undefined) refuseRecord(file, `the generated part '${missing}' is missing`);
   return regions;
 }
 
 /** Replaces the content of the regions, and keeps every other character. A region whose words are unchanged keeps its formatting too. */
-export function withContents(
+export function withRegionContents(
   text: string,
   regions: readonly Region[],
   contents: Readonly<Record<string, string>>,
@@ -81,14 +81,16 @@ export function withContents(
     (result, { name, content, start, end }) =>
       fingerprint(content) === fingerprint(contents[name])
         ? result
-        : result.slice(0, start) + region(name, contents[name]).replace(/\n/g, lineEnd) + result.slice(end),
+        : result.slice(0, start) + formatRegion(name, contents[name]).replace(/\n/g, lineEnd) + result.slice(end),
     text,
   );
 }
 
 /** Throws the error for a record that can't be read. */
-export function damaged(where: string, problem: string, change = UNDO): never {
-  throw new UsageError(message({ path: where, what: 'record', problem, change: `${change}. No file was changed` }));
+export function refuseRecord(where: string, problem: string, change = UNDO_REMEDY): never {
+  throw new UsageError(
+    formatMessage({ path: where, what: 'record', problem, change: `${change}. No file was changed` }),
+  );
 }
 
 /** Only letters and digits count, because formatters change spaces, line breaks, list markers, quotes and escapes. */

@@ -1,12 +1,12 @@
 import { parse, stringify } from 'yaml';
-import { damaged, Region, UNDO } from './regions';
+import { refuseRecord, Region, UNDO_REMEDY } from './regions';
 import { isMap } from '../../../core/manifests/value';
 
 /** The version of the format. It changes only if an older command would misread it. */
-const FORMAT = 1;
+const FORMAT_VERSION = 1;
 
 /** The part of a record that programs read. */
-export interface Result {
+export interface RecordedResult {
   readonly system: string;
   /** Whether a program declares the answers, or the record keeps them. */
   readonly from: 'program' | 'answers';
@@ -25,44 +25,48 @@ export interface Result {
 }
 
 /** Compares the answer, the operator and the risks. Other changes, such as a new wording or version, don't reopen a decision. */
-export function differences(recorded: Result, current: Result): string[] {
+export function describeResultChanges(recorded: RecordedResult, current: RecordedResult): string[] {
   return [
-    ...(isReversed(recorded, current) ? [`it was "${recorded.verdict}", and is "${current.verdict}"`] : []),
+    ...(hasOutcomeChanged(recorded, current) ? [`it was "${recorded.verdict}", and is "${current.verdict}"`] : []),
     ...current.risks.filter((id) => !recorded.risks.includes(id)).map((id) => `the risk ${id} is new`),
     ...recorded.risks.filter((id) => !current.risks.includes(id)).map((id) => `the risk ${id} is gone`),
   ];
 }
 
 /** Whether the answer or the operator has changed. */
-export function isReversed(recorded: Result, current: Result): boolean {
+export function hasOutcomeChanged(recorded: RecordedResult, current: RecordedResult): boolean {
   return recorded.answer !== current.answer || recorded.operator !== current.operator;
 }
 
-export function resultMarkdown(result: Result): string {
-  return `\`\`\`yaml\n${stringify({ format: FORMAT, ...result }, { lineWidth: 0 })}\`\`\``;
+export function resultMarkdown(result: RecordedResult): string {
+  return `\`\`\`yaml\n${stringify({ format: FORMAT_VERSION, ...result }, { lineWidth: 0 })}\`\`\``;
 }
 
 /** Reads the result from its region. @throws if it was edited */
-export function parseResult(file: string, { content, edited, line }: Region): Result {
+export function parseResult(file: string, { content, edited, line }: Region): RecordedResult {
   const where = `${file}:${line}`;
   if (edited) {
-    damaged(where, 'the recorded result was edited', `${UNDO}, and change answers with --set or in the program`);
+    refuseRecord(
+      where,
+      'the recorded result was edited',
+      `${UNDO_REMEDY}, and change answers with --set or in the program`,
+    );
   }
-  const value = parsed(
+  const value = tryParseYaml(
     content
       .replace(/\r\n?/g, '\n')
       .replace(/\u00a0/g, ' ')
       .replace(/^\s*(```|~~~).*$/gm, ''),
   );
-  if (isMap(value) && Number(value.format) > FORMAT) {
-    damaged(where, `the format ${value.format} is newer than ${FORMAT}`, 'update cdk8s-data');
+  if (isMap(value) && Number(value.format) > FORMAT_VERSION) {
+    refuseRecord(where, `the format ${value.format} is newer than ${FORMAT_VERSION}`, 'update cdk8s-data');
   }
-  if (!isResult(value)) damaged(where, 'the recorded result is not the YAML that was written');
+  if (!isResult(value)) refuseRecord(where, 'the recorded result is not the YAML that was written');
   const { system, from, answers, decided, verdict, before, answer, operator, risks } = value;
   return { system, from, answers, decided, verdict, before, answer, operator, risks };
 }
 
-function parsed(text: string): unknown {
+function tryParseYaml(text: string): unknown {
   try {
     return parse(text, { schema: 'failsafe', logLevel: 'error' });
   } catch {
@@ -70,7 +74,7 @@ function parsed(text: string): unknown {
   }
 }
 
-function isResult(value: unknown): value is Result {
+function isResult(value: unknown): value is RecordedResult {
   if (!isMap(value)) return false;
   const { system, from, answers, decided, verdict, before = '', answer, operator, risks } = value;
   return (

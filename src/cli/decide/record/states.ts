@@ -1,13 +1,13 @@
 import { existsSync } from 'fs';
-import { contentsOf } from './contents';
-import { Contents, newRecord } from './layout';
-import { damaged, withContents } from './regions';
-import { differences, isReversed, Result } from './result';
+import { recordContents } from './contents';
+import { RecordContents, newRecord } from './layout';
+import { refuseRecord, withRegionContents } from './regions';
+import { describeResultChanges, hasOutcomeChanged, RecordedResult } from './result';
 import { StoredRecord } from './store';
-import { encoded, Encoding, writeAll } from './text-file';
-import { verdict } from '../decision';
-import { Report } from '../report';
-import { titleOf } from '../text';
+import { encodeTextFile, Encoding, writeAllOrNone } from './text-file';
+import { describeDecision } from '../decision';
+import { DecisionReport } from '../report';
+import { decisionTitle } from '../text';
 
 /** The result of `--write` or `--check` for one record. */
 export interface RecordState {
@@ -17,7 +17,7 @@ export interface RecordState {
   readonly differences: readonly string[];
 }
 
-const WORDS: Readonly<Record<RecordState['state'], string>> = {
+const STATE_MESSAGES: Readonly<Record<RecordState['state'], string>> = {
   created: 'created; add your own text and commit it',
   updated: 'updated',
   unchanged: 'unchanged',
@@ -26,16 +26,16 @@ const WORDS: Readonly<Record<RecordState['state'], string>> = {
   missing: 'there is no record. Create it with --write',
 };
 
-export function stateText({ file, state, differences: changes }: RecordState): string[] {
+export function formatRecordState({ file, state, differences: changes }: RecordState): string[] {
   const review =
     state === 'updated' && changes.length > 0 ? '. The decision has changed: review its status and your own text' : '';
-  return [`${file}: ${WORDS[state]}${review}`, ...changes.map((change) => `  ${change}`)];
+  return [`${file}: ${STATE_MESSAGES[state]}${review}`, ...changes.map((change) => `  ${change}`)];
 }
 
-export function checkRecords(reports: readonly Report[]): RecordState[] {
+export function checkRecords(reports: readonly DecisionReport[]): RecordState[] {
   return reports.map((report) => {
     const { file, record } = report.subject;
-    const changes = differencesOf(report);
+    const changes = changesSinceRecord(report);
     return {
       file,
       state: stateAfterCheck(record, changes),
@@ -50,7 +50,7 @@ function stateAfterCheck(record: StoredRecord | undefined, changes: readonly str
 }
 
 /** An edited region doesn't change the decision, but the next `--write` will refuse it. */
-export function editedWarnings(reports: readonly Report[]): string[] {
+export function editedWarnings(reports: readonly DecisionReport[]): string[] {
   return reports.flatMap(({ subject: { file, record } }) =>
     (record?.regions ?? [])
       .filter(({ edited }) => edited)
@@ -62,27 +62,27 @@ export function editedWarnings(reports: readonly Report[]): string[] {
 }
 
 /** Writes the records. @throws before it writes any file if one of them would lose a person's text */
-export function writeRecords(reports: readonly Report[], today: string): RecordState[] {
+export function writeRecords(reports: readonly DecisionReport[], today: string): RecordState[] {
   const files = new Map<string, Buffer>();
   const states = reports.map((report): RecordState => {
     const { file, record } = report.subject;
-    const contents = contentsOf(report, resultOf(report, today));
+    const contents = recordContents(report, resultToRecord(report, today));
     if (record === undefined && existsSync(file)) {
-      damaged(
+      refuseRecord(
         file,
         'this file exists, but has no comments "cdk8s-data begin", so it is no record',
         'rename it, or give the record another name',
       );
     }
-    const text = record ? updated(record, contents) : newRecord(titleOf(report), contents);
-    if (text !== record?.text) files.set(file, encoded({ text, encoding: record?.encoding ?? 'utf8' }));
+    const text = record ? updatedRecordText(record, contents) : newRecord(decisionTitle(report), contents);
+    if (text !== record?.text) files.set(file, encodeTextFile({ text, encoding: record?.encoding ?? 'utf8' }));
     return {
       file,
       state: stateAfterWrite(record, text),
-      differences: differencesOf(report),
+      differences: changesSinceRecord(report),
     };
   });
-  writeAll(files);
+  writeAllOrNone(files);
   return states;
 }
 
@@ -91,16 +91,19 @@ function stateAfterWrite(record: StoredRecord | undefined, text: string): Record
   return text === record.text ? 'unchanged' : 'updated';
 }
 
-/** The date stays while the decision does. */
-function resultOf({ subject: { system, declaration, record }, decision, answers }: Report, today: string): Result {
-  const result: Result = {
+/** Returns the result to store. It keeps the recorded date if the decision is unchanged. */
+function resultToRecord(
+  { subject: { system, declaration, record }, decision, answers }: DecisionReport,
+  today: string,
+): RecordedResult {
+  const result: RecordedResult = {
     system: system.id,
     from: declaration ? 'program' : 'answers',
     answers: Object.fromEntries(
       answers.filter(({ origin }) => !declaration && origin !== 'assumed').map(({ name, value }) => [name, value]),
     ),
     decided: today,
-    verdict: verdict(decision),
+    verdict: describeDecision(decision),
     before: record?.result.before,
     answer: decision.chosen ? 'yes' : `no, ${decision.instead}`,
     operator: decision.chosen?.mechanism.id ?? 'none',
@@ -108,32 +111,32 @@ function resultOf({ subject: { system, declaration, record }, decision, answers 
   };
   if (record === undefined) return result;
   const { result: recorded } = record;
-  if (isReversed(recorded, result)) return { ...result, before: `${recorded.verdict} (${recorded.decided})` };
-  return differences(recorded, result).length === 0 ? { ...result, decided: recorded.decided } : result;
+  if (hasOutcomeChanged(recorded, result)) return { ...result, before: `${recorded.verdict} (${recorded.decided})` };
+  return describeResultChanges(recorded, result).length === 0 ? { ...result, decided: recorded.decided } : result;
 }
 
-function differencesOf(report: Report): string[] {
+function changesSinceRecord(report: DecisionReport): string[] {
   const { record } = report.subject;
-  return record ? differences(record.result, resultOf(report, record.result.decided)) : [];
+  return record ? describeResultChanges(record.result, resultToRecord(report, record.result.decided)) : [];
 }
 
-function updated({ file, text, encoding, regions }: StoredRecord, contents: Contents): string {
+function updatedRecordText({ file, text, encoding, regions }: StoredRecord, contents: RecordContents): string {
   for (const { name, line } of regions.filter(({ edited }) => edited)) {
-    damaged(
+    refuseRecord(
       `${file}:${line}`,
       `the generated part '${name}' was edited, and would be replaced`,
       'move your text outside of its two comments, and delete the rest between them',
     );
   }
-  return withContents(
+  return withRegionContents(
     text,
     regions,
-    Object.fromEntries(Object.entries(contents).map(([name, content]) => [name, representable(content, encoding)])),
+    Object.fromEntries(Object.entries(contents).map(([name, content]) => [name, escapeForEncoding(content, encoding)])),
   );
 }
 
 /** The code page of a file is unknown, so other characters than ASCII become character references. */
-function representable(content: string, encoding: Encoding): string {
+function escapeForEncoding(content: string, encoding: Encoding): string {
   return encoding === 'bytes'
     ? content.replace(/\P{ASCII}/gu, (character) => `&#${character.codePointAt(0)};`)
     : content;

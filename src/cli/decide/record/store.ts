@@ -1,19 +1,19 @@
 import { existsSync, readdirSync, statSync } from 'fs';
 import { basename, join } from 'path';
-import { REGIONS } from './layout';
-import { looksLikeRecord, Region, regionsOf } from './regions';
-import { parseResult, Result } from './result';
-import { decoded, readBytes, TextFile } from './text-file';
+import { REGION_NAMES } from './layout';
+import { looksLikeRecord, Region, parseRegions } from './regions';
+import { parseResult, RecordedResult } from './result';
+import { decodeTextFile, readBytes, TextFile } from './text-file';
 
 /** A record that is stored in a file. */
 export interface StoredRecord extends TextFile {
   readonly name: string;
   readonly file: string;
   readonly regions: readonly Region[];
-  readonly result: Result;
+  readonly result: RecordedResult;
 }
 
-export function fileOf(folder: string, name: string): string {
+export function recordPath(folder: string, name: string): string {
   return join(folder, `${name}.md`);
 }
 
@@ -22,8 +22,8 @@ export function readRecord(file: string): StoredRecord | undefined {
   if (!existsSync(file) || !statSync(file).isFile()) return undefined;
   const bytes = readBytes(file);
   if (!looksLikeRecord(bytes)) return undefined;
-  const content = decoded(file, bytes);
-  const regions = regionsOf(file, content.text, REGIONS);
+  const content = decodeTextFile(file, bytes);
+  const regions = parseRegions(file, content.text, REGION_NAMES);
   return {
     ...content,
     name: basename(file, '.md'),

@@ -11,8 +11,8 @@ import {
   writeFileSync,
 } from 'fs';
 import { dirname } from 'path';
-import { decode } from '../../../core/manifests/read/encoding';
-import { wrong } from '../../../core/manifests/read/usage-error';
+import { decodeLikeKubectl } from '../../../core/manifests/read/encoding';
+import { throwUsageError } from '../../../core/manifests/read/usage-error';
 
 /** `bytes` is any code page with one byte for each character, such as Windows-1252. Its text is kept byte for byte. */
 export type Encoding = 'utf8' | 'utf16le' | 'utf16be' | 'bytes';
@@ -27,7 +27,7 @@ export function readBytes(file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (error) {
-    return wrong(
+    return throwUsageError(
       file,
       'record',
       (error as Error).message,
@@ -37,25 +37,26 @@ export function readBytes(file: string): Buffer {
   }
 }
 
-/** Decodes a file so that `encoded` returns the same bytes. */
-export function decoded(file: string, bytes: Buffer): TextFile {
-  const { text, refused, replaced } = decode(bytes);
+/** Decodes a file so that `encodeTextFile` returns the same bytes. */
+export function decodeTextFile(file: string, bytes: Buffer): TextFile {
+  const { text, refused, replaced } = decodeLikeKubectl(bytes);
   if (refused !== undefined) {
-    wrong(file, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
+    throwUsageError(file, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
   }
-  const mark = bytes.toString('hex', 0, 2);
-  if (mark === 'fffe' || mark === 'feff') return { text, encoding: mark === 'fffe' ? 'utf16le' : 'utf16be' };
+  const byteOrderMark = bytes.toString('hex', 0, 2);
+  if (byteOrderMark === 'fffe' || byteOrderMark === 'feff')
+    return { text, encoding: byteOrderMark === 'fffe' ? 'utf16le' : 'utf16be' };
   return replaced ? { text: bytes.toString('latin1'), encoding: 'bytes' } : { text, encoding: 'utf8' };
 }
 
-export function encoded({ text, encoding }: TextFile): Buffer {
+export function encodeTextFile({ text, encoding }: TextFile): Buffer {
   if (encoding === 'utf8' || encoding === 'bytes') return Buffer.from(text, encoding === 'utf8' ? 'utf8' : 'latin1');
   const bytes = Buffer.from(`\ufeff${text}`, 'utf16le');
   return encoding === 'utf16le' ? bytes : bytes.swap16();
 }
 
 /** Writes all files or none: each is written beside its target first, so that a full disk destroys no record. */
-export function writeAll(files: ReadonlyMap<string, Buffer>): void {
+export function writeAllOrNone(files: ReadonlyMap<string, Buffer>): void {
   const staged = new Map<string, string>();
   let current = '';
   try {
@@ -72,7 +73,7 @@ export function writeAll(files: ReadonlyMap<string, Buffer>): void {
     for (const [temporary, target] of staged) renameSync(temporary, (current = target));
   } catch (error) {
     for (const temporary of [...staged.keys()].filter(existsSync)) rmSync(temporary);
-    wrong(
+    throwUsageError(
       current,
       '--write',
       (error as Error).message,

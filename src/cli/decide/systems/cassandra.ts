@@ -3,9 +3,9 @@ import { Failure } from '../../../core/plan';
 import { DataRole, Skill } from '../../../core/props/decision';
 import { OPERATIONS as ON_OPERATOR } from '../../../systems/cassandra/k8ssandra/operations';
 import { OPERATIONS } from '../../../systems/cassandra/operations';
-import { LEAST_COPY_LOSS_SECONDS, START_SECONDS } from '../../../workloads/cluster/backups';
+import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
 import { CASS_OPERATOR, K8SSANDRA } from '../projects';
-import { BUILT_IN, operated, System, when } from '../system';
+import { BUILT_IN_MECHANISM, operatorMechanism, System, itemsIf } from '../system';
 
 const PAGE = 'docs/cassandra/README.md';
 
@@ -15,23 +15,23 @@ export const CASSANDRA: System = {
   kind: 'cluster',
   skill: Skill.CASSANDRA,
   data: DataRole.RECORD,
-  leastRestoreSeconds: START_SECONDS,
+  minRestoreSeconds: RESTORE_STARTUP_SECONDS,
   // A quorum of three copies survives the loss of one.
-  least: () => ({ replicas: 3, zones: 3 }),
+  minimumSize: () => ({ replicas: 3, zones: 3 }),
   gaps: ({ replicas, zones, survives }) =>
     [
-      ...when(replicas === 2, "two servers can't hold three copies"),
-      ...when(
+      ...itemsIf(replicas === 2, "two servers can't hold three copies"),
+      ...itemsIf(
         survives === Failure.ZONE && zones >= 3 && replicas > 2 && replicas % zones !== 0,
         `the number of servers must be a multiple of the ${zones} zones`,
       ),
     ].map((text) => ({ id: 'size/unsupported', text, source: PAGE })),
   mechanisms: (answers) => [
-    { ...BUILT_IN, operations: OPERATIONS, risks: rolloutRisks(answers, PAGE) },
+    { ...BUILT_IN_MECHANISM, operations: OPERATIONS, risks: rolloutRisks(answers, PAGE) },
     {
-      ...operated(K8SSANDRA, CASS_OPERATOR),
+      ...operatorMechanism(K8SSANDRA, CASS_OPERATOR),
       operations: ON_OPERATOR,
-      leastLossSeconds: LEAST_COPY_LOSS_SECONDS,
+      minLossSeconds: MIN_COPY_RECOVERY_POINT_SECONDS,
       risks: [
         {
           id: 'operator/single-replica',

@@ -3,7 +3,7 @@ import { Skill } from '../../../core/props/decision';
 import { operations } from '../../../systems/flink/operations';
 import { operations as onOperator } from '../../../systems/flink/operator/operations';
 import { FLINK_OPERATOR } from '../projects';
-import { BUILT_IN, operated, System } from '../system';
+import { BUILT_IN_MECHANISM, operatorMechanism, System } from '../system';
 
 export const FLINK: System = {
   id: 'flink',
@@ -11,11 +11,11 @@ export const FLINK: System = {
   kind: 'stream',
   skill: Skill.FLINK,
   features: { autoscaling: 'autoscaling' },
-  // The leaders are elected by the API server, so a standby in a second zone is enough.
-  least: () => ({ zones: 2 }),
+  // The leading JobManager is elected through the API server, so a standby in a second zone is enough.
+  minimumSize: () => ({ zones: 2 }),
   gaps: pauseGaps,
   mechanisms: () => [
-    { ...BUILT_IN, operations: operations(true) },
-    { ...operated(FLINK_OPERATOR), operations: onOperator(true) },
+    { ...BUILT_IN_MECHANISM, operations: operations(true) },
+    { ...operatorMechanism(FLINK_OPERATOR), operations: onOperator(true) },
   ],
 };

@@ -6,10 +6,10 @@ import { POSTGRESQL } from './postgresql';
 import { SPARK, SPARK_STREAMING } from './spark';
 import { FRAMEWORKS } from './training';
 import { VALKEY } from './valkey';
-import { message } from '../../../core/guarantees/message';
-import { nearest } from '../../../core/guarantees/nearest';
-import { UsageError, wrong } from '../../../core/manifests/read/usage-error';
-import { either } from '../questions';
+import { formatMessage } from '../../../core/guarantees/message';
+import { nearestWord } from '../../../core/guarantees/nearest';
+import { UsageError, throwUsageError } from '../../../core/manifests/read/usage-error';
+import { joinWithConjunction } from '../questions';
 import { System } from '../system';
 
 /** All systems that the library runs. A new one needs a file and a line here. */
@@ -26,7 +26,7 @@ export const SYSTEMS: readonly System[] = [
 ];
 
 /** Well-known systems without a table of operations, each with the operator that a table would describe. */
-export const UNKNOWN: readonly {
+export const UNSUPPORTED_SYSTEMS: readonly {
   readonly names: readonly string[];
   readonly title: string;
   readonly operator: string;
@@ -40,20 +40,20 @@ export const UNKNOWN: readonly {
 ];
 
 /** The largest share of a name's letters that a typing error changes. */
-const MOST_WRONG_LETTERS = 0.4;
+const MAX_TYPO_SHARE = 0.4;
 
 /** Returns the system with this name, in any case. */
-export function systemNamed(name: string): System | undefined {
-  return SYSTEMS.find(({ id, aliases = [] }) => [id, ...aliases].includes(normalized(name)));
+export function findSystemByName(name: string): System | undefined {
+  return SYSTEMS.find(({ id, aliases = [] }) => [id, ...aliases].includes(normalizeName(name)));
 }
 
 /** Throws the error for a system that the command has no facts about. */
 export function refuseSystem(where: string, name: string): never {
-  const known = either(SYSTEMS.map(({ id }) => id));
-  const unknown = UNKNOWN.find(({ names }) => names.includes(normalized(name)));
+  const known = joinWithConjunction(SYSTEMS.map(({ id }) => id));
+  const unknown = UNSUPPORTED_SYSTEMS.find(({ names }) => names.includes(normalizeName(name)));
   if (unknown) {
     throw new UsageError(
-      message({
+      formatMessage({
         path: where,
         what: 'system',
         problem: `there is no answer for ${unknown.title}: this library doesn't run it, and has no sourced table of what ${unknown.operator} can do`,
@@ -63,17 +63,17 @@ export function refuseSystem(where: string, name: string): never {
   }
   const names = [
     ...SYSTEMS.flatMap(({ id, aliases = [] }) => [id, ...aliases]),
-    ...UNKNOWN.flatMap((one) => one.names),
+    ...UNSUPPORTED_SYSTEMS.flatMap((one) => one.names),
   ];
-  const { word, distance } = nearest(normalized(name), names);
+  const { word, distance } = nearestWord(normalizeName(name), names);
   const change =
-    distance <= MOST_WRONG_LETTERS * word.length
-      ? `did you mean ${systemNamed(word)?.id ?? word}?`
+    distance <= MAX_TYPO_SHARE * word.length
+      ? `did you mean ${findSystemByName(word)?.id ?? word}?`
       : 'name one of them, or a folder with manifests';
-  return wrong(where, 'system', `'${name}'`, known, change);
+  return throwUsageError(where, 'system', `'${name}'`, known, change);
 }
 
-function normalized(name: string): string {
+function normalizeName(name: string): string {
   return name
     .trim()
     .toLowerCase()

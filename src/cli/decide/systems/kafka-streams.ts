@@ -1,7 +1,7 @@
 import { pauseGaps } from './pause';
 import { Skill } from '../../../core/props/decision';
 import { OPERATIONS } from '../../../systems/kafka-streams/operations';
-import { BUILT_IN, System } from '../system';
+import { BUILT_IN_MECHANISM, System } from '../system';
 
 /** Kafka Streams is a library inside the team's program, so it has neither an operator nor a managed service. */
 export const KAFKA_STREAMS: System = {
@@ -13,7 +13,7 @@ export const KAFKA_STREAMS: System = {
   elsewhere: 'run it like your other applications',
   features: { autoscaling: 'autoscaling' },
   // The pods don't vote, so a standby replica in a second zone is enough.
-  least: () => ({ zones: 2 }),
+  minimumSize: () => ({ zones: 2 }),
   gaps: pauseGaps,
-  mechanisms: () => [{ ...BUILT_IN, operations: OPERATIONS }],
+  mechanisms: () => [{ ...BUILT_IN_MECHANISM, operations: OPERATIONS }],
 };

@@ -5,7 +5,7 @@ import { OPERATIONS as ON_CONFLUENT } from '../../../systems/kafka/confluent/ope
 import { OPERATIONS } from '../../../systems/kafka/operations';
 import { operations as onStrimzi } from '../../../systems/kafka/strimzi/operations';
 import { CONFLUENT, STRIMZI } from '../projects';
-import { BUILT_IN, operated, System, when } from '../system';
+import { BUILT_IN_MECHANISM, operatorMechanism, System, itemsIf } from '../system';
 
 export const KAFKA: System = {
   id: 'kafka',
@@ -16,21 +16,21 @@ export const KAFKA: System = {
   skill: Skill.KAFKA,
   data: DataRole.REBUILDABLE,
   // A write that must survive a failure waits for two brokers. The controllers vote, so they always need three zones.
-  least: ({ keepsAcknowledgedWrites, survives }) => ({
+  minimumSize: ({ keepsAcknowledgedWrites, survives }) => ({
     replicas: keepsAcknowledgedWrites && survives !== Failure.NONE ? 3 : 2,
     zones: 3,
   }),
   mechanisms: (answers) => [
-    { ...BUILT_IN, operations: OPERATIONS, risks: rolloutRisks(answers, 'docs/kafka/changes.md') },
+    { ...BUILT_IN_MECHANISM, operations: OPERATIONS, risks: rolloutRisks(answers, 'docs/kafka/changes.md') },
     {
-      ...operated(STRIMZI),
+      ...operatorMechanism(STRIMZI),
       operations: onStrimzi(true),
-      risks: when(answers.servesDuringMaintenance, {
+      risks: itemsIf(answers.servesDuringMaintenance, {
         id: 'operator/add-on-needed',
         text: 'the maintenance of a machine can interrupt it without an add-on (run the Drain Cleaner too)',
         source: 'docs/kafka/strimzi.md',
       }),
     },
-    { ...operated(CONFLUENT), operations: ON_CONFLUENT },
+    { ...operatorMechanism(CONFLUENT), operations: ON_CONFLUENT },
   ],
 };

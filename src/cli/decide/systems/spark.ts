@@ -2,28 +2,28 @@ import { pauseGaps } from './pause';
 import { queueRisks } from './queue';
 import { Automation, Failure, OperationPlan } from '../../../core/plan';
 import { Skill } from '../../../core/props/decision';
-import { ABILITIES, Way } from '../../../systems/spark/abilities';
+import { RUNNER_FEATURES, SparkRunner } from '../../../systems/spark/abilities';
 import { BATCH_OPERATIONS, STREAM_OPERATIONS } from '../../../systems/spark/operations';
 import * as onOperator from '../../../systems/spark/operator/operations';
 import { KUEUE, SPARK_OPERATOR, VOLCANO_SCHEDULER } from '../projects';
-import { BUILT_IN, Finding, operated, System, when } from '../system';
+import { BUILT_IN_MECHANISM, Finding, operatorMechanism, System, itemsIf } from '../system';
 
-const BATCH = 'docs/spark/README.md';
-const STREAM = 'docs/spark/streaming.md';
+const BATCH_PAGE = 'docs/spark/README.md';
+const STREAM_PAGE = 'docs/spark/streaming.md';
 
 /** There is one driver, and Kubernetes starts no second one while the first may still run. */
-function lostNode(page: string): Finding {
+function lostNodeRisk(page: string): Finding {
   const text =
     'the work can stop until a failed machine is removed (a driver is only replaced when its node is deleted; outside of AKS, EKS and GKE, automate that)';
   return { id: 'operation/lost-node', text, source: `${page}#failures` };
 }
 
 /** Converts the abilities that synthesis checks. The table of operations already has a row for the queue. */
-function abilitiesOf(own: Way): OperationPlan[] {
-  return ABILITIES.filter(({ prop }) => prop !== 'queue').map(({ prop, way, otherwise }) =>
-    way === own
-      ? { name: prop, automation: Automation.AUTOMATIC, how: `with the prop ${prop}`, source: BATCH }
-      : { name: prop, automation: Automation.NONE, how: otherwise, source: BATCH },
+function abilityOperations(mechanism: SparkRunner): OperationPlan[] {
+  return RUNNER_FEATURES.filter(({ prop }) => prop !== 'queue').map(({ prop, runner, unsupportedBecause }) =>
+    runner === mechanism
+      ? { name: prop, automation: Automation.AUTOMATIC, how: `with the prop ${prop}`, source: BATCH_PAGE }
+      : { name: prop, automation: Automation.NONE, how: unsupportedBecause, source: BATCH_PAGE },
   );
 }
 
@@ -42,15 +42,19 @@ export const SPARK: System = {
     after: 'after',
   },
   mechanisms: ({ needs }, declaration) => {
-    const queues = when(needs.includes('queue'), declaration?.queue === KUEUE.id ? KUEUE : VOLCANO_SCHEDULER);
-    const operator = operated(SPARK_OPERATOR, ...queues);
+    const queues = itemsIf(needs.includes('queue'), declaration?.queue === KUEUE.id ? KUEUE : VOLCANO_SCHEDULER);
+    const operator = operatorMechanism(SPARK_OPERATOR, ...queues);
     return [
-      { ...BUILT_IN, operations: [...BATCH_OPERATIONS, ...abilitiesOf('built-in objects')], risks: [lostNode(BATCH)] },
+      {
+        ...BUILT_IN_MECHANISM,
+        operations: [...BATCH_OPERATIONS, ...abilityOperations('built-in objects')],
+        risks: [lostNodeRisk(BATCH_PAGE)],
+      },
       {
         ...operator,
         title: [operator.title, ...queues.map(({ title }) => title)].join(' with '),
-        operations: [...onOperator.BATCH_OPERATIONS, ...abilitiesOf('spark-operator')],
-        risks: [lostNode(BATCH), ...queues.flatMap(queueRisks)],
+        operations: [...onOperator.BATCH_OPERATIONS, ...abilityOperations('spark-operator')],
+        risks: [lostNodeRisk(BATCH_PAGE), ...queues.flatMap(queueRisks)],
       },
     ];
   },
@@ -58,25 +62,25 @@ export const SPARK: System = {
 
 export const SPARK_STREAMING: System = {
   id: 'spark-streaming',
-  planned: 'spark',
+  nameInPlans: 'spark',
   title: 'Spark Structured Streaming',
   kind: 'stream',
   skill: Skill.SPARK,
   features: { autoscaling: 'autoscaling' },
   gaps: (answers) => [
     ...pauseGaps(answers),
-    ...when(answers.survives === Failure.ZONE, {
+    ...itemsIf(answers.survives === Failure.ZONE, {
       id: 'availability/single-point',
       text: 'the loss of a zone can stop the work (the only driver waits until its node is deleted, which no platform guarantees while a zone is down)',
-      source: `${STREAM}#failures`,
+      source: `${STREAM_PAGE}#failures`,
       acceptedBy: ['availability/single-point'],
     }),
   ],
   mechanisms: ({ survives }) => {
-    const risks = when(survives !== Failure.NONE, lostNode(STREAM));
+    const risks = itemsIf(survives !== Failure.NONE, lostNodeRisk(STREAM_PAGE));
     return [
-      { ...BUILT_IN, operations: STREAM_OPERATIONS, risks },
-      { ...operated(SPARK_OPERATOR), operations: onOperator.STREAM_OPERATIONS, risks },
+      { ...BUILT_IN_MECHANISM, operations: STREAM_OPERATIONS, risks },
+      { ...operatorMechanism(SPARK_OPERATOR), operations: onOperator.STREAM_OPERATIONS, risks },
     ];
   },
 };

@@ -5,22 +5,22 @@ import {
   BUILT_IN as JOB,
   JOB_SET,
   PYTORCH_JOB,
-  Runner,
+  ControllerProfile,
   TF_JOB,
   TRAIN_JOB,
   VOLCANO_JOB,
 } from '../../../systems/training/controllers/abilities';
-import { Ability, featureOf } from '../../../workloads/training/needs';
+import { Ability, abilityFeatureName } from '../../../workloads/training/needs';
 import { SINGLE_PROCESS } from '../../../workloads/training/single-process';
-import { needsGang } from '../needs';
+import { needsGangScheduling } from '../needs';
 import { JOBSET, KUEUE, Project, TRAINER, TRAINING_OPERATOR, VOLCANO, VOLCANO_SCHEDULER } from '../projects';
-import { BUILT_IN, Finding, Mechanism, operated, System, when } from '../system';
+import { BUILT_IN_MECHANISM, Finding, Mechanism, operatorMechanism, System, itemsIf } from '../system';
 
 /** The values of `needs`. Gang scheduling follows from the number of pods. */
 const FEATURES = Object.fromEntries(
   Object.values(Ability)
     .filter((ability) => ability !== Ability.GANG)
-    .map((ability) => [featureOf(ability), ability]),
+    .map((ability) => [abilityFeatureName(ability), ability]),
 );
 
 const LOST_NODE: OperationPlan = {
@@ -38,7 +38,7 @@ const SUPERSEDED: Finding = {
 
 /** A controller, with the queue that starts its pods together unless the program declares another. */
 interface Controller {
-  readonly runner: Runner;
+  readonly runner: ControllerProfile;
   readonly projects: [Project, ...Project[]];
   readonly queue?: Project;
   readonly risks?: Finding[];
@@ -60,9 +60,9 @@ const TITLES: Readonly<Record<string, string>> = {
 };
 
 /** The frameworks of training jobs. A Kubernetes Job runs all of them. */
-export const FRAMEWORKS: readonly System[] = JOB.systems.map(framework);
+export const FRAMEWORKS: readonly System[] = JOB.systems.map(frameworkSystem);
 
-function framework(id: string): System {
+function frameworkSystem(id: string): System {
   return {
     id,
     title: TITLES[id] ?? id,
@@ -71,48 +71,51 @@ function framework(id: string): System {
     features: FEATURES,
     mechanisms: (answers, declaration) => {
       const declaredQueue = [KUEUE, VOLCANO_SCHEDULER].find((queue) => queue.id === declaration?.queue);
-      const needsQueue = needsGang(answers) && !answers.accept.includes('gang/all-or-nothing');
+      const needsQueue = needsGangScheduling(answers) && !answers.accept.includes('gang/all-or-nothing');
       return [
-        { ...BUILT_IN, operations: operationsOf(JOB) },
+        { ...BUILT_IN_MECHANISM, operations: runnerOperations(JOB) },
         {
-          ...operated(KUEUE),
-          title: `Jobs with ${operated(KUEUE).title}`,
-          operations: operationsOf(JOB, KUEUE),
+          ...operatorMechanism(KUEUE),
+          title: `Jobs with ${operatorMechanism(KUEUE).title}`,
+          operations: runnerOperations(JOB, KUEUE),
           risks: queueRisks(KUEUE),
         },
         ...CONTROLLERS.filter(({ runner }) => runner.systems.includes(id)).map((controller) => {
           const declared = controller.projects[0].id === declaration?.operator?.name ? declaredQueue : undefined;
-          return mechanismOf(controller, controller.queue && (declared ?? (needsQueue ? controller.queue : undefined)));
+          return controllerMechanism(
+            controller,
+            controller.queue && (declared ?? (needsQueue ? controller.queue : undefined)),
+          );
         }),
       ];
     },
   };
 }
 
-function mechanismOf({ runner, projects, risks = [] }: Controller, queue?: Project): Mechanism {
-  const { id, title } = operated(projects[0]);
+function controllerMechanism({ runner, projects, risks = [] }: Controller, queue?: Project): Mechanism {
+  const { id, title } = operatorMechanism(projects[0]);
   return {
     id,
     title: queue ? `${title} with ${queue.title}` : title,
-    projects: [...projects, ...when(queue !== undefined, queue!)],
-    operations: operationsOf(runner, queue, id === VOLCANO.id),
+    projects: [...projects, ...itemsIf(queue !== undefined, queue!)],
+    operations: runnerOperations(runner, queue, id === VOLCANO.id),
     risks: [...risks, ...queueRisks(queue)],
   };
 }
 
 /** Converts the abilities that the renderers check. `schedules`: whether the controller starts pods together without a queue. */
-function operationsOf(
-  { kind, abilities, sources: [source] }: Runner,
+function runnerOperations(
+  { kind, abilities, sources: [source] }: ControllerProfile,
   queue?: Project,
   schedules = false,
 ): OperationPlan[] {
   const rows = Object.values(Ability).map((name): OperationPlan => {
-    const { can, how } = abilities[name];
+    const { isSupported, how } = abilities[name];
     if (name !== Ability.GANG || schedules) {
       return {
         name,
-        automation: can ? Automation.AUTOMATIC : Automation.NONE,
-        how: can ? how : `a ${kind} ${how}`,
+        automation: isSupported ? Automation.AUTOMATIC : Automation.NONE,
+        how: isSupported ? how : `a ${kind} ${how}`,
         source,
       };
     }

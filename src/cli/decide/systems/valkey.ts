@@ -1,9 +1,9 @@
 import { rolloutRisks } from './rollout';
 import { DataRole, Skill } from '../../../core/props/decision';
 import { operations } from '../../../systems/valkey/operations';
-import { MOST_REPLICAS } from '../../../systems/valkey/replication';
-import { LEAST_COPY_LOSS_SECONDS, START_SECONDS } from '../../../workloads/cluster/backups';
-import { BUILT_IN, System, when } from '../system';
+import { MAX_REPLICAS } from '../../../systems/valkey/replication';
+import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
+import { BUILT_IN_MECHANISM, System, itemsIf } from '../system';
 
 const PAGE = 'docs/valkey/README.md';
 
@@ -17,29 +17,29 @@ export const VALKEY: System = {
   skill: Skill.VALKEY,
   data: DataRole.CACHE,
   asynchronous: true,
-  leastRestoreSeconds: START_SECONDS,
+  minRestoreSeconds: RESTORE_STARTUP_SECONDS,
   // The Sentinels vote.
-  least: () => ({ replicas: 3, zones: 3 }),
+  minimumSize: () => ({ replicas: 3, zones: 3 }),
   gaps: ({ keepsAcknowledgedWrites, replicas }) => [
-    ...when(keepsAcknowledgedWrites, {
+    ...itemsIf(keepsAcknowledgedWrites, {
       id: 'system/asynchronous',
       text: 'a failure can lose confirmed changes (Valkey acknowledges a write before a replica or a disk has it)',
       source: `${PAGE}#lost-writes`,
       anywhere: true,
       inherent: true,
     }),
-    ...when(replicas % 2 === 0 || replicas > MOST_REPLICAS, {
+    ...itemsIf(replicas % 2 === 0 || replicas > MAX_REPLICAS, {
       id: 'size/unsupported',
-      text: `the number of servers must be odd and at most ${MOST_REPLICAS}`,
+      text: `the number of servers must be odd and at most ${MAX_REPLICAS}`,
       source: `${PAGE}#choose-a-shape`,
     }),
   ],
   // Too few replicas are a gap of the size, and not of the operations.
   mechanisms: (answers) => [
     {
-      ...BUILT_IN,
+      ...BUILT_IN_MECHANISM,
       operations: operations(3),
-      leastLossSeconds: LEAST_COPY_LOSS_SECONDS,
+      minLossSeconds: MIN_COPY_RECOVERY_POINT_SECONDS,
       risks: rolloutRisks(answers, PAGE),
     },
   ],

@@ -5,86 +5,86 @@
 
 import { lstatSync } from 'fs';
 import { join, posix } from 'path';
-import { Folders, glob, pathBelow, Reference } from './folders';
-import { stringOf } from './owner';
-import { Chart, Kustomized, Source, UNKNOWN } from './source';
-import { mergedValues, parsedValues, withValue } from './values';
-import { KubeObject, nameOf } from '../../../core/manifests/kube-object';
-import { MANIFEST } from '../../../core/manifests/read/folder';
-import { at, Fields, mapOf, mapsOf } from '../../../core/manifests/value';
-import { CHART_NAME, descriptionOf } from '../helm';
-import { KUSTOMIZATION_NAMES, textOf } from '../kustomization';
+import { FolderIndex, globMatcher, relativePosixPath, PathReference } from './folders';
+import { nonEmptyString } from './owner';
+import { ChartSource, KustomizeSource, Source, UNKNOWN_SOURCE } from './source';
+import { mergeHelmValues, parseHelmValues, withHelmValue } from './values';
+import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { MANIFEST_FILE_NAME } from '../../../core/manifests/read/folder';
+import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
+import { CHART_FILE_NAME, readChartMetadata } from '../helm';
+import { KUSTOMIZATION_NAMES, readTextFile } from '../kustomization';
 
-const OWN_CLUSTER = ['in-cluster', 'https://kubernetes.default.svc'];
+const IN_CLUSTER_NAMES = ['in-cluster', 'https://kubernetes.default.svc'];
 
 /** Returns the name or the address of the cluster of an Application, unless that is the cluster of Argo CD. */
-export function destinationOf(application: KubeObject): string | undefined {
-  const { name, server } = mapOf(at(application, 'spec', 'destination'));
-  const cluster = stringOf(name) ?? stringOf(server)?.replace(/(:443)?\/?$/, '');
-  return cluster === undefined || OWN_CLUSTER.includes(cluster) ? undefined : cluster;
+export function findDestinationCluster(application: KubeObject): string | undefined {
+  const { name, server } = asMap(at(application, 'spec', 'destination'));
+  const cluster = nonEmptyString(name) ?? nonEmptyString(server)?.replace(/(:443)?\/?$/, '');
+  return cluster === undefined || IN_CLUSTER_NAMES.includes(cluster) ? undefined : cluster;
 }
 
-function writtenSources({ spec }: KubeObject): Fields[] {
-  const several = mapsOf(at(spec, 'sources'));
-  return several.length > 0 ? several : [mapOf(at(spec, 'source'))];
+function declaredSources({ spec }: KubeObject): Fields[] {
+  const sources = asMaps(at(spec, 'sources'));
+  return sources.length > 0 ? sources : [asMap(at(spec, 'source'))];
 }
 
-export function applicationPaths(application: KubeObject): Reference[] {
-  const sources = writtenSources(application);
+export function applicationPaths(application: KubeObject): PathReference[] {
+  const sources = declaredSources(application);
   const folders = sources.filter(({ path }) => path !== undefined).map(({ repoURL, path }) => ({ url: repoURL, path }));
   const valueFolders = sources
     .flatMap(valueFilesOf)
-    .map((file) => valueFileIn(file, {}, sources))
+    .map((file) => resolveValueFile(file, {}, sources))
     .map(({ url, path }) => ({ url, path: posix.dirname(path) }));
   return [...folders, ...valueFolders];
 }
 
-export function applicationSources(application: KubeObject, folders: Folders): Source[] {
-  return writtenSources(application)
+export function applicationSources(application: KubeObject, folders: FolderIndex): Source[] {
+  return declaredSources(application)
     .filter(({ ref, path, chart }) => ref === undefined || path !== undefined || chart !== undefined)
-    .map((written) => {
-      const source = sourceOf(written, application, folders);
-      return { ...source, namespace: namespaceOf(application) };
+    .map((declared) => {
+      const source = resolveSource(declared, application, folders);
+      return { ...source, namespace: destinationNamespace(application) };
     });
 }
 
-function namespaceOf(application: KubeObject): string | undefined {
-  return stringOf(at(application, 'spec', 'destination', 'namespace'));
+function destinationNamespace(application: KubeObject): string | undefined {
+  return nonEmptyString(at(application, 'spec', 'destination', 'namespace'));
 }
 
-function sourceOf(written: Fields, application: KubeObject, folders: Folders): Source {
-  if (at(written, 'plugin') !== undefined) return UNKNOWN;
-  const folder = written.chart ? undefined : folders.folder({ url: written.repoURL, path: written.path });
+function resolveSource(declared: Fields, application: KubeObject, folders: FolderIndex): Source {
+  if (at(declared, 'plugin') !== undefined) return UNKNOWN_SOURCE;
+  const folder = declared.chart ? undefined : folders.findFolder({ url: declared.repoURL, path: declared.path });
   if (folder === undefined) {
-    return written.chart || written.helm ? chartOf(written, written, application, folders) : UNKNOWN;
+    return declared.chart || declared.helm ? chartSource(declared, declared, application, folders) : UNKNOWN_SOURCE;
   }
-  const source = mergedValues(written, ...overridesIn(folder, nameOf(application).name));
-  const has = (name: string) => folders.has(join(folder, name));
-  if (source.directory) return manifestsOf(mapOf(source.directory), folder, folders);
-  if (has(CHART_NAME) && !source.kustomize) return chartOf(source, written, application, folders, folder);
-  if (KUSTOMIZATION_NAMES.some(has)) return kustomizationOf(mapOf(source.kustomize), folder);
-  return source.helm || source.kustomize ? UNKNOWN : manifestsOf({}, folder, folders);
+  const source = mergeHelmValues(declared, ...readSourceOverrides(folder, objectNameOf(application).name));
+  const hasFile = (name: string) => folders.hasFile(join(folder, name));
+  if (source.directory) return directorySource(asMap(source.directory), folder, folders);
+  if (hasFile(CHART_FILE_NAME) && !source.kustomize) return chartSource(source, declared, application, folders, folder);
+  if (KUSTOMIZATION_NAMES.some(hasFile)) return kustomizeSource(asMap(source.kustomize), folder);
+  return source.helm || source.kustomize ? UNKNOWN_SOURCE : directorySource({}, folder, folders);
 }
 
 /** Argo CD Image Updater commits such files. */
-function overridesIn(folder: string, application: string): Fields[] {
+function readSourceOverrides(folder: string, application: string): Fields[] {
   return ['.argocd-source.yaml', `.argocd-source-${posix.basename(application)}.yaml`]
     .map((name) => join(folder, name))
     .filter((file) => lstatSync(file, { throwIfNoEntry: false })?.isFile())
-    .map((file) => parsedValues(textOf(file)) ?? {});
+    .map((file) => parseHelmValues(readTextFile(file)) ?? {});
 }
 
-function manifestsOf({ recurse, include, exclude }: Fields, folder: string, folders: Folders): Source {
-  const [isIncluded, isExcluded] = [glob(include || '*', true), glob(exclude, true)];
+function directorySource({ recurse, include, exclude }: Fields, folder: string, folders: FolderIndex): Source {
+  const [isIncluded, isExcluded] = [globMatcher(include || '*', true), globMatcher(exclude, true)];
   const files = folders.filesBelow(folder).filter((file) => {
-    const path = pathBelow(folder, file);
+    const path = relativePosixPath(folder, file);
     return (recurse === true || !path.includes('/')) && isIncluded(path) && !isExcluded(path);
   });
-  if (files.some((file) => file.endsWith('.jsonnet'))) return UNKNOWN;
-  return { type: 'manifests', folder, files: files.filter((file) => MANIFEST.test(file)) };
+  if (files.some((file) => file.endsWith('.jsonnet'))) return UNKNOWN_SOURCE;
+  return { type: 'manifests', folder, files: files.filter((file) => MANIFEST_FILE_NAME.test(file)) };
 }
 
-function kustomizationOf(options: Fields, folder: string): Kustomized {
+function kustomizeSource(options: Fields, folder: string): KustomizeSource {
   const { namespace, namePrefix, nameSuffix, commonAnnotations, commonLabels, labelWithoutSelector } = options;
   const labels = {
     pairs: commonLabels,
@@ -97,65 +97,71 @@ function kustomizationOf(options: Fields, folder: string): Kustomized {
     nameSuffix,
     commonAnnotations,
     labels: commonLabels ? [labels] : undefined,
-    images: textsOf(options.images).map(imageOf),
-    replicas: mapsOf(options.replicas).map(({ name, count }) => ({ name, count: Number(count) })),
+    images: stringItems(options.images).map(parseImageOverride),
+    replicas: asMaps(options.replicas).map(({ name, count }) => ({ name, count: Number(count) })),
     patches: options.patches,
   };
-  const components = textsOf(options.components).map((component) => join(folder, component));
+  const components = stringItems(options.components).map((component) => join(folder, component));
   return { type: 'kustomization', folder, overlay: { resources: [folder], components, fields } };
 }
 
 /** Reads `[name=]image[:tag][@digest]`. */
-function imageOf(text: string): Fields {
+function parseImageOverride(text: string): Fields {
   const [, name, image, newTag, digest] = /^(?:([^=]*)=)?(.*?)(?::([^:/@]+))?(?:@(.*))?$/s.exec(text) as string[];
   return { name: name ?? image, newName: name && image, newTag, digest };
 }
 
-function textsOf(list: unknown): string[] {
+function stringItems(list: unknown): string[] {
   return [list].flat().filter((item) => typeof item === 'string');
 }
 
 function valueFilesOf(source: Fields): string[] {
-  return textsOf(at(source, 'helm', 'valueFiles'));
+  return stringItems(at(source, 'helm', 'valueFiles'));
 }
 
 /** `$values/a.yaml` is in the source with `ref: values`. */
-function valueFileIn(file: string, source: Fields, sources: readonly Fields[]): Reference & { path: string } {
+function resolveValueFile(file: string, source: Fields, sources: readonly Fields[]): PathReference & { path: string } {
   const [, ref, path] = /^\$([^/]+)\/(.*)/.exec(file) ?? [];
   if (ref !== undefined) return { url: sources.find((other) => other.ref === ref)?.repoURL, path };
-  const folder = file.startsWith('/') ? '.' : (stringOf(source.path) ?? '..');
+  const folder = file.startsWith('/') ? '.' : (nonEmptyString(source.path) ?? '..');
   return { url: source.repoURL, path: posix.join(folder, file) };
 }
 
-function chartOf(source: Fields, written: Fields, application: KubeObject, folders: Folders, folder?: string): Chart {
-  const helm = mapOf(source.helm);
+function chartSource(
+  source: Fields,
+  declared: Fields,
+  application: KubeObject,
+  folders: FolderIndex,
+  folder?: string,
+): ChartSource {
+  const helm = asMap(source.helm);
   const files = valueFilesOf(source).map((name) => {
-    const file = folders.file(valueFileIn(name, source, writtenSources(application)));
-    return { name, file, values: file === undefined ? undefined : parsedValues(textOf(file)) };
+    const file = folders.findFile(resolveValueFile(name, source, declaredSources(application)));
+    return { name, file, values: file === undefined ? undefined : parseHelmValues(readTextFile(file)) };
   });
   const unread = files.filter(({ file, values }) => !values && (file !== undefined || !helm.ignoreMissingValueFiles));
-  const inline = helm.valuesObject ? mapOf(helm.valuesObject) : parsedValues(stringOf(helm.values) ?? '');
-  let values = mergedValues(...files.map((file) => file.values ?? {}), inline ?? {});
-  for (const { name, value, forceString } of mapsOf(helm.parameters)) {
-    values = withValue(values, String(name), String(value ?? ''), forceString === true);
+  const inline = helm.valuesObject ? asMap(helm.valuesObject) : parseHelmValues(nonEmptyString(helm.values) ?? '');
+  let values = mergeHelmValues(...files.map((file) => file.values ?? {}), inline ?? {});
+  for (const { name, value, forceString } of asMaps(helm.parameters)) {
+    values = withHelmValue(values, String(name), String(value ?? ''), forceString === true);
   }
-  const path = stringOf(source.path)?.replace(/^\.\/?$/, '') || String(source.repoURL);
+  const path = nonEmptyString(source.path)?.replace(/^\.\/?$/, '') || String(source.repoURL);
   return {
     type: 'chart',
     folder,
     release: {
-      chart: posix.basename(stringOf(source.chart) ?? path),
-      version: stringOf(source.targetRevision),
-      ...(folder !== undefined && descriptionOf(folder)),
-      name: stringOf(helm.releaseName) ?? nameOf(application).name,
-      namespace: stringOf(helm.namespace) ?? namespaceOf(application),
+      chart: posix.basename(nonEmptyString(source.chart) ?? path),
+      version: nonEmptyString(source.targetRevision),
+      ...(folder !== undefined && readChartMetadata(folder)),
+      name: nonEmptyString(helm.releaseName) ?? objectNameOf(application).name,
+      namespace: nonEmptyString(helm.namespace) ?? destinationNamespace(application),
       values,
     },
     valueFiles: files.flatMap((one) => (one.file !== undefined && one.values ? one.file : [])),
-    lacksValues: unread.length > 0 || !inline || mapsOf(helm.fileParameters).length > 0,
+    lacksValues: unread.length > 0 || !inline || asMaps(helm.fileParameters).length > 0,
     skipsDefinitions: helm.skipCrds === true,
     inlineValues: (merged) => {
-      written.helm = {
+      declared.helm = {
         ...helm,
         valuesObject: merged,
         values: inline ? undefined : helm.values,

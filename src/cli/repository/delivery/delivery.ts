@@ -4,22 +4,22 @@
 
 import { realpathSync } from 'fs';
 import { dirname, join } from 'path';
-import { applicationsOf, selectedPaths } from './application-set';
-import { applicationPaths, applicationSources, destinationOf } from './argo-cd';
-import { kustomizationPath, kustomizationSource, neededBy, releaseSource, remoteClusterOf } from './flux';
-import { Folders, pathBelow, Reference } from './folders';
-import { addDeployed, Controller, declareOwner, Owner, ownerKey, ownerText } from './owner';
-import { Deployment, Renderer } from './renderer';
-import { Chart, Source, Surroundings } from './source';
-import { mergedValues, parsedValues } from './values';
-import { annotationOf, keyOf, kindOf, KubeObject, nameOf } from '../../../core/manifests/kube-object';
-import { indexed } from '../../../core/manifests/once';
+import { generateApplications, selectedPaths } from './application-set';
+import { applicationPaths, applicationSources, findDestinationCluster } from './argo-cd';
+import { kustomizationPath, kustomizationSource, requiredReferences, releaseSource, findKubeConfigName } from './flux';
+import { FolderIndex, relativePosixPath, PathReference } from './folders';
+import { addDeployed, Controller, declareOwner, Owner, ownerKey, formatOwner } from './owner';
+import { DeployedSource, SourceRenderer } from './renderer';
+import { ChartSource, Source, OwnerContext } from './source';
+import { mergeHelmValues, parseHelmValues } from './values';
+import { annotationOf, objectKeyOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { groupByKeys } from '../../../core/manifests/once';
 import { Note } from '../../../core/manifests/read/manifests';
-import { at, same } from '../../../core/manifests/value';
-import { CREATED_FIRST } from '../../../gitops/flux-runtimes';
-import { progress } from '../../command/progress';
-import { textOf } from '../kustomization';
-import { Tree } from '../kustomize';
+import { at, isDeepEqual } from '../../../core/manifests/value';
+import { CREATED_FIRST_ANNOTATION } from '../../../gitops/flux-runtimes';
+import { reportProgress } from '../../command/progress';
+import { readTextFile } from '../kustomization';
+import { KustomizationTree } from '../kustomize';
 import { Environment } from '../model';
 import { originsOf, setOrigins } from '../places';
 
@@ -31,32 +31,32 @@ const CONTROLLERS = new Map<string, Controller>([
 ]);
 
 /** A chart may generate Applications that deploy the chart again. */
-const MOST_OWNERS = 10_000;
-const MOST_LEVELS = 20;
+const MAX_OWNERS = 10_000;
+const MAX_OWNER_DEPTH = 20;
 
-/** The Kustomization that creates the runtimes of a chart owns nothing, because that of the chart takes them over. */
+/** Whether Argo CD or Flux deploys other objects for this one. The Kustomization that first creates the runtimes of a chart is no owner, because the chart's own Kustomization takes them over. */
 export function isOwner(object: KubeObject): boolean {
-  return CONTROLLERS.has(kindOf(object)) && annotationOf(object, CREATED_FIRST) === undefined;
+  return CONTROLLERS.has(groupKindOf(object)) && annotationOf(object, CREATED_FIRST_ANNOTATION) === undefined;
 }
 
 /** An object of the input as it is written, or as its kustomization or chart renders it. */
-interface Found {
+interface InputObject {
   readonly object: KubeObject;
   readonly environment: string;
 }
 
 export class Delivery {
   public readonly owners: Owner[] = [];
-  public readonly deployments: Deployment[] = [];
+  public readonly deployments: DeployedSource[] = [];
   public readonly notes: Note[] = [];
   /** The real paths of the files that owners read. */
   public readonly files = new Set<string>();
-  /** The number of sources that were not rendered, for each key of `gapKey`. */
+  /** The number of sources that were not rendered, by `sourceKey`. */
   public readonly gaps = new Map<string, number>();
-  private readonly written: Map<string, Found[]>;
+  private readonly inputByName: Map<string, InputObject[]>;
   private readonly deployed = new Map<string, KubeObject>();
   /** The manifests of owners that deploy themselves. */
-  private readonly twins = new Map<KubeObject, Owner>();
+  private readonly selfDeployed = new Map<KubeObject, Owner>();
   /** The environment in which the root of each owner was found. */
   private readonly roots = new Map<Owner, string>();
   private pending: Owner[] = [];
@@ -64,79 +64,85 @@ export class Delivery {
   /** `unfollowed`: the keys of `gaps` that are not to be rendered. */
   public constructor(
     private readonly environments: readonly Environment[],
-    private readonly folders: Folders,
-    private readonly renderer: Renderer,
-    private readonly tree: Tree,
+    private readonly folders: FolderIndex,
+    private readonly renderer: SourceRenderer,
+    private readonly tree: KustomizationTree,
     private readonly unfollowed: ReadonlySet<string> = new Set(),
   ) {
-    this.written = indexed(this.found(), ({ object }) => [`${object.kind} ${nameOf(object).name}`]);
+    this.inputByName = groupByKeys(this.inputObjects(), ({ object }) => [
+      `${object.kind} ${objectNameOf(object).name}`,
+    ]);
   }
 
-  private found(): Found[] {
+  private inputObjects(): InputObject[] {
     return this.environments.flatMap(({ name, objects }) => objects.map((object) => ({ object, environment: name })));
   }
 
-  /** `input`: the folder below which the names of clusters begin. */
-  public follow(input: string): void {
-    const candidates = this.found().filter(({ object }) => isOwner(object));
-    this.folders.identify(candidates.flatMap((candidate) => this.pathsOf(candidate)));
+  /** Finds all owners and renders their sources. Clusters are named by their paths relative to `input`. */
+  public followOwners(input: string): void {
+    const candidates = this.inputObjects().filter(({ object }) => isOwner(object));
+    this.folders.identifyOwnRepository(candidates.flatMap((candidate) => this.referencedPaths(candidate)));
     const roots = this.rootsAmong(candidates);
-    const byKey = indexed(roots, ({ object }) => [keyOf(object)]);
+    const byKey = groupByKeys(roots, ({ object }) => [objectKeyOf(object)]);
     // one cluster can't have two owners with one name
-    const homeOf = ({ object, environment }: Found) =>
-      (byKey.get(keyOf(object)) ?? []).length > 1 ? pathBelow(input, environment).replace(/\/?\*$/, '') : undefined;
-    for (const root of roots) this.add(root.object, root.environment, homeOf(root));
+    const homeClusterOf = ({ object, environment }: InputObject) =>
+      (byKey.get(objectKeyOf(object)) ?? []).length > 1
+        ? relativePosixPath(input, environment).replace(/\/?\*$/, '')
+        : undefined;
+    for (const root of roots) this.addOwner(root.object, root.environment, homeClusterOf(root));
     this.deployPending();
     for (const { object, environment } of candidates.filter((candidate) => !roots.includes(candidate))) {
-      if (this.files.has(fileOf(object))) continue;
-      this.add(object, environment, undefined);
+      if (this.files.has(realSourceFile(object))) continue;
+      this.addOwner(object, environment, undefined);
       this.deployPending();
     }
-    // the values of its charts have been merged into the other manifest
-    for (const [twin, { charts, object }] of this.twins) {
-      if (charts.length > 0) Object.assign(twin, { spec: object.spec });
+    // the merged chart values were written into the owner's first manifest, so copy them to the one that it deploys
+    for (const [manifest, { charts, object }] of this.selfDeployed) {
+      if (charts.length > 0) Object.assign(manifest, { spec: object.spec });
     }
   }
 
-  private pathsOf({ object, environment }: Found): Reference[] {
-    switch (CONTROLLERS.get(kindOf(object))) {
+  private referencedPaths({ object, environment }: InputObject): PathReference[] {
+    switch (CONTROLLERS.get(groupKindOf(object))) {
       case 'Argo CD':
         return applicationPaths(object);
       case 'ApplicationSet':
-        return (applicationsOf(object, this.folders) ?? []).flatMap(applicationPaths);
+        return (generateApplications(object, this.folders) ?? []).flatMap(applicationPaths);
       case 'Flux':
-        return [kustomizationPath(object, this.surroundings(environment, undefined))];
+        return [kustomizationPath(object, this.ownerContext(environment, undefined))];
       default:
         return [];
     }
   }
 
-  /** Returns the owners that no other one seems to deploy. Its patches and variables would change them. */
-  private rootsAmong(candidates: readonly Found[]): Found[] {
-    const namedBy = indexed(candidates, (candidate) => this.filesNamedBy(candidate));
+  /** Returns the owners that no other owner seems to deploy. The others must be reached through their parent, whose patches and variables may change them. */
+  private rootsAmong(candidates: readonly InputObject[]): InputObject[] {
+    const namedBy = groupByKeys(candidates, (candidate) => this.filesNamedBy(candidate));
     return candidates.filter((candidate) =>
-      (namedBy.get(fileOf(candidate.object)) ?? []).every((other) => other.object === candidate.object),
+      (namedBy.get(realSourceFile(candidate.object)) ?? []).every((other) => other.object === candidate.object),
     );
   }
 
-  private filesNamedBy(candidate: Found): string[] {
-    const isFlux = CONTROLLERS.get(kindOf(candidate.object)) === 'Flux';
-    return this.pathsOf(candidate)
-      .flatMap((path) => this.folders.folder(path, isFlux || this.folders.isOwn(path.url)) ?? [])
+  private filesNamedBy(candidate: InputObject): string[] {
+    const isFlux = CONTROLLERS.get(groupKindOf(candidate.object)) === 'Flux';
+    return this.referencedPaths(candidate)
+      .flatMap((path) => this.folders.findFolder(path, isFlux || this.folders.isOwnRepository(path.url)) ?? [])
       .flatMap((folder) => {
         const files = this.folders.filesBelow(folder).map((file) => realpathSync(file));
-        const parts = this.tree.ordered([...new Set(files.map((file) => dirname(file)))]);
+        const parts = this.tree.inInclusionOrder([...new Set(files.map((file) => dirname(file)))]);
         return [...files, ...parts.flatMap(({ resources }) => resources)];
       });
   }
 
-  private add(object: KubeObject, root: string, home: string | undefined, parent?: Owner): void {
-    const controller = CONTROLLERS.get(kindOf(object)) as Controller;
-    const cluster = (controller === 'Argo CD' ? destinationOf(object) : remoteClusterOf(object)) ?? home;
-    const twin = ancestorsOf(parent).find((other) => ownerKey(other) === keyOf(object) && other.home === home);
-    if (twin) {
-      declareOwner(object, twin);
-      this.twins.set(object, twin);
+  private addOwner(object: KubeObject, root: string, home: string | undefined, parent?: Owner): void {
+    const controller = CONTROLLERS.get(groupKindOf(object)) as Controller;
+    const cluster = (controller === 'Argo CD' ? findDestinationCluster(object) : findKubeConfigName(object)) ?? home;
+    const sameOwner = ancestorsOf(parent).find(
+      (other) => ownerKey(other) === objectKeyOf(object) && other.home === home,
+    );
+    if (sameOwner) {
+      declareOwner(object, sameOwner);
+      this.selfDeployed.set(object, sameOwner);
       return;
     }
     const owner = {
@@ -153,7 +159,7 @@ export class Delivery {
     declareOwner(object, owner);
     this.roots.set(owner, root);
     this.owners.push(owner);
-    if (this.owners.length <= MOST_OWNERS && ancestorsOf(parent).length < MOST_LEVELS) this.pending.push(owner);
+    if (this.owners.length <= MAX_OWNERS && ancestorsOf(parent).length < MAX_OWNER_DEPTH) this.pending.push(owner);
   }
 
   /** Owners wait for their ConfigMaps, which another owner may deploy. */
@@ -164,34 +170,34 @@ export class Delivery {
       const next = new Set([ready, parents, this.pending].find((owners) => owners.length > 0));
       this.pending = this.pending.filter((owner) => !next.has(owner));
       for (const owner of next) {
-        progress('following owner', this.deployments.length, this.owners.length);
-        if (owner.controller === 'ApplicationSet') this.generate(owner);
+        reportProgress('following owner', this.deployments.length, this.owners.length);
+        if (owner.controller === 'ApplicationSet') this.expandApplicationSet(owner);
         else this.deploy(owner);
       }
     }
   }
 
   private isReady({ object, home }: Owner): boolean {
-    return neededBy(object).every(({ kind, name, namespace }) =>
-      this.deployed.has(`${home} ${kind} ${namespace ?? nameOf(object).namespace} ${name}`),
+    return requiredReferences(object).every(({ kind, name, namespace }) =>
+      this.deployed.has(`${home} ${kind} ${namespace ?? objectNameOf(object).namespace} ${name}`),
     );
   }
 
-  private surroundings(root: string, home: string | undefined): Surroundings {
+  private ownerContext(root: string, home: string | undefined): OwnerContext {
     const find = (kind: string, namespace: string | undefined, name: unknown) => {
-      const fitting = (this.written.get(`${kind} ${name}`) ?? []).filter(({ object }) =>
-        [undefined, namespace].includes(nameOf(object).namespace),
+      const candidates = (this.inputByName.get(`${kind} ${name}`) ?? []).filter(({ object }) =>
+        [undefined, namespace].includes(objectNameOf(object).namespace),
       );
-      const isUnique = fitting.every(({ object }) => same(object, fitting[0].object));
-      const written = fitting.find(({ environment }) => isUnique || environment === root);
-      return this.deployed.get(`${home} ${kind} ${namespace} ${name}`) ?? written?.object;
+      const isUnique = candidates.every(({ object }) => isDeepEqual(object, candidates[0].object));
+      const declared = candidates.find(({ environment }) => isUnique || environment === root);
+      return this.deployed.get(`${home} ${kind} ${namespace} ${name}`) ?? declared?.object;
     };
     return { folders: this.folders, find };
   }
 
-  private generate(set: Owner): void {
+  private expandApplicationSet(set: Owner): void {
     const key = ownerKey(set);
-    const applications = this.unfollowed.has(key) ? undefined : applicationsOf(set.object, this.folders);
+    const applications = this.unfollowed.has(key) ? undefined : generateApplications(set.object, this.folders);
     this.countGap(key, applications === undefined);
     if (applications === undefined) {
       // so that a comparison shows a renamed folder
@@ -202,13 +208,13 @@ export class Delivery {
     for (const application of applications) setOrigins(application, origins);
     set.isFollowed = true;
     const { name } = origins[0].file;
-    this.record({ owner: set, objects: applications, files: [], folder: dirname(name), renderedFrom: name });
+    this.recordDeployment({ owner: set, objects: applications, files: [], folder: dirname(name), renderedFrom: name });
   }
 
   private sourcesOf(owner: Owner): Source[] {
-    const surroundings = this.surroundings(this.roots.get(owner) as string, owner.home);
+    const context = this.ownerContext(this.roots.get(owner) as string, owner.home);
     if (owner.controller === 'Argo CD') return applicationSources(owner.object, this.folders);
-    return [(owner.controller === 'Flux' ? kustomizationSource : releaseSource)(owner.object, surroundings)];
+    return [(owner.controller === 'Flux' ? kustomizationSource : releaseSource)(owner.object, context)];
   }
 
   private deploy(owner: Owner): void {
@@ -218,24 +224,28 @@ export class Delivery {
 
   /** Returns whether all objects of the source are known. */
   private deploySource(source: Source, owner: Owner): boolean {
-    const key = gapKey(source, owner);
+    const key = sourceKey(source, owner);
     const result = this.unfollowed.has(key) ? undefined : this.renderer.render(source, owner);
     const isRendered = result !== undefined && !('error' in result);
     this.countGap(key, !isRendered);
-    if (isRendered) this.record(result);
-    else if (result) this.note(owner, result.error);
+    if (isRendered) this.recordDeployment(result);
+    else if (result) this.noteNotFollowed(owner, result.error);
     if (source.type !== 'chart') return isRendered;
-    if (isRendered || source.folder === undefined) this.claim(source.valueFiles);
+    if (isRendered || source.folder === undefined) this.markAsRead(source.valueFiles);
     if (!isRendered) this.addUnrendered(source, owner);
     return isRendered && !source.lacksValues;
   }
 
-  private addUnrendered({ folder, release, valueFiles, inlineValues }: Chart, owner: Owner): void {
-    const defaults = folder === undefined ? [] : [join(folder, 'values.yaml')].filter((file) => this.folders.has(file));
-    const values = mergedValues(...defaults.map((file) => parsedValues(textOf(file)) ?? {}), release.values);
+  private addUnrendered({ folder, release, valueFiles, inlineValues }: ChartSource, owner: Owner): void {
+    const defaults =
+      folder === undefined ? [] : [join(folder, 'values.yaml')].filter((file) => this.folders.hasFile(file));
+    const values = mergeHelmValues(
+      ...defaults.map((file) => parseHelmValues(readTextFile(file)) ?? {}),
+      release.values,
+    );
     owner.charts.push({ ...release, values });
     inlineValues(values);
-    const files = [...defaults, ...valueFiles].map((name) => ({ name, text: textOf(name) }));
+    const files = [...defaults, ...valueFiles].map((name) => ({ name, text: readTextFile(name) }));
     setOrigins(owner.object, [...originsOf(owner.object), ...files.map((file) => ({ file, line: 1, isWhole: true }))]);
   }
 
@@ -243,25 +253,25 @@ export class Delivery {
     this.gaps.set(key, (this.gaps.get(key) ?? 0) + Number(isGap));
   }
 
-  private note(owner: Owner, error: string): void {
+  private noteNotFollowed(owner: Owner, error: string): void {
     const [{ file, line }] = originsOf(owner.object);
-    this.notes.push({ file: file.name, line, text: `${ownerText(owner)} is not followed: ${error}` });
+    this.notes.push({ file: file.name, line, text: `${formatOwner(owner)} is not followed: ${error}` });
   }
 
-  private claim(files: readonly string[]): void {
+  private markAsRead(files: readonly string[]): void {
     for (const file of files) this.files.add(realpathSync(file));
   }
 
-  private record(deployment: Deployment): void {
+  private recordDeployment(deployment: DeployedSource): void {
     const { owner, objects, files, folder } = deployment;
     this.deployments.push(deployment);
-    this.claim(files);
+    this.markAsRead(files);
     if (files.length > 0) owner.folders.push(folder);
     for (const object of objects) {
-      const { namespace, name } = nameOf(object);
+      const { namespace, name } = objectNameOf(object);
       addDeployed(owner, object);
       this.deployed.set(`${owner.cluster} ${object.kind} ${namespace} ${name}`, object);
-      if (isOwner(object)) this.add(object, this.roots.get(owner) as string, owner.cluster, owner);
+      if (isOwner(object)) this.addOwner(object, this.roots.get(owner) as string, owner.cluster, owner);
     }
   }
 }
@@ -270,27 +280,37 @@ function ancestorsOf(owner: Owner | undefined): Owner[] {
   return owner ? [owner, ...ancestorsOf(owner.parent)] : [];
 }
 
-/** The same for a source before and after a change of its path or version. */
-function gapKey(source: Source, owner: Owner): string {
+/** Returns a key for a source that stays the same when its path or version changes. */
+function sourceKey(source: Source, owner: Owner): string {
   const isRemoteChart = source.type === 'chart' && source.folder === undefined;
   return `${ownerKey(owner)} ${isRemoteChart ? source.release.chart : ''}`;
 }
 
-function fileOf(object: KubeObject): string {
+function realSourceFile(object: KubeObject): string {
   const { name } = originsOf(object)[0].file;
   return name === 'standard input' ? name : realpathSync(name);
 }
 
-/** An environment has the name of its folder. `taken`: other environments. If a name repeats, that of the owner is added. */
-export function environmentsOf(deployments: readonly Deployment[], taken: ReadonlySet<string>): Environment[] {
-  const names = new Set(taken);
-  const byFolder = indexed(deployments, ({ folder }) => [folder]);
+/** Returns an environment for each deployment, named after its folder. If a name repeats or is in `usedNames`, the owner's name is added. */
+export function deploymentEnvironments(
+  deployments: readonly DeployedSource[],
+  usedNames: ReadonlySet<string>,
+): Environment[] {
+  const names = new Set(usedNames);
+  const byFolder = groupByKeys(deployments, ({ folder }) => [folder]);
   return deployments.map(({ folder, owner, objects, files, renderedFrom }) => {
     const isAlone = files.length > 0 && byFolder.get(folder)?.length === 1 && !names.has(folder);
-    const suffix = ['', nameOf(owner.object).name, owner.cluster ?? []].flat().join('@').replaceAll(/[\\/]/g, '-');
+    const suffix = ['', objectNameOf(owner.object).name, owner.cluster ?? []]
+      .flat()
+      .join('@')
+      .replaceAll(/[\\/]/g, '-');
     let name = isAlone ? folder : join(folder, suffix);
     for (let i = 2; names.has(name); i++) name = join(folder, `${suffix}@${i}`);
     names.add(name);
-    return { name, objects: [...new Map(objects.map((object) => [keyOf(object), object])).values()], renderedFrom };
+    return {
+      name,
+      objects: [...new Map(objects.map((object) => [objectKeyOf(object), object])).values()],
+      renderedFrom,
+    };
   });
 }

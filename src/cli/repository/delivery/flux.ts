@@ -5,72 +5,73 @@
  */
 
 import { join, posix } from 'path';
-import { Folders, pathBelow, Reference } from './folders';
-import { stringOf } from './owner';
-import { Chart, Source, Surroundings, UNKNOWN } from './source';
-import { substituted, Variables } from './substitution';
-import { mergedValues, parsedValues, withValue } from './values';
-import { jsonText } from '../../../core/manifests/json-text';
-import { KubeObject, nameOf } from '../../../core/manifests/kube-object';
-import { at, Fields, mapOf, mapsOf } from '../../../core/manifests/value';
-import { CHART_NAME, descriptionOf } from '../helm';
-import { KUSTOMIZATION_NAMES, textOf } from '../kustomization';
+import { FolderIndex, relativePosixPath, PathReference } from './folders';
+import { nonEmptyString } from './owner';
+import { ChartSource, Source, OwnerContext, UNKNOWN_SOURCE } from './source';
+import { substituteVariables, Variables } from './substitution';
+import { mergeHelmValues, parseHelmValues, withHelmValue } from './values';
+import { stringifyJson } from '../../../core/manifests/json-text';
+import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
+import { CHART_FILE_NAME, readChartMetadata } from '../helm';
+import { KUSTOMIZATION_NAMES, readTextFile } from '../kustomization';
 import { changesNothing } from '../overlay';
 
 /** The GitRepository that `flux bootstrap` creates for the repository itself. */
-const BOOTSTRAPPED = 'flux-system';
+const BOOTSTRAP_REPOSITORY = 'flux-system';
 
 /** Returns the Secret or ConfigMap with which an owner reaches another cluster. */
-export function remoteClusterOf({ spec }: KubeObject): string | undefined {
-  return stringOf(at(spec, 'kubeConfig', 'secretRef', 'name') ?? at(spec, 'kubeConfig', 'configMapRef', 'name'));
+export function findKubeConfigName({ spec }: KubeObject): string | undefined {
+  return nonEmptyString(at(spec, 'kubeConfig', 'secretRef', 'name') ?? at(spec, 'kubeConfig', 'configMapRef', 'name'));
 }
 
 /** Returns the references to the objects with an owner's variables, values and chart. */
-export function neededBy({ spec }: KubeObject): Fields[] {
-  return mapsOf([at(spec, 'postBuild', 'substituteFrom'), at(spec, 'valuesFrom'), at(spec, 'chartRef')].flat());
+export function requiredReferences({ spec }: KubeObject): Fields[] {
+  return asMaps([at(spec, 'postBuild', 'substituteFrom'), at(spec, 'valuesFrom'), at(spec, 'chartRef')].flat());
 }
 
-function referenced(reference: unknown, from: KubeObject, { find }: Surroundings): KubeObject | undefined {
-  const { kind, name, namespace } = mapOf(reference);
-  return find(String(kind), stringOf(namespace) ?? nameOf(from).namespace, name);
+function findReferenced(reference: unknown, from: KubeObject, { find }: OwnerContext): KubeObject | undefined {
+  const { kind, name, namespace } = asMap(reference);
+  return find(String(kind), nonEmptyString(namespace) ?? objectNameOf(from).namespace, name);
 }
 
-export function kustomizationPath(kustomization: KubeObject, surroundings: Surroundings): Reference {
-  const repository = referenced(at(kustomization, 'spec', 'sourceRef'), kustomization, surroundings);
+export function kustomizationPath(kustomization: KubeObject, context: OwnerContext): PathReference {
+  const repository = findReferenced(at(kustomization, 'spec', 'sourceRef'), kustomization, context);
   const url = repository?.kind === 'GitRepository' ? at(repository, 'spec', 'url') : undefined;
   return { url, path: at(kustomization, 'spec', 'path') };
 }
 
-export function kustomizationSource(kustomization: KubeObject, surroundings: Surroundings): Source {
-  const { folders } = surroundings;
-  const spec = mapOf(kustomization.spec);
-  const reference = kustomizationPath(kustomization, surroundings);
-  const folder = folders.folder(
+export function kustomizationSource(kustomization: KubeObject, context: OwnerContext): Source {
+  const { folders } = context;
+  const spec = asMap(kustomization.spec);
+  const reference = kustomizationPath(kustomization, context);
+  const folder = folders.findFolder(
     reference,
-    folders.isOwn(reference.url) || at(spec, 'sourceRef', 'name') === BOOTSTRAPPED,
+    folders.isOwnRepository(reference.url) || at(spec, 'sourceRef', 'name') === BOOTSTRAP_REPOSITORY,
   );
-  if (folder === undefined) return UNKNOWN;
-  const variables = variablesOf(kustomization, surroundings);
-  const finish = (object: KubeObject) => withMetadata(substituted(object, variables), mapOf(spec.commonMetadata));
+  if (folder === undefined) return UNKNOWN_SOURCE;
+  const variables = readPostBuildVariables(kustomization, context);
+  const finish = (object: KubeObject) =>
+    withMetadata(substituteVariables(object, variables), asMap(spec.commonMetadata));
   const { targetNamespace: namespace, namePrefix, nameSuffix } = spec;
   const overlay = {
     resources: resourcesIn(folder, folders),
     components: [spec.components ?? []].flat().map((component) => join(folder, String(component))),
     fields: { namespace, namePrefix, nameSuffix, ...patchesOf(spec) },
   };
-  if (changesNothing(overlay) && overlay.resources.every((resource) => folders.has(resource))) {
+  if (changesNothing(overlay) && overlay.resources.every((resource) => folders.hasFile(resource))) {
     return { type: 'manifests', folder, files: overlay.resources, finish };
   }
   return { type: 'kustomization', folder, overlay, finish };
 }
 
 /** Without a kustomization, Flux takes all YAML files, and the subfolders that have one. */
-function resourcesIn(folder: string, folders: Folders): string[] {
-  const isKustomized = (path: string) => KUSTOMIZATION_NAMES.some((name) => folders.has(join(path, name)));
+function resourcesIn(folder: string, folders: FolderIndex): string[] {
+  const hasKustomization = (path: string) => KUSTOMIZATION_NAMES.some((name) => folders.hasFile(join(path, name)));
   const resources = folders.filesBelow(folder).flatMap((file) => {
-    const steps = pathBelow(folder, file).split('/');
+    const steps = relativePosixPath(folder, file).split('/');
     const above = steps.map((_, i) => join(folder, ...steps.slice(0, i)));
-    return above.find(isKustomized) ?? (/\.ya?ml$/.test(file) ? file : []);
+    return above.find(hasKustomization) ?? (/\.ya?ml$/.test(file) ? file : []);
   });
   return [...new Set(resources)];
 }
@@ -80,29 +81,29 @@ function patchesOf({ patches, patchesStrategicMerge, patchesJson6902, images }: 
   return {
     images,
     patches: [
-      ...mapsOf(patches),
-      ...mapsOf(patchesStrategicMerge).map((patch) => ({ patch: jsonText(patch) })),
-      ...mapsOf(patchesJson6902).map(({ patch, target }) => ({ patch: jsonText(patch ?? []), target })),
+      ...asMaps(patches),
+      ...asMaps(patchesStrategicMerge).map((patch) => ({ patch: stringifyJson(patch) })),
+      ...asMaps(patchesJson6902).map(({ patch, target }) => ({ patch: stringifyJson(patch ?? []), target })),
     ],
   };
 }
 
 function withMetadata(object: KubeObject, { labels, annotations }: Fields): KubeObject {
   const metadata = { ...(labels && { labels }), ...(annotations && { annotations }) };
-  return { ...object, metadata: mergedValues(mapOf(object.metadata), metadata) };
+  return { ...object, metadata: mergeHelmValues(asMap(object.metadata), metadata) };
 }
 
-function variablesOf(kustomization: KubeObject, surroundings: Surroundings): Variables {
-  const { substitute, substituteFrom } = mapOf(at(kustomization, 'spec', 'postBuild'));
+function readPostBuildVariables(kustomization: KubeObject, context: OwnerContext): Variables {
+  const { substitute, substituteFrom } = asMap(at(kustomization, 'spec', 'postBuild'));
   const values = new Map<string, string | undefined>();
   const add = (data: unknown, isSecret: boolean) => {
-    for (const [name, value] of Object.entries(mapOf(data))) {
+    for (const [name, value] of Object.entries(asMap(data))) {
       values.set(name, isSecret ? undefined : String(value).replaceAll('\n', ''));
     }
   };
-  const holders = mapsOf(substituteFrom).map((reference) => referenced(reference, kustomization, surroundings));
+  const holders = asMaps(substituteFrom).map((reference) => findReferenced(reference, kustomization, context));
   for (const holder of holders) {
-    add({ ...mapOf(holder?.data), ...mapOf(holder?.stringData) }, holder?.kind === 'Secret');
+    add({ ...asMap(holder?.data), ...asMap(holder?.stringData) }, holder?.kind === 'Secret');
   }
   add(substitute, false);
   return { values, areComplete: !holders.includes(undefined) };
@@ -110,37 +111,44 @@ function variablesOf(kustomization: KubeObject, surroundings: Surroundings): Var
 
 /** Returns the name of the release of a HelmRelease, its namespace, and the namespace of Helm's record. */
 export function releaseTargetOf(helmRelease: KubeObject): { name: string; namespace?: string; storage?: string } {
-  const { name, namespace } = nameOf(helmRelease);
-  const spec = mapOf(helmRelease.spec);
-  const target = stringOf(spec.targetNamespace);
+  const { name, namespace } = objectNameOf(helmRelease);
+  const spec = asMap(helmRelease.spec);
+  const target = nonEmptyString(spec.targetNamespace);
   return {
-    name: stringOf(spec.releaseName) ?? (target === undefined ? name : `${target}-${name}`),
+    name: nonEmptyString(spec.releaseName) ?? (target === undefined ? name : `${target}-${name}`),
     namespace: target ?? namespace,
-    storage: stringOf(spec.storageNamespace) ?? namespace,
+    storage: nonEmptyString(spec.storageNamespace) ?? namespace,
   };
 }
 
-export function releaseSource(helmRelease: KubeObject, surroundings: Surroundings): Chart {
-  const spec = mapOf(helmRelease.spec);
-  const { chart, version, url, valuesFiles } = chartOf(helmRelease, surroundings);
-  const { folders } = surroundings;
-  const found = url === undefined ? undefined : folders.folder({ url, path: chart });
-  const folder = found !== undefined && folders.has(join(found, CHART_NAME)) ? found : undefined;
-  const files = [valuesFiles ?? []].flat().map((path) => folder && folders.file({ url, path }));
+export function releaseSource(helmRelease: KubeObject, context: OwnerContext): ChartSource {
+  const spec = asMap(helmRelease.spec);
+  const { chart, version, url, valuesFiles } = readChartReference(helmRelease, context);
+  const { folders } = context;
+  const found = url === undefined ? undefined : folders.findFolder({ url, path: chart });
+  const folder = found !== undefined && folders.hasFile(join(found, CHART_FILE_NAME)) ? found : undefined;
+  const files = [valuesFiles ?? []].flat().map((path) => folder && folders.findFile({ url, path }));
   const valueFiles = files.filter((file) => file !== undefined);
-  const ofFiles = valueFiles.map((file) => parsedValues(textOf(file)));
-  const { values: ofObjects, unread } = valuesFrom(helmRelease, surroundings);
-  const values = mergedValues(...ofFiles.map(mapOf), ofObjects);
+  const fileValues = valueFiles.map((file) => parseHelmValues(readTextFile(file)));
+  const { values: objectValues, unread } = readReleaseValues(helmRelease, context);
+  const values = mergeHelmValues(...fileValues.map(asMap), objectValues);
   const { name, namespace } = releaseTargetOf(helmRelease);
   return {
     type: 'chart',
     folder,
     namespace,
-    release: { chart: posix.basename(chart), version, ...(folder && descriptionOf(folder)), name, namespace, values },
+    release: {
+      chart: posix.basename(chart),
+      version,
+      ...(folder && readChartMetadata(folder)),
+      name,
+      namespace,
+      values,
+    },
     valueFiles,
-    lacksValues: unread.length > 0 || valueFiles.length < files.length || ofFiles.includes(undefined),
+    lacksValues: unread.length > 0 || valueFiles.length < files.length || fileValues.includes(undefined),
     skipsDefinitions: at(spec, 'install', 'crds') === 'Skip',
-    postRenderers: mapsOf(spec.postRenderers).map(({ kustomize }) => patchesOf(mapOf(kustomize))),
+    postRenderers: asMaps(spec.postRenderers).map(({ kustomize }) => patchesOf(asMap(kustomize))),
     inlineValues: (merged) =>
       Object.assign(spec, { values: merged, valuesFrom: unread.length > 0 ? unread : undefined }),
   };
@@ -154,39 +162,39 @@ interface ChartReference {
   readonly valuesFiles?: unknown;
 }
 
-function chartOf(helmRelease: KubeObject, surroundings: Surroundings): ChartReference {
-  const { chart: template, chartRef } = mapOf(helmRelease.spec);
-  const holder = chartRef ? referenced(chartRef, helmRelease, surroundings) : undefined;
-  const spec = mapOf(at(holder ?? template, 'spec'));
+function readChartReference(helmRelease: KubeObject, context: OwnerContext): ChartReference {
+  const { chart: template, chartRef } = asMap(helmRelease.spec);
+  const holder = chartRef ? findReferenced(chartRef, helmRelease, context) : undefined;
+  const spec = asMap(at(holder ?? template, 'spec'));
   if (holder?.kind === 'OCIRepository') {
-    return { chart: String(spec.url), version: stringOf(at(spec, 'ref', 'tag') ?? at(spec, 'ref', 'semver')) };
+    return { chart: String(spec.url), version: nonEmptyString(at(spec, 'ref', 'tag') ?? at(spec, 'ref', 'semver')) };
   }
   const isInGit = at(spec, 'sourceRef', 'kind') === 'GitRepository';
-  const repository = referenced(spec.sourceRef, holder ?? helmRelease, surroundings);
+  const repository = findReferenced(spec.sourceRef, holder ?? helmRelease, context);
   return {
-    chart: stringOf(spec.chart ?? at(chartRef, 'name')) ?? '',
-    version: stringOf(spec.version),
-    url: isInGit ? (stringOf(at(repository, 'spec', 'url')) ?? '') : undefined,
+    chart: nonEmptyString(spec.chart ?? at(chartRef, 'name')) ?? '',
+    version: nonEmptyString(spec.version),
+    url: isInGit ? (nonEmptyString(at(repository, 'spec', 'url')) ?? '') : undefined,
     valuesFiles: spec.valuesFiles,
   };
 }
 
 /** Returns the values of a HelmRelease and its ConfigMaps, and the references that were not read. Those of Secrets must not reach the output. */
-function valuesFrom(helmRelease: KubeObject, surroundings: Surroundings): { values: Fields; unread: Fields[] } {
-  const inline = mapOf(at(helmRelease, 'spec', 'values'));
+function readReleaseValues(helmRelease: KubeObject, context: OwnerContext): { values: Fields; unread: Fields[] } {
+  const inline = asMap(at(helmRelease, 'spec', 'values'));
   const unread: Fields[] = [];
   let values: Fields = {};
-  for (const reference of mapsOf(at(helmRelease, 'spec', 'valuesFrom'))) {
-    const configMap = reference.kind === 'ConfigMap' ? referenced(reference, helmRelease, surroundings) : undefined;
-    const text = stringOf(at(configMap, 'data', stringOf(reference.valuesKey) ?? 'values.yaml'));
-    const layer = text === undefined ? undefined : parsedValues(text);
+  for (const reference of asMaps(at(helmRelease, 'spec', 'valuesFrom'))) {
+    const configMap = reference.kind === 'ConfigMap' ? findReferenced(reference, helmRelease, context) : undefined;
+    const text = nonEmptyString(at(configMap, 'data', nonEmptyString(reference.valuesKey) ?? 'values.yaml'));
+    const layer = text === undefined ? undefined : parseHelmValues(text);
     if (text !== undefined && reference.targetPath) {
-      values = withValue(values, String(reference.targetPath), text);
+      values = withHelmValue(values, String(reference.targetPath), text);
     } else if (layer) {
-      values = mergedValues(values, layer);
+      values = mergeHelmValues(values, layer);
     } else {
       unread.push(reference);
     }
   }
-  return { values: mergedValues(values, inline), unread };
+  return { values: mergeHelmValues(values, inline), unread };
 }

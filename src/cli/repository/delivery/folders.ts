@@ -1,19 +1,17 @@
-/*
- * Finds the paths that owners name in the input. They begin at the top of a repository, of which the input may be any folder.
- */
+/* Maps the paths in owners to files of the input. These paths begin at the root of a repository, while the input may be any folder of it. */
 
 import { dirname, join, posix, relative, resolve, sep } from 'path';
-import { stringOf } from './owner';
+import { nonEmptyString } from './owner';
 
 /** A path that an owner names, and the URL of its repository. */
-export interface Reference {
+export interface PathReference {
   readonly url: unknown;
   readonly path: unknown;
 }
 
-export class Folders {
+export class FolderIndex {
   /** The files below each folder. A folder without any does not count, because the copy of a commit lacks it. */
-  private readonly below = new Map<string, string[]>();
+  private readonly filesByFolder = new Map<string, string[]>();
   private readonly files: ReadonlySet<string>;
   /** The paths that an input may have in its repository. */
   private readonly prefixes: readonly string[];
@@ -27,71 +25,75 @@ export class Folders {
   ) {
     this.files = new Set(files);
     for (const file of files) this.add(file);
-    this.prefixes = [...new Set(['', ...[...aliases, ...inputs].flatMap(endsOf)])];
+    this.prefixes = [...new Set(['', ...[...aliases, ...inputs].flatMap(pathSuffixes)])];
   }
 
   private add(file: string): void {
     for (let path = file; dirname(path) !== path; path = dirname(path)) {
-      const files = this.below.get(dirname(path));
+      const files = this.filesByFolder.get(dirname(path));
       if (files) files.push(file);
-      else this.below.set(dirname(path), [file]);
+      else this.filesByFolder.set(dirname(path), [file]);
     }
   }
 
-  /** Takes the repository with the most paths in the input for the input's own. The remotes of git would be wrong in a fork or a copy. */
-  public identify(references: readonly Reference[]): void {
+  /** Assumes that the input belongs to the repository with the most paths that exist in it. The remotes of git would be wrong in a fork or a copy. */
+  public identifyOwnRepository(references: readonly PathReference[]): void {
     const counts = new Map<string, number>();
     for (const { url, path } of references) {
       const name = repositoryName(url);
-      if (name !== undefined && !isTop(path) && this.folder({ url, path })) {
+      if (name !== undefined && !isRepositoryRoot(path) && this.findFolder({ url, path })) {
         counts.set(name, (counts.get(name) ?? 0) + 1);
       }
     }
-    const most = Math.max(...counts.values());
-    this.ownRepositories = new Set([...counts.keys()].filter((name) => counts.get(name) === most));
+    const maxCount = Math.max(...counts.values());
+    this.ownRepositories = new Set([...counts.keys()].filter((name) => counts.get(name) === maxCount));
   }
 
-  public isOwn(url: unknown): boolean {
+  public isOwnRepository(url: unknown): boolean {
     return this.ownRepositories.has(repositoryName(url) ?? '');
   }
 
-  private isForeign(url: unknown): boolean {
-    return this.ownRepositories.size > 0 && repositoryName(url) !== undefined && !this.isOwn(url);
+  private isForeignRepository(url: unknown): boolean {
+    return this.ownRepositories.size > 0 && repositoryName(url) !== undefined && !this.isOwnRepository(url);
   }
 
-  /** Every repository has a top, so that path only counts if the repository is known to be the input's own. */
-  public folder({ url, path }: Reference, isOwn: boolean = this.isOwn(url)): string | undefined {
-    if (isTop(path) && !isOwn) return undefined;
-    return this.candidates({ url, path }).find((folder) => this.below.has(folder));
+  /** Returns the local folder for a path. The root path exists in every repository, so it only matches if the input is known to belong to that repository. */
+  public findFolder({ url, path }: PathReference, isOwn: boolean = this.isOwnRepository(url)): string | undefined {
+    if (isRepositoryRoot(path) && !isOwn) return undefined;
+    return this.candidatePaths({ url, path }).find((folder) => this.filesByFolder.has(folder));
   }
 
-  public file(reference: Reference): string | undefined {
-    return this.candidates(reference).find((file) => this.files.has(file));
+  public findFile(reference: PathReference): string | undefined {
+    return this.candidatePaths(reference).find((file) => this.files.has(file));
   }
 
-  private candidates({ url, path }: Reference): string[] {
-    if (this.isForeign(url)) return [];
-    const wanted = normalized(path);
+  private candidatePaths({ url, path }: PathReference): string[] {
+    if (this.isForeignRepository(url)) return [];
+    const wanted = normalizePath(path);
     return this.prefixes
       .filter((prefix) => `${wanted}/`.startsWith(prefix) && !wanted.startsWith('..'))
       .flatMap((prefix) => this.inputs.map((input) => join(input, wanted.slice(prefix.length), '.')));
   }
 
-  public has(file: string): boolean {
+  public hasFile(file: string): boolean {
     return this.files.has(file);
   }
 
   public filesBelow(folder: string): readonly string[] {
-    return this.below.get(folder) ?? [];
+    return this.filesByFolder.get(folder) ?? [];
   }
 
   /** Returns the files or folders whose paths in the repository pass a test, with these paths. */
-  public matching(type: 'files' | 'folders', url: unknown, test: (path: string) => boolean): Map<string, string> {
-    if (this.isForeign(url)) return new Map();
-    const all = [...(type === 'files' ? this.files : this.below.keys())];
+  public matchingPaths(type: 'files' | 'folders', url: unknown, test: (path: string) => boolean): Map<string, string> {
+    if (this.isForeignRepository(url)) return new Map();
+    const localPaths = [...(type === 'files' ? this.files : this.filesByFolder.keys())];
     for (const prefix of this.prefixes) {
       const paths = this.inputs.flatMap((input) =>
-        all.map((local) => [posix.join(prefix, pathBelow(input, local)), local, pathBelow(input, local)]),
+        localPaths.map((local) => [
+          posix.join(prefix, relativePosixPath(input, local)),
+          local,
+          relativePosixPath(input, local),
+        ]),
       );
       const found = paths.filter(([path, , below]) => !below.startsWith('..') && path !== '.' && test(path));
       if (found.length > 0) return new Map(found.map(([path, local]) => [path, local]));
@@ -100,27 +102,27 @@ export class Folders {
   }
 }
 
-export function pathBelow(folder: string, path: string): string {
+export function relativePosixPath(folder: string, path: string): string {
   return relative(folder, path).replaceAll(sep, '/');
 }
 
 /** Returns `c/`, `b/c/` and `a/b/c/` for `/a/b/c`. */
-function endsOf(folder: string): string[] {
+function pathSuffixes(folder: string): string[] {
   const steps = resolve(folder).split(sep).slice(1);
   return steps.map((_, i) => `${steps.slice(-1 - i).join('/')}/`);
 }
 
-function normalized(path: unknown): string {
-  return posix.join('.', stringOf(path) ?? '.', '.');
+function normalizePath(path: unknown): string {
+  return posix.join('.', nonEmptyString(path) ?? '.', '.');
 }
 
-function isTop(path: unknown): boolean {
-  return normalized(path) === '.';
+function isRepositoryRoot(path: unknown): boolean {
+  return normalizePath(path) === '.';
 }
 
 /** The last part of a URL, which is the same for SSH and HTTPS. */
 function repositoryName(url: unknown): string | undefined {
-  return stringOf(url)
+  return nonEmptyString(url)
     ?.toLowerCase()
     .replace(/(\.git)?\/?$/, '')
     .split(/[/:]/)
@@ -128,7 +130,7 @@ function repositoryName(url: unknown): string | undefined {
 }
 
 /** Returns the test for a pattern with `*`, `**`, `?`, `[a-z]` and `{a,b}`. `crossesFolders`: whether `*` also matches `/`. */
-export function glob(pattern: unknown, crossesFolders: boolean): (path: string) => boolean {
+export function globMatcher(pattern: unknown, crossesFolders: boolean): (path: string) => boolean {
   const character = crossesFolders ? '.' : '[^/]';
   const translate = (text: string): string =>
     text.replace(/\*\*\/|\*+|\?|\[[!^]?[\w-]+\]|\{[^{}]*\}|\W/g, (part) => {
@@ -140,7 +142,7 @@ export function glob(pattern: unknown, crossesFolders: boolean): (path: string) 
       return `(?:${part.slice(1, -1).split(',').map(translate).join('|')})`;
     });
   try {
-    const expression = new RegExp(`^${translate(stringOf(pattern) ?? '')}$`);
+    const expression = new RegExp(`^${translate(nonEmptyString(pattern) ?? '')}$`);
     return (path) => expression.test(path);
   } catch {
     // a range such as [z-a]

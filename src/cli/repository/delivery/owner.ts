@@ -2,7 +2,7 @@
  * The model of the delivery: which object of Argo CD or Flux deploys each object.
  */
 
-import { keyOf, KubeObject, nameOf, nameText } from '../../../core/manifests/kube-object';
+import { objectKeyOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { Fields } from '../../../core/manifests/value';
 
 /** The controller that applies the objects of an owner. `Helm` is Flux's helm-controller, and `Flux` its kustomize-controller. */
@@ -39,38 +39,38 @@ export interface Release {
   readonly values: Fields;
 }
 
-const DEPLOYED_BY = new WeakMap<KubeObject, Owner>();
-const DECLARED_BY = new WeakMap<KubeObject, Owner>();
+const DEPLOYING_OWNERS = new WeakMap<KubeObject, Owner>();
+const DECLARED_OWNERS = new WeakMap<KubeObject, Owner>();
 
 /** Returns the owner that deploys an object. */
 export function ownerOf(object: KubeObject | undefined): Owner | undefined {
-  return object && DEPLOYED_BY.get(object);
+  return object && DEPLOYING_OWNERS.get(object);
 }
 
-/** Returns the owner that an object is. */
+/** Returns the `Owner` for an object that is itself an owner, such as an Application. */
 export function asOwner(object: KubeObject | undefined): Owner | undefined {
-  return object && DECLARED_BY.get(object);
+  return object && DECLARED_OWNERS.get(object);
 }
 
 export function declareOwner(object: KubeObject, owner: Owner): void {
-  DECLARED_BY.set(object, owner);
+  DECLARED_OWNERS.set(object, owner);
 }
 
 export function addDeployed(owner: Owner, object: KubeObject): void {
   owner.objects.push(object);
-  DEPLOYED_BY.set(object, owner);
+  DEPLOYING_OWNERS.set(object, owner);
 }
 
 /** Returns the same key for an owner before and after a change. */
 export function ownerKey({ object }: Owner): string {
-  return keyOf(object);
+  return objectKeyOf(object);
 }
 
-/** `Application argocd/wiki`. */
-export function ownerText({ object }: Owner): string {
-  return nameText(nameOf(object));
+/** Formats an owner as `Application argocd/wiki`. */
+export function formatOwner({ object }: Owner): string {
+  return formatObjectName(objectNameOf(object));
 }
 
-export function stringOf(value: unknown): string | undefined {
+export function nonEmptyString(value: unknown): string | undefined {
   return ['string', 'number'].includes(typeof value) && value !== '' ? String(value) : undefined;
 }

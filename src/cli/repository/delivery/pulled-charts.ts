@@ -4,11 +4,11 @@
 
 import { readdirSync } from 'fs';
 import { join, resolve, sep } from 'path';
-import { statusOf } from '../../../core/manifests/read/folder';
-import { wrong } from '../../../core/manifests/read/usage-error';
-import { CHART_NAME, descriptionOf } from '../helm';
+import { tryStat } from '../../../core/manifests/read/folder';
+import { throwUsageError } from '../../../core/manifests/read/usage-error';
+import { CHART_FILE_NAME, readChartMetadata } from '../helm';
 
-interface Pulled {
+interface PulledChart {
   readonly path: string;
   readonly chart: string;
   readonly version?: string;
@@ -17,11 +17,11 @@ interface Pulled {
 const EXACT_VERSION = /^v?\d+\.\d+\.\d+([-+][\w.+-]+)?$/;
 
 export class PulledCharts {
-  private readonly charts: readonly Pulled[];
+  private readonly charts: readonly PulledChart[];
 
   public constructor(public readonly folder: string | undefined) {
-    if (folder !== undefined && !statusOf(folder)?.isDirectory()) {
-      wrong(
+    if (folder !== undefined && !tryStat(folder)?.isDirectory()) {
+      throwUsageError(
         folder,
         '--charts',
         'no folder with that name',
@@ -29,7 +29,8 @@ export class PulledCharts {
         'create it, and run helm pull in it',
       );
     }
-    this.charts = folder === undefined ? [] : readdirSync(folder).flatMap((name) => pulledAt(join(folder, name), name));
+    this.charts =
+      folder === undefined ? [] : readdirSync(folder).flatMap((name) => readPulledChart(join(folder, name), name));
   }
 
   public contains(file: string): boolean {
@@ -44,8 +45,8 @@ export class PulledCharts {
   }
 }
 
-function pulledAt(path: string, name: string): Pulled[] {
-  if (statusOf(join(path, CHART_NAME))?.isFile()) return [{ path, ...descriptionOf(path) }];
+function readPulledChart(path: string, name: string): PulledChart[] {
+  if (tryStat(join(path, CHART_FILE_NAME))?.isFile()) return [{ path, ...readChartMetadata(path) }];
   const [, chart, version] = /^(.+?)-(v?\d+\.\d+\.\d+.*)\.tgz$/.exec(name) ?? [];
   return chart === undefined ? [] : [{ path, chart, version }];
 }

@@ -6,20 +6,20 @@ import { readFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { Owner } from './owner';
 import { PulledCharts } from './pulled-charts';
-import { Chart, Kustomized, Manifests, Source } from './source';
+import { ChartSource, KustomizeSource, ManifestsSource, Source } from './source';
 import { isClusterScoped } from '../../../core/manifests/kinds';
-import { kindOf, KubeObject, nameOf } from '../../../core/manifests/kube-object';
-import { decode } from '../../../core/manifests/read/encoding';
+import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { decodeLikeKubectl } from '../../../core/manifests/read/encoding';
 import { readObjects } from '../../../core/manifests/read/manifests';
 import { UsageError } from '../../../core/manifests/read/usage-error';
-import { CHART_NAME, renderRelease } from '../helm';
-import { Tree } from '../kustomize';
+import { CHART_FILE_NAME, renderRelease } from '../helm';
+import { KustomizationTree } from '../kustomize';
 import { buildOverlay } from '../overlay';
 import { originsOf, setOrigins } from '../places';
-import { Failure, Rendered, Rendering } from '../rendering';
+import { RenderFailure, RenderResult, RenderCollector } from '../rendering';
 
 /** The objects of one source. */
-export interface Deployment extends Rendered {
+export interface DeployedSource extends RenderResult {
   readonly owner: Owner;
   /** The folder of the source, or that of the owner's file if the source is not in the input. */
   readonly folder: string;
@@ -27,28 +27,28 @@ export interface Deployment extends Rendered {
   readonly renderedFrom?: string;
 }
 
-export class Renderer {
+export class SourceRenderer {
   public constructor(
     private readonly inputs: readonly string[],
-    private readonly rendering: Rendering,
-    private readonly tree: Tree,
+    private readonly rendering: RenderCollector,
+    private readonly tree: KustomizationTree,
     private readonly pulled: PulledCharts,
   ) {}
 
   /** Returns undefined for a source that is not in the input. */
-  public render(source: Source, owner: Owner): Deployment | Failure | undefined {
+  public render(source: Source, owner: Owner): DeployedSource | RenderFailure | undefined {
     if (source.type === 'unknown') return undefined;
-    const rendered = this.objectsOf(source);
+    const rendered = this.renderObjects(source);
     if (!rendered || 'error' in rendered) return rendered;
-    const ofOwner = originsOf(owner.object).map((origin) => ({ ...origin, isWhole: true }));
+    const ownerOrigins = originsOf(owner.object).map((origin) => ({ ...origin, isWhole: true }));
     const objects = rendered.objects.map((object) => {
-      const finished = inNamespace(source.finish?.(object) ?? object, source.namespace);
-      setOrigins(finished, source.type === 'manifests' ? originsOf(object) : [...originsOf(object), ...ofOwner]);
+      const finished = withDefaultNamespace(source.finish?.(object) ?? object, source.namespace);
+      setOrigins(finished, source.type === 'manifests' ? originsOf(object) : [...originsOf(object), ...ownerOrigins]);
       return finished;
     });
-    const ownerFile = ofOwner[0].file.name;
+    const ownerFile = ownerOrigins[0].file.name;
     const folder = source.folder ?? dirname(ownerFile);
-    const renderedFrom = source.type === 'chart' && source.folder ? join(folder, CHART_NAME) : ownerFile;
+    const renderedFrom = source.type === 'chart' && source.folder ? join(folder, CHART_FILE_NAME) : ownerFile;
     return {
       ...rendered,
       objects,
@@ -58,13 +58,15 @@ export class Renderer {
     };
   }
 
-  private objectsOf(source: Manifests | Kustomized | Chart): Rendered | Failure | undefined {
-    if (source.type === 'manifests') return { objects: source.files.flatMap(objectsIn), files: source.files };
-    if (source.type === 'chart') return this.chart(source);
+  private renderObjects(
+    source: ManifestsSource | KustomizeSource | ChartSource,
+  ): RenderResult | RenderFailure | undefined {
+    if (source.type === 'manifests') return { objects: source.files.flatMap(readFileObjects), files: source.files };
+    if (source.type === 'chart') return this.renderChart(source);
     return buildOverlay(source.overlay, this.inputs, this.tree, this.rendering.outputs);
   }
 
-  private chart(source: Chart): Rendered | Failure | undefined {
+  private renderChart(source: ChartSource): RenderResult | RenderFailure | undefined {
     const chart = source.folder ?? this.pulled.find(source.release.chart, source.release.version);
     if (chart === undefined) return undefined;
     let rendered = renderRelease(chart, source, this.inputs, this.pulled, this.rendering);
@@ -79,8 +81,8 @@ export class Renderer {
 }
 
 /** A file that can't be read is reported with the plain manifests. */
-function objectsIn(name: string): KubeObject[] {
-  const file = { name, text: decode(readFileSync(name)).text };
+function readFileObjects(name: string): KubeObject[] {
+  const file = { name, text: decodeLikeKubectl(readFileSync(name)).text };
   try {
     return readObjects(file).objects.map(({ object, line, isItem }) => {
       setOrigins(object, [{ file, line, isWhole: isItem }]);
@@ -92,8 +94,8 @@ function objectsIn(name: string): KubeObject[] {
   }
 }
 
-function inNamespace(object: KubeObject, namespace: string | undefined): KubeObject {
-  if (namespace === undefined || nameOf(object).namespace !== undefined || isClusterScoped(kindOf(object))) {
+function withDefaultNamespace(object: KubeObject, namespace: string | undefined): KubeObject {
+  if (namespace === undefined || objectNameOf(object).namespace !== undefined || isClusterScoped(groupKindOf(object))) {
     return object;
   }
   return { ...object, metadata: { ...object.metadata, namespace } };

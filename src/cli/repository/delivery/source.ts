@@ -2,39 +2,39 @@
  * What an owner deploys, in the same terms for Argo CD and Flux.
  */
 
-import { Folders } from './folders';
+import { FolderIndex } from './folders';
 import { Release } from './owner';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { Fields } from '../../../core/manifests/value';
 import { Overlay } from '../overlay';
 
 /** The parts of the repository that an owner may name. */
-export interface Surroundings {
-  readonly folders: Folders;
+export interface OwnerContext {
+  readonly folders: FolderIndex;
   /** Returns an object of the owner's cluster. */
   find(kind: string, namespace: string | undefined, name: unknown): KubeObject | undefined;
 }
 
-interface Common {
+interface SourceBase {
   /** The namespace of objects that name none. */
   readonly namespace?: string;
   /** Changes an object after it is rendered. */
   finish?(object: KubeObject): KubeObject;
 }
 
-export interface Manifests extends Common {
+export interface ManifestsSource extends SourceBase {
   readonly type: 'manifests';
   readonly folder: string;
   readonly files: readonly string[];
 }
 
-export interface Kustomized extends Common {
+export interface KustomizeSource extends SourceBase {
   readonly type: 'kustomization';
   readonly folder: string;
   readonly overlay: Overlay;
 }
 
-export interface Chart extends Common {
+export interface ChartSource extends SourceBase {
   readonly type: 'chart';
   /** Undefined for a chart that is not in the input. */
   readonly folder?: string;
@@ -50,10 +50,10 @@ export interface Chart extends Common {
 }
 
 /** A folder of another repository, or the input of a plugin. */
-export interface Unknown {
+export interface UnknownSource {
   readonly type: 'unknown';
 }
 
-export type Source = Manifests | Kustomized | Chart | Unknown;
+export type Source = ManifestsSource | KustomizeSource | ChartSource | UnknownSource;
 
-export const UNKNOWN: Unknown = { type: 'unknown' };
+export const UNKNOWN_SOURCE: UnknownSource = { type: 'unknown' };

@@ -3,7 +3,7 @@
  * Source: https://github.com/fluxcd/pkg/blob/main/kustomize/kustomize_varsub.go
  */
 
-import { withTexts } from './template';
+import { mapStrings } from './template';
 import { annotationOf, KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { readYaml } from '../../../core/manifests/read/yaml';
 import { at } from '../../../core/manifests/value';
@@ -15,32 +15,34 @@ export interface Variables {
   readonly areComplete: boolean;
 }
 
-const MARK = 'kustomize.toolkit.fluxcd.io/substitute';
+const SUBSTITUTE_ANNOTATION = 'kustomize.toolkit.fluxcd.io/substitute';
 const VARIABLE = /\$\$|\$\{([A-Za-z_]\w*)(?::?[=-]((?:[^{}]|\$\{\w+\})*))?\}/g;
 /** Texts that YAML writes in quotes or as a block. */
 const QUOTED = /\n|: | #|^[\s"'[{*&!|>%@`#]|[\s:]$/;
 
-export function substituted(object: KubeObject, variables: Variables): KubeObject {
-  const isDisabled = [annotationOf(object, MARK), labelOf(object, MARK)].includes('disabled');
+export function substituteVariables(object: KubeObject, variables: Variables): KubeObject {
+  const isDisabled = [annotationOf(object, SUBSTITUTE_ANNOTATION), labelOf(object, SUBSTITUTE_ANNOTATION)].includes(
+    'disabled',
+  );
   if (isDisabled || variables.values.size === 0) return object;
-  const result = withTexts(object, (text) => {
-    const replaced = withVariables(text, variables);
-    return replaced === text || QUOTED.test(text) ? replaced : parsed(replaced);
+  const result = mapStrings(object, (text) => {
+    const replaced = expandVariables(text, variables);
+    return replaced === text || QUOTED.test(text) ? replaced : parseYamlValue(replaced);
   });
   return { ...result, apiVersion: String(result.apiVersion), kind: String(result.kind) };
 }
 
-function withVariables(text: string, variables: Variables): string {
+function expandVariables(text: string, variables: Variables): string {
   const { values, areComplete } = variables;
-  return text.replace(VARIABLE, (written, name?: string, fallback: string = '') => {
+  return text.replace(VARIABLE, (placeholder, name?: string, fallback: string = '') => {
     if (name === undefined) return '$';
     const isKnown = values.has(name) ? values.get(name) !== undefined : areComplete;
-    return isKnown ? values.get(name) || withVariables(fallback, variables) : written;
+    return isKnown ? values.get(name) || expandVariables(fallback, variables) : placeholder;
   });
 }
 
 /** Flux substitutes in the YAML of an object, so `${replicas}` becomes a number. */
-function parsed(text: string): unknown {
+function parseYamlValue(text: string): unknown {
   const [{ value, error }] = readYaml(`value: ${text}\n`);
   return error ? text : (at(value, 'value') ?? null);
 }

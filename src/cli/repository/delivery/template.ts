@@ -1,5 +1,5 @@
 /*
- * Fills the template of an ApplicationSet. Of Go's templates it knows fields, `index` and pipes of text functions.
+ * Fills the template of an ApplicationSet. Go templates are supported as far as they use fields, `index` and pipes of text functions.
  * Source: Argo CD 3.2, applicationset/utils/utils.go
  */
 
@@ -7,7 +7,7 @@ import { posix } from 'path';
 import { at, Fields, isMap } from '../../../core/manifests/value';
 
 /** A template or a generator that only Argo CD can evaluate. */
-export class NotEvaluated extends Error {}
+export class NotEvaluableError extends Error {}
 
 const FUNCTIONS: Record<string, (...values: any[]) => unknown> = {
   base: (path) => posix.basename(String(path)),
@@ -32,29 +32,29 @@ export function normalizedName(name: string): string {
 }
 
 /** Returns a copy of a value in which a function has replaced each text, also the keys. */
-export function withTexts(value: unknown, replace: (text: string) => unknown): any {
+export function mapStrings(value: unknown, replace: (text: string) => unknown): any {
   if (typeof value === 'string') return replace(value);
-  if (Array.isArray(value)) return value.map((item) => withTexts(item, replace));
+  if (Array.isArray(value)) return value.map((item) => mapStrings(item, replace));
   if (!isMap(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, part]) => [replace(key), withTexts(part, replace)]));
+  return Object.fromEntries(Object.entries(value).map(([key, part]) => [replace(key), mapStrings(part, replace)]));
 }
 
-export function filled(template: unknown, parameters: Fields, isGo: boolean): any {
-  if (isGo) {
-    return withTexts(template, (text) =>
-      text.replace(/(?:\s*\{\{- |\{\{)(.*?)(?: -\}\}\s*|\}\})/gs, (_, action) => evaluated(action, parameters)),
+export function fillTemplate(template: unknown, parameters: Fields, isGoTemplate: boolean): any {
+  if (isGoTemplate) {
+    return mapStrings(template, (text) =>
+      text.replace(/(?:\s*\{\{- |\{\{)(.*?)(?: -\}\}\s*|\}\})/gs, (_, action) => evaluateAction(action, parameters)),
     );
   }
-  const flat = new Map(flattened(parameters));
-  return withTexts(template, (text) => text.replace(/\{\{(.*?)\}\}/g, (tag, name) => flat.get(name.trim()) ?? tag));
+  const flat = new Map(flattenParameters(parameters));
+  return mapStrings(template, (text) => text.replace(/\{\{(.*?)\}\}/g, (tag, name) => flat.get(name.trim()) ?? tag));
 }
 
-function flattened(value: unknown, path: string = ''): [string, string][] {
+function flattenParameters(value: unknown, path: string = ''): [string, string][] {
   if (typeof value !== 'object' || value === null) return [[path, String(value)]];
-  return Object.entries(value).flatMap(([key, part]) => flattened(part, path === '' ? key : `${path}.${key}`));
+  return Object.entries(value).flatMap(([key, part]) => flattenParameters(part, path === '' ? key : `${path}.${key}`));
 }
 
-function evaluated(action: string, parameters: Fields): string {
+function evaluateAction(action: string, parameters: Fields): string {
   const commands: string[][] = [[]];
   for (const word of action.match(/"[^"]*"|\||[^\s|]+/g) ?? []) {
     if (word === '|') commands.push([]);
@@ -63,20 +63,20 @@ function evaluated(action: string, parameters: Fields): string {
   let piped: unknown[] = [];
   for (const [first = '', ...rest] of commands) {
     if (Object.hasOwn(FUNCTIONS, first)) {
-      piped = [FUNCTIONS[first](...rest.map((word) => operand(word, parameters)), ...piped)];
+      piped = [FUNCTIONS[first](...rest.map((word) => evaluateOperand(word, parameters)), ...piped)];
     } else if (rest.length + piped.length === 0) {
-      piped = [operand(first, parameters)];
+      piped = [evaluateOperand(first, parameters)];
     } else {
-      throw new NotEvaluated();
+      throw new NotEvaluableError();
     }
   }
-  if (piped[0] === undefined || typeof piped[0] === 'object') throw new NotEvaluated();
+  if (piped[0] === undefined || typeof piped[0] === 'object') throw new NotEvaluableError();
   return String(piped[0]);
 }
 
-function operand(word: string, parameters: Fields): unknown {
+function evaluateOperand(word: string, parameters: Fields): unknown {
   if (/^"[^\\]*"$/.test(word)) return word.slice(1, -1);
   if (/^\d+$/.test(word)) return Number(word);
   if (/^\.[\w.]*$/.test(word)) return at(parameters, ...word.split('.').filter(Boolean));
-  throw new NotEvaluated();
+  throw new NotEvaluableError();
 }

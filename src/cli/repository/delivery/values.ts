@@ -3,43 +3,45 @@
  */
 
 import { readYaml } from '../../../core/manifests/read/yaml';
-import { at, Fields, isMap, mapOf } from '../../../core/manifests/value';
+import { at, Fields, isMap, asMap } from '../../../core/manifests/value';
 
-/** Longer lists in `a[100]` are not created. */
-const MOST_ITEMS = 1000;
+/** Limits the index in a path such as `a[100]`, and so the length of the list that it creates. */
+const MAX_LIST_INDEX = 1000;
 
-export function mergedValues(...layers: Fields[]): Fields {
+export function mergeHelmValues(...layers: Fields[]): Fields {
   const merged = new Map<string, unknown>();
   for (const [key, value] of layers.flatMap((layer) => Object.entries(layer))) {
-    const below = merged.get(key);
-    merged.set(key, isMap(below) && isMap(value) ? mergedValues(below, value) : value);
+    const earlier = merged.get(key);
+    merged.set(key, isMap(earlier) && isMap(value) ? mergeHelmValues(earlier, value) : value);
   }
   return Object.fromEntries(merged);
 }
 
 /** Returns undefined for a text that is no YAML. */
-export function parsedValues(text: string): Fields | undefined {
+export function parseHelmValues(text: string): Fields | undefined {
   const documents = readYaml(text);
-  return documents.some(({ error }) => error) ? undefined : mergedValues(...documents.map(({ value }) => mapOf(value)));
+  return documents.some(({ error }) => error)
+    ? undefined
+    : mergeHelmValues(...documents.map(({ value }) => asMap(value)));
 }
 
 /** Returns the values after `--set a.b[0].c=text`. */
-export function withValue(values: Fields, path: string, text: string, isString: boolean = false): Fields {
+export function withHelmValue(values: Fields, path: string, text: string, isString: boolean = false): Fields {
   const steps = [...path.matchAll(/\[(\d+)\]|((?:\\.|[^.[\\])+)/g)].map(([, index, key]) =>
-    index === undefined ? key.replace(/\\(.)/g, '$1') : Math.min(Number(index), MOST_ITEMS),
+    index === undefined ? key.replace(/\\(.)/g, '$1') : Math.min(Number(index), MAX_LIST_INDEX),
   );
-  return mapOf(withStep(values, steps, isString ? text : typed(text)));
+  return asMap(withValueAtPath(values, steps, isString ? text : parseSetValue(text)));
 }
 
-function withStep(parent: unknown, [step, ...rest]: readonly (string | number)[], value: unknown): unknown {
+function withValueAtPath(parent: unknown, [step, ...rest]: readonly (string | number)[], value: unknown): unknown {
   if (step === undefined) return value;
-  if (typeof step === 'string') return { ...mapOf(parent), [step]: withStep(at(parent, step), rest, value) };
+  if (typeof step === 'string') return { ...asMap(parent), [step]: withValueAtPath(at(parent, step), rest, value) };
   const items = Array.isArray(parent) ? [...parent] : [];
-  items[step] = withStep(items[step], rest, value);
+  items[step] = withValueAtPath(items[step], rest, value);
   return items;
 }
 
-function typed(text: string): unknown {
-  if (/^\{.*\}$/.test(text)) return text.slice(1, -1).split(',').map(typed);
+function parseSetValue(text: string): unknown {
+  if (/^\{.*\}$/.test(text)) return text.slice(1, -1).split(',').map(parseSetValue);
   return /^(true|false|null|0|-?[1-9]\d{0,14})$/i.test(text) ? JSON.parse(text.toLowerCase()) : text;
 }

@@ -1,12 +1,19 @@
-import { distinct, explain, isWorse, steps } from './explain';
-import { placementOf, Positions } from './layout';
-import { crashed, drained, evictions, lostVolumes, refusals, restarts } from './outages';
-import { distinctNodes, distinctZones, Scene, scenesOf } from './search';
-import { Subject, withUnavailable } from './subject';
-import { Design, Down, OpenPart, Outage, Part, Pool } from '../model';
-import { among } from '../parts/outcomes';
+import { distinctFields, explainOutcome, isWorseVerdict, joinChanges } from './explain';
+import { toPlacement, PodPositions } from './layout';
 import {
-  Consequence,
+  crashedPods,
+  drainedPods,
+  permittedEvictions,
+  volumeLossOutages,
+  refusedEvictions,
+  restartOutages,
+} from './outages';
+import { representativeNodes, representativeZones, FailureScenario, worstCaseScenarios } from './search';
+import { SystemState, withUnavailable } from './subject';
+import { SystemDesign, DownPod, UncertainPart, Outage, Part, Pool } from '../model';
+import { downInPools } from '../parts/outcomes';
+import {
+  IncidentResult,
   EventName,
   Finding,
   Incident,
@@ -14,72 +21,74 @@ import {
   MemberState,
   Placement,
   Verdict,
-  VERDICT_WORDS,
+  VERDICT_LABELS,
 } from '../report';
 
 /** The verdict of a part in one outage. Only the worst one is explained. */
-interface Trial {
+interface Evaluation {
   readonly verdict: Verdict;
-  readonly size: number;
-  readonly scene?: Scene;
+  readonly downCount: number;
+  readonly scenario?: FailureScenario;
   judgement(): Judgement;
 }
 
 /** Returns the worst result of an event: in the running placement, or else in any permitted one. */
-export function judgeEvent(subject: Subject, parts: Design['parts'], event: EventName): Finding {
-  const { judgement, scene } = worstOf(parts, (part) => {
+export function judgeEvent(state: SystemState, parts: SystemDesign['parts'], event: EventName): Finding {
+  const { judgement, scenario } = judgeParts(parts, (part) => {
     if (event === 'rolling-restart') {
-      return restarts(subject, part.pools).map((outage) => trial(subject, event, part, outage));
+      return restartOutages(state, part.pools).map((outage) => evaluateOutage(state, event, part, outage));
     }
     if (event === 'volume-loss') {
-      return lostVolumes(subject, part.pools).map((outage) => trial(subject, event, part, outage));
+      return volumeLossOutages(state, part.pools).map((outage) => evaluateOutage(state, event, part, outage));
     }
-    return scenesOfEvent(subject, part.pools, event).flatMap((one) => trialsIn(subject, part, one));
+    return scenariosForEvent(state, part.pools, event).flatMap((one) => evaluateScenario(state, part, one));
   });
   return {
     ...judgement,
-    ...(scene && { worst: { incident: scene.incident, placement: placementIn(subject, scene) } }),
+    ...(scenario && { worst: { incident: scenario.incident, placement: scenarioPlacement(state, scenario) } }),
   };
 }
 
-/** Returns whether the system serves without any further event. A failover that a member's crash has caused is over. */
-export function judgePresent(subject: Subject, parts: Design['parts']): Judgement {
-  const zones = subject.running?.positions.zones;
-  return worstOf(parts, (part) => [trial(subject, 'drain', part, { down: [], cause: 'eviction', zones })]).judgement;
+/** Returns whether the system serves without any further event. Failovers after earlier crashes are assumed to be complete. */
+export function judgePresent(state: SystemState, parts: SystemDesign['parts']): Judgement {
+  const zones = state.running?.positions.zones;
+  return judgeParts(parts, (part) => [evaluateOutage(state, 'drain', part, { down: [], cause: 'eviction', zones })])
+    .judgement;
 }
 
-function placementIn({ running, rules }: Subject, { positions }: Scene): Placement {
-  return placementOf(positions, positions === running?.positions ? [] : rules.zones);
+function scenarioPlacement({ running, rules }: SystemState, { positions }: FailureScenario): Placement {
+  return toPlacement(positions, positions === running?.positions ? [] : rules.zones);
 }
 
-function scenesOfEvent(subject: Subject, pools: readonly Pool[], event: EventName): Scene[] {
-  const { running } = subject;
+function scenariosForEvent(state: SystemState, pools: readonly Pool[], event: EventName): FailureScenario[] {
+  const { running } = state;
   if (!running || (event === 'zone-loss' && !running.hasZones)) {
-    const domains = event === 'zone-loss' ? distinctZones(subject, pools) : distinctNodes(subject, pools);
-    return domains.flatMap((domain) => scenesOf(subject, pools, incidentOf(event, domain)));
+    const domains = event === 'zone-loss' ? representativeZones(state, pools) : representativeNodes(state, pools);
+    return domains.flatMap((domain) => worstCaseScenarios(state, pools, singleIncident(event, domain)));
   }
   const { positions } = running;
   const placed = [...(event === 'zone-loss' ? positions.zones : positions.nodes)];
   const domains = new Set(placed.filter(([{ pool }]) => pools.includes(pool)).map(([, domain]) => domain));
   if (domains.size === 0) return [{ incident: {}, positions }];
-  return [...domains].map((domain) => ({ incident: incidentOf(event, domain), positions }));
+  return [...domains].map((domain) => ({ incident: singleIncident(event, domain), positions }));
 }
 
 /** Returns the result of an incident in the given placement, or in the worst one. */
 export function judgeIncident(
-  subject: Subject,
-  parts: Design['parts'],
+  state: SystemState,
+  parts: SystemDesign['parts'],
   incident: Incident,
-  positions?: Positions,
-): Consequence {
-  const scenes = ({ pools }: Part) => (positions ? [{ incident, positions }] : scenesOf(subject, pools, incident));
-  const worst = worstOf(parts, (part) => scenes(part).flatMap((one) => trialsIn(subject, part, one)));
-  const scene = worst.scene as Scene;
-  const failed = crashed(subject, scene);
-  const evicted = drained(subject, scene, failed);
-  const refused = refusals(subject, availableIn(subject, evicted), withUnavailable(subject, failed));
+  positions?: PodPositions,
+): IncidentResult {
+  const scenariosFor = ({ pools }: Part) =>
+    positions ? [{ incident, positions }] : worstCaseScenarios(state, pools, incident);
+  const worst = judgeParts(parts, (part) => scenariosFor(part).flatMap((one) => evaluateScenario(state, part, one)));
+  const scenario = worst.scenario as FailureScenario;
+  const failed = crashedPods(state, scenario);
+  const evicted = drainedPods(state, scenario, failed);
+  const refused = refusedEvictions(state, withoutAlreadyDown(state, evicted), withUnavailable(state, failed));
   const members = Object.fromEntries(
-    withUnavailable(subject, [...failed, ...evicted]).map((down) => [
+    withUnavailable(state, [...failed, ...evicted]).map((down) => [
       down.pod.name,
       memberState(down, refused.has(down.pod)),
     ]),
@@ -88,61 +97,75 @@ export function judgeIncident(
     Object.keys(members).length > 0
       ? worst.judgement
       : { verdict: 'serves', reason: 'no member runs there', fields: [] };
-  return { ...judgement, members, placement: placementIn(subject, scene) };
+  return { ...judgement, members, placement: scenarioPlacement(state, scenario) };
 }
 
-function availableIn({ unavailable }: Subject, down: readonly Down[]): Down[] {
+function withoutAlreadyDown({ unavailable }: SystemState, down: readonly DownPod[]): DownPod[] {
   return down.filter(({ pod }) => !unavailable.has(pod));
 }
 
-function memberState({ empty, waits }: Down, isEvictionRefused: boolean): MemberState {
+function memberState({ empty, waits }: DownPod, isEvictionRefused: boolean): MemberState {
   if (isEvictionRefused) return 'stays';
   if (waits) return 'waits';
   return empty ? 'returns-empty' : 'returns';
 }
 
-function incidentOf(event: EventName, domain: string): Incident {
+function singleIncident(event: EventName, domain: string): Incident {
   if (event === 'zone-loss') return { lostZones: [domain] };
   return event === 'drain' ? { drainedNode: domain } : { lostNodes: [domain] };
 }
 
-function trial(subject: Subject, event: EventName, part: Part, stopped: Outage, scene?: Scene): Trial {
-  const outage = { ...stopped, down: among(withUnavailable(subject, stopped.down), part.pools) };
+function evaluateOutage(
+  state: SystemState,
+  event: EventName,
+  part: Part,
+  stopped: Outage,
+  scenario?: FailureScenario,
+): Evaluation {
+  const outage = { ...stopped, down: downInPools(withUnavailable(state, stopped.down), part.pools) };
   const outcome = part.judge(outage);
   return {
     verdict: outcome.verdict,
-    size: outage.down.length,
-    scene,
-    judgement: () => explain(subject, event, part, outage, outcome),
+    downCount: outage.down.length,
+    scenario,
+    judgement: () => explainOutcome(state, event, part, outage, outcome),
   };
 }
 
-function trialsIn(subject: Subject, part: Part, scene: Scene): Trial[] {
+/** Evaluates a part for each set of pods that the scenario can stop together, and for a refused eviction. */
+function evaluateScenario(state: SystemState, part: Part, scenario: FailureScenario): Evaluation[] {
   const {
     incident,
     positions: { zones },
-  } = scene;
-  const allFailed = crashed(subject, scene);
-  const allEvicted = drained(subject, scene, allFailed);
-  const absent = withUnavailable(subject, allFailed);
-  const refused = refusals(subject, availableIn(subject, allEvicted), absent);
-  const [failed, evicted] = [among(allFailed, part.pools), among(allEvicted, part.pools)];
+  } = scenario;
+  const allFailed = crashedPods(state, scenario);
+  const allEvicted = drainedPods(state, scenario, allFailed);
+  const absent = withUnavailable(state, allFailed);
+  const refused = refusedEvictions(state, withoutAlreadyDown(state, allEvicted), absent);
+  const [failed, evicted] = [downInPools(allFailed, part.pools), downInPools(allEvicted, part.pools)];
   const event = incidentEvent(incident);
   const blocked = evicted
     .flatMap(({ pod }) => refused.get(pod) ?? [])
     .slice(0, 1)
-    .map((judgement): Trial => ({ verdict: judgement.verdict, size: 0, scene, judgement: () => judgement }));
-  const granted = evictions(
-    subject,
-    availableIn(subject, evicted).filter(({ pod }) => !refused.has(pod)),
+    .map((judgement): Evaluation => ({
+      verdict: judgement.verdict,
+      downCount: 0,
+      scenario,
+      judgement: () => judgement,
+    }));
+  const evictionSets = permittedEvictions(
+    state,
+    withoutAlreadyDown(state, evicted).filter(({ pod }) => !refused.has(pod)),
     absent,
   );
-  // a member that is down already stops nothing, but a disk of its node is lost
-  const certain = [...failed, ...evicted.filter(({ pod }) => subject.unavailable.has(pod))];
-  const cause = availableIn(subject, failed).length > 0 ? 'crash' : 'eviction';
+  // a member that is already down needs no eviction, but its local disk is lost with the node
+  const alwaysDown = [...failed, ...evicted.filter(({ pod }) => state.unavailable.has(pod))];
+  const cause = withoutAlreadyDown(state, failed).length > 0 ? 'crash' : 'eviction';
   return [
     ...blocked,
-    ...granted.map((down) => trial(subject, event, part, { down: [...certain, ...down], cause, zones }, scene)),
+    ...evictionSets.map((down) =>
+      evaluateOutage(state, event, part, { down: [...alwaysDown, ...down], cause, zones }, scenario),
+    ),
   ];
 }
 
@@ -152,67 +175,74 @@ export function incidentEvent(incident: Incident): EventName {
   return incident.lostNodes?.length ? 'node-loss' : 'drain';
 }
 
-/** The first of the worst trials has the fewest pods down. If all serve, the one with the most pods down says most. */
-function worstTrial(trials: readonly Trial[]): Trial {
-  return trials.reduce((worst, next) =>
-    isWorse(next.verdict, worst.verdict) || (worst.verdict === 'serves' && next.size > worst.size) ? next : worst,
+/** Returns the first evaluation with the worst verdict, which has the fewest pods down. If the part serves in all of them, returns the one with the most pods down. */
+function worstEvaluation(evaluations: readonly Evaluation[]): Evaluation {
+  return evaluations.reduce((worst, next) =>
+    isWorseVerdict(next.verdict, worst.verdict) || (worst.verdict === 'serves' && next.downCount > worst.downCount)
+      ? next
+      : worst,
   );
 }
 
-/** A verdict improves only if it does in all parts that have it. */
-function together(worst: Trial, all: readonly Trial[]): Judgement {
+/** Merges the changes and fields of all parts with the worst verdict, because the verdict improves only if it does in each of them. */
+function mergeJudgements(worst: Evaluation, evaluations: readonly Evaluation[]): Judgement {
   const first = worst.judgement();
   const others =
     first.verdict === 'serves'
       ? []
-      : all.filter((one) => one !== worst && one.verdict === worst.verdict).map((one) => one.judgement());
-  const more = others.filter(({ change }) => change !== first.change);
-  if (more.length === 0) return first;
-  const joined = [first, ...more];
+      : evaluations.filter((one) => one !== worst && one.verdict === worst.verdict).map((one) => one.judgement());
+  const withOtherChange = others.filter(({ change }) => change !== first.change);
+  if (withOtherChange.length === 0) return first;
+  const judgements = [first, ...withOtherChange];
   return {
     ...first,
-    change: steps(...joined.map(({ change }) => change)),
-    fields: distinct(joined.flatMap(({ fields }) => fields)),
+    change: joinChanges(...judgements.map(({ change }) => change)),
+    fields: distinctFields(judgements.flatMap(({ fields }) => fields)),
   };
 }
 
-/** Returns the worst result of all parts. It is unknown if an open setting can make it worse than it is certain to be. */
-function worstOf(parts: Design['parts'], trialsOf: (part: Part) => Trial[]): { judgement: Judgement; scene?: Scene } {
+/** Returns the worst result of all parts. It is `unknown` if a setting outside of the manifests can make it worse than the best case. */
+function judgeParts(
+  parts: SystemDesign['parts'],
+  evaluate: (part: Part) => Evaluation[],
+): { judgement: Judgement; scenario?: FailureScenario } {
   const ranges = parts.map((part) => {
-    const trials = ('cases' in part ? part.cases.map((one) => one.part) : [part]).map((one) =>
-      worstTrial(trialsOf(one)),
+    const caseResults = ('cases' in part ? part.cases.map((one) => one.part) : [part]).map((one) =>
+      worstEvaluation(evaluate(one)),
     );
-    // of equal cases, the most careful one needs the most pods down, so its placement has that verdict in all cases
-    const best = trials.reduce((a, b) =>
-      isWorse(a.verdict, b.verdict) || (a.verdict === b.verdict && b.size >= a.size) ? b : a,
+    // among cases with the same verdict, the safest one needs the most pods down, so its placement has that verdict in all cases
+    const best = caseResults.reduce((a, b) =>
+      isWorseVerdict(a.verdict, b.verdict) || (a.verdict === b.verdict && b.downCount >= a.downCount) ? b : a,
     );
-    return { part, trials, best, worst: worstTrial(trials) };
+    return { part, trials: caseResults, best, worst: worstEvaluation(caseResults) };
   });
-  const certain = ranges
+  const bestCase = ranges
     .map(({ best }) => best)
     .reduce((a, b) =>
-      isWorse(b.verdict, a.verdict) || (a.verdict === 'serves' && a.size === 0 && b.size > 0) ? b : a,
+      isWorseVerdict(b.verdict, a.verdict) || (a.verdict === 'serves' && a.downCount === 0 && b.downCount > 0) ? b : a,
     );
-  const open = ranges.reduce((a, b) => (isWorse(b.worst.verdict, a.worst.verdict) ? b : a));
-  if (!isWorse(open.worst.verdict, certain.verdict)) {
+  const worstCase = ranges.reduce((a, b) => (isWorseVerdict(b.worst.verdict, a.worst.verdict) ? b : a));
+  if (!isWorseVerdict(worstCase.worst.verdict, bestCase.verdict)) {
     return {
-      judgement: together(
-        certain,
+      judgement: mergeJudgements(
+        bestCase,
         ranges.map(({ best }) => best),
       ),
-      scene: certain.scene,
+      scenario: bestCase.scenario,
     };
   }
-  const { missing, change, cases } = open.part as OpenPart;
-  const verdicts = open.trials.map(({ verdict }) => (isWorse(certain.verdict, verdict) ? certain.verdict : verdict));
-  const results = cases.map(({ when }, i) => `${VERDICT_WORDS[verdicts[i]]} ${when}`);
+  const { missing, change, cases } = worstCase.part as UncertainPart;
+  const verdicts = worstCase.trials.map(({ verdict }) =>
+    isWorseVerdict(bestCase.verdict, verdict) ? bestCase.verdict : verdict,
+  );
+  const results = cases.map(({ when }, i) => `${VERDICT_LABELS[verdicts[i]]} ${when}`);
   return {
     judgement: {
       verdict: 'unknown',
       reason: `${missing}: ${results.join(', ')}`,
       change,
-      fields: open.worst.judgement().fields,
+      fields: worstCase.worst.judgement().fields,
     },
-    scene: open.worst.scene,
+    scenario: worstCase.worst.scenario,
   };
 }

@@ -2,18 +2,18 @@
  * Finds the cause of an outcome by judging the outage again without it: with durable volumes, or with one pod down at a time.
  */
 
-import { waitsForMember } from './outages';
-import { Domain, USUAL_ZONES } from './rules';
-import { Subject } from './subject';
-import { Fields, mapOf } from '../../../core/manifests/value';
-import { someOf } from '../../command/lines';
-import { Down, Outage, Outcome, Part, Pod, Pool, sizeOf } from '../model';
-import { OWN_CLAIMS } from '../read/sharing';
+import { hasReliableReadiness } from './outages';
+import { Domain, DEFAULT_ZONE_COUNT } from './rules';
+import { SystemState } from './subject';
+import { Fields, asMap } from '../../../core/manifests/value';
+import { formatShortList } from '../../command/lines';
+import { DownPod, Outage, Outcome, Part, Pod, Pool, totalReplicas } from '../model';
+import { SEPARATE_CLAIMS_ADVICE } from '../read/sharing';
 import { DecidingField, EventName, Judgement, Verdict, VERDICTS } from '../report';
-import { be, fieldOf, plural, roleOf } from '../words';
+import { isOrAre, decidingField, plural, commonRole } from '../words';
 
-export function isWorse(one: Verdict, other: Verdict): boolean {
-  return VERDICTS.indexOf(one) > VERDICTS.indexOf(other);
+export function isWorseVerdict(verdict: Verdict, other: Verdict): boolean {
+  return VERDICTS.indexOf(verdict) > VERDICTS.indexOf(other);
 }
 
 interface Cause {
@@ -23,16 +23,22 @@ interface Cause {
 }
 
 /** Adds the deciding fields to an outcome, and replaces its change if a smaller one helps. */
-export function explain(subject: Subject, event: EventName, part: Part, outage: Outage, outcome: Outcome): Judgement {
+export function explainOutcome(
+  state: SystemState,
+  event: EventName,
+  part: Part,
+  outage: Outage,
+  outcome: Outcome,
+): Judgement {
   const pools = outage.down.length > 0 ? [...new Set(outage.down.map(({ pod }) => pod.pool))] : [...part.pools];
   const fields = [...(outcome.fields ?? part.fields), ...pools.map(({ replicasField }) => replicasField)];
-  const already = outage.down.filter((down) => down.already);
-  const others = { ...outage, down: outage.down.filter((down) => !down.already) };
-  if (already.length > 0 && isWorse(outcome.verdict, part.judge(others).verdict)) {
-    const names = someOf(already.map(({ pod }) => pod.name));
+  const alreadyDown = outage.down.filter((down) => down.already);
+  const newOutage = { ...outage, down: outage.down.filter((down) => !down.already) };
+  if (alreadyDown.length > 0 && isWorseVerdict(outcome.verdict, part.judge(newOutage).verdict)) {
+    const names = formatShortList(alreadyDown.map(({ pod }) => pod.name));
     return {
       verdict: outcome.verdict,
-      reason: `${outcome.reason}; ${names} ${be(already.length)} down already`,
+      reason: `${outcome.reason}; ${names} ${isOrAre(alreadyDown.length)} down already`,
       change: 'repair the members that are down; cdk8s-data status names the causes',
       fields: [],
     };
@@ -41,11 +47,11 @@ export function explain(subject: Subject, event: EventName, part: Part, outage: 
     return {
       verdict: outcome.verdict,
       reason: outcome.reason,
-      fields: distinct([...fields, ...(separation(subject, event, pools, 1)?.fields ?? [])]),
+      fields: distinctFields([...fields, ...(findJointOutageCause(state, event, pools, 1)?.fields ?? [])]),
     };
   }
-  const { reason, change, fields: deciding } = causeOf(subject, event, part, outage, outcome, pools);
-  const stored =
+  const { reason, change, fields: deciding } = diagnoseOutcome(state, event, part, outage, outcome, pools);
+  const storageFields =
     outcome.verdict === 'pauses'
       ? []
       : pools.filter(({ storage }) => storage.value !== 'none').map(({ storage }) => storage.field);
@@ -53,52 +59,55 @@ export function explain(subject: Subject, event: EventName, part: Part, outage: 
     verdict: outcome.verdict,
     reason: reason === undefined ? outcome.reason : `${outcome.reason}; ${reason}`,
     change,
-    fields: distinct([...deciding, ...fields, ...stored]),
+    fields: distinctFields([...deciding, ...fields, ...storageFields]),
   };
 }
 
-function causeOf(
-  subject: Subject,
+function diagnoseOutcome(
+  state: SystemState,
   event: EventName,
   part: Part,
   outage: Outage,
   outcome: Outcome,
   pools: readonly Pool[],
 ): Cause {
-  const judge = (down: readonly Down[]) => part.judge({ ...outage, down });
-  const improves = (down: readonly Down[]) => isWorse(outcome.verdict, judge(down).verdict);
-  const [first] = outage.down.filter(({ empty }) => empty);
-  if (first && event !== 'volume-loss') {
-    const storage = lostStorage(first.pod.pool, zonesHelp(subject, event, [first.pod.pool]));
+  const judge = (down: readonly DownPod[]) => part.judge({ ...outage, down });
+  const improves = (down: readonly DownPod[]) => isWorseVerdict(outcome.verdict, judge(down).verdict);
+  const [firstEmpty] = outage.down.filter(({ empty }) => empty);
+  if (firstEmpty && event !== 'volume-loss') {
+    const storage = storageCause(firstEmpty.pod.pool, needsZoneAdvice(state, event, [firstEmpty.pod.pool]));
     const durable = judge(outage.down.map((down) => ({ ...down, empty: false })));
-    if (isWorse(outcome.verdict, durable.verdict)) return storage;
+    if (isWorseVerdict(outcome.verdict, durable.verdict)) return storage;
     // a single server would also lose writes with a volume
     if (outage.down.length === 1 && durable.change !== outcome.change) {
-      return { ...storage, change: steps(storage.change, durable.change) };
+      return { ...storage, change: joinChanges(storage.change, durable.change) };
     }
   }
-  const usual = (): Cause => {
+  const defaultCause = (): Cause => {
     const isCrowded = outage.down.length > 1 && outage.down.every((down) => improves([down]));
     const tolerated = () => outage.down.findIndex((_, last) => !improves(outage.down.slice(0, last + 1)));
-    const apart = isCrowded ? separation(subject, event, pools, tolerated()) : undefined;
+    const simultaneousCause = isCrowded ? findJointOutageCause(state, event, pools, tolerated()) : undefined;
     return (
-      apart ?? {
-        change: steps(outcome.change, ...(needsMoreCopies(outcome) ? conditionsOfCopies(subject, event, pools) : [])),
+      simultaneousCause ?? {
+        change: joinChanges(
+          outcome.change,
+          ...(needsMoreCopies(outcome) ? prerequisitesOfCopies(state, event, pools) : []),
+        ),
         fields: [],
       }
     );
   };
   const pinned = outage.down.some(({ waits }) => waits)
-    ? pools.map((pool) => pinning(subject, pool)).find(Boolean)
+    ? pools.map((pool) => findPinningCause(state, pool)).find(Boolean)
     : undefined;
-  if (!pinned) return usual();
-  const stays = ({ pool }: Pod) => pool.bound || (event === 'zone-loss' && pool.storage.value === 'zone');
-  const unpinned = outage.down.map((down) => ({ ...down, waits: stays(down.pod) }));
-  return improves(unpinned) ? pinned : { ...pinned, change: steps(pinned.change, usual().change) };
+  if (!pinned) return defaultCause();
+  const isBoundByVolume = ({ pool }: Pod) => pool.bound || (event === 'zone-loss' && pool.storage.value === 'zone');
+  const unpinned = outage.down.map((down) => ({ ...down, waits: isBoundByVolume(down.pod) }));
+  return improves(unpinned) ? pinned : { ...pinned, change: joinChanges(pinned.change, defaultCause().change) };
 }
 
 /** Joins changes that only help together. */
-export function steps(...changes: (string | undefined)[]): string {
+export function joinChanges(...changes: (string | undefined)[]): string {
   return [...new Set(changes.flatMap((change) => change?.split('; ') ?? []))].join('; ');
 }
 
@@ -106,39 +115,39 @@ function needsMoreCopies({ change = '', lacksCopies }: Outcome): boolean {
   return change.startsWith('run ') || (lacksCopies === true && !change.startsWith('accept '));
 }
 
-/** More pods or copies help only if the event does not stop them together. */
-function conditionsOfCopies(subject: Subject, event: EventName, pools: readonly Pool[]): string[] {
-  const overZones = zonesHelp(subject, event, pools);
+/** Returns the changes without which more pods or copies would not help, because the event would stop them together. */
+function prerequisitesOfCopies(state: SystemState, event: EventName, pools: readonly Pool[]): string[] {
+  const overZones = needsZoneAdvice(state, event, pools);
   const domains: Domain[] = overZones ? ['node', 'zone'] : ['node'];
   const isApart = (pool: Pool) =>
     domains.every((over) =>
-      subject.rules.of
+      state.rules.byPool
         .get(pool)
-        ?.limits.some((limit) => limit.over === over || (limit.over === 'zone' && limit.most === 1)),
+        ?.limits.some((limit) => limit.over === over || (limit.over === 'zone' && limit.maxPods === 1)),
     );
-  const early = event === 'rolling-restart' ? pools.find((pool) => !waitsForMember(pool)) : undefined;
+  const readyTooEarlyPool = event === 'rolling-restart' ? pools.find((pool) => !hasReliableReadiness(pool)) : undefined;
   const hasOneClaim = pools.some(
     ({ source, storage }) => source.kind === 'Deployment' && ['zone', 'region'].includes(storage.value),
   );
   return [
-    ...(hasOneClaim ? [OWN_CLAIMS] : []),
+    ...(hasOneClaim ? [SEPARATE_CLAIMS_ADVICE] : []),
     ...(pools.every(isApart)
       ? []
       : [`keep the pods on different nodes${overZones ? ' and spread them over the zones' : ''}`]),
-    ...(early ? [betterProbe(early)] : []),
+    ...(readyTooEarlyPool ? [readinessProbeAdvice(readyTooEarlyPool)] : []),
   ];
 }
 
 /** Pods that may only run in one zone get no advice about zones, unless the event is the loss of that zone. */
-function zonesHelp({ rules }: Subject, event: EventName, pools: readonly Pool[]): boolean {
-  return event === 'zone-loss' || new Set(pools.flatMap((pool) => rules.of.get(pool)?.zones ?? [])).size !== 1;
+function needsZoneAdvice({ rules }: SystemState, event: EventName, pools: readonly Pool[]): boolean {
+  return event === 'zone-loss' || new Set(pools.flatMap((pool) => rules.byPool.get(pool)?.zones ?? [])).size !== 1;
 }
 
-function betterProbe({ role }: Pool): string {
+function readinessProbeAdvice({ role }: Pool): string {
   return `add a readiness probe that passes only when the ${role} has rejoined and caught up`;
 }
 
-function lostStorage({ storage, misplaced }: Pool, overZones: boolean): Cause {
+function storageCause({ storage, misplaced }: Pool, overZones: boolean): Cause {
   const fields = [storage.field];
   if (misplaced) return { ...misplaced, fields };
   if (storage.value === 'pod') {
@@ -151,9 +160,9 @@ function lostStorage({ storage, misplaced }: Pool, overZones: boolean): Cause {
   };
 }
 
-/** No number of pods helps while all of them must run on one node. */
-function pinning({ rules }: Subject, pool: Pool): Cause | undefined {
-  const node = rules.of.get(pool)?.node;
+/** Returns the cause if the pool is pinned to one node, in which case more pods would not help. */
+function findPinningCause({ rules }: SystemState, pool: Pool): Cause | undefined {
+  const node = rules.byPool.get(pool)?.node;
   if (node === undefined) return undefined;
   const {
     source,
@@ -166,102 +175,111 @@ function pinning({ rules }: Subject, pool: Pool): Cause | undefined {
   return {
     reason: `only the node ${node} may run the ${pods}`,
     change: `remove the ${key} that pins the ${pods} to ${node}`,
-    fields: [fieldOf(source, `${path} ${key}`, node)],
+    fields: [decidingField(source, `${path} ${key}`, node)],
   };
 }
 
 function pinningField(spec: Fields, node: string): string {
   if (spec.nodeName === node) return 'nodeName';
-  return Object.values(mapOf(spec.nodeSelector)).includes(node) ? 'nodeSelector' : 'nodeAffinity';
+  return Object.values(asMap(spec.nodeSelector)).includes(node) ? 'nodeSelector' : 'nodeAffinity';
 }
 
-/** Returns what lets several pods stop at the same time. */
-function separation(subject: Subject, event: EventName, pools: readonly Pool[], tolerated: number): Cause | undefined {
+/** Returns the reason why the event stops several pods at the same time. `tolerated` is the number of pods that may be down together. */
+function findJointOutageCause(
+  state: SystemState,
+  event: EventName,
+  pools: readonly Pool[],
+  tolerated: number,
+): Cause | undefined {
   switch (event) {
     case 'node-loss':
-      return placement(subject, 'node', pools, tolerated);
+      return placementCause(state, 'node', pools, tolerated);
     case 'zone-loss':
-      return sharedZone(subject, pools) ?? placement(subject, 'zone', pools, tolerated);
+      return findSingleZoneCause(state, pools) ?? placementCause(state, 'zone', pools, tolerated);
     case 'drain':
-      return eviction(subject, pools, tolerated);
+      return evictionCause(state, pools, tolerated);
     case 'rolling-restart':
-      return restart(pools);
+      return restartCause(pools);
     case 'volume-loss':
       return undefined;
   }
 }
 
-/** A spread constraint does not bind in a cluster with one zone. */
-function sharedZone({ running }: Subject, pools: readonly Pool[]): Cause | undefined {
+/** Returns the cause if all members run in one zone. A spread constraint has no effect in a cluster with one zone. */
+function findSingleZoneCause({ running }: SystemState, pools: readonly Pool[]): Cause | undefined {
   if (!running?.hasZones || new Set(running.positions.zones.values()).size > 1) return undefined;
   return {
     reason: 'all members run in one zone',
-    change: `run the ${plural(roleOf(pools))} on nodes in ${USUAL_ZONES} zones`,
+    change: `run the ${plural(commonRole(pools))} on nodes in ${DEFAULT_ZONE_COUNT} zones`,
     fields: [],
   };
 }
 
-function placement({ rules }: Subject, over: Domain, pools: readonly Pool[], tolerated: number): Cause {
-  const pods = plural(roleOf(pools));
+function placementCause({ rules }: SystemState, domain: Domain, pools: readonly Pool[], tolerated: number): Cause {
+  const pods = plural(commonRole(pools));
   const limits = pools.flatMap(
-    (pool) => rules.of.get(pool)?.limits.filter((limit) => limit.over === over || over === 'node') ?? [],
+    (pool) => rules.byPool.get(pool)?.limits.filter((limit) => limit.over === domain || domain === 'node') ?? [],
   );
-  const pinned = pools.filter((pool) => over === 'zone' && (rules.of.get(pool)?.zones.length ?? 0) < 3);
+  const pinned = pools.filter((pool) => domain === 'zone' && (rules.byPool.get(pool)?.zones.length ?? 0) < 3);
   const fields = [
     ...limits.map(({ field }) => field),
     ...pinned.map((pool) =>
-      fieldOf(pool.source, `${pool.scheduling.path}.affinity`, `zones ${rules.of.get(pool)?.zones.join(', ')}`),
+      decidingField(
+        pool.source,
+        `${pool.scheduling.path}.affinity`,
+        `zones ${rules.byPool.get(pool)?.zones.join(', ')}`,
+      ),
     ),
   ];
-  const advice = pools[0]?.scheduling.advice?.[over];
+  const advice = pools[0]?.scheduling.advice?.[domain];
   if (fields.length > 0) {
-    const racks = over === 'zone' ? ', or make the system spread its copies over the zones' : '';
+    const racks = domain === 'zone' ? ', or make the system spread its copies over the zones' : '';
     return {
-      reason: `the rules let them share a ${over}`,
-      change: `permit at most ${tolerated} of the ${pods} ${over === 'node' ? 'on' : 'in'} one ${over}${racks}`,
+      reason: `the rules let them share a ${domain}`,
+      change: `permit at most ${tolerated} of the ${pods} ${domain === 'node' ? 'on' : 'in'} one ${domain}${racks}`,
       fields,
     };
   }
-  const zones = Math.ceil(sizeOf(pools) / tolerated);
+  const zones = Math.ceil(totalReplicas(pools) / tolerated);
   const spreading =
-    zones > USUAL_ZONES && pools.length === 1
-      ? `spread the ${pods} over ${zones} zones with DoNotSchedule, or over ${USUAL_ZONES} if the system can keep its copies in different zones`
+    zones > DEFAULT_ZONE_COUNT && pools.length === 1
+      ? `spread the ${pods} over ${zones} zones with DoNotSchedule, or over ${DEFAULT_ZONE_COUNT} if the system can keep its copies in different zones`
       : `spread the ${pods} by topology.kubernetes.io/zone, with DoNotSchedule and a labelSelector`;
   const [name, change] =
-    over === 'node'
+    domain === 'node'
       ? ['affinity', `require anti-affinity by kubernetes.io/hostname between the ${pods}`]
       : ['topologySpreadConstraints', spreading];
-  const absent = pools.map(({ source, scheduling }) =>
-    fieldOf(
+  const unsetFields = pools.map(({ source, scheduling }) =>
+    decidingField(
       source,
       `${scheduling.path}.${name}`,
-      scheduling.spec[name] === undefined ? undefined : `no required rule for these pods by ${over}`,
+      scheduling.spec[name] === undefined ? undefined : `no required rule for these pods by ${domain}`,
     ),
   );
   return {
-    reason: `no required rule keeps them ${over === 'node' ? 'on different nodes' : 'in different zones'}`,
+    reason: `no required rule keeps them ${domain === 'node' ? 'on different nodes' : 'in different zones'}`,
     change: advice ?? change,
-    fields: absent,
+    fields: unsetFields,
   };
 }
 
-function eviction(subject: Subject, pools: readonly Pool[], tolerated: number): Cause {
-  const apart = placement(subject, 'node', pools, tolerated);
-  const budgets = [...new Set(pools.flatMap((pool) => subject.budgets.get(pool) ?? []))];
-  const fields = [...budgets.map(({ field }) => field), ...apart.fields];
-  const early = pools.find((pool) => !waitsForMember(pool));
-  if (early) {
+function evictionCause(state: SystemState, pools: readonly Pool[], tolerated: number): Cause {
+  const sharedNode = placementCause(state, 'node', pools, tolerated);
+  const budgets = [...new Set(pools.flatMap((pool) => state.budgets.get(pool) ?? []))];
+  const fields = [...budgets.map(({ field }) => field), ...sharedNode.fields];
+  const readyTooEarlyPool = pools.find((pool) => !hasReliableReadiness(pool));
+  if (readyTooEarlyPool) {
     return {
-      reason: `they may share a node, and ${readyTooEarly(early)}`,
-      change: apart.change,
-      fields: [early.readiness.field, ...fields],
+      reason: `they may share a node, and ${describeEarlyReadiness(readyTooEarlyPool)}`,
+      change: sharedNode.change,
+      fields: [readyTooEarlyPool.readiness.field, ...fields],
     };
   }
-  const unguarded = pools.some((pool) => (subject.budgets.get(pool) ?? []).length === 0);
-  const why = describeBudgetGap(unguarded, budgets);
+  const unguarded = pools.some((pool) => (state.budgets.get(pool) ?? []).length === 0);
+  const budgetGap = describeBudgetGap(unguarded, budgets);
   return {
-    reason: `they may share a node, and ${why}`,
-    change: `cover the ${plural(roleOf(pools))} with one PodDisruptionBudget with maxUnavailable: ${tolerated}`,
+    reason: `they may share a node, and ${budgetGap}`,
+    change: `cover the ${plural(commonRole(pools))} with one PodDisruptionBudget with maxUnavailable: ${tolerated}`,
     fields,
   };
 }
@@ -271,25 +289,31 @@ function describeBudgetGap(unguarded: boolean, budgets: readonly { readonly allo
   return budgets.length > 1 ? 'they have separate PDBs' : `the PDB allows ${budgets[0].allowed} evictions`;
 }
 
-function restart(pools: readonly Pool[]): Cause {
+function restartCause(pools: readonly Pool[]): Cause {
   const fields = pools.flatMap((pool) =>
     pool.restart.value === 'operator' ? [] : [pool.restart.field, pool.readiness.field],
   );
-  const early = pools.find((pool) => !waitsForMember(pool) && pool.replicas > 1);
-  const inTurn =
+  const readyTooEarlyPool = pools.find((pool) => !hasReliableReadiness(pool) && pool.replicas > 1);
+  const sequentialAdvice =
     pools.length > 1 ? 'restart the workloads one after the other, with the update strategy OnDelete' : undefined;
-  const probes = pools.filter((pool) => !waitsForMember(pool)).map(betterProbe);
-  if (early) return { reason: readyTooEarly(early), change: steps(...probes, inTurn), fields };
-  if (inTurn) return { reason: `${pools.length} workloads restart at the same time`, change: inTurn, fields };
+  const probes = pools.filter((pool) => !hasReliableReadiness(pool)).map(readinessProbeAdvice);
+  if (readyTooEarlyPool)
+    return {
+      reason: describeEarlyReadiness(readyTooEarlyPool),
+      change: joinChanges(...probes, sequentialAdvice),
+      fields,
+    };
+  if (sequentialAdvice)
+    return { reason: `${pools.length} workloads restart at the same time`, change: sequentialAdvice, fields };
   return { reason: 'the update strategy stops them together', change: 'restart one pod at a time', fields };
 }
 
-function readyTooEarly({ readiness }: Pool): string {
+function describeEarlyReadiness({ readiness }: Pool): string {
   return readiness.value === 'port'
     ? 'the next pod may stop before the last one has caught up, because Ready only means an open port'
     : 'the next pod may stop before the last one is back, because there is no readiness probe';
 }
 
-export function distinct(fields: readonly DecidingField[]): DecidingField[] {
+export function distinctFields(fields: readonly DecidingField[]): DecidingField[] {
   return [...new Map(fields.map((field) => [`${field.object} ${field.path} ${field.value}`, field])).values()];
 }

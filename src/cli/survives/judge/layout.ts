@@ -1,36 +1,36 @@
-import { Domain, Limit, PoolRules, Rules } from './rules';
+import { Domain, DomainLimit, PoolRules, SchedulingRules } from './rules';
 import { Pod, Pool } from '../model';
 import { Placement } from '../report';
 
 /** The node and the zone of each pod. */
-export interface Positions {
+export interface PodPositions {
   readonly nodes: ReadonlyMap<Pod, string>;
   readonly zones: ReadonlyMap<Pod, string>;
 }
 
 /** A zone, or a node in it, to fill with pods. */
-export interface Target {
+export interface PlacementTarget {
   readonly zone: string;
   readonly node?: string;
 }
 
 /** A placement that is built pod by pod within the rules. */
-export class Layout implements Positions {
+export class PlacementBuilder implements PodPositions {
   public readonly nodes = new Map<Pod, string>();
   public readonly zones = new Map<Pod, string>();
   private readonly counts: Record<Domain, Map<string, Map<Pool, number>>> = { node: new Map(), zone: new Map() };
   private readonly zoneOfNode = new Map<string, string>();
-  private numbered = 0;
+  private lastNodeNumber = 0;
 
   constructor(
-    private readonly rules: Rules,
-    private readonly targets: readonly Target[],
+    private readonly rules: SchedulingRules,
+    private readonly targets: readonly PlacementTarget[],
   ) {
     for (const { node, zone } of targets) if (node !== undefined) this.zoneOfNode.set(node, zone);
   }
 
   /** Places a pod in the first target that the rules permit. Returns whether there is one. */
-  public aim(pod: Pod): boolean {
+  public tryPlaceInTarget(pod: Pod): boolean {
     const { zones, node: pinned } = this.rulesOf(pod);
     const target = this.targets.find(
       ({ zone, node }) =>
@@ -38,18 +38,18 @@ export class Layout implements Positions {
         this.fits(pod, 'zone', zone) &&
         (node === undefined || ((pinned ?? node) === node && this.fits(pod, 'node', node))),
     );
-    if (target) this.put(pod, target);
+    if (target) this.place(pod, target);
     return target !== undefined;
   }
 
   /** Places the other pods, each on another node, and outside of the targets if the rules permit it. */
-  public complete(pods: readonly Pod[]): this {
+  public placeRemaining(pods: readonly Pod[]): this {
     for (const pod of pods.filter((one) => !this.nodes.has(one))) {
       const { zones, limits } = this.rulesOf(pod);
       const spreads = limits.filter(({ over, counted }) => over === 'zone' && counted.has(pod.pool));
       const cost = (zone: string) => [
         Number(!this.fits(pod, 'zone', zone)),
-        spreads.reduce((sum, limit) => sum + this.count(limit, zone), 0),
+        spreads.reduce((sum, limit) => sum + this.countPods(limit, zone), 0),
         Number(this.targets.some((target) => target.zone === zone)),
         this.counts.zone.get(zone)?.get(pod.pool) ?? 0,
       ];
@@ -57,26 +57,28 @@ export class Layout implements Positions {
       const { zone } = costs.reduce((best, next) =>
         (next.cost.map((n, i) => n - best.cost[i]).find((n) => n !== 0) ?? 0) < 0 ? next : best,
       );
-      this.put(pod, { zone });
+      this.place(pod, { zone });
     }
     return this;
   }
 
   private rulesOf({ pool }: Pod): PoolRules {
-    return this.rules.of.get(pool) as PoolRules;
+    return this.rules.byPool.get(pool) as PoolRules;
   }
 
-  private count({ over, counted }: Limit, domain: string): number {
+  private countPods({ over, counted }: DomainLimit, domain: string): number {
     let sum = 0;
     for (const [pool, pods] of this.counts[over].get(domain) ?? []) if (counted.has(pool)) sum += pods;
     return sum;
   }
 
   private fits(pod: Pod, over: Domain, domain: string): boolean {
-    return this.rulesOf(pod).limits.every((limit) => limit.over !== over || this.count(limit, domain) < limit.most);
+    return this.rulesOf(pod).limits.every(
+      (limit) => limit.over !== over || this.countPods(limit, domain) < limit.maxPods,
+    );
   }
 
-  private put(pod: Pod, target: Target): void {
+  private place(pod: Pod, target: PlacementTarget): void {
     const node = target.node ?? this.rulesOf(pod).node ?? this.unusedNode();
     const zone = this.zoneOfNode.get(node) ?? target.zone;
     this.zoneOfNode.set(node, zone);
@@ -92,24 +94,24 @@ export class Layout implements Positions {
   }
 
   private unusedNode(): string {
-    do this.numbered++;
-    while (this.zoneOfNode.has(`node-${this.numbered}`));
-    return `node-${this.numbered}`;
+    do this.lastNodeNumber++;
+    while (this.zoneOfNode.has(`node-${this.lastNodeNumber}`));
+    return `node-${this.lastNodeNumber}`;
   }
 }
 
-export function placementOf({ nodes, zones }: Positions, allZones: readonly string[]): Placement {
-  const found = new Map([...allZones, ...zones.values()].map((zone) => [zone, new Map<string, Pod[]>()]));
+export function toPlacement({ nodes, zones }: PodPositions, allZones: readonly string[]): Placement {
+  const nodesByZone = new Map([...allZones, ...zones.values()].map((zone) => [zone, new Map<string, Pod[]>()]));
   for (const [pod, node] of nodes) {
-    const inZone = found.get(zones.get(pod) as string);
+    const inZone = nodesByZone.get(zones.get(pod) as string);
     inZone?.set(node, [...(inZone.get(node) ?? []), pod]);
   }
   const member = ({ name, pool }: Pod) => ({ name, group: pool.name, role: pool.role });
   const node = ([name, pods]: [string, Pod[]]) => ({ name, members: pods.map(member) });
-  return { zones: [...found].map(([name, inZone]) => ({ name, nodes: [...inZone].map(node) })) };
+  return { zones: [...nodesByZone].map(([name, inZone]) => ({ name, nodes: [...inZone].map(node) })) };
 }
 
-export function positionsOf(placement: Placement, pods: readonly Pod[]): Positions {
+export function toPositions(placement: Placement, pods: readonly Pod[]): PodPositions {
   const byName = new Map(pods.map((pod) => [pod.name, pod]));
   const [nodes, zones] = [new Map<Pod, string>(), new Map<Pod, string>()];
   for (const zone of placement.zones) {

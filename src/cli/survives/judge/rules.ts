@@ -1,22 +1,22 @@
 /*
- * The required scheduling rules of a system's pods. Preferences bind nothing.
+ * The required scheduling rules of a system's pods. Preferred rules are ignored, because they guarantee nothing.
  * Sources: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
  * https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
  */
 
-import { at, Fields, isMap, mapOf, mapsOf } from '../../../core/manifests/value';
-import { Pool, sizeOf, Template } from '../model';
-import { matches, textOf } from '../read/selectors';
+import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value';
+import { Pool, totalReplicas, PodSet } from '../model';
+import { selectorMatches, scalarText } from '../read/selectors';
 import { DecidingField } from '../report';
-import { fieldOf } from '../words';
+import { decidingField } from '../words';
 
 export type Domain = 'node' | 'zone';
 
-/** A pod may only be placed in a domain with fewer than `most` pods of the counted pools. */
-export interface Limit {
+/** A pod may only be placed in a domain with fewer than `maxPods` pods of the counted pools. */
+export interface DomainLimit {
   readonly over: Domain;
-  readonly most: number;
-  readonly counted: Set<Template>;
+  readonly maxPods: number;
+  readonly counted: Set<PodSet>;
   readonly field: DecidingField;
 }
 
@@ -24,43 +24,47 @@ export interface PoolRules {
   readonly zones: readonly string[];
   /** The only node that the pods may use. */
   readonly node?: string;
-  readonly limits: Limit[];
+  readonly limits: DomainLimit[];
 }
 
-export interface Rules {
+export interface SchedulingRules {
   readonly zones: readonly string[];
-  readonly of: ReadonlyMap<Pool, PoolRules>;
+  readonly byPool: ReadonlyMap<Pool, PoolRules>;
 }
 
-/** Returns all templates in the namespace that a selector matches, also those of other systems. */
-export type Select = (selector: unknown) => readonly Template[];
+/** Returns all pod sets in the namespace that a selector matches, also those of other systems. */
+export type SelectPodSets = (selector: unknown) => readonly PodSet[];
 
-export const USUAL_ZONES = 3;
-const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
+export const DEFAULT_ZONE_COUNT = 3;
+const REQUIRED_TERMS_KEY = 'requiredDuringSchedulingIgnoredDuringExecution';
 const HOSTNAME = 'kubernetes.io/hostname';
 
 export function isZoneKey(key: unknown): boolean {
   return typeof key === 'string' && /zone$/i.test(key);
 }
 
-/** Returns the rules. Zones that the manifests don't name get the names in `wanted`, or numbers. */
-export function rulesOf(pools: readonly Pool[], select: Select, wanted: readonly string[] = []): Rules {
-  const pinned = new Map(pools.map((pool) => [pool, valuesOf(pool.scheduling.spec, isZoneKey)]));
+/** Returns the scheduling rules of the pools. Zones that the manifests don't name get the names in `preferredZones`, or numbers. */
+export function readSchedulingRules(
+  pools: readonly Pool[],
+  select: SelectPodSets,
+  preferredZones: readonly string[] = [],
+): SchedulingRules {
+  const pinned = new Map(pools.map((pool) => [pool, permittedLabelValues(pool.scheduling.spec, isZoneKey)]));
   const zones = [...new Set([...pinned.values()].flatMap((names) => names ?? []))].sort();
   const needed = Math.max(0, ...pools.filter((pool) => pinned.get(pool) === undefined).map(zonesNeeded));
   const numbered = Array.from({ length: needed }, (_, i) => `zone-${i + 1}`);
-  const usable = wanted.filter((name) => !numbered.includes(name));
-  for (const name of [...usable, ...numbered.filter((one) => wanted.includes(one)), ...numbered]) {
+  const customNames = preferredZones.filter((name) => !numbered.includes(name));
+  for (const name of [...customNames, ...numbered.filter((one) => preferredZones.includes(one)), ...numbered]) {
     if (zones.length < needed && !zones.includes(name)) zones.push(name);
   }
   zones.sort();
-  const of = new Map(
+  const byPool = new Map(
     pools.map((pool): [Pool, PoolRules] => {
       const permitted = pinned.get(pool) ?? zones;
       const nodes =
         typeof pool.scheduling.spec.nodeName === 'string'
           ? [pool.scheduling.spec.nodeName]
-          : valuesOf(pool.scheduling.spec, (key) => key === HOSTNAME);
+          : permittedLabelValues(pool.scheduling.spec, (key) => key === HOSTNAME);
       return [
         pool,
         {
@@ -71,69 +75,74 @@ export function rulesOf(pools: readonly Pool[], select: Select, wanted: readonly
       ];
     }),
   );
-  for (const over of ['node', 'zone'] as const) addAntiAffinity(over, of);
-  return { zones, of };
+  for (const over of ['node', 'zone'] as const) addAntiAffinity(over, byPool);
+  return { zones, byPool };
 }
 
 /** The cluster is assumed to have enough zones for pods that exclude each other. */
 function zonesNeeded(pool: Pool): number {
-  const apart = antiAffinityOf(pool).filter(
-    (term) => domainOf(term) === 'zone' && matches(selectorOf(term, pool), pool.labels),
+  const zoneTerms = antiAffinityTerms(pool).filter(
+    (term) => domainOf(term) === 'zone' && selectorMatches(effectiveSelector(term, pool), pool.labels),
   );
-  return Math.max(USUAL_ZONES, apart.length > 0 ? pool.replicas : 0);
+  return Math.max(DEFAULT_ZONE_COUNT, zoneTerms.length > 0 ? pool.replicas : 0);
 }
 
 /** Returns the values that a node selector and a required node affinity permit for a label, or undefined if they permit all. */
-export function valuesOf(spec: Fields, isKey: (key: unknown) => boolean): string[] | undefined {
-  const selected = Object.entries(mapOf(spec.nodeSelector)).find(([key]) => isKey(key));
-  if (selected) return [textOf(selected[1]) ?? ''];
-  const terms = mapsOf(at(spec, 'affinity', 'nodeAffinity', REQUIRED, 'nodeSelectorTerms')).map((term) =>
-    mapsOf(term.matchExpressions).find(
+export function permittedLabelValues(spec: Fields, isKey: (key: unknown) => boolean): string[] | undefined {
+  const selected = Object.entries(asMap(spec.nodeSelector)).find(([key]) => isKey(key));
+  if (selected) return [scalarText(selected[1]) ?? ''];
+  const terms = asMaps(at(spec, 'affinity', 'nodeAffinity', REQUIRED_TERMS_KEY, 'nodeSelectorTerms')).map((term) =>
+    asMaps(term.matchExpressions).find(
       ({ key, operator, values }) => isKey(key) && operator === 'In' && Array.isArray(values) && values.length > 0,
     ),
   );
   return terms.length === 0 || terms.includes(undefined)
     ? undefined
-    : [...new Set<string>(terms.flatMap((term) => term?.values.map((value: unknown) => textOf(value) ?? '')))];
+    : [...new Set<string>(terms.flatMap((term) => term?.values.map((value: unknown) => scalarText(value) ?? '')))];
 }
 
-function antiAffinityOf(pool: Pool): Fields[] {
-  return mapsOf(at(pool.scheduling.spec, 'affinity', 'podAntiAffinity', REQUIRED));
+function antiAffinityTerms(pool: Pool): Fields[] {
+  return asMaps(at(pool.scheduling.spec, 'affinity', 'podAntiAffinity', REQUIRED_TERMS_KEY));
 }
 
 /** Pods in different regions are in different zones, and pods in different domains of any other kind are on different nodes. */
 function domainOf({ topologyKey }: Fields): Domain {
-  return isZoneKey(topologyKey) || textOf(topologyKey)?.endsWith('/region') ? 'zone' : 'node';
+  return isZoneKey(topologyKey) || scalarText(topologyKey)?.endsWith('/region') ? 'zone' : 'node';
 }
 
-function selectorOf({ labelSelector, matchLabelKeys }: Fields, { labels }: Pool): Fields | undefined {
+function effectiveSelector({ labelSelector, matchLabelKeys }: Fields, { labels }: Pool): Fields | undefined {
   if (!isMap(labelSelector)) return undefined;
-  const own = Object.entries(labels).filter(([key]) => Array.isArray(matchLabelKeys) && matchLabelKeys.includes(key));
-  return { ...labelSelector, matchLabels: { ...mapOf(labelSelector.matchLabels), ...Object.fromEntries(own) } };
+  const matchedLabels = Object.entries(labels).filter(
+    ([key]) => Array.isArray(matchLabelKeys) && matchLabelKeys.includes(key),
+  );
+  return {
+    ...labelSelector,
+    matchLabels: { ...asMap(labelSelector.matchLabels), ...Object.fromEntries(matchedLabels) },
+  };
 }
 
-/** Anti-affinity binds in both directions. */
+/** Adds the limits of required anti-affinity to the rules. A term restricts both the pool that has it and the pools that it selects. */
 function addAntiAffinity(over: Domain, rules: ReadonlyMap<Pool, PoolRules>): void {
-  const limits = new Map<Pool, Limit>();
+  const limits = new Map<Pool, DomainLimit>();
   const exclude = (pool: Pool, other: Pool, field: DecidingField) => {
-    limits.set(pool, limits.get(pool) ?? { over, most: 1, counted: new Set(), field });
+    limits.set(pool, limits.get(pool) ?? { over, maxPods: 1, counted: new Set(), field });
     limits.get(pool)?.counted.add(other);
   };
   for (const pool of rules.keys()) {
     const namespace = at(pool.source, 'metadata', 'namespace');
-    for (const term of antiAffinityOf(pool).filter((one) => domainOf(one) === over)) {
+    for (const term of antiAffinityTerms(pool).filter((one) => domainOf(one) === over)) {
       const listed: unknown[] = Array.isArray(term.namespaces) ? term.namespaces : [];
       const elsewhere = namespace !== undefined && listed.length > 0 && !listed.includes(namespace);
       if (elsewhere && term.namespaceSelector === undefined) continue;
       const [selector, field] = [
-        selectorOf(term, pool),
-        fieldOf(
+        effectiveSelector(term, pool),
+        decidingField(
           pool.source,
           `${pool.scheduling.path}.affinity`,
-          `required anti-affinity by ${textOf(term.topologyKey)}`,
+          `required anti-affinity by ${scalarText(term.topologyKey)}`,
         ),
       ];
-      for (const other of [...rules.keys()].filter(({ labels }) => matches(selector, labels))) {
+      for (const other of [...rules.keys()].filter(({ labels }) => selectorMatches(selector, labels))) {
         exclude(pool, other, field);
         exclude(other, pool, field);
       }
@@ -142,22 +151,23 @@ function addAntiAffinity(over: Domain, rules: ReadonlyMap<Pool, PoolRules>): voi
   for (const [pool, limit] of limits) rules.get(pool)?.limits.push(limit);
 }
 
-function spreadLimits(pool: Pool, zones: number, select: Select): Limit[] {
-  return mapsOf(pool.scheduling.spec.topologySpreadConstraints).flatMap((constraint): Limit[] => {
+function spreadLimits(pool: Pool, zones: number, select: SelectPodSets): DomainLimit[] {
+  return asMaps(pool.scheduling.spec.topologySpreadConstraints).flatMap((constraint): DomainLimit[] => {
     const { topologyKey, whenUnsatisfiable = 'DoNotSchedule', minDomains } = constraint;
-    const selector = selectorOf(constraint, pool);
-    const skew = Number(textOf(constraint.maxSkew));
-    if (whenUnsatisfiable !== 'DoNotSchedule' || !(skew >= 1) || !matches(selector, pool.labels)) return [];
+    const selector = effectiveSelector(constraint, pool);
+    const skew = Number(scalarText(constraint.maxSkew));
+    if (whenUnsatisfiable !== 'DoNotSchedule' || !(skew >= 1) || !selectorMatches(selector, pool.labels)) return [];
     const counted = select(selector);
-    const field = fieldOf(
+    const field = decidingField(
       pool.source,
       `${pool.scheduling.path}.topologySpreadConstraints`,
-      `maxSkew ${skew} by ${textOf(topologyKey)}`,
+      `maxSkew ${skew} by ${scalarText(topologyKey)}`,
     );
     // The skew is measured from 0 if a node is empty, or if there are fewer zones than minDomains.
-    if (topologyKey === HOSTNAME) return [{ over: 'node', most: skew, counted: new Set(counted), field }];
+    if (topologyKey === HOSTNAME) return [{ over: 'node', maxPods: skew, counted: new Set(counted), field }];
     if (!isZoneKey(topologyKey)) return [];
-    const most = Number(textOf(minDomains)) > zones ? skew : Math.floor((sizeOf(counted) + (zones - 1) * skew) / zones);
-    return [{ over: 'zone', most, counted: new Set(counted), field }];
+    const maxPods =
+      Number(scalarText(minDomains)) > zones ? skew : Math.floor((totalReplicas(counted) + (zones - 1) * skew) / zones);
+    return [{ over: 'zone', maxPods, counted: new Set(counted), field }];
   });
 }

@@ -1,43 +1,43 @@
-import { rulesOf, Select } from './rules';
-import { Subject } from './subject';
+import { readSchedulingRules, SelectPodSets } from './rules';
+import { SystemState } from './subject';
 import { RunningPod } from '../live';
-import { Budget, Design, Down, Part, Pod, Pool, sizeOf, System, Template } from '../model';
-import { anyOf } from '../parts/stateless';
-import { hasZones, runningPositions } from '../read/running';
+import { DisruptionBudget, SystemDesign, DownPod, Part, Pod, Pool, totalReplicas, System, PodSet } from '../model';
+import { statelessPart } from '../parts/stateless';
+import { hasKnownZones, runningPositions } from '../read/running';
 import { Judgement } from '../report';
 
-/** The search for the worst placement places each pod several times. */
-const MOST_PODS = 1000;
+/** Larger systems are not judged, because the search for the worst placement places each pod several times. */
+const MAX_JUDGED_PODS = 1000;
 
 /** The other objects of a system's namespace, as far as they affect it. */
 export interface Surroundings {
-  readonly select: Select;
-  readonly budgets: ReadonlyMap<Template, Budget[]>;
+  readonly select: SelectPodSets;
+  readonly budgets: ReadonlyMap<PodSet, DisruptionBudget[]>;
 }
 
 /** Returns a system in which all members work, in any permitted placement. */
-export function healthySubject(
+export function healthyState(
   { pools }: System,
   { select, budgets }: Surroundings,
   pods: readonly Pod[] = declaredPods(pools),
-): Subject {
-  const covering = new Map(pools.map((pool) => [pool, [...pool.budgets, ...(budgets.get(pool) ?? [])]]));
-  return { pods, rules: rulesOf(pools, select), budgets: covering, unavailable: new Map() };
+): SystemState {
+  const budgetsByPool = new Map(pools.map((pool) => [pool, [...pool.budgets, ...(budgets.get(pool) ?? [])]]));
+  return { pods, rules: readSchedulingRules(pools, select), budgets: budgetsByPool, unavailable: new Map() };
 }
 
 /** Returns a system as it runs. `impaired`: the names of Ready members that don't work. */
-export function runningSubject(
-  healthy: Subject,
+export function runningState(
+  healthy: SystemState,
   pods: readonly RunningPod[],
   impaired: ReadonlySet<string> = new Set(),
-): Subject {
+): SystemState {
   const down = pods
     .filter(({ name, isReady }) => !isReady || impaired.has(name))
-    .map((pod): Down => ({ pod, empty: false, waits: true, already: pod.isReady ? 'impaired' : 'not-ready' }));
+    .map((pod): DownPod => ({ pod, empty: false, waits: true, already: pod.isReady ? 'impaired' : 'not-ready' }));
   return {
     ...healthy,
     unavailable: new Map(down.map((one) => [one.pod, one])),
-    running: { positions: runningPositions(pods), hasZones: hasZones(pods) },
+    running: { positions: runningPositions(pods), hasZones: hasKnownZones(pods) },
   };
 }
 
@@ -51,17 +51,17 @@ function declaredPods(pools: readonly Pool[]): Pod[] {
   );
 }
 
-/** A Deployment may have the name of a StatefulSet. */
+/** Returns a unique prefix for the names of a pool's pods, because a Deployment may have the same name as a StatefulSet. */
 function podPrefix(pool: Pool, pools: readonly Pool[]): string {
   const first = pools.findIndex(({ name }) => name === pool.name);
   return pools[first] === pool ? pool.name : `${pool.name}-${pools.indexOf(pool)}`;
 }
 
 /** Returns the parts of a system, and one for each pool that it doesn't need, because such pods can still block a drain. */
-export function partsToJudge(system: System): Design['parts'] {
+export function partsToJudge(system: System): SystemDesign['parts'] {
   const needed = new Set(allParts(system).flatMap((part) => part.pools));
   const others = system.pools.filter((pool) => !needed.has(pool) && pool.replicas > 0);
-  return [...system.parts, ...others.map((pool) => anyOf([pool], 0))];
+  return [...system.parts, ...others.map((pool) => statelessPart([pool], 0))];
 }
 
 function allParts({ parts }: System): Part[] {
@@ -69,22 +69,22 @@ function allParts({ parts }: System): Part[] {
 }
 
 /** Returns the reason why a system can't be judged at all. */
-export function obstacleOf(system: System): Judgement | undefined {
+export function findReasonNotToJudge(system: System): Judgement | undefined {
   const { pools } = system;
   const fields = pools.map(({ replicasField }) => replicasField);
   if (pools.some(({ replicas }) => Number.isNaN(replicas))) {
     return { verdict: 'unknown', reason: 'the number of pods is not a whole number', change: 'write a number', fields };
   }
-  if (sizeOf(pools) > MOST_PODS) {
+  if (totalReplicas(pools) > MAX_JUDGED_PODS) {
     return {
       verdict: 'unknown',
-      reason: `the system has more than ${MOST_PODS} pods`,
+      reason: `the system has more than ${MAX_JUDGED_PODS} pods`,
       change: 'judge it with fewer replicas',
       fields,
     };
   }
   const needed = allParts(system);
-  if (needed.length > 0 && needed.every((part) => sizeOf(part.pools) > 0)) return undefined;
+  if (needed.length > 0 && needed.every((part) => totalReplicas(part.pools) > 0)) return undefined;
   return {
     verdict: 'unknown',
     reason: 'the input defines no pods that hold its data',

@@ -1,12 +1,21 @@
 import { K8SSANDRA_LIVE } from './k8ssandra-live';
-import { demandOf, helperOf, HOSTNAME, keptApart, poolOf, Spec, underBudget, ZONE } from './pools';
+import {
+  podDemand,
+  helperPods,
+  HOSTNAME_KEY,
+  withAntiAffinity,
+  operatorPool,
+  SpecField,
+  withSharedBudget,
+  ZONE_KEY,
+} from './pools';
 import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
-import { Managed, OperatorDefinition } from '../definition';
+import { ManagedSystem, OperatorDefinition } from '../definition';
 import { Pool } from '../model';
-import { CASSANDRA, keyspaces, SCYLLA } from '../systems/cassandra';
+import { CASSANDRA, keyspacesPart, SCYLLA } from '../systems/cassandra';
 
-const LABEL = 'cassandra.datastax.com';
-const DATACENTER = `${LABEL}/CassandraDatacenter`;
+const API_GROUP = 'cassandra.datastax.com';
+const DATACENTER = `${API_GROUP}/CassandraDatacenter`;
 const K8SSANDRA = 'k8ssandra.io/K8ssandraCluster';
 const LOGGER = 'server-system-logger';
 
@@ -21,20 +30,25 @@ export const CASSANDRA_OPERATORS: OperatorDefinition = {
   ],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
-    if (resource.kind === 'ScyllaCluster') return [scylla(spec)];
-    if (resource.kind === 'CassandraDatacenter' && inventory.named(K8SSANDRA, clusterOf(resource), resource)) return [];
-    const others = resource.kind === 'K8ssandraCluster' ? inventory.belongingTo(resource, DATACENTER, clusterOf) : [];
+    const spec = SpecField.of(resource, inventory);
+    if (resource.kind === 'ScyllaCluster') return [readScyllaCluster(spec)];
+    if (
+      resource.kind === 'CassandraDatacenter' &&
+      inventory.findByName(K8SSANDRA, owningClusterName(resource), resource)
+    )
+      return [];
+    const others =
+      resource.kind === 'K8ssandraCluster' ? inventory.belongingTo(resource, DATACENTER, owningClusterName) : [];
     const shared = resource.kind === 'K8ssandraCluster' ? spec.at('cassandra') : spec;
     const datacenters = (shared === spec ? [spec] : shared.at('datacenters').items).map((datacenter) =>
-      racksOf(datacenter, shared, spec.at('medusa')),
+      rackPools(datacenter, shared, spec.at('medusa')),
     );
     const parts = datacenters.map((racks) =>
-      keyspaces(racks, 'pool', resource, shared.at('config.cassandraYaml').settings),
+      keyspacesPart(racks, 'pool', resource, shared.at('config.cassandraYaml').settings),
     );
     const [reaper, hasBackups] = [spec.at('reaper'), spec.at('medusa').isSet];
     const reapers = reaper.at('deploymentMode').text === 'SINGLE' ? 1 : datacenters.length;
-    const helpers = helperOf(
+    const helpers = helperPods(
       reaper,
       'reaper',
       reapers,
@@ -54,13 +68,13 @@ export const CASSANDRA_OPERATORS: OperatorDefinition = {
   },
 };
 
-/** An export also has the datacenters that K8ssandra has made for its clusters. */
-function clusterOf(datacenter: KubeObject): string | undefined {
+/** Returns the name of the K8ssandraCluster that a datacenter was created for. An export contains both resources. */
+function owningClusterName(datacenter: KubeObject): string | undefined {
   return labelOf(datacenter, 'k8ssandra.io/cluster-name');
 }
 
-/** The nodes are divided evenly among the racks. They require different Kubernetes nodes by default. */
-function racksOf(datacenter: Spec, shared: Spec, medusa: Spec): Pool[] {
+/** Returns a pool for each rack. The Cassandra nodes are divided evenly among the racks, and require different Kubernetes nodes by default. */
+function rackPools(datacenter: SpecField, shared: SpecField, medusa: SpecField): Pool[] {
   const inherited = (path: string) => datacenter.at(path).or(shared.at(path));
   const [name, size, pod] = [
     datacenter.at('metadata.name').text ?? datacenter.name,
@@ -69,8 +83,8 @@ function racksOf(datacenter: Spec, shared: Spec, medusa: Spec): Pool[] {
   ];
   const racks = inherited('racks').items.length > 0 ? inherited('racks').items : [datacenter.at('racks')];
   const selector = {
-    [`${LABEL}/cluster`]: datacenter.at('clusterName').text ?? datacenter.name,
-    [`${LABEL}/datacenter`]: name,
+    [`${API_GROUP}/cluster`]: datacenter.at('clusterName').text ?? datacenter.name,
+    [`${API_GROUP}/datacenter`]: name,
   };
   const mayShare = inherited('allowMultipleNodesPerWorker').or(inherited('softPodAntiAffinity')).value === true;
   const logger =
@@ -84,40 +98,44 @@ function racksOf(datacenter: Spec, shared: Spec, medusa: Spec): Pool[] {
       ...datacenter.at('nodeSelector').map,
       ...datacenter.at('nodeAffinityLabels').map,
       ...rack.at('nodeAffinityLabels').map,
-      ...(rack.at('zone').isSet && { [ZONE]: rack.map.zone }),
+      ...(rack.at('zone').isSet && { [ZONE_KEY]: rack.map.zone }),
     };
     const rules = {
       ...pod.at('spec').map,
       nodeSelector,
       ...(rack.at('affinity').isSet && { affinity: rack.map.affinity }),
     };
-    return poolOf({
+    return operatorPool({
       name: `${name}-${rackName}`,
       role: 'server',
       replicas: { ...size, value: Math.floor(size.value / racks.length) + Number(i < size.value % racks.length) },
       labels: [
         pod.at('metadata.labels').value,
         selector,
-        { [`${LABEL}/rack`]: rackName, 'app.kubernetes.io/name': 'cassandra' },
+        { [`${API_GROUP}/rack`]: rackName, 'app.kubernetes.io/name': 'cassandra' },
       ],
       scheduling: rack,
-      rules: mayShare ? rules : keptApart(rules, HOSTNAME, selector),
+      rules: mayShare ? rules : withAntiAffinity(rules, HOSTNAME_KEY, selector),
       advice: {
         node: "keep the operator's anti-affinity",
         zone: 'define three racks, each with nodeAffinityLabels for another zone',
       },
       volume: inherited('storageConfig.cassandraDataVolumeClaimSpec').claim(),
-      demand: demandOf(inherited('resources'), [inherited('storageConfig.cassandraDataVolumeClaimSpec').map], sidecars),
+      demand: podDemand(
+        inherited('resources'),
+        [inherited('storageConfig.cassandraDataVolumeClaimSpec').map],
+        sidecars,
+      ),
     });
   });
-  return underBudget(pools, (pods) => datacenter.budget(pods, { maxUnavailable: 1 }));
+  return withSharedBudget(pools, (pods) => datacenter.budget(pods, { maxUnavailable: 1 }));
 }
 
-function scylla(spec: Spec): Managed {
+function readScyllaCluster(spec: SpecField): ManagedSystem {
   const datacenter = spec.at('datacenter.name').text;
-  const racks = underBudget(
+  const racks = withSharedBudget(
     spec.at('datacenter.racks').items.map((rack) =>
-      poolOf({
+      operatorPool({
         name: `${spec.name}-${datacenter}-${rack.at('name').text}`,
         role: 'server',
         replicas: rack.at('members').count(0),
@@ -135,7 +153,7 @@ function scylla(spec: Spec): Managed {
         advice: { zone: 'define three racks, each with a node affinity for another zone' },
         volume: rack.at('storage.storageClassName').claimOfClass(),
         demand: {
-          ...demandOf(rack.at('resources'), [
+          ...podDemand(rack.at('resources'), [
             rack.at('storage.capacity').sizedClaim(rack.at('storage.storageClassName')),
           ]),
           hasSidecars: true,
@@ -144,5 +162,11 @@ function scylla(spec: Spec): Managed {
     ),
     (pods) => spec.budget(pods, { maxUnavailable: 1 }),
   );
-  return { system: CASSANDRA, ...SCYLLA, version: spec.map.version, pools: racks, parts: [keyspaces(racks, 'pool')] };
+  return {
+    system: CASSANDRA,
+    ...SCYLLA,
+    version: spec.map.version,
+    pools: racks,
+    parts: [keyspacesPart(racks, 'pool')],
+  };
 }

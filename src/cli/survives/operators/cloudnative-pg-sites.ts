@@ -1,10 +1,10 @@
-import { Spec } from './pools';
-import { mapsOf } from '../../../core/manifests/value';
+import { SpecField } from './pools';
+import { asMaps } from '../../../core/manifests/value';
 import { isReplica } from '../../../systems/postgresql/cloudnative-pg/changes/sites';
 import { Judgement } from '../report';
 
 /** Judges the loss of the whole Kubernetes cluster, for a Cluster with a second site. https://cloudnative-pg.io/docs/1.30/replica_cluster */
-export function siteLossOf(spec: Spec): Judgement | undefined {
+export function judgeSiteLoss(spec: SpecField): Judgement | undefined {
   const replica = spec.at('replica');
   if (!replica.isSet || replica.at('enabled').value === false) return undefined;
   const primary = replica.at('primary').or(replica.at('source'));
@@ -17,7 +17,7 @@ export function siteLossOf(spec: Spec): Judgement | undefined {
   }
   const isArchived =
     spec.at('backup.barmanObjectStore').isSet ||
-    mapsOf(spec.map.plugins).some(({ isWALArchiver }) => isWALArchiver === true);
+    asMaps(spec.map.plugins).some(({ isWALArchiver }) => isWALArchiver === true);
   const timeout = spec.at('postgresql.parameters.archive_timeout');
   const lost = isArchived
     ? `the writes that are not archived yet, about the last ${withUnit(timeout.text ?? '5min')}`

@@ -1,13 +1,21 @@
 import { instanceDemand } from './cloudnative-pg-demand';
 import { CLOUDNATIVE_PG_LIVE } from './cloudnative-pg-live';
-import { siteLossOf } from './cloudnative-pg-sites';
-import { keptApart, HOSTNAME, poolOf, running, Spec, tagOf, ZONE } from './pools';
-import { at, Fields, mapsOf } from '../../../core/manifests/value';
+import { judgeSiteLoss } from './cloudnative-pg-sites';
+import {
+  withAntiAffinity,
+  HOSTNAME_KEY,
+  operatorPool,
+  withoutEmptyPools,
+  SpecField,
+  findVersionTag,
+  ZONE_KEY,
+} from './pools';
+import { at, Fields, asMaps } from '../../../core/manifests/value';
 import { OperatorDefinition } from '../definition';
-import { Budget, Helper, Part, Pool } from '../model';
-import { failover } from '../parts/primary';
-import { anyOf } from '../parts/stateless';
-import { commitsLocally, POSTGRESQL, withoutFailover } from '../systems/postgresql';
+import { DisruptionBudget, HelperPods, Part, Pool } from '../model';
+import { failoverPart } from '../parts/primary';
+import { statelessPart } from '../parts/stateless';
+import { commitsLocally, POSTGRESQL, manualFailoverPart } from '../systems/postgresql';
 
 export const CLOUDNATIVE_PG: OperatorDefinition = {
   kinds: ['postgresql.cnpg.io/Cluster'],
@@ -18,10 +26,10 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
   ),
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     const selector = { 'cnpg.io/cluster': spec.name, 'cnpg.io/podRole': 'instance' };
     const replicas = spec.at('instances').count(1);
-    const instances = poolOf({
+    const instances = operatorPool({
       name: spec.name,
       role: 'instance',
       replicas,
@@ -35,30 +43,30 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
         },
       ],
       scheduling: spec,
-      rules: rulesOf(spec, selector),
+      rules: schedulingFields(spec, selector),
       advice: {
         node: 'set affinity.podAntiAffinityType: required',
-        zone: `set affinity.podAntiAffinityType: required and affinity.topologyKey: ${ZONE}`,
+        zone: `set affinity.podAntiAffinityType: required and affinity.topologyKey: ${ZONE_KEY}`,
       },
       volume: spec.at('storage').claim({
         ...spec.at('storage.pvcTemplate').map,
         ...(spec.at('storage.storageClass').isSet && { storageClassName: spec.at('storage.storageClass').value }),
       }),
-      budget: budgetOf(spec, replicas.value),
+      budget: operatorBudget(spec, replicas.value),
       demand: instanceDemand(spec, inventory),
     });
-    const all = inventory.belongingTo(resource, 'postgresql.cnpg.io/Pooler', (pooler) =>
+    const allPoolers = inventory.belongingTo(resource, 'postgresql.cnpg.io/Pooler', (pooler) =>
       at(pooler, 'spec', 'cluster', 'name'),
     );
-    const others = all.filter((pooler) => (at(pooler, 'spec', 'type') ?? 'rw') === 'rw');
-    const helpers = all
+    const others = allPoolers.filter((pooler) => (at(pooler, 'spec', 'type') ?? 'rw') === 'rw');
+    const helpers = allPoolers
       .filter((pooler) => !others.includes(pooler))
-      .map((reader) => poolerOf(Spec.of(reader, inventory), spec.name));
+      .map((reader) => poolerPool(SpecField.of(reader, inventory), spec.name));
     const hasBackups =
-      spec.at('backup').isSet || mapsOf(spec.map.plugins).some(({ isWALArchiver }) => isWALArchiver === true);
-    const poolers = running(others.map((other) => poolerOf(Spec.of(other, inventory), spec.name)));
-    const version = tagOf(spec.at('imageName')) ?? spec.at('imageCatalogRef.major').value;
-    const parts = [replication(spec, instances), ...poolers.map((pool) => anyOf([pool]))];
+      spec.at('backup').isSet || asMaps(spec.map.plugins).some(({ isWALArchiver }) => isWALArchiver === true);
+    const poolers = withoutEmptyPools(others.map((other) => poolerPool(SpecField.of(other, inventory), spec.name)));
+    const version = findVersionTag(spec.at('imageName')) ?? spec.at('imageCatalogRef.major').value;
+    const parts = [replicationPart(spec, instances), ...poolers.map((pool) => statelessPart([pool]))];
     return [
       {
         system: POSTGRESQL,
@@ -68,48 +76,48 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
         parts,
         helpers,
         hasBackups,
-        siteLoss: siteLossOf(spec),
+        siteLoss: judgeSiteLoss(spec),
       },
     ];
   },
 };
 
 /** The operator's own anti-affinity is a preference by default. */
-function rulesOf(spec: Spec, selector: Fields): Fields {
-  const own = spec.at('affinity').map;
+function schedulingFields(spec: SpecField, selector: Fields): Fields {
+  const affinity = spec.at('affinity').map;
   const rules = {
-    nodeSelector: own.nodeSelector,
-    topologySpreadConstraints: mapsOf(spec.map.topologySpreadConstraints),
-    affinity: { nodeAffinity: own.nodeAffinity, podAntiAffinity: own.additionalPodAntiAffinity },
+    nodeSelector: affinity.nodeSelector,
+    topologySpreadConstraints: asMaps(spec.map.topologySpreadConstraints),
+    affinity: { nodeAffinity: affinity.nodeAffinity, podAntiAffinity: affinity.additionalPodAntiAffinity },
   };
-  return own.enablePodAntiAffinity !== false && own.podAntiAffinityType === 'required'
-    ? keptApart(rules, own.topologyKey || HOSTNAME, selector)
+  return affinity.enablePodAntiAffinity !== false && affinity.podAntiAffinityType === 'required'
+    ? withAntiAffinity(rules, affinity.topologyKey || HOSTNAME_KEY, selector)
     : rules;
 }
 
 /** One budget keeps the primary until the operator has switched over; another lets one replica go at a time. */
-function budgetOf(spec: Spec, instances: number): Budget | undefined {
+function operatorBudget(spec: SpecField, instances: number): DisruptionBudget | undefined {
   const enabled = spec.at('enablePDB');
   return enabled.value === false
     ? undefined
     : { allowed: instances > 1 ? 1 : 0, field: enabled.field, change: 'run more instances, or set enablePDB: false' };
 }
 
-function replication(spec: Spec, instances: Pool): Part {
-  if (instances.replicas < 2) return withoutFailover([instances], spec.at('postgresql.parameters').settings);
-  const [modern, method] = [spec.at('postgresql.synchronous'), spec.at('primaryUpdateMethod')];
-  const number = modern.at('number').or(spec.at('maxSyncReplicas'));
+function replicationPart(spec: SpecField, instances: Pool): Part {
+  if (instances.replicas < 2) return manualFailoverPart([instances], spec.at('postgresql.parameters').settings);
+  const [synchronousSpec, method] = [spec.at('postgresql.synchronous'), spec.at('primaryUpdateMethod')];
+  const number = synchronousSpec.at('number').or(spec.at('maxSyncReplicas'));
   const synchronous = commitsLocally(spec.at('postgresql.parameters').settings)
     ? 0
     : Math.min(number.count(0).value || 0, instances.replicas - 1);
   const required = requiredStandbys(spec, synchronous);
-  const quorum = modern.at('failoverQuorum');
-  const checked =
+  const quorum = synchronousSpec.at('failoverQuorum');
+  const hasFailoverQuorum =
     quorum.value === true || at(spec.source, 'metadata', 'annotations', 'alpha.cnpg.io/failoverQuorum') === 'true';
-  return failover([instances], {
+  return failoverPart([instances], {
     synchronous,
     required,
-    checked: checked ? true : { change: 'set postgresql.synchronous.failoverQuorum: true' },
+    checked: hasFailoverQuorum ? true : { change: 'set postgresql.synchronous.failoverQuorum: true' },
     restartsInPlace:
       method.text === 'switchover'
         ? undefined
@@ -119,19 +127,19 @@ function replication(spec: Spec, instances: Pool): Part {
   });
 }
 
-function requiredStandbys(spec: Spec, synchronous: number): number {
-  const modern = spec.at('postgresql.synchronous');
-  if (!modern.isSet) return Math.min(synchronous, spec.at('minSyncReplicas').count(0).value || 0);
-  return modern.at('dataDurability').text === 'preferred' ? 0 : synchronous;
+function requiredStandbys(spec: SpecField, synchronous: number): number {
+  const synchronousSpec = spec.at('postgresql.synchronous');
+  if (!synchronousSpec.isSet) return Math.min(synchronous, spec.at('minSyncReplicas').count(0).value || 0);
+  return synchronousSpec.at('dataDurability').text === 'preferred' ? 0 : synchronous;
 }
 
-function poolerOf(spec: Spec, cluster: string): Pool & Helper {
+function poolerPool(spec: SpecField, cluster: string): Pool & HelperPods {
   const labels = [
     spec.at('template.metadata.labels').value,
     { 'cnpg.io/poolerName': spec.name, 'cnpg.io/cluster': cluster, 'cnpg.io/podRole': 'pooler' },
   ];
   const demand = { pod: spec.at('template.spec').map, claims: [] };
-  const pool = poolOf({
+  const pool = operatorPool({
     name: spec.name,
     role: 'proxy',
     replicas: spec.at('instances').count(1),

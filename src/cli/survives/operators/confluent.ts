@@ -1,14 +1,14 @@
-import { demandOf, HOSTNAME, keptApart, poolOf, Spec } from './pools';
-import { jsonText } from '../../../core/manifests/json-text';
-import { nameOf } from '../../../core/manifests/kube-object';
+import { podDemand, HOSTNAME_KEY, withAntiAffinity, operatorPool, SpecField } from './pools';
+import { stringifyJson } from '../../../core/manifests/json-text';
+import { objectNameOf } from '../../../core/manifests/kube-object';
 import { OperatorDefinition } from '../definition';
 import { isZoneKey } from '../judge/rules';
 import { Pool } from '../model';
-import { quorum } from '../parts/quorum';
-import { KAFKA, kafka } from '../systems/kafka';
+import { quorumPart } from '../parts/quorum';
+import { KAFKA, kafkaDesign } from '../systems/kafka';
 import { ZOOKEEPER } from '../systems/zookeeper';
 
-const UNSET = {
+const UNKNOWN_REPLICATION_FACTOR = {
   missing: 'the operator chooses the replication factor',
   change: 'set default.replication.factor in configOverrides.server',
 };
@@ -26,20 +26,20 @@ export const CONFLUENT: OperatorDefinition = {
   ],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     if (resource.kind === 'Zookeeper') {
-      const servers = componentOf(spec, 'server');
-      return [{ system: ZOOKEEPER, pools: [servers], parts: [quorum([servers])] }];
+      const servers = componentPool(spec, 'server');
+      return [{ system: ZOOKEEPER, pools: [servers], parts: [quorumPart([servers])] }];
     }
-    const controller = inventory.named(
+    const controller = inventory.findByName(
       'platform.confluent.io/KRaftController',
       spec.at('dependencies.kRaftController.clusterRef.name').value,
       resource,
     );
     const others = controller ? [controller] : [];
     const [brokers, controllers] = [
-      [componentOf(spec, 'broker')],
-      others.map((other) => componentOf(Spec.of(other, inventory), 'controller')),
+      [componentPool(spec, 'broker')],
+      others.map((other) => componentPool(SpecField.of(other, inventory), 'controller')),
     ];
     const racks = spec.at('rackAssignment.nodeLabels').texts.some(isZoneKey);
     return [
@@ -47,18 +47,21 @@ export const CONFLUENT: OperatorDefinition = {
         system: KAFKA,
         others,
         pools: [...brokers, ...controllers],
-        ...kafka(brokers, controllers, spec.at('configOverrides.server').settings, { racks, unset: UNSET }),
+        ...kafkaDesign(brokers, controllers, spec.at('configOverrides.server').settings, {
+          racks,
+          unset: UNKNOWN_REPLICATION_FACTOR,
+        }),
       },
     ];
   },
 };
 
-function componentOf(spec: Spec, role: string): Pool {
+function componentPool(spec: SpecField, role: string): Pool {
   const [pod, replicas, type] = [spec.at('podTemplate'), spec.at('replicas').count(1), spec.source.kind.toLowerCase()];
-  // the label has the namespace; without one in the manifest, its own selectors are trusted
-  const clusterId = nameOf(spec.source).namespace ?? /"clusterId":"([^"]*)"/.exec(jsonText(pod.map))?.[1];
+  // the label's value is the namespace; if the manifest has none, the value in its own selectors is assumed
+  const clusterId = objectNameOf(spec.source).namespace ?? /"clusterId":"([^"]*)"/.exec(stringifyJson(pod.map))?.[1];
   const capacities = [spec.at('dataVolumeCapacity'), spec.at('logVolumeCapacity')].filter(({ isSet }) => isSet);
-  return poolOf({
+  return operatorPool({
     name: spec.name,
     role,
     replicas,
@@ -67,10 +70,10 @@ function componentOf(spec: Spec, role: string): Pool {
       { 'app': spec.name, type, clusterId, 'platform.confluent.io/type': type, 'confluent-platform': 'true' },
     ],
     scheduling: pod,
-    rules: spec.map.oneReplicaPerNode === true ? keptApart(pod.map, HOSTNAME, { app: spec.name }) : pod.map,
+    rules: spec.map.oneReplicaPerNode === true ? withAntiAffinity(pod.map, HOSTNAME_KEY, { app: spec.name }) : pod.map,
     volume: spec.at('storageClass.name').claimOfClass(),
     readiness: 'port',
-    demand: demandOf(
+    demand: podDemand(
       pod.at('resources'),
       capacities.map((capacity) => capacity.sizedClaim(spec.at('storageClass.name'))),
     ),

@@ -1,6 +1,6 @@
-import { poolOf, Spec } from './pools';
+import { operatorPool, SpecField } from './pools';
 import { OperatorDefinition } from '../definition';
-import { quorum } from '../parts/quorum';
+import { quorumPart } from '../parts/quorum';
 import { ETCD } from '../systems/etcd';
 
 /** The operator creates no budget and no readiness probe. Without `storageSpec`, data is in the pod. */
@@ -9,9 +9,9 @@ export const ETCD_OPERATOR: OperatorDefinition = {
   sources: ['https://github.com/etcd-io/etcd-operator/blob/v0.2.0/internal/controller/utils.go'],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     const storage = spec.at('storageSpec');
-    const members = poolOf({
+    const members = operatorPool({
       name: spec.name,
       role: 'member',
       replicas: spec.at('size').count(1),
@@ -25,6 +25,6 @@ export const ETCD_OPERATOR: OperatorDefinition = {
       readiness: 'started',
       rollsAlone: true,
     });
-    return [{ system: ETCD, version: spec.map.version, pools: [members], parts: [quorum([members])] }];
+    return [{ system: ETCD, version: spec.map.version, pools: [members], parts: [quorumPart([members])] }];
   },
 };

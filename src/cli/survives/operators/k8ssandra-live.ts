@@ -1,5 +1,5 @@
-import { KubeObject, nameOf } from '../../../core/manifests/kube-object';
-import { at, mapsOf } from '../../../core/manifests/value';
+import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { at, asMaps } from '../../../core/manifests/value';
 import { BackupRun, Backups, LiveDefinition } from '../live';
 import { Inventory } from '../read/inventory';
 import { CASSANDRA_LIVE } from '../systems/cassandra-live';
@@ -8,23 +8,27 @@ const [BACKUP, SCHEDULE] = ['MedusaBackup', 'MedusaBackupSchedule'].map((kind) =
 
 export const K8SSANDRA_LIVE: LiveDefinition = {
   client([member], { objects: [cluster] }) {
-    const { name } = nameOf(cluster);
+    const { name } = objectNameOf(cluster);
     const cqlsh = ['env', 'SSL_CERTFILE=/etc/tls/ca.crt', 'cqlsh', '--ssl', '-u', `${name}-superuser`, name];
     return ['exec', '-it', member.name, '-c', 'cassandra', '--', ...cqlsh];
   },
-  backups: { kinds: [BACKUP, SCHEDULE], read: backupsOf },
+  backups: { kinds: [BACKUP, SCHEDULE], read: readBackups },
   pages: { ...CASSANDRA_LIVE.pages, backup: 'docs/cassandra/k8ssandra.md#cassandrabackupold' },
 };
 
-function backupsOf(cluster: KubeObject, inventory: Inventory): Backups | undefined {
-  const { name } = nameOf(cluster);
-  const object = inventory.named(SCHEDULE, `${name}-backup`, cluster);
+function readBackups(cluster: KubeObject, inventory: Inventory): Backups | undefined {
+  const { name } = objectNameOf(cluster);
+  const object = inventory.findByName(SCHEDULE, `${name}-backup`, cluster);
   if (!object) return undefined;
   // a restored cluster also lists the backups of other pods
   const runs = inventory
     .belongingTo(cluster, BACKUP, (backup) => at(backup, 'spec', 'cassandraDatacenter'))
     .filter(({ status }) => status?.status === 'SUCCESS')
-    .filter(({ status }) => mapsOf(status.nodes).some(({ host }) => String(host).startsWith(`${name}-${name}-`)))
-    .map((backup): BackupRun => ({ name: nameOf(backup).name, began: backup.status.startTime, state: 'complete' }));
+    .filter(({ status }) => asMaps(status.nodes).some(({ host }) => String(host).startsWith(`${name}-${name}-`)))
+    .map((backup): BackupRun => ({
+      name: objectNameOf(backup).name,
+      began: backup.status.startTime,
+      state: 'complete',
+    }));
   return { schedule: { object, cron: String(object.spec?.cronSchedule) }, runs };
 }

@@ -1,6 +1,6 @@
-import { poolOf, running, Spec } from './pools';
+import { operatorPool, withoutEmptyPools, SpecField } from './pools';
 import { OperatorDefinition } from '../definition';
-import { MONGODB, replicaSet } from '../systems/mongodb';
+import { MONGODB, replicaSetPart } from '../systems/mongodb';
 
 /** The operator creates no budget and no anti-affinity. */
 export const MONGODB_COMMUNITY: OperatorDefinition = {
@@ -8,7 +8,7 @@ export const MONGODB_COMMUNITY: OperatorDefinition = {
   sources: ['https://github.com/mongodb/mongodb-kubernetes-operator/blob/master/docs/architecture.md'],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     const set = spec.at('statefulSet.spec');
     const claims = ['data-volume', 'logs-volume'].map(
       (name) =>
@@ -25,16 +25,18 @@ export const MONGODB_COMMUNITY: OperatorDefinition = {
     const claim =
       set.at('volumeClaimTemplates').items.find((one) => one.at('metadata.name').text === 'data-volume') ??
       set.at('volumeClaimTemplates');
-    const pools = running([
-      poolOf({
+    const pools = withoutEmptyPools([
+      operatorPool({
         ...common,
         name: spec.name,
         role: 'member',
         replicas: spec.at('members').count(1),
         volume: claim.at('spec').claim(),
       }),
-      poolOf({ ...common, name: `${spec.name}-arb`, role: 'arbiter', replicas: spec.at('arbiters').count(0) }),
+      operatorPool({ ...common, name: `${spec.name}-arb`, role: 'arbiter', replicas: spec.at('arbiters').count(0) }),
     ]);
-    return [{ system: MONGODB, version: spec.map.version, pools, parts: [replicaSet(pools, spec.at('version').text)] }];
+    return [
+      { system: MONGODB, version: spec.map.version, pools, parts: [replicaSetPart(pools, spec.at('version').text)] },
+    ];
   },
 };

@@ -1,7 +1,7 @@
-import { poolOf, running, Spec, surging } from './pools';
+import { operatorPool, withoutEmptyPools, SpecField, withSurgeRollout } from './pools';
 import { OperatorDefinition } from '../definition';
-import { quorum } from '../parts/quorum';
-import { anyOf } from '../parts/stateless';
+import { quorumPart } from '../parts/quorum';
+import { statelessPart } from '../parts/stateless';
 import { MYSQL } from '../systems/mysql';
 
 /** Oracle's operator. It starts the group again after a complete outage. Its budget covers the servers, but not the routers. */
@@ -10,9 +10,9 @@ export const MYSQL_OPERATOR: OperatorDefinition = {
   sources: ['https://github.com/mysql/mysql-operator/tree/trunk/mysqloperator/controller/innodbcluster'],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
-    const labels = (own: Spec, component: string, name: string, instance: string) => [
-      own.at('podLabels').value,
+    const spec = SpecField.of(resource, inventory);
+    const labels = (section: SpecField, component: string, name: string, instance: string) => [
+      section.at('podLabels').value,
       {
         component,
         'tier': 'mysql',
@@ -22,7 +22,7 @@ export const MYSQL_OPERATOR: OperatorDefinition = {
       },
     ];
     const replicas = spec.at('instances').count(1);
-    const members = poolOf({
+    const members = operatorPool({
       name: spec.name,
       role: 'member',
       replicas,
@@ -33,9 +33,9 @@ export const MYSQL_OPERATOR: OperatorDefinition = {
       budget: { allowed: 1, field: replicas.field },
     });
     const router = spec.at('router');
-    const routers = running([
-      surging(
-        poolOf({
+    const routers = withoutEmptyPools([
+      withSurgeRollout(
+        operatorPool({
           name: `${spec.name}-router`,
           role: 'router',
           replicas: router.at('instances').count(router.isSet ? 1 : 0),
@@ -45,7 +45,7 @@ export const MYSQL_OPERATOR: OperatorDefinition = {
         }),
       ),
     ]);
-    const parts = [quorum([members], { shrinks: true }), ...routers.map((pool) => anyOf([pool]))];
+    const parts = [quorumPart([members], { shrinks: true }), ...routers.map((pool) => statelessPart([pool]))];
     return [
       { system: MYSQL, version: spec.map.version, form: 'with Group Replication', pools: [members, ...routers], parts },
     ];

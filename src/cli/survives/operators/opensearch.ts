@@ -1,7 +1,7 @@
-import { demandOf, poolOf, Spec } from './pools';
+import { podDemand, operatorPool, SpecField } from './pools';
 import { OperatorDefinition } from '../definition';
 import { Volume } from '../read/storage';
-import { ELASTICSEARCH, nodeRole, OPENSEARCH, searchCluster } from '../systems/elasticsearch';
+import { ELASTICSEARCH, nodeRole, OPENSEARCH, searchClusterDesign } from '../systems/elasticsearch';
 
 /** The operator creates a budget only for a pool that enables it. */
 export const OPENSEARCH_OPERATOR: OperatorDefinition = {
@@ -9,7 +9,7 @@ export const OPENSEARCH_OPERATOR: OperatorDefinition = {
   sources: ['https://github.com/opensearch-project/opensearch-k8s-operator/blob/main/docs/userguide/main.md'],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     const sets = spec.at('nodePools').items.filter((set) => set.at('replicas').count(1).value !== 0);
     const nodes = sets.map((set) => {
       const [component, roles, replicas] = [
@@ -18,18 +18,18 @@ export const OPENSEARCH_OPERATOR: OperatorDefinition = {
         set.at('replicas').count(1),
       ];
       const role = nodeRole(roles);
-      const own = ['opster.io', 'opensearch.org'].map((prefix) => ({
+      const operatorLabels = ['opster.io', 'opensearch.org'].map((prefix) => ({
         [`${prefix}/opensearch-cluster`]: spec.name,
         [`${prefix}/opensearch-nodepool`]: component,
       }));
-      const pool = poolOf({
+      const pool = operatorPool({
         name: `${spec.name}-${component}`,
         role,
         replicas,
-        labels: [set.at('labels').value, ...own],
+        labels: [set.at('labels').value, ...operatorLabels],
         scheduling: set,
-        volume: ELASTICSEARCH.stateless?.includes(role) ? undefined : volumeOf(set.at('persistence')),
-        demand: demandOf(
+        volume: ELASTICSEARCH.stateless?.includes(role) ? undefined : readDataVolume(set.at('persistence')),
+        demand: podDemand(
           set.at('resources'),
           hasClaim(set.at('persistence'))
             ? [set.at('diskSize').sizedClaim(set.at('persistence.pvc.storageClass'))]
@@ -39,7 +39,7 @@ export const OPENSEARCH_OPERATOR: OperatorDefinition = {
       });
       return { pool, roles };
     });
-    const zoned = [spec.at('general'), ...sets].some((one) =>
+    const isZoneAware = [spec.at('general'), ...sets].some((one) =>
       /zone/.test(
         one.at('additionalConfig').settings.get('cluster.routing.allocation.awareness.attributes')?.value ?? '',
       ),
@@ -50,16 +50,16 @@ export const OPENSEARCH_OPERATOR: OperatorDefinition = {
         ...OPENSEARCH,
         version: spec.at('general.version').value,
         pools: nodes.map(({ pool }) => pool),
-        ...searchCluster(nodes, zoned),
+        ...searchClusterDesign(nodes, isZoneAware),
       },
     ];
   },
 };
 
-function hasClaim(persistence: Spec): boolean {
+function hasClaim(persistence: SpecField): boolean {
   return !persistence.at('emptyDir').isSet && !persistence.at('hostPath').isSet;
 }
 
-function volumeOf(persistence: Spec): Volume {
+function readDataVolume(persistence: SpecField): Volume {
   return hasClaim(persistence) ? persistence.at('pvc.storageClass').claimOfClass() : persistence.volume();
 }

@@ -1,6 +1,6 @@
-import { demandOf, poolOf, Spec, tagOf } from './pools';
+import { podDemand, operatorPool, SpecField, findVersionTag } from './pools';
 import { OperatorDefinition } from '../definition';
-import { queues, RABBITMQ } from '../systems/rabbitmq';
+import { queuesDesign, RABBITMQ } from '../systems/rabbitmq';
 
 /** The operator creates no budget. A pod that stops waits until the quorum queues can spare it, which has the effect of a readiness probe. */
 export const RABBITMQ_OPERATOR: OperatorDefinition = {
@@ -8,10 +8,10 @@ export const RABBITMQ_OPERATOR: OperatorDefinition = {
   sources: ['https://www.rabbitmq.com/kubernetes/operator/using-operator'],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     const [template, size] = [spec.at('override.statefulSet.spec.template'), spec.at('persistence.storage')];
     const isEphemeral = /^0\D*$/.test(size.text ?? '');
-    const nodes = poolOf({
+    const nodes = operatorPool({
       name: `${spec.name}-server`,
       role: 'server',
       replicas: spec.at('replicas').count(1),
@@ -26,7 +26,7 @@ export const RABBITMQ_OPERATOR: OperatorDefinition = {
       scheduling: spec,
       rules: { affinity: spec.map.affinity, ...template.at('spec').map },
       volume: isEphemeral ? size.ephemeral() : spec.at('persistence.storageClassName').claimOfClass(),
-      demand: demandOf(
+      demand: podDemand(
         spec.at('resources'),
         isEphemeral ? [] : [size.sizedClaim(spec.at('persistence.storageClassName'))],
       ),
@@ -34,9 +34,9 @@ export const RABBITMQ_OPERATOR: OperatorDefinition = {
     return [
       {
         system: RABBITMQ,
-        version: tagOf(spec.at('image')),
+        version: findVersionTag(spec.at('image')),
         pools: [nodes],
-        ...queues([nodes], spec.at('rabbitmq.additionalConfig').settings),
+        ...queuesDesign([nodes], spec.at('rabbitmq.additionalConfig').settings),
       },
     ];
   },

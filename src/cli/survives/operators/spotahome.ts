@@ -1,7 +1,7 @@
-import { demandOf, exporterOf, poolOf, Spec, tagOf } from './pools';
+import { podDemand, exporterSidecar, operatorPool, SpecField, findVersionTag } from './pools';
 import { OperatorDefinition } from '../definition';
 import { Volume } from '../read/storage';
-import { REDIS, unwatched, watched } from '../systems/redis';
+import { REDIS, redisFixedPrimaryPart, redisFailoverPart } from '../systems/redis';
 
 /** The operator's budgets keep two servers and two Sentinels, or one of each with fewer than three servers. Data is in an emptyDir by default. */
 export const SPOTAHOME: OperatorDefinition = {
@@ -9,13 +9,13 @@ export const SPOTAHOME: OperatorDefinition = {
   sources: ['https://github.com/spotahome/redis-operator/tree/master/operator/redisfailover/service'],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     const claim = spec.at('redis.storage.persistentVolumeClaim');
     const minAvailable = spec.at('redis.replicas').count(3).value <= 2 ? 1 : 2;
     const [servers, sentinels] = ['redis', 'sentinel'].map((component) => {
-      const [own, isServer] = [spec.at(component), component === 'redis'];
-      const replicas = own.at('replicas').count(3);
-      return poolOf({
+      const [section, isServer] = [spec.at(component), component === 'redis'];
+      const replicas = section.at('replicas').count(3);
+      return operatorPool({
         name: `${isServer ? 'rfr' : 'rfs'}-${spec.name}`,
         role: isServer ? 'server' : 'Sentinel',
         replicas,
@@ -28,25 +28,30 @@ export const SPOTAHOME: OperatorDefinition = {
             'redisfailovers.databases.spotahome.com/name': spec.name,
           },
         ],
-        scheduling: own,
+        scheduling: section,
         volume: isServer ? serverVolume(claim) : undefined,
-        demand: demandOf(
-          own.at('resources'),
+        demand: podDemand(
+          section.at('resources'),
           isServer && claim.isSet ? [claim.at('spec').map] : [],
-          exporterOf(own.at('exporter')),
+          exporterSidecar(section.at('exporter')),
         ),
-        budget: { ...own.budget(replicas.value, { minAvailable }), change: 'run three servers and three Sentinels' },
+        budget: {
+          ...section.budget(replicas.value, { minAvailable }),
+          change: 'run three servers and three Sentinels',
+        },
       });
     });
     const { settings } = spec.at('redis.customConfig');
     const part =
       servers.replicas > 1
-        ? watched([servers], settings, { pools: [sentinels] })
-        : unwatched([servers], settings, false);
-    return [{ system: REDIS, version: tagOf(spec.at('redis.image')), pools: [servers, sentinels], parts: [part] }];
+        ? redisFailoverPart([servers], settings, { pools: [sentinels] })
+        : redisFixedPrimaryPart([servers], settings, false);
+    return [
+      { system: REDIS, version: findVersionTag(spec.at('redis.image')), pools: [servers, sentinels], parts: [part] },
+    ];
   },
 };
 
-function serverVolume(claim: Spec): Volume {
+function serverVolume(claim: SpecField): Volume {
   return claim.isSet ? claim.at('spec').claim() : claim.ephemeral();
 }

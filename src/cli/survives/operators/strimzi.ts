@@ -1,15 +1,15 @@
-import { demandOf, helperOf, poolOf, Spec, underBudget } from './pools';
+import { podDemand, helperPods, operatorPool, SpecField, withSharedBudget } from './pools';
 import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
-import { once } from '../../../core/manifests/once';
-import { Fields, mapsOf } from '../../../core/manifests/value';
-import { Managed, OperatorDefinition } from '../definition';
+import { memoize } from '../../../core/manifests/once';
+import { Fields, asMaps } from '../../../core/manifests/value';
+import { ManagedSystem, OperatorDefinition } from '../definition';
 import { isZoneKey } from '../judge/rules';
-import { Budget, Helper, Pool, withRole } from '../model';
-import { quorum } from '../parts/quorum';
+import { DisruptionBudget, HelperPods, Pool, poolsWithRole } from '../model';
+import { quorumPart } from '../parts/quorum';
 import { Inventory } from '../read/inventory';
 import { Volume } from '../read/storage';
 import { podSpecOf } from '../read/workload';
-import { COMBINED, KAFKA, kafka, kafkaRole, Topic } from '../systems/kafka';
+import { COMBINED_ROLE, KAFKA, kafkaDesign, kafkaRole, Topic } from '../systems/kafka';
 import { ZOOKEEPER } from '../systems/zookeeper';
 
 /**
@@ -22,24 +22,26 @@ export const STRIMZI: OperatorDefinition = {
   sources: ['https://strimzi.io/docs/operators/latest/deploying', 'https://github.com/strimzi/drain-cleaner'],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     const related = (kind: string) =>
-      inventory.belongingTo(resource, `kafka.strimzi.io/${kind}`, clusterOf).map((one) => Spec.of(one, inventory));
-    const cleaned = hasDrainCleaner(inventory);
-    const declared = related('KafkaNodePool');
-    const sets = declared.length > 0 || !spec.at('kafka.replicas').isSet ? declared : [spec.at('kafka')];
-    const pools = underBudget(
-      sets.map((set) => nodePool(spec, set, cleaned)),
-      (pods) => budgetOf(spec.at('kafka'), pods, cleaned),
+      inventory
+        .belongingTo(resource, `kafka.strimzi.io/${kind}`, owningClusterName)
+        .map((one) => SpecField.of(one, inventory));
+    const usesDrainCleaner = hasDrainCleaner(inventory);
+    const nodePools = related('KafkaNodePool');
+    const sets = nodePools.length > 0 || !spec.at('kafka.replicas').isSet ? nodePools : [spec.at('kafka')];
+    const pools = withSharedBudget(
+      sets.map((set) => nodePool(spec, set, usesDrainCleaner)),
+      (pods) => operatorBudget(spec.at('kafka'), pods, usesDrainCleaner),
     );
     const topics = related('KafkaTopic').map((topic): Topic => ({
       replicas: topic.at('replicas').isSet ? topic.at('replicas').count(1) : undefined,
       inSync: topic.at('config').settings.number('min.insync.replicas'),
     }));
     const racks = isZoneKey(spec.at('kafka.rack.topologyKey').value);
-    const design = kafka(
-      withRole(pools, 'broker', COMBINED),
-      withRole(pools, 'controller', COMBINED),
+    const design = kafkaDesign(
+      poolsWithRole(pools, 'broker', COMBINED_ROLE),
+      poolsWithRole(pools, 'controller', COMBINED_ROLE),
       spec.at('kafka.config').settings,
       { racks, topics },
     );
@@ -48,26 +50,26 @@ export const STRIMZI: OperatorDefinition = {
       system: KAFKA,
       version: spec.at('kafka.version').value,
       pools,
-      helpers: helpersOf(spec),
+      helpers: readHelpers(spec),
       ...design,
     };
-    return [managed, ...(usesZooKeeper ? [zooKeeper(spec.at('zookeeper'), cleaned)] : [])];
+    return [managed, ...(usesZooKeeper ? [readZooKeeper(spec.at('zookeeper'), usesDrainCleaner)] : [])];
   },
 };
 
-const clusterOf = (object: KubeObject) => labelOf(object, 'strimzi.io/cluster');
+const owningClusterName = (object: KubeObject) => labelOf(object, 'strimzi.io/cluster');
 
-const hasDrainCleaner = once((inventory: Inventory) =>
+const hasDrainCleaner = memoize((inventory: Inventory) =>
   inventory
-    .all('apps/Deployment')
+    .ofKind('apps/Deployment')
     .some((one) =>
-      mapsOf(podSpecOf(one).containers).some(
+      asMaps(podSpecOf(one).containers).some(
         ({ image }) => typeof image === 'string' && image.includes('drain-cleaner'),
       ),
     ),
 );
 
-function labelsOf(cluster: string, component: string): Record<string, string> {
+function operatorLabels(cluster: string, component: string): Record<string, string> {
   return {
     'strimzi.io/cluster': cluster,
     'strimzi.io/kind': 'Kafka',
@@ -80,66 +82,74 @@ function labelsOf(cluster: string, component: string): Record<string, string> {
   };
 }
 
-function nodePool(cluster: Spec, set: Spec, cleaned: boolean): Pool {
+function nodePool(cluster: SpecField, set: SpecField, usesDrainCleaner: boolean): Pool {
   const roles = set.at('roles').isSet ? set.at('roles').texts : ['broker'];
   const [broker, controller] = ['broker', 'controller'].map((role) => roles.includes(role));
   const name = set.source === cluster.source ? 'kafka' : set.name;
   const pod = set.at('template.pod').or(cluster.at('kafka.template.pod'));
-  const own = {
+  const poolLabels = {
     'strimzi.io/pool-name': name,
     'strimzi.io/broker-role': broker,
     'strimzi.io/controller-role': controller,
   };
-  return poolOf({
+  return operatorPool({
     name: `${cluster.name}-${name}`,
     role: kafkaRole({ broker, controller }),
     replicas: set.at('replicas').count(1),
-    labels: [set.source.metadata?.labels, pod.at('metadata.labels').value, labelsOf(cluster.name, 'kafka'), own],
+    labels: [
+      set.source.metadata?.labels,
+      pod.at('metadata.labels').value,
+      operatorLabels(cluster.name, 'kafka'),
+      poolLabels,
+    ],
     scheduling: pod,
-    volume: volumeOf(set.at('storage')),
-    readiness: cleaned ? 'member' : 'port',
-    demand: demandOf(set.at('resources').or(cluster.at('kafka.resources')), claimsOf(set.at('storage'))),
+    volume: readDataVolume(set.at('storage')),
+    readiness: usesDrainCleaner ? 'member' : 'port',
+    demand: podDemand(set.at('resources').or(cluster.at('kafka.resources')), claimSpecs(set.at('storage'))),
   });
 }
 
-function helpersOf(spec: Spec): Helper[] {
+function readHelpers(spec: SpecField): HelperPods[] {
   return [
-    ...helperOf(spec.at('entityOperator.topicOperator'), 'topic-operator'),
-    ...helperOf(spec.at('entityOperator.userOperator'), 'user-operator'),
-    ...helperOf(spec.at('cruiseControl'), 'cruise-control'),
-    ...helperOf(spec.at('kafkaExporter'), 'kafka-exporter'),
+    ...helperPods(spec.at('entityOperator.topicOperator'), 'topic-operator'),
+    ...helperPods(spec.at('entityOperator.userOperator'), 'user-operator'),
+    ...helperPods(spec.at('cruiseControl'), 'cruise-control'),
+    ...helperPods(spec.at('kafkaExporter'), 'kafka-exporter'),
   ];
 }
 
-function volumesIn(storage: Spec): Spec[] {
+function volumesIn(storage: SpecField): SpecField[] {
   return storage.at('type').text === 'jbod' ? storage.at('volumes').items : [storage];
 }
 
-function claimsOf(storage: Spec): Fields[] {
+function claimSpecs(storage: SpecField): Fields[] {
   return volumesIn(storage)
     .filter((volume) => volume.at('type').text !== 'ephemeral')
     .map((volume) => volume.at('size').sizedClaim(volume.at('class')));
 }
 
-function volumeOf(storage: Spec): Volume {
+function readDataVolume(storage: SpecField): Volume {
   const volumes = volumesIn(storage);
   const ephemeral = volumes.find((volume) => volume.at('type').text === 'ephemeral');
   return ephemeral ? ephemeral.at('type').ephemeral() : (volumes[0] ?? storage).at('class').claimOfClass();
 }
 
 /** One budget covers all pools. */
-function budgetOf(component: Spec, pods: number, cleaned: boolean): Budget {
+function operatorBudget(component: SpecField, pods: number, usesDrainCleaner: boolean): DisruptionBudget {
   const budget = component.at('template.podDisruptionBudget').budget(pods, { maxUnavailable: 1 });
-  return cleaned
+  return usesDrainCleaner
     ? { ...budget, allowed: 1 }
     : { ...budget, change: 'add the Strimzi Drain Cleaner to the input, or set maxUnavailable: 1' };
 }
 
-function zooKeeper(spec: Spec, cleaned: boolean): Managed {
+function readZooKeeper(spec: SpecField, usesDrainCleaner: boolean): ManagedSystem {
   const [name, pod] = [`${spec.name}-zookeeper`, spec.at('template.pod')];
-  const labels = [pod.at('metadata.labels').value, labelsOf(spec.name, 'zookeeper')];
-  const [volume, demand] = [volumeOf(spec.at('storage')), demandOf(spec.at('resources'), claimsOf(spec.at('storage')))];
-  const servers = poolOf({
+  const labels = [pod.at('metadata.labels').value, operatorLabels(spec.name, 'zookeeper')];
+  const [volume, demand] = [
+    readDataVolume(spec.at('storage')),
+    podDemand(spec.at('resources'), claimSpecs(spec.at('storage'))),
+  ];
+  const servers = operatorPool({
     name,
     role: 'server',
     replicas: spec.at('replicas').count(1),
@@ -148,6 +158,6 @@ function zooKeeper(spec: Spec, cleaned: boolean): Managed {
     volume,
     demand,
   });
-  const pools = underBudget([servers], (pods) => budgetOf(spec, pods, cleaned));
-  return { system: ZOOKEEPER, name, pools, parts: [quorum(pools)] };
+  const pools = withSharedBudget([servers], (pods) => operatorBudget(spec, pods, usesDrainCleaner));
+  return { system: ZOOKEEPER, name, pools, parts: [quorumPart(pools)] };
 }

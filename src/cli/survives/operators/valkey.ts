@@ -1,20 +1,20 @@
 import {
-  demandOf,
-  exporterOf,
-  HOSTNAME,
-  indices,
-  keptApart,
-  poolOf,
-  Spec,
-  spread,
-  tagOf,
-  underBudget,
-  ZONE,
+  podDemand,
+  exporterSidecar,
+  HOSTNAME_KEY,
+  poolIndices,
+  withAntiAffinity,
+  operatorPool,
+  SpecField,
+  withSpreadConstraint,
+  findVersionTag,
+  withSharedBudget,
+  ZONE_KEY,
 } from './pools';
 import { Fields } from '../../../core/manifests/value';
 import { OperatorDefinition } from '../definition';
-import { REDIS, sharded, VALKEY } from '../systems/redis';
-import { inShards } from '../words';
+import { REDIS, redisClusterPart, VALKEY } from '../systems/redis';
+import { describeShards } from '../words';
 
 /** The operator's default budget allows one eviction in the cluster. It spreads no pods by default. */
 export const VALKEY_OPERATOR: OperatorDefinition = {
@@ -22,7 +22,7 @@ export const VALKEY_OPERATOR: OperatorDefinition = {
   sources: ['https://github.com/valkey-io/valkey-operator/blob/main/docs/valkeycluster.md'],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     const [shards, replicas, persistence, budget] = [
       spec.at('shards').count(1),
       spec.at('replicas').count(0),
@@ -31,38 +31,47 @@ export const VALKEY_OPERATOR: OperatorDefinition = {
     ];
     const scheduling = spec.at('scheduling').or(spec);
     const claims = persistence.isSet ? [persistence.at('size').sizedClaim(persistence.at('storageClassName'))] : [];
-    const all = indices(shards);
-    const pools = underBudget(
-      all.map((shard) => {
+    const shardIndices = poolIndices(shards);
+    const pools = withSharedBudget(
+      shardIndices.map((shard) => {
         const selector = { 'valkey.io/cluster': spec.name, 'valkey.io/shard-index': shard };
-        return poolOf({
+        return operatorPool({
           name: `${spec.name}-${shard}`,
           role: 'server',
-          replicas: { field: replicas.field, value: all.length === shards.value ? replicas.value + 1 : NaN },
+          replicas: { field: replicas.field, value: shardIndices.length === shards.value ? replicas.value + 1 : NaN },
           labels: [spec.at('podMetadata.labels').value, selector, { 'app.kubernetes.io/name': 'valkey' }],
           scheduling,
-          rules: rulesOf(scheduling, selector),
+          rules: schedulingFields(scheduling, selector),
           volume: persistence.isSet ? persistence.claim() : persistence.ephemeral(),
-          demand: demandOf(spec.at('resources'), claims, exporterOf(spec.at('exporter'), true)),
+          demand: podDemand(spec.at('resources'), claims, exporterSidecar(spec.at('exporter'), true)),
         });
       }),
       (pods) =>
         budget.at('mode').or(budget).text === 'Disabled' ? undefined : budget.budget(pods, { maxUnavailable: 1 }),
     );
-    const parts = [sharded(pools, all.length, spec.at('config').settings)];
-    return [{ system: REDIS, ...VALKEY, version: tagOf(spec.at('image')), form: inShards(all.length), pools, parts }];
+    const parts = [redisClusterPart(pools, shardIndices.length, spec.at('config').settings)];
+    return [
+      {
+        system: REDIS,
+        ...VALKEY,
+        version: findVersionTag(spec.at('image')),
+        form: describeShards(shardIndices.length),
+        pools,
+        parts,
+      },
+    ];
   },
 };
 
 /** Pinning gives the members of a shard the zones in turn, which spreads them. */
-function rulesOf(scheduling: Spec, shard: Fields): Fields {
-  const required = (path: string) => scheduling.at(`${path}.mode`).text === 'Required';
+function schedulingFields(scheduling: SpecField, shard: Fields): Fields {
+  const isRequired = (path: string) => scheduling.at(`${path}.mode`).text === 'Required';
   const cluster = { 'valkey.io/cluster': scheduling.name };
   let rules = scheduling.map;
-  if (required('node.spread.shard')) rules = keptApart(rules, HOSTNAME, shard);
-  if (required('node.spread.pods')) rules = spread(rules, HOSTNAME, cluster);
-  if (required('zone.spread.shard') || scheduling.at('zone.pinning.zones').texts.length > 2) {
-    rules = spread(rules, ZONE, shard);
+  if (isRequired('node.spread.shard')) rules = withAntiAffinity(rules, HOSTNAME_KEY, shard);
+  if (isRequired('node.spread.pods')) rules = withSpreadConstraint(rules, HOSTNAME_KEY, cluster);
+  if (isRequired('zone.spread.shard') || scheduling.at('zone.pinning.zones').texts.length > 2) {
+    rules = withSpreadConstraint(rules, ZONE_KEY, shard);
   }
-  return required('zone.spread.pods') ? spread(rules, ZONE, cluster) : rules;
+  return isRequired('zone.spread.pods') ? withSpreadConstraint(rules, ZONE_KEY, cluster) : rules;
 }

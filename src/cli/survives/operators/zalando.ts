@@ -1,8 +1,8 @@
-import { demandOf, poolOf, running, Spec, surging } from './pools';
+import { podDemand, operatorPool, withoutEmptyPools, SpecField, withSurgeRollout } from './pools';
 import { OperatorDefinition } from '../definition';
-import { anyOf } from '../parts/stateless';
+import { statelessPart } from '../parts/stateless';
 import { Settings } from '../read/settings';
-import { patroni, POSTGRESQL } from '../systems/postgresql';
+import { patroniPart, POSTGRESQL } from '../systems/postgresql';
 
 /**
  * The operator moves the primary off a cordoned node, also the only instance. Its budget covers only the primary.
@@ -16,12 +16,12 @@ export const ZALANDO: OperatorDefinition = {
   ],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
+    const spec = SpecField.of(resource, inventory);
     const replicas = spec.at('numberOfInstances').count(1);
     const sidecars = Object.fromEntries(
       spec.at('sidecars').items.map((one) => [one.at('name').text, one.map.resources]),
     );
-    const instances = poolOf({
+    const instances = operatorPool({
       name: spec.name,
       role: 'instance',
       replicas,
@@ -32,7 +32,7 @@ export const ZALANDO: OperatorDefinition = {
         topologySpreadConstraints: spec.map.topologySpreadConstraints,
       },
       volume: spec.at('volume.storageClass').claimOfClass(),
-      demand: demandOf(
+      demand: podDemand(
         spec.at('resources'),
         [spec.at('volume.size').sizedClaim(spec.at('volume.storageClass'))],
         sidecars,
@@ -47,13 +47,13 @@ export const ZALANDO: OperatorDefinition = {
         zone: 'set enable_pod_antiaffinity and pod_antiaffinity_topology_key in the operator',
       },
     });
-    const pooled = spec.map.enableConnectionPooler ?? spec.at('connectionPooler').isSet;
-    const poolers = running(
-      pooled !== true
+    const hasPooler = spec.map.enableConnectionPooler ?? spec.at('connectionPooler').isSet;
+    const poolers = withoutEmptyPools(
+      hasPooler !== true
         ? []
         : [
-            surging(
-              poolOf({
+            withSurgeRollout(
+              operatorPool({
                 name: `${spec.name}-pooler`,
                 role: 'proxy',
                 replicas: spec.at('connectionPooler.numberOfInstances').count(2),
@@ -65,18 +65,18 @@ export const ZALANDO: OperatorDefinition = {
                   },
                 ],
                 scheduling: spec.at('connectionPooler'),
-                demand: demandOf(spec.at('connectionPooler.resources')),
+                demand: podDemand(spec.at('connectionPooler.resources')),
               }),
             ),
           ],
     );
-    const settings = Settings.all([spec.at('patroni').settings, spec.at('postgresql.parameters').settings]);
+    const settings = Settings.merge([spec.at('patroni').settings, spec.at('postgresql.parameters').settings]);
     return [
       {
         system: POSTGRESQL,
         version: spec.at('postgresql.version').value,
         pools: [instances, ...poolers],
-        parts: [patroni([instances], settings), ...poolers.map((pool) => anyOf([pool]))],
+        parts: [patroniPart([instances], settings), ...poolers.map((pool) => statelessPart([pool]))],
       },
     ];
   },

@@ -1,6 +1,6 @@
-import { demandOf, poolOf, Spec } from './pools';
+import { podDemand, operatorPool, SpecField } from './pools';
 import { OperatorDefinition } from '../definition';
-import { quorum } from '../parts/quorum';
+import { quorumPart } from '../parts/quorum';
 import { ZOOKEEPER } from '../systems/zookeeper';
 
 /** Pravega's operator. Its default anti-affinity is a preference. */
@@ -9,10 +9,10 @@ export const ZOOKEEPER_OPERATOR: OperatorDefinition = {
   sources: ['https://github.com/pravega/zookeeper-operator/blob/master/api/v1beta1/zookeepercluster_types.go'],
 
   read(resource, inventory) {
-    const spec = Spec.of(resource, inventory);
-    const [type, most] = [spec.at('storageType'), spec.at('maxUnavailableReplicas').count(1)];
+    const spec = SpecField.of(resource, inventory);
+    const [type, maxUnavailable] = [spec.at('storageType'), spec.at('maxUnavailableReplicas').count(1)];
     const isEphemeral = type.text?.toLowerCase() === 'ephemeral';
-    const servers = poolOf({
+    const servers = operatorPool({
       name: spec.name,
       role: 'server',
       replicas: spec.at('replicas').count(3),
@@ -23,9 +23,9 @@ export const ZOOKEEPER_OPERATOR: OperatorDefinition = {
       ],
       scheduling: spec.at('pod'),
       volume: isEphemeral ? type.ephemeral() : spec.at('persistence.spec').claim(),
-      demand: demandOf(spec.at('pod.resources'), isEphemeral ? [] : [spec.at('persistence.spec').map]),
-      budget: { allowed: most.value || 1, field: most.field },
+      demand: podDemand(spec.at('pod.resources'), isEphemeral ? [] : [spec.at('persistence.spec').map]),
+      budget: { allowed: maxUnavailable.value || 1, field: maxUnavailable.field },
     });
-    return [{ system: ZOOKEEPER, pools: [servers], parts: [quorum([servers])] }];
+    return [{ system: ZOOKEEPER, pools: [servers], parts: [quorumPart([servers])] }];
   },
 };

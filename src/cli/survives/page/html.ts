@@ -9,10 +9,10 @@ type Content = Html | string | number | false | undefined | readonly Content[];
 
 /** A tag for templates of markup. It escapes the strings in the placeholders, which must be in text or in attributes with double quotes. */
 export function html(parts: TemplateStringsArray, ...contents: Content[]): Html {
-  return new Html(parts.map((part, i) => part.replace(/\n\s*/g, '\n') + markupOf(contents[i])).join(''));
+  return new Html(parts.map((part, i) => part.replace(/\n\s*/g, '\n') + toMarkup(contents[i])).join(''));
 }
 
-/** Data for the script of the page. A `<` could end the element. */
+/** Returns a script element with data for the page's script. `<` is escaped, because it could end the element. */
 export function jsonElement(data: unknown): Html {
   return new Html(`<script type="application/json">${JSON.stringify(data).replace(/</g, '\\u003c')}</script>`);
 }
@@ -20,10 +20,10 @@ export function jsonElement(data: unknown): Html {
 /** Control characters, and characters that reverse the direction of the following text. */
 const INVISIBLE = /[^\P{Cc}\t\n\r]|[\u202a-\u202e\u2066-\u2069]/gu;
 
-function markupOf(content: Content): string {
+function toMarkup(content: Content): string {
   if (content === undefined || content === false) return '';
   if (content instanceof Html) return content.markup;
-  if (typeof content === 'object') return content.map(markupOf).join('');
+  if (typeof content === 'object') return content.map(toMarkup).join('');
   return String(content)
     .replace(INVISIBLE, '\ufffd')
     .replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);

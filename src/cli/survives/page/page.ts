@@ -1,23 +1,23 @@
 import { createHash } from 'crypto';
 import { join } from 'path';
 import { html, Html } from './html';
-import { idOf, systemSection } from './system';
-import { badge, legend } from './verdicts';
-import { count } from '../../../core/guarantees/words';
-import { scriptFolder } from '../../../core/script/script-folder';
+import { elementId, systemSection } from './system';
+import { verdictBadge, verdictLegend } from './verdicts';
+import { formatCount } from '../../../core/guarantees/words';
+import { scriptReader } from '../../../core/script/script-folder';
 import { Option } from '../../command/arguments';
-import { externalText } from '../../command/external';
+import { formatExternalSystem } from '../../command/external';
 import { Repository } from '../../repository/model';
-import { byReason } from '../alike';
-import { EVENT_WORDS, EventName, EVENTS, NotJudged, Report, SystemReport } from '../report';
-import { unlistedText } from '../result';
+import { groupByReason } from '../alike';
+import { EVENT_LABELS, EventName, EVENTS, NotJudged, Report, SystemReport } from '../report';
+import { describeUnlisted } from '../result';
 
-const script = scriptFolder(join(__dirname, 'scripts'));
+const readScript = scriptReader(join(__dirname, 'scripts'));
 
-/** The section that the command `cost` adds to the page. It is passed in, because that command imports this one. */
+/** The section that the command `cost` adds to the page. It is passed in, so that `survives` doesn't import that command. */
 export interface CostSection {
   readonly options: Record<string, Option>;
-  of(repository: Repository, inputs: readonly string[], options: Partial<Record<string, string[]>>): Html | false;
+  render(repository: Repository, inputs: readonly string[], options: Partial<Record<string, string[]>>): Html | false;
 }
 
 /**
@@ -29,12 +29,12 @@ export function htmlPage(report: Report, input: string, cost: Html | false = fal
   const { systems } = report;
   const hasOverview = systems.length > 1;
   // Browsers hash the text after they have normalized its line ends.
-  const [style, code] = ['page.css', 'page.mjs'].map((name) => script(name).replace(/\r\n/g, '\n'));
+  const [style, code] = ['page.css', 'page.mjs'].map((name) => readScript(name).replace(/\r\n/g, '\n'));
   return html`<!doctype html>
     <html lang="en">
     <head>
       <meta charset="utf-8">
-      <meta http-equiv="Content-Security-Policy" content="${new Html(policy(style, code))}">
+      <meta http-equiv="Content-Security-Policy" content="${new Html(contentSecurityPolicy(style, code))}">
       <meta http-equiv="x-dns-prefetch-control" content="off">
       <meta name="viewport" content="width=device-width, initial-scale=1">
       <title>What the data systems survive: ${input}</title>
@@ -45,16 +45,16 @@ export function htmlPage(report: Report, input: string, cost: Html | false = fal
       <header class="title">
         <h1>What the data systems survive</h1>
         <p>
-          ${count(systems.length, 'data system')} in <code>${input}</code>, judged by <code>cdk8s-data survives</code>
+          ${formatCount(systems.length, 'data system')} in <code>${input}</code>, judged by <code>cdk8s-data survives</code>
           from the manifests alone. Each verdict is the worst case among the placements that they permit.
           ${cost && html`<a href="#cost">What they cost</a> is at the end.`}
         </p>
       </header>
       <main>
-        ${hasOverview && [overview(systems), legend()]}
-        ${notJudged(report)}
+        ${hasOverview && [overviewTable(systems), verdictLegend()]}
+        ${notJudgedSection(report)}
         ${systems.map((system, index) => systemSection(system, index, hasOverview))}
-        ${!hasOverview && legend()}
+        ${!hasOverview && verdictLegend()}
         ${cost}
       </main>
       <script type="module">${new Html(code)}</script>
@@ -64,53 +64,53 @@ export function htmlPage(report: Report, input: string, cost: Html | false = fal
 }
 
 /** Permits the page's own style and script, and no request. The empty icon keeps browsers from asking a web server for one. */
-function policy(style: string, code: string): string {
+function contentSecurityPolicy(style: string, code: string): string {
   const hash = (text: string) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
   return `default-src 'none'; style-src ${hash(style)}; script-src ${hash(code)}; img-src data:; base-uri 'none'; form-action 'none'`;
 }
 
-function notJudged({ notes: all, notJudged: open, external = [] }: Report): Html | false {
-  const listed = new Set(open.filter(({ object }) => object === undefined).map(({ name }) => name));
-  const notes = all.filter(({ file }) => !listed.has(file));
-  const entries = byReason(open).flat();
+function notJudgedSection({ notes: allNotes, notJudged: unjudged, external = [] }: Report): Html | false {
+  const listed = new Set(unjudged.filter(({ object }) => object === undefined).map(({ name }) => name));
+  const notes = allNotes.filter(({ file }) => !listed.has(file));
+  const entries = groupByReason(unjudged).flat();
   const likely = entries.filter(({ data }) => data === 'likely');
   const others = entries.filter(({ data }) => data !== 'likely');
   const item = ({ name, reason, next }: NotJudged) =>
     html`<li><code>${name}</code> may hold data: ${reason}. Next: ${next}.</li>`;
   return (
-    notes.length + open.length + external.length > 0 &&
+    notes.length + unjudged.length + external.length > 0 &&
     html`<section class="card not-judged" aria-labelledby="not-judged">
     <h2 id="not-judged">Not judged</h2>
     <ul>
       ${likely.map(item)}
-      ${external.map((system) => html`<li><code>${externalText(system)}</code> is external.</li>`)}
+      ${external.map((system) => html`<li><code>${formatExternalSystem(system)}</code> is external.</li>`)}
       ${notes.map((note) => html`<li><code>${note.file}:${note.line}</code>: ${note.text}</li>`)}
     </ul>
-    ${others.length > 0 && html`<details><summary>${unlistedText(others.length)}</summary><ul>${others.map(item)}</ul></details>`}
+    ${others.length > 0 && html`<details><summary>${describeUnlisted(others.length)}</summary><ul>${others.map(item)}</ul></details>`}
   </section>`
   );
 }
 
 /** A table of all systems and events. Each verdict links to its finding. */
-function overview(systems: readonly SystemReport[]): Html {
+function overviewTable(systems: readonly SystemReport[]): Html {
   const heading = (event: EventName) => {
     const serving = systems.filter(({ events }) => events[event].verdict === 'serves').length;
-    return html`<th scope="col">${EVENT_WORDS[event]} <small>${serving} of ${systems.length} ${serving === 1 ? 'serves' : 'serve'}</small></th>`;
+    return html`<th scope="col">${EVENT_LABELS[event]} <small>${serving} of ${systems.length} ${serving === 1 ? 'serves' : 'serve'}</small></th>`;
   };
   return html`<section class="card overview" id="overview" aria-label="All systems">
     <table>
       <thead><tr><th scope="col">system</th>${EVENTS.map(heading)}</tr></thead>
-      <tbody>${systems.map(row)}</tbody>
+      <tbody>${systems.map(overviewRow)}</tbody>
     </table>
   </section>`;
 }
 
-function row({ name, namespace, environment, summary, events }: SystemReport, index: number): Html {
+function overviewRow({ name, namespace, environment, summary, events }: SystemReport, index: number): Html {
   const cell = (event: EventName) => html`<td>
-    <a href="#${idOf(index, event)}">${badge(events[event].verdict)}</a>${events[event].accepted !== undefined && html` <small>accepted</small>`}
+    <a href="#${elementId(index, event)}">${verdictBadge(events[event].verdict)}</a>${events[event].accepted !== undefined && html` <small>accepted</small>`}
   </td>`;
   return html`<tr>
-    <th scope="row"><a href="#${idOf(index)}">${name}</a> <small>${[environment, namespace, summary].filter(Boolean).join(' · ')}</small></th>
+    <th scope="row"><a href="#${elementId(index)}">${name}</a> <small>${[environment, namespace, summary].filter(Boolean).join(' · ')}</small></th>
     ${EVENTS.map(cell)}
   </tr>`;
 }

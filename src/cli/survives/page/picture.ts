@@ -2,7 +2,7 @@ import { Html, html } from './html';
 import { Scenarios } from './scenarios';
 import { Incident, Member, MemberGroup, PlacedNode, Placement, Storage } from '../report';
 
-const STORAGE_WORDS: Readonly<Record<Storage, string>> = {
+const STORAGE_LABELS: Readonly<Record<Storage, string>> = {
   region: 'data on a volume that all zones can mount',
   zone: 'data on a network disk in its zone',
   node: 'data on a disk of its node',
@@ -11,30 +11,30 @@ const STORAGE_WORDS: Readonly<Record<Storage, string>> = {
 };
 
 /** The number of colours for groups in page.css. */
-const COLOURS = 5;
+const COLOUR_COUNT = 5;
 
 /** The zones, nodes and members of one of the placements, with a button for each incident. */
-export function picture(index: number, groups: readonly MemberGroup[], scenarios: Scenarios): Html {
+export function placementPicture(index: number, groups: readonly MemberGroup[], scenarios: Scenarios): Html {
   const button = (verb: string, target: string, incident: Incident) =>
     html`<button type="button" data-scenario="${scenarios.add(incident, index)}" aria-pressed="false" aria-label="${verb} ${target}">${verb}</button>`;
 
   const member = ({ name, group, role }: Member) => html`<li class="member" data-member="${name}">
-    ${mark(groups, group)}<span class="name">${name}</span> <span class="role">${role}</span> <span class="state"></span>
+    ${groupIcon(groups, group)}<span class="name">${name}</span> <span class="role">${role}</span> <span class="state"></span>
   </li>`;
 
   const node = ({ name, members }: PlacedNode) => html`<li class="node" data-node="${name}">
     <div class="bar">
       <span class="name">${name}</span> <span class="state"></span>
-      ${button('Lose', named('node', name), { lostNodes: [name] })}
-      ${button('Drain', named('node', name), { drainedNode: name })}
+      ${button('Lose', withKindPrefix('node', name), { lostNodes: [name] })}
+      ${button('Drain', withKindPrefix('node', name), { drainedNode: name })}
     </div>
     ${members.length > 0 && html`<ul>${members.map(member)}</ul>`}
   </li>`;
 
   const zone = ({ name, nodes }: Placement['zones'][number]) => html`<li class="zone" data-zone="${name}">
     <div class="bar">
-      <span class="name">${named('zone', name)}</span> <span class="state"></span>
-      ${button('Lose', named('zone', name), { lostZones: [name] })}
+      <span class="name">${withKindPrefix('zone', name)}</span> <span class="state"></span>
+      ${button('Lose', withKindPrefix('zone', name), { lostZones: [name] })}
     </div>
     ${nodes.length > 0 ? html`<ul>${nodes.map(node)}</ul>` : html`<p class="empty">no members</p>`}
   </li>`;
@@ -42,27 +42,27 @@ export function picture(index: number, groups: readonly MemberGroup[], scenarios
   return html`<ul class="zones" aria-label="Zones">${scenarios.placements.values[index].zones.map(zone)}</ul>`;
 }
 
-/** The key of the picture. */
+/** The legend of the picture. */
 export function groupList(groups: readonly MemberGroup[]): Html {
   return html`<ul class="groups" aria-label="Groups of members">${groups.map(
     ({ name, object, role, replicas, storage }) => html`<li>
-    ${mark(groups, name)}<span><b>${replicas} × ${role}</b> <code>${object}</code>, ${STORAGE_WORDS[storage]}</span>
+    ${groupIcon(groups, name)}<span><b>${replicas} × ${role}</b> <code>${object}</code>, ${STORAGE_LABELS[storage]}</span>
   </li>`,
   )}</ul>`;
 }
 
 /** The symbol of a group's members: a disk, a dashed disk for data that is deleted with the pod, or a hexagon without data. */
-function mark(groups: readonly MemberGroup[], group: string): Html {
+function groupIcon(groups: readonly MemberGroup[], group: string): Html {
   const index = groups.findIndex(({ name }) => name === group);
   const { storage } = groups[index];
   const shape =
     storage === 'none'
       ? 'M8 1.5l5.6 3.2v6.6L8 14.5l-5.6-3.2V4.7z'
       : 'M2.5 4c0-3 11-3 11 0v8c0 3-11 3-11 0zc0 3 11 3 11 0';
-  return html`<svg class="mark colour-${index % COLOURS} on-${storage}" viewBox="0 0 16 16" aria-hidden="true"><path d="${shape}"/></svg>`;
+  return html`<svg class="mark colour-${index % COLOUR_COUNT} on-${storage}" viewBox="0 0 16 16" aria-hidden="true"><path d="${shape}"/></svg>`;
 }
 
 /** `zone 1` for the name `1`, but `zone-1` for `zone-1`. */
-function named(kind: string, name: string): string {
+function withKindPrefix(kind: string, name: string): string {
   return name.startsWith(kind) ? name : `${kind} ${name}`;
 }

@@ -1,8 +1,8 @@
 import { incidentEvent } from '../judge/events';
-import { isWorse } from '../judge/explain';
+import { isWorseVerdict } from '../judge/explain';
 import { Incident, Judgement, MemberState, Placement, SystemReport, Verdict } from '../report';
 
-export interface Result extends Judgement {
+export interface ScenarioResult extends Judgement {
   /** The verdict of the same event in the worst case, if it is worse. */
   readonly worst?: Verdict;
 }
@@ -22,18 +22,18 @@ export interface Scenario extends Incident {
  * Equal placements, results and scenarios are stored once.
  */
 export class Scenarios {
-  public readonly placements = new Distinct<Placement>();
-  public readonly results = new Distinct<Result>();
-  public readonly all = new Distinct<Scenario>();
+  public readonly placements = new DistinctList<Placement>();
+  public readonly results = new DistinctList<ScenarioResult>();
+  public readonly all = new DistinctList<Scenario>();
 
   public constructor(private readonly system: SystemReport) {
-    this.place(system.running ?? system.placement);
+    this.addPlacement(system.running ?? system.placement);
   }
 
   /** Returns the index of a placement. Nodes and members are sorted, so that placements that differ only in their order are one picture. */
-  public place({ zones }: Placement): number {
+  public addPlacement({ zones }: Placement): number {
     const nodesOf = ({ nodes }: Placement['zones'][number]) =>
-      byName(nodes).map(({ name, members }) => ({ name, members: byName(members) }));
+      sortedByName(nodes).map(({ name, members }) => ({ name, members: sortedByName(members) }));
     return this.placements.add({ zones: zones.map((zone) => ({ name: zone.name, nodes: nodesOf(zone) })) });
   }
 
@@ -50,20 +50,20 @@ export class Scenarios {
       reason,
       fields,
       change,
-      worst: isWorse(worst, verdict) ? worst : undefined,
+      worst: isWorseVerdict(worst, verdict) ? worst : undefined,
     });
     return this.all.add({ ...incident, placement, result, members: Object.entries(members) });
   }
 }
 
-const NAMES = new Intl.Collator('en', { numeric: true });
+const NAME_COLLATOR = new Intl.Collator('en', { numeric: true });
 
-function byName<T extends { readonly name: string }>(list: readonly T[]): T[] {
-  return [...list].sort((one, other) => NAMES.compare(one.name, other.name));
+function sortedByName<T extends { readonly name: string }>(list: readonly T[]): T[] {
+  return [...list].sort((one, other) => NAME_COLLATOR.compare(one.name, other.name));
 }
 
 /** A list without duplicates, of values that are compared as JSON. */
-class Distinct<T> {
+class DistinctList<T> {
   public readonly values: T[] = [];
   private readonly indexes = new Map<string, number>();
 

@@ -1,20 +1,20 @@
 import { Html, html, jsonElement } from './html';
-import { groupList, picture } from './picture';
-import { Result, Scenarios } from './scenarios';
-import { badge, detailsOf, reasonOf } from './verdicts';
-import { EVENT_WORDS, EventName, EVENTS, SITE_LOSS_WORDS, SystemReport } from '../report';
+import { groupList, placementPicture } from './picture';
+import { ScenarioResult, Scenarios } from './scenarios';
+import { verdictBadge, judgementDetails, reasonParagraph } from './verdicts';
+import { EVENT_LABELS, EventName, EVENTS, SITE_LOSS_LABEL, SystemReport } from '../report';
 
 /** The id of a system's section, or of one of its findings. It contains no text from the manifests, and is unique if two systems have one name. */
-export function idOf(index: number, event?: EventName): string {
+export function elementId(index: number, event?: EventName): string {
   return `system-${index + 1}${event === undefined ? '' : `-${event}`}`;
 }
 
 /** The section of a system: its findings beside its picture, then its accepted risks and sources. */
 export function systemSection(system: SystemReport, index: number, hasOverview: boolean): Html {
-  const id = idOf(index);
+  const id = elementId(index);
   const scenarios = new Scenarios(system);
   // The findings add the placements that the pictures show, so they are written first.
-  const findings = EVENTS.map((event) => finding(system, event, idOf(index, event), scenarios));
+  const findings = EVENTS.map((event) => findingBlock(system, event, elementId(index, event), scenarios));
   return html`<article class="card system" id="${id}" aria-labelledby="${id}-name">
     <header>
       <h2 id="${id}-name">${system.name}${system.namespace !== undefined && html` <small>in ${system.namespace}</small>`}</h2>
@@ -22,25 +22,25 @@ export function systemSection(system: SystemReport, index: number, hasOverview: 
       ${hasOverview && html`<a href="#overview">All systems</a>`}
     </header>
     <div class="columns">
-      ${system.placement.zones.length > 0 && whatIf(system, idOf(index, EVENTS[0]), scenarios)}
-      <div class="findings"><h3>Worst case of each event</h3>${findings}${siteLoss(system)}</div>
+      ${system.placement.zones.length > 0 && whatIfPanel(system, elementId(index, EVENTS[0]), scenarios)}
+      <div class="findings"><h3>Worst case of each event</h3>${findings}${siteLossBlock(system)}</div>
     </div>
-    ${risks(system)}
-    ${sources(system)}
+    ${risksBlock(system)}
+    ${sourcesBlock(system)}
   </article>`;
 }
 
 /** The pictures, of which one is visible, and the result of the chosen incident. */
-function whatIf(system: SystemReport, next: string, scenarios: Scenarios): Html {
+function whatIfPanel(system: SystemReport, skipTargetId: string, scenarios: Scenarios): Html {
   const pictures = scenarios.placements.values.map(
     (_, index) => html`<div class="picture"${index > 0 && html` hidden`}>
     <p class="caption">${caption(system, index, scenarios)}</p>
-    ${picture(index, system.groups, scenarios)}
+    ${placementPicture(index, system.groups, scenarios)}
   </div>`,
   );
   return html`<div class="what-if">
     <h3>Placement</h3>
-    <a class="skip" href="#${next}">Skip the picture</a>
+    <a class="skip" href="#${skipTargetId}">Skip the picture</a>
     ${pictures}
     <div class="outcome">
       <div role="status"><p class="hint">Lose a zone or a node, or drain a node, to see what still serves.</p></div>
@@ -48,7 +48,7 @@ function whatIf(system: SystemReport, next: string, scenarios: Scenarios): Html 
       <button type="button" class="reset" hidden>Reset</button>
     </div>
     ${groupList(system.groups)}
-    ${scenarios.results.values.map(outcome)}
+    ${scenarios.results.values.map(outcomeTemplate)}
     ${jsonElement(scenarios.all.values)}
   </div>`;
 }
@@ -60,43 +60,45 @@ function caption({ events, running }: SystemReport, index: number, scenarios: Sc
       : 'The most crowded placement that the manifests permit.';
   }
   const worstFor = EVENTS.filter(
-    (event) => events[event].worst && scenarios.place(events[event].worst.placement) === index,
+    (event) => events[event].worst && scenarios.addPlacement(events[event].worst.placement) === index,
   );
-  return `A permitted placement with the worst case for: ${worstFor.map((event) => EVENT_WORDS[event]).join(', ')}.`;
+  return `A permitted placement with the worst case for: ${worstFor.map((event) => EVENT_LABELS[event]).join(', ')}.`;
 }
 
-function finding(system: SystemReport, event: EventName, id: string, scenarios: Scenarios): Html {
-  const found = system.events[event];
-  const scenario = found.worst && scenarios.add(found.worst.incident, scenarios.place(found.worst.placement));
-  const show = html`<button type="button" data-scenario="${scenario}" aria-pressed="false" aria-label="Show ${EVENT_WORDS[event]}">Show</button>`;
+function findingBlock(system: SystemReport, event: EventName, id: string, scenarios: Scenarios): Html {
+  const finding = system.events[event];
+  const scenario =
+    finding.worst && scenarios.add(finding.worst.incident, scenarios.addPlacement(finding.worst.placement));
+  const showButton = html`<button type="button" data-scenario="${scenario}" aria-pressed="false" aria-label="Show ${EVENT_LABELS[event]}">Show</button>`;
   return html`<div class="finding" id="${id}" tabindex="-1">
-    <div class="bar"><h4>${EVENT_WORDS[event]}</h4> ${badge(found.verdict)} ${scenario !== undefined && show}</div>
-    ${reasonOf(found)}
-    ${found.accepted !== undefined && html`<p class="accepted"><b>Accepted:</b> ${found.accepted}</p>`}
-    ${detailsOf(found)}
+    <div class="bar"><h4>${EVENT_LABELS[event]}</h4> ${verdictBadge(finding.verdict)} ${scenario !== undefined && showButton}</div>
+    ${reasonParagraph(finding)}
+    ${finding.accepted !== undefined && html`<p class="accepted"><b>Accepted:</b> ${finding.accepted}</p>`}
+    ${judgementDetails(finding)}
   </div>`;
 }
 
-/** It has no picture, because the other site is not in the input. */
-function siteLoss({ siteLoss: found }: SystemReport): Html | false {
+/** The finding for a lost site. It has no picture, because the other site is not in the input. */
+function siteLossBlock({ siteLoss: judgement }: SystemReport): Html | false {
   return (
-    found !== undefined &&
+    judgement !== undefined &&
     html`<div class="finding">
-    <div class="bar"><h4>${SITE_LOSS_WORDS}</h4> ${badge(found.verdict)}</div>
-    ${reasonOf(found)}
-    ${detailsOf(found)}
+    <div class="bar"><h4>${SITE_LOSS_LABEL}</h4> ${verdictBadge(judgement.verdict)}</div>
+    ${reasonParagraph(judgement)}
+    ${judgementDetails(judgement)}
   </div>`
   );
 }
 
 /** The script copies the elements of this template, so that it never turns a string into markup. */
-function outcome(result: Result): Html {
+function outcomeTemplate(result: ScenarioResult): Html {
   const worst =
-    result.worst && html`<p class="worst">This is not the worst case of the event, which is ${badge(result.worst)}</p>`;
-  return html`<template>${badge(result.verdict)}<div>${reasonOf(result)}${worst}</div>${detailsOf(result)}</template>`;
+    result.worst &&
+    html`<p class="worst">This is not the worst case of the event, which is ${verdictBadge(result.worst)}</p>`;
+  return html`<template>${verdictBadge(result.verdict)}<div>${reasonParagraph(result)}${worst}</div>${judgementDetails(result)}</template>`;
 }
 
-function risks(system: SystemReport): Html | false {
+function risksBlock(system: SystemReport): Html | false {
   return (
     system.risks.length > 0 &&
     html`<div class="risks">
@@ -106,7 +108,7 @@ function risks(system: SystemReport): Html | false {
   );
 }
 
-function sources(system: SystemReport): Html | false {
+function sourcesBlock(system: SystemReport): Html | false {
   const source = (url: string) =>
     url.startsWith('https://') ? html`<a href="${url}" rel="noreferrer">${url.slice('https://'.length)}</a>` : url;
   return (

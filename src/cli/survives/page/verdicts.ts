@@ -1,6 +1,6 @@
 import { Html, html } from './html';
-import { count } from '../../../core/guarantees/words';
-import { DecidingField, Judgement, Verdict, VERDICT_WORDS, VERDICTS } from '../report';
+import { formatCount } from '../../../core/guarantees/words';
+import { DecidingField, Judgement, Verdict, VERDICT_LABELS, VERDICTS } from '../report';
 
 /** Each verdict has a shape, so that it is recognizable without colour. The paths are drawn in a square of 16 units. */
 const SHAPES: Readonly<Record<Verdict, string>> = {
@@ -22,31 +22,32 @@ const MEANINGS: Readonly<Record<Verdict, string>> = {
   'loses-data': 'Acknowledged writes are lost.',
 };
 
-export function badge(verdict: Verdict): Html {
+export function verdictBadge(verdict: Verdict): Html {
   const shape = html`<svg viewBox="0 0 16 16" aria-hidden="true"><path d="${SHAPES[verdict]}"/></svg>`;
-  return html`<span class="badge ${verdict}">${shape}${VERDICT_WORDS[verdict]}</span>`;
+  return html`<span class="badge ${verdict}">${shape}${VERDICT_LABELS[verdict]}</span>`;
 }
 
-export function legend(): Html {
+export function verdictLegend(): Html {
   return html`<details class="legend">
     <summary>What the verdicts mean</summary>
-    <dl>${VERDICTS.map((verdict) => html`<div><dt>${badge(verdict)}</dt><dd>${MEANINGS[verdict]}</dd></div>`)}</dl>
+    <dl>${VERDICTS.map((verdict) => html`<div><dt>${verdictBadge(verdict)}</dt><dd>${MEANINGS[verdict]}</dd></div>`)}</dl>
   </details>`;
 }
 
-export function reasonOf({ reason }: Judgement): Html {
+export function reasonParagraph({ reason }: Judgement): Html {
   return html`<p class="reason">${reason}</p>`;
 }
 
 /** The change that improves a verdict, and the fields that decide it. */
-export function detailsOf({ fields, change }: Judgement): Html {
+export function judgementDetails({ fields, change }: Judgement): Html {
   const objects = [...new Set(fields.map(({ object }) => object))];
-  const ofObject = (name: string) => html`<dt>${name}</dt>${fields.filter(({ object }) => object === name).map(field)}`;
-  const list = html`<details class="fields"><summary>${count(fields.length, 'deciding field')}</summary><dl>${objects.map(ofObject)}</dl></details>`;
+  const objectEntry = (name: string) =>
+    html`<dt>${name}</dt>${fields.filter(({ object }) => object === name).map(fieldEntry)}`;
+  const list = html`<details class="fields"><summary>${formatCount(fields.length, 'deciding field')}</summary><dl>${objects.map(objectEntry)}</dl></details>`;
   return html`${change !== undefined && html`<p class="change"><b>Change:</b> ${change}</p>`}${fields.length > 0 && list}`;
 }
 
-function field({ path, value }: DecidingField): Html {
+function fieldEntry({ path, value }: DecidingField): Html {
   const breakable = path.split(/(?<=\.)/).map((step) => html`${step}<wbr>`);
   return html`<dd><code>${breakable}</code>${value === undefined ? html` <i>not set</i>` : html`<code>: <b>${value}</b></code>`}</dd>`;
 }

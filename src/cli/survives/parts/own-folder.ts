@@ -1,9 +1,9 @@
 import { Part } from '../model';
-import { Recognized } from '../read/recognize';
-import { effectOfSharing, Sharing } from '../read/sharing';
+import { RecognizedServer } from '../read/recognize';
+import { describeSharingEffect, FolderSharing } from '../read/sharing';
 
-/** A server needs its folder for itself. */
-export function ownFolder(server: Recognized, { inRestart, reason, change, fields }: Sharing): Part {
+/** Returns the part for a server that shares its data folder with another one, although it needs exclusive access. */
+export function sharedFolderPart(server: RecognizedServer, { inRestart, reason, change, fields }: FolderSharing): Part {
   const verdict = server.system.data.unlocked ? 'loses-data' : 'stops-until-repaired';
   return {
     pools: [server.pool],
@@ -11,6 +11,6 @@ export function ownFolder(server: Recognized, { inRestart, reason, change, field
     judge: ({ cause }) =>
       inRestart && cause !== 'restart'
         ? { verdict: 'serves', reason: 'one pod uses the volume' }
-        : { verdict, reason: `${reason}, and ${effectOfSharing(server)}`, change },
+        : { verdict, reason: `${reason}, and ${describeSharingEffect(server)}`, change },
   };
 }

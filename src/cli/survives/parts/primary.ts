@@ -1,11 +1,11 @@
-import { among, emptied, interruption } from './outcomes';
-import { majorityOf, toleratedBy } from '../../../core/guarantees/arithmetic';
-import { count } from '../../../core/guarantees/words';
-import { Down, Outcome, Part, Pool, sizeOf } from '../model';
+import { downInPools, podsThatLostData, interruptionOutcome } from './outcomes';
+import { majorityOf, toleratedFailures } from '../../../core/guarantees/arithmetic';
+import { formatCount } from '../../../core/guarantees/words';
+import { DownPod, Outcome, Part, Pool, totalReplicas } from '../model';
 import { DecidingField } from '../report';
-import { be, plural, roleOf, share } from '../words';
+import { isOrAre, plural, commonRole, describeShare } from '../words';
 
-interface Replication {
+interface ReplicationOptions {
   /** The replicas that confirm a write before it is acknowledged. The default is none. */
   readonly synchronous?: number;
   /** The replicas without which the primary accepts no writes. The default is none. */
@@ -13,11 +13,11 @@ interface Replication {
   readonly fields?: readonly DecidingField[];
 }
 
-interface FixedPrimary extends Replication {
+interface FixedPrimaryOptions extends ReplicationOptions {
   /** Whether replicas delete their data to follow a primary that starts empty. */
   readonly followsEmpty?: boolean;
   /** The reason why a crash loses writes that are not on the disk yet, and the change. */
-  readonly unwritten?: Omit<Outcome, 'verdict'>;
+  readonly unflushedLoss?: Omit<Outcome, 'verdict'>;
   /** The change that adds a failover. */
   readonly change: string;
   /** The advice for a crash, if that failover would lose writes. */
@@ -27,18 +27,18 @@ interface FixedPrimary extends Replication {
 }
 
 /** A primary that no replica replaces: the first pod of the first pool. All other pods are replicas. */
-export function fixedPrimary(pools: readonly Pool[], options: FixedPrimary): Part {
+export function fixedPrimaryPart(pools: readonly Pool[], options: FixedPrimaryOptions): Part {
   const { synchronous = 0, required = 0, afterCrash = options.change, afterDataLoss = options.change } = options;
-  const replicas = sizeOf(pools) - 1;
-  const primaryIn = (down: readonly Down[]) => down.find(({ pod }) => pod.pool === pools[0] && pod.ordinal === 0);
-  const interrupts = (down: readonly Down[]) => primaryIn(down) !== undefined || replicas - down.length < required;
+  const replicas = totalReplicas(pools) - 1;
+  const findPrimary = (down: readonly DownPod[]) => down.find(({ pod }) => pod.pool === pools[0] && pod.ordinal === 0);
+  const interrupts = (down: readonly DownPod[]) => findPrimary(down) !== undefined || replicas - down.length < required;
 
-  function withoutData(down: readonly Down[], change: string): Outcome {
+  function judgeEmptyPrimary(down: readonly DownPod[], change: string): Outcome {
     if (replicas === 0) return { verdict: 'loses-data', reason: 'the data of the only instance is gone', change };
     if (options.followsEmpty) {
       return { verdict: 'loses-data', reason: 'the primary starts empty, and the replicas copy it', change };
     }
-    if (emptied(down).length > synchronous) {
+    if (podsThatLostData(down).length > synchronous) {
       return {
         verdict: 'loses-data',
         reason: 'the primary starts empty, and no replica is sure to have its last writes',
@@ -57,12 +57,14 @@ export function fixedPrimary(pools: readonly Pool[], options: FixedPrimary): Par
     copies: replicas + 1,
     fields: options.fields ?? [],
     judge({ down, cause }) {
-      const primary = primaryIn(down);
-      if (primary?.empty) return withoutData(down, cause === 'crash' ? afterDataLoss : options.change);
-      if (primary && cause === 'crash' && options.unwritten) return { verdict: 'loses-data', ...options.unwritten };
+      const primary = findPrimary(down);
+      if (primary?.empty) return judgeEmptyPrimary(down, cause === 'crash' ? afterDataLoss : options.change);
+      if (primary && cause === 'crash' && options.unflushedLoss)
+        return { verdict: 'loses-data', ...options.unflushedLoss };
       if (!interrupts(down)) return { verdict: 'serves', reason: 'the primary keeps running' };
-      if (!primary) return interruption(down, interrupts, lacksReplicas(required), `run ${required + 1} replicas`);
-      return interruption(
+      if (!primary)
+        return interruptionOutcome(down, interrupts, describeMissingReplicas(required), `run ${required + 1} replicas`);
+      return interruptionOutcome(
         down,
         interrupts,
         replicas === 0 ? 'the only instance is down' : 'no replica takes over while the primary is down',
@@ -72,8 +74,8 @@ export function fixedPrimary(pools: readonly Pool[], options: FixedPrimary): Par
   };
 }
 
-export interface Failover extends Replication {
-  /** The pods that elect a primary, and how many of them it needs; by default a majority. Without them, the decision is made outside. */
+export interface FailoverOptions extends ReplicationOptions {
+  /** The pods that elect a primary, and how many of them an election needs; by default a majority. Without voters, something outside of the system promotes a replica, such as an operator. */
   readonly voters?: { readonly pools: readonly Pool[]; readonly needs?: number };
   /** The number of primaries among the members. They elect a replacement by majority, and any member may be the replica of any of them. */
   readonly shards?: number;
@@ -86,31 +88,39 @@ export interface Failover extends Replication {
 }
 
 /** A primary that a replica replaces. Any member may be the primary, so it is assumed to be among those that fail. */
-export function failover(members: readonly Pool[], options: Failover): Part {
+export function failoverPart(members: readonly Pool[], options: FailoverOptions): Part {
   const { synchronous = 0, required = 0, shards = 1, voters, checked = true } = options;
-  const [all, role] = [sizeOf(members), roleOf(members)];
-  const size = Math.floor(all / shards);
-  const refuses = checked === true && synchronous > 0;
-  const more = `run ${Math.max(size + 1, 3)} ${plural(role)}${shards > 1 ? ' for each shard' : ''}`;
+  const [memberCount, role] = [totalReplicas(members), commonRole(members)];
+  const shardSize = Math.floor(memberCount / shards);
+  const refusesStaleReplica = checked === true && synchronous > 0;
+  const addMembersAdvice = `run ${Math.max(shardSize + 1, 3)} ${plural(role)}${shards > 1 ? ' for each shard' : ''}`;
 
   /** Returns why no member accepts writes, and the change. */
-  function obstacle(down: readonly Down[]): [string, string] | undefined {
-    const lost = among(down, members).length;
-    if (lost >= size) {
-      return [shards > 1 ? 'all members of a shard are down' : `${share(lost, size, role)} ${be(lost)} down`, more];
-    }
-    if (shards > 1 && lost > toleratedBy(shards)) {
+  function findElectionObstacle(down: readonly DownPod[]): [string, string] | undefined {
+    const lost = downInPools(down, members).length;
+    if (lost >= shardSize) {
       return [
-        `no replica can be elected: ${share(Math.min(lost, shards), shards, 'primary')} ${be(lost)} down`,
+        shards > 1
+          ? 'all members of a shard are down'
+          : `${describeShare(lost, shardSize, role)} ${isOrAre(lost)} down`,
+        addMembersAdvice,
+      ];
+    }
+    if (shards > 1 && lost > toleratedFailures(shards)) {
+      return [
+        `no replica can be elected: ${describeShare(Math.min(lost, shards), shards, 'primary')} ${isOrAre(lost)} down`,
         'run 3 shards or more',
       ];
     }
     if (voters && lost > 0) {
-      const [total, voter] = [sizeOf(voters.pools), roleOf(voters.pools) === role ? 'voter' : roleOf(voters.pools)];
-      const left = total - among(down, voters.pools).length;
+      const [total, voter] = [
+        totalReplicas(voters.pools),
+        commonRole(voters.pools) === role ? 'voter' : commonRole(voters.pools),
+      ];
+      const left = total - downInPools(down, voters.pools).length;
       if (left < Math.max(voters.needs ?? 0, majorityOf(total))) {
         return [
-          `no replica can be elected: ${share(total - left, total, voter)} ${be(total - left)} down`,
+          `no replica can be elected: ${describeShare(total - left, total, voter)} ${isOrAre(total - left)} down`,
           `run ${Math.max(total + 1, 3)} ${plural(voter)}`,
         ];
       }
@@ -120,46 +130,51 @@ export function failover(members: readonly Pool[], options: Failover): Part {
 
   return {
     pools: [...new Set([...members, ...(voters?.pools ?? [])])],
-    copies: size,
+    copies: shardSize,
     fields: options.fields ?? [],
     judge({ down, cause }) {
-      const lost = among(down, members);
-      const empty = emptied(lost).length;
-      if (empty >= size) {
+      const lost = downInPools(down, members);
+      const empty = podsThatLostData(lost).length;
+      if (empty >= shardSize) {
         return {
           verdict: 'loses-data',
-          reason: `the data of ${shards > 1 ? 'all members of a shard' : share(size, size, role)} is gone`,
-          change: more,
+          reason: `the data of ${shards > 1 ? 'all members of a shard' : describeShare(shardSize, shardSize, role)} is gone`,
+          change: addMembersAdvice,
         };
       }
-      const unsure = (some: readonly Down[]) => cause === 'crash' && among(some, members).length > synchronous;
-      const mayPromote = shards > 1 ? lost.length < all : obstacle(down) === undefined;
-      if (unsure(down) && synchronous === 0 && (mayPromote || empty > 0)) {
+      const mayLackWrites = (pods: readonly DownPod[]) =>
+        cause === 'crash' && downInPools(pods, members).length > synchronous;
+      const mayPromote = shards > 1 ? lost.length < memberCount : findElectionObstacle(down) === undefined;
+      if (mayLackWrites(down) && synchronous === 0 && (mayPromote || empty > 0)) {
         return {
           verdict: 'loses-data',
           reason: 'an asynchronous replica replaces the primary, and lacks its last writes',
           change: options.change,
         };
       }
-      if (unsure(down) && (empty > synchronous || (mayPromote && checked !== true))) {
+      if (mayLackWrites(down) && (empty > synchronous || (mayPromote && checked !== true))) {
         const reason = `the primary fails with its synchronous ${synchronous === 1 ? 'replica' : 'replicas'}, and the one that is promoted lacks the last writes`;
         return { verdict: 'loses-data', reason, change: checked === true ? options.change : checked.change };
       }
-      const problem = (some: readonly Down[]): [string, string] | undefined => {
-        const left = size - among(some, members).length;
+      const findWriteProblem = (pods: readonly DownPod[]): [string, string] | undefined => {
+        const left = shardSize - downInPools(pods, members).length;
         return (
-          obstacle(some) ??
-          (left - 1 < required ? [lacksReplicas(required), `run ${required + 2} ${plural(role)}`] : undefined) ??
-          (unsure(some) || (refuses && among(some, members).length > synchronous) ? [NO_CANDIDATE, more] : undefined)
+          findElectionObstacle(pods) ??
+          (left - 1 < required
+            ? [describeMissingReplicas(required), `run ${required + 2} ${plural(role)}`]
+            : undefined) ??
+          (mayLackWrites(pods) || (refusesStaleReplica && downInPools(pods, members).length > synchronous)
+            ? [NO_CANDIDATE, addMembersAdvice]
+            : undefined)
         );
       };
-      const found = problem(down);
-      if (found) {
-        const [reason, change] = found;
+      const writeProblem = findWriteProblem(down);
+      if (writeProblem) {
+        const [reason, change] = writeProblem;
         // more members alone would replace the outage by a failover that loses writes
-        return interruption(
+        return interruptionOutcome(
           down,
-          (some) => problem(some) !== undefined,
+          (pods) => findWriteProblem(pods) !== undefined,
           reason,
           cause === 'crash' && synchronous === 0 ? options.change : change,
         );
@@ -180,6 +195,6 @@ export function failover(members: readonly Pool[], options: Failover): Part {
 
 const NO_CANDIDATE = 'the primary is down with its synchronous replicas, and no other is promoted';
 
-function lacksReplicas(required: number): string {
-  return `writes need ${count(required, 'replica')}, and fewer are left`;
+function describeMissingReplicas(required: number): string {
+  return `writes need ${formatCount(required, 'replica')}, and fewer are left`;
 }

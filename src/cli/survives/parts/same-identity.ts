@@ -1,8 +1,8 @@
 import { Part } from '../model';
-import { Recognized } from '../read/recognize';
+import { RecognizedServer } from '../read/recognize';
 
-/** A server that gets another name with each pod may refuse its own volume. The part is absent for other servers. */
-export function sameIdentity({ pool, data }: Recognized): Part[] {
+/** Returns a part for a server that gets another name with each pod, and then refuses to start on its own volume. Other servers have none. */
+export function changingIdentityParts({ pool, data }: RecognizedServer): Part[] {
   if (!data?.refusal || !data.identity) return [];
   const { reason, change } = data.refusal;
   return [

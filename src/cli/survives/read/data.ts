@@ -5,15 +5,15 @@
 
 import { posix } from 'path';
 import { PodNames } from './identity';
-import { familyOf, FoundFamily, Image, imageOf, serverVersionOf } from './image';
+import { findImageFamily, FoundFamily, Image, parseImage, serverVersionOf } from './image';
 import { Inventory } from './inventory';
-import { commandOf, Settings } from './settings';
-import { isDurable, likelyDataMount, Mount, mountsOf, Volume, volumeOf } from './storage';
+import { containerCommandLine, Settings } from './settings';
+import { isDurable, likelyDataMount, Mount, writableMounts, Volume, unboundVolume } from './storage';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { Fields } from '../../../core/manifests/value';
-import { DataDefinition, FolderDefinition, Identity, ImageLayout } from '../data-definition';
+import { DataDefinition, FolderSettings, ServerIdentity, ImageLayout } from '../data-definition';
 import { DecidingField } from '../report';
-import { fieldOf } from '../words';
+import { decidingField } from '../words';
 
 /** A folder with data, as the container sees it. */
 export interface DataFolder {
@@ -40,52 +40,54 @@ export interface ServerData {
   readonly mounts: readonly Mount[];
   /** The least durable volume under a folder. */
   readonly volume: Volume;
-  readonly identity?: Identity;
+  readonly identity?: ServerIdentity;
   /** The reason why a new pod can't start on the volume of the old one, and the change. */
   readonly refusal?: Volume['misplaced'];
 }
 
 /** A value that may be the folder. One that is not certain counts only if a durable volume holds it. */
-interface Candidate {
+interface FolderCandidate {
   readonly paths: readonly string[];
   readonly field: DecidingField;
   readonly certain: boolean;
 }
 
-const SCRIPT = /(^|[\s/])(ba|a|da)?sh\s|(?<!docker-entrypoint)\.sh\b/;
+const SHELL_COMMAND = /(^|[\s/])(ba|a|da)?sh\s|(?<!docker-entrypoint)\.sh\b/;
 
-export function dataOf(
+export function readServerData(
   definition: DataDefinition,
   source: KubeObject,
   container: Fields,
   settings: Settings,
   inventory: Inventory,
 ): ServerData {
-  const [image, mounts] = [imageOf(container.image), mountsOf(source, container, inventory)];
-  const family = familyOf(
+  const [image, mounts] = [parseImage(container.image), writableMounts(source, container, inventory)];
+  const family = findImageFamily(
     image,
     definition.families,
     mounts.map(({ path }) => path),
   );
   const version = family ? serverVersionOf(image) : undefined;
-  const layout = layoutOf(family, version);
+  const layout = imageLayout(family, version);
   const usesDefaults =
     family?.certain === true &&
-    !SCRIPT.test(commandOf(container)) &&
+    !SHELL_COMMAND.test(containerCommandLine(container)) &&
     container.workingDir === undefined &&
     settings.missing.length === 0;
-  const candidates = definition.folders.map((folder, i): Candidate[] => {
-    const set = candidatesOf(folder, settings, definition.otherFiles);
+  const candidates = definition.folders.map((folder, i): FolderCandidate[] => {
+    const configured = folderCandidates(folder, settings, definition.otherFiles);
     const path = layout.folders[i];
-    const field = fieldOf(source, 'image', `${container.image}, which keeps the data in ${path}`);
-    return path === undefined ? set : [...set, { paths: [path], field, certain: usesDefaults && set.length === 0 }];
+    const field = decidingField(source, 'image', `${container.image}, which keeps the data in ${path}`);
+    return path === undefined
+      ? configured
+      : [...configured, { paths: [path], field, certain: usesDefaults && configured.length === 0 }];
   });
-  const folders = candidates.flatMap((some) => chosen(some, mounts, layout));
+  const folders = candidates.flatMap((some) => chooseDataFolders(some, mounts, layout));
   const mount = folders.length > 0 ? folders[0].mount : likelyDataMount(mounts);
-  const exposed = folders.find((folder) => !isKept(folder));
-  const volume = exposed
-    ? exposedVolume(source, exposed, mounts)
-    : (mount?.volume ?? volumeOf(source, 'spec.volumeClaimTemplates', 'pod'));
+  const ephemeralFolder = folders.find((folder) => !isFolderDurable(folder));
+  const volume = ephemeralFolder
+    ? ephemeralFolderVolume(source, ephemeralFolder, mounts)
+    : (mount?.volume ?? unboundVolume(source, 'spec.volumeClaimTemplates', 'pod'));
   const names = new PodNames(source, container, settings);
   const identity = definition.identity?.read(names, settings, family?.family);
   const data = {
@@ -108,15 +110,15 @@ function effectOfNewPod(
   names: PodNames,
   settings: Settings,
 ): Partial<Pick<ServerData, 'volume' | 'refusal'>> {
-  const changingPart = (text: string) => names.changingPart(text, volume.storage.value === 'node');
-  const lost = (field: DecidingField, misplaced: Volume['misplaced']) => ({
+  const changingPart = (text: string) => names.findChangingPart(text, volume.storage.value === 'node');
+  const asEphemeral = (field: DecidingField, misplaced: Volume['misplaced']) => ({
     volume: { storage: { value: 'pod' as const, field }, bound: false, misplaced },
   });
   const places = folders.length > 0 ? folders : [{ path: '', field: volume.storage.field, mount }];
   for (const place of places) {
     const part = changingPart(names.resolve(`${place.mount?.subPath}/${place.path}`));
     if (part === undefined) continue;
-    return lost(place.field, {
+    return asEphemeral(place.field, {
       reason: `the folder of the data contains the ${part}, which changes with each pod`,
       change: 'use a folder with a fixed name, or a StatefulSet with volumeClaimTemplates, after saving the data',
     });
@@ -126,73 +128,79 @@ function effectOfNewPod(
   const unless = settings.missing.length > 0 ? ` (unless ${settings.missing.join(' or ')} sets it)` : '';
   const reason = `the data belongs to the ${identity.title} ${identity.value}${unless}, and the ${part} changes with each pod`;
   const problem = { reason, change: identity.change };
-  return identity.otherwise === 'starts empty' ? lost(identity.field, problem) : { refusal: problem };
+  return identity.effectOfRename === 'starts empty' ? asEphemeral(identity.field, problem) : { refusal: problem };
 }
 
 /** Whether the folder outlives its pod. */
-export function isKept({ mount, hiddenBy }: DataFolder): boolean {
+export function isFolderDurable({ mount, hiddenBy }: DataFolder): boolean {
   return mount !== undefined && isDurable(mount) && hiddenBy === undefined;
 }
 
-function layoutOf(found: FoundFamily | undefined, version: string | undefined): ImageLayout {
+function imageLayout(found: FoundFamily | undefined, version: string | undefined): ImageLayout {
   const layout = found?.family.layout ?? { folders: [] };
   return typeof layout === 'function' ? layout(version === undefined ? undefined : Number.parseInt(version)) : layout;
 }
 
-/** The command line comes first, then variables, then files. A script may not run the line, and several files may be for several roles. */
-function candidatesOf(
-  { variables = [], written, ambiguous }: FolderDefinition,
+/** Returns the configured values of a folder: first from the command line, then from variables, then from files. Values in scripts are uncertain because the line may not run, and so are conflicting values because the files may be for different roles. */
+function folderCandidates(
+  { variables = [], pattern, ambiguous }: FolderSettings,
   settings: Settings,
   otherFiles?: RegExp,
-): Candidate[] {
-  const found = (written ? settings.matches(written) : []).filter(({ field }) => !otherFiles?.test(field.path));
-  const candidate = ({ value, field }: { value: string; field: DecidingField }, certain: boolean): Candidate => {
+): FolderCandidate[] {
+  const found = (pattern ? settings.lastMatches(pattern) : []).filter(({ field }) => !otherFiles?.test(field.path));
+  const candidate = ({ value, field }: { value: string; field: DecidingField }, certain: boolean): FolderCandidate => {
     const paths = value.split(',').map((path) => posix.normalize(path.trim()).replace(/(?<=.)\/$/, ''));
     return { paths, field, certain: certain && paths.every((path) => /^\/[^$%{]*$/.test(path)) };
   };
-  const agree = !ambiguous && new Set(found.map(({ value }) => value)).size === 1;
+  const valuesAgree = !ambiguous && new Set(found.map(({ value }) => value)).size === 1;
   return [
     ...found.filter(({ origin }) => origin === 'command').map((one) => candidate(one, !ambiguous)),
     ...variables
-      .flatMap((name) => settings.exactly(name) ?? [])
+      .flatMap((name) => settings.exactVariable(name) ?? [])
       .slice(0, 1)
       .map((one) => candidate(one, true)),
-    ...found.filter(({ origin }) => origin !== 'command').map((one) => candidate(one, agree && one.origin === 'file')),
+    ...found
+      .filter(({ origin }) => origin !== 'command')
+      .map((one) => candidate(one, valuesAgree && one.origin === 'file')),
   ];
 }
 
-function chosen(
-  candidates: readonly Candidate[],
+/** Returns the folders of the first candidate that is on durable volumes or is certain, each with its mount. */
+function chooseDataFolders(
+  candidates: readonly FolderCandidate[],
   mounts: readonly Mount[],
   { volumes = [] }: ImageLayout,
 ): DataFolder[] {
   for (const { paths, field, certain } of candidates) {
     const folders = paths.map((path): DataFolder => {
-      const [mount] = mounts.filter((one) => contains(one.path, path)).sort((a, b) => b.path.length - a.path.length);
+      const [mount] = mounts
+        .filter((one) => containsPath(one.path, path))
+        .sort((a, b) => b.path.length - a.path.length);
       return {
         path,
         field,
         mount,
-        hiddenBy: volumes.find((volume) => mount && contains(volume, path) && volume.length > mount.path.length),
+        hiddenBy: volumes.find((volume) => mount && containsPath(volume, path) && volume.length > mount.path.length),
       };
     });
     if (folders.every(({ mount }) => mount && isDurable(mount))) return folders;
     // a volume inside of the folder may hold all that matters
     if (certain) {
       return folders.filter(
-        (folder) => isKept(folder) || !mounts.some((one) => isDurable(one) && contains(folder.path, one.path)),
+        (folder) =>
+          isFolderDurable(folder) || !mounts.some((one) => isDurable(one) && containsPath(folder.path, one.path)),
       );
     }
   }
   return [];
 }
 
-function contains(folder: string, path: string): boolean {
+function containsPath(folder: string, path: string): boolean {
   return `${path}/`.startsWith(`${folder}/`);
 }
 
 /** Returns the volume of a folder that is deleted with its pod. A durable volume beside it shows that this is a mistake. */
-function exposedVolume(
+function ephemeralFolderVolume(
   source: KubeObject,
   { path, field, mount, hiddenBy }: DataFolder,
   mounts: readonly Mount[],
@@ -207,7 +215,7 @@ function exposedVolume(
     };
   }
   const unused = likelyDataMount(mounts.filter(isDurable));
-  if (!unused) return mount?.volume ?? volumeOf(source, 'volumeMounts', 'pod', `none for ${path}`);
+  if (!unused) return mount?.volume ?? unboundVolume(source, 'volumeMounts', 'pod', `none for ${path}`);
   const reason = `the data is in ${path}, outside of the volume at ${unused.path}`;
   return { storage, bound: false, misplaced: { reason, change: `mount a volume at ${path}, after saving the data` } };
 }

@@ -1,36 +1,36 @@
-import { group, nameOfGroup } from './group';
+import { groupIntoSystems, commonName } from './group';
 import { Inventory } from './inventory';
-import { Doubt, doubtsIn } from './not-judged';
-import { recognize, Recognized } from './recognize';
-import { textOf } from './selectors';
-import { Sharing, sharingOf } from './sharing';
-import { templateOf, WORKLOAD_KINDS } from './workload';
-import { kindOf, KubeObject, nameOf } from '../../../core/manifests/kube-object';
-import { at, mapsOf } from '../../../core/manifests/value';
-import { System, Template } from '../model';
+import { UnjudgedObject, unjudgedObjects } from './not-judged';
+import { recognizeWorkload, RecognizedServer } from './recognize';
+import { scalarText } from './selectors';
+import { FolderSharing, folderSharingByServer } from './sharing';
+import { readPodSet, WORKLOAD_KINDS } from './workload';
+import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { at, asMaps } from '../../../core/manifests/value';
+import { System, PodSet } from '../model';
 import { OPERATORS } from '../operators';
-import { ownFolder } from '../parts/own-folder';
-import { sameIdentity } from '../parts/same-identity';
-import { anyOf } from '../parts/stateless';
+import { sharedFolderPart } from '../parts/own-folder';
+import { changingIdentityParts } from '../parts/same-identity';
+import { statelessPart } from '../parts/stateless';
 
-export interface Found {
+export interface FoundSystems {
   readonly systems: System[];
   /** The templates of all pods, also of those that belong to no system. Budgets and spread constraints count them. */
-  readonly templates: Template[];
-  readonly doubts: Doubt[];
+  readonly templates: PodSet[];
+  readonly unjudged: UnjudgedObject[];
 }
 
-export function findSystems(inventory: Inventory): Found {
+export function findSystems(inventory: Inventory): FoundSystems {
   const managed = OPERATORS.flatMap((operator) =>
     operator.kinds
-      .flatMap((kind) => inventory.all(kind))
+      .flatMap((kind) => inventory.ofKind(kind))
       .flatMap((resource) =>
         operator.read(resource, inventory).map(({ system, name, version, others = [], ...rest }): System => ({
           ...rest,
-          name: name ?? nameOf(resource).name,
+          name: name ?? objectNameOf(resource).name,
           engine: rest.engine ?? system.engine,
           title: rest.title ?? system.title,
-          version: /\d+(\.\d+)?/.exec(textOf(version) ?? '')?.[0],
+          version: /\d+(\.\d+)?/.exec(scalarText(version) ?? '')?.[0],
           objects: [resource, ...others],
           sources: [...operator.sources, ...system.sources],
           live: operator.live,
@@ -41,31 +41,34 @@ export function findSystems(inventory: Inventory): Found {
   const owners = new Set(
     managed
       .flatMap(({ objects }) => objects)
-      .map((object) => `${object.kind} ${nameOf(object).namespace} ${nameOf(object).name}`),
+      .map((object) => `${object.kind} ${objectNameOf(object).namespace} ${objectNameOf(object).name}`),
   );
   const isOwned = (object: KubeObject) =>
-    mapsOf(at(object, 'metadata', 'ownerReferences')).some(({ kind, name }) =>
-      owners.has(`${textOf(kind)} ${nameOf(object).namespace} ${textOf(name)}`),
+    asMaps(at(object, 'metadata', 'ownerReferences')).some(({ kind, name }) =>
+      owners.has(`${scalarText(kind)} ${objectNameOf(object).namespace} ${scalarText(name)}`),
     );
-  const running = inventory.objects
-    .filter((object) => WORKLOAD_KINDS.includes(kindOf(object)) && !isOwned(object))
-    .map((object) => templateOf(object, inventory))
+  const podSets = inventory.objects
+    .filter((object) => WORKLOAD_KINDS.includes(groupKindOf(object)) && !isOwned(object))
+    .map((object) => readPodSet(object, inventory))
     .filter(({ replicas }) => replicas !== 0);
-  const servers = running.flatMap((template) => recognize(template, inventory));
-  const sharing = sharingOf(servers);
-  const systems = [...group(servers, inventory).map((one) => systemOf(one, sharing, inventory)), ...managed];
+  const servers = podSets.flatMap((template) => recognizeWorkload(template, inventory));
+  const sharing = folderSharingByServer(servers);
+  const systems = [
+    ...groupIntoSystems(servers, inventory).map((one) => assembleSystem(one, sharing, inventory)),
+    ...managed,
+  ];
   const pools = systems.flatMap((system) => system.pools);
   const known = new Set([...pools.map(({ source }) => source), ...systems.flatMap(({ objects }) => objects)]);
   return {
     systems,
-    templates: [...pools, ...running.filter(({ source }) => !known.has(source))],
-    doubts: doubtsIn(inventory, new Set([...known, ...inventory.objects.filter(isOwned)])),
+    templates: [...pools, ...podSets.filter(({ source }) => !known.has(source))],
+    unjudged: unjudgedObjects(inventory, new Set([...known, ...inventory.objects.filter(isOwned)])),
   };
 }
 
-function systemOf(
-  found: readonly Recognized[],
-  sharing: ReadonlyMap<Recognized, Sharing>,
+function assembleSystem(
+  workloads: readonly RecognizedServer[],
+  sharing: ReadonlyMap<RecognizedServer, FolderSharing>,
   inventory: Inventory,
 ): System {
   const [
@@ -74,25 +77,30 @@ function systemOf(
       version,
       pool: { image },
     },
-  ] = found;
+  ] = workloads;
   const [servers, proxies] = [false, true].map((wanted) =>
-    found.filter(({ isProxy }) => isProxy === wanted).map(({ pool }) => pool),
+    workloads.filter(({ isProxy }) => isProxy === wanted).map(({ pool }) => pool),
   );
   const { parts, form, engine = system.engine, title = system.title } = system.design(servers, inventory);
   const pools = [...servers, ...proxies];
-  const folders = found.flatMap((server) =>
-    sharing.has(server) ? [ownFolder(server, sharing.get(server) as Sharing)] : [],
+  const sharedFolderParts = workloads.flatMap((server) =>
+    sharing.has(server) ? [sharedFolderPart(server, sharing.get(server) as FolderSharing)] : [],
   );
   return {
-    name: nameOfGroup(servers.map(({ name }) => name)),
+    name: commonName(servers.map(({ name }) => name)),
     engine,
     title,
     form,
-    // an image with another name has its own versions
+    // the tag of an image with another name is not the version of the engine
     version: image.startsWith(engine.slice(0, 4)) ? version : undefined,
     objects: pools.map(({ source }) => source),
     pools,
-    parts: [...parts, ...folders, ...found.flatMap(sameIdentity), ...proxies.map((proxy) => anyOf([proxy]))],
+    parts: [
+      ...parts,
+      ...sharedFolderParts,
+      ...workloads.flatMap(changingIdentityParts),
+      ...proxies.map((proxy) => statelessPart([proxy])),
+    ],
     sources: system.sources,
     live: system.live,
   };

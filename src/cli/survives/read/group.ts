@@ -1,10 +1,10 @@
 import { Inventory } from './inventory';
-import { Recognized } from './recognize';
-import { selectorIndex, textOf } from './selectors';
-import { nameOf } from '../../../core/manifests/kube-object';
-import { indexed } from '../../../core/manifests/once';
-import { at, mapOf } from '../../../core/manifests/value';
-import { Template } from '../model';
+import { RecognizedServer } from './recognize';
+import { selectorIndex, scalarText } from './selectors';
+import { objectNameOf } from '../../../core/manifests/kube-object';
+import { groupByKeys } from '../../../core/manifests/once';
+import { at, asMap } from '../../../core/manifests/value';
+import { PodSet } from '../model';
 
 /** The ends of names that only tell the workloads of one system apart. */
 const ROLE_SUFFIX = new RegExp(
@@ -16,89 +16,103 @@ const ROLE_SUFFIX = new RegExp(
 );
 
 /** Joins the workloads into systems, by their labels, their names, and the addresses in their settings. */
-export function group(found: readonly Recognized[], inventory: Inventory): Recognized[][] {
-  const members = found.filter(({ isProxy }) => !isProxy);
-  const addresses = addressesOf(members, inventory);
-  const leader = new Map<Recognized, Recognized>();
-  const root = (one: Recognized): Recognized => {
-    let top = one;
-    while (leader.has(top)) top = leader.get(top) as Recognized;
+export function groupIntoSystems(workloads: readonly RecognizedServer[], inventory: Inventory): RecognizedServer[][] {
+  const members = workloads.filter(({ isProxy }) => !isProxy);
+  const addresses = hostNamesByMember(members, inventory);
+  const parents = new Map<RecognizedServer, RecognizedServer>();
+  const findRoot = (server: RecognizedServer): RecognizedServer => {
+    let top = server;
+    while (parents.has(top)) top = parents.get(top) as RecognizedServer;
     return top;
   };
-  const join = (one: Recognized, other: Recognized) => root(one) !== root(other) && leader.set(root(other), root(one));
-  const byKey = indexed(members, (one) => [
-    ...identityOf(one),
-    ...(addresses.get(one) ?? []).map((name) => key(one, 'host', name)),
+  const join = (server: RecognizedServer, other: RecognizedServer) =>
+    findRoot(server) !== findRoot(other) && parents.set(findRoot(other), findRoot(server));
+  const byKey = groupByKeys(members, (server) => [
+    ...identityKeys(server),
+    ...(addresses.get(server) ?? []).map((name) => indexKey(server, 'host', name)),
   ]);
-  const atHosts = (one: Recognized, hosts: Iterable<string>) =>
+  const membersAtHosts = (server: RecognizedServer, hosts: Iterable<string>) =>
     [...hosts].flatMap(
-      (host) => byKey.get(key(one, 'host', host.replace(/-\d+$/, ''))) ?? byKey.get(key(one, 'host', host)) ?? [],
+      (host) =>
+        byKey.get(indexKey(server, 'host', host.replace(/-\d+$/, ''))) ??
+        byKey.get(indexKey(server, 'host', host)) ??
+        [],
     );
-  const alike = (one: Recognized) => identityOf(one).flatMap((name) => byKey.get(name)?.slice(0, 1) ?? []);
-  for (const one of members) {
-    const peers = (one.system.peers ?? []).flatMap(
-      (name) => one.pool.settings.get(name)?.value.match(/(?<![\w.-])[a-z][a-z0-9-]*/g) ?? [],
+  const membersWithSameKey = (server: RecognizedServer) =>
+    identityKeys(server).flatMap((name) => byKey.get(name)?.slice(0, 1) ?? []);
+  for (const server of members) {
+    const peers = (server.system.peers ?? []).flatMap(
+      (name) => server.pool.settings.get(name)?.value.match(/(?<![\w.-])[a-z][a-z0-9-]*/g) ?? [],
     );
-    for (const other of [...alike(one), ...atHosts(one, peers)]) join(other, one);
+    for (const other of [...membersWithSameKey(server), ...membersAtHosts(server, peers)]) join(other, server);
   }
-  const byRelease = indexed(members, (one) =>
-    releaseOf(one) === undefined ? [] : [key(one, 'release', releaseOf(one))],
+  const byRelease = groupByKeys(members, (server) =>
+    releaseName(server) === undefined ? [] : [indexKey(server, 'release', releaseName(server))],
   );
-  const proxies = new Map<Template, Recognized>();
-  for (const proxy of found.filter(({ isProxy }) => isProxy)) {
-    const released =
+  const proxies = new Map<PodSet, RecognizedServer>();
+  for (const proxy of workloads.filter(({ isProxy }) => isProxy)) {
+    const sameRelease =
       proxy.pool.settings.missing.length > 0 || !/haproxy/.test(proxy.pool.image)
-        ? (byRelease.get(key(proxy, 'release', releaseOf(proxy))) ?? [])
+        ? (byRelease.get(indexKey(proxy, 'release', releaseName(proxy))) ?? [])
         : [];
-    const [served] = [...alike(proxy), ...atHosts(proxy, proxy.pool.settings.hosts()), ...released];
+    const [served] = [
+      ...membersWithSameKey(proxy),
+      ...membersAtHosts(proxy, proxy.pool.settings.hosts()),
+      ...sameRelease,
+    ];
     if (served && !proxies.has(proxy.template)) {
       proxies.set(proxy.template, proxy);
       join(served, proxy);
     }
   }
-  const ids = new Map(members.map((one, i) => [one, String(i)]));
-  return [...indexed([...members, ...proxies.values()], (one) => [ids.get(root(one)) as string]).values()];
+  const ids = new Map(members.map((server, i) => [server, String(i)]));
+  return [
+    ...groupByKeys([...members, ...proxies.values()], (server) => [ids.get(findRoot(server)) as string]).values(),
+  ];
 }
 
-function key({ system, template }: Recognized, kind: string, value: string | undefined): string {
-  return [system.engine, nameOf(template.source).namespace, kind, value].join('\n');
+function indexKey({ system, template }: RecognizedServer, kind: string, value: string | undefined): string {
+  return [system.engine, objectNameOf(template.source).namespace, kind, value].join('\n');
 }
 
-function releaseOf({ template: { labels } }: Recognized): string | undefined {
+function releaseName({ template: { labels } }: RecognizedServer): string | undefined {
   return labels['app.kubernetes.io/instance'] ?? labels.release;
 }
 
 /** Returns keys that only the workloads of one system share. */
-function identityOf(one: Recognized): string[] {
-  const { labels } = one.template;
+function identityKeys(server: RecognizedServer): string[] {
+  const { labels } = server.template;
   const application = labels['app.kubernetes.io/name'] ?? labels.app;
   return [
-    key(one, 'name', `${releaseOf(one)} ${one.pool.name.replace(ROLE_SUFFIX, '')}`),
-    ...(application === undefined ? [] : [key(one, 'labels', `${releaseOf(one)} ${application}`)]),
+    indexKey(server, 'name', `${releaseName(server)} ${server.pool.name.replace(ROLE_SUFFIX, '')}`),
+    ...(application === undefined ? [] : [indexKey(server, 'labels', `${releaseName(server)} ${application}`)]),
   ];
 }
 
 /** Returns the names of each workload and of the Services that select it. */
-function addressesOf(members: readonly Recognized[], inventory: Inventory): Map<Recognized, string[]> {
+function hostNamesByMember(
+  members: readonly RecognizedServer[],
+  inventory: Inventory,
+): Map<RecognizedServer, string[]> {
   const names = new Map(
     members.map(({ template, pool }) => [
       template,
-      [pool.name, textOf(at(template.source, 'spec', 'serviceName')) ?? pool.name],
+      [pool.name, scalarText(at(template.source, 'spec', 'serviceName')) ?? pool.name],
     ]),
   );
   const select = selectorIndex([...names.keys()]);
-  for (const service of inventory.all('Service')) {
-    const [{ namespace, name }, matchLabels] = [nameOf(service), mapOf(at(service, 'spec', 'selector'))];
+  for (const service of inventory.ofKind('Service')) {
+    const [{ namespace, name }, matchLabels] = [objectNameOf(service), asMap(at(service, 'spec', 'selector'))];
     if (Object.keys(matchLabels).length > 0) {
       for (const template of select(namespace, { matchLabels })) names.get(template)?.push(name);
     }
   }
-  return new Map(members.map((one) => [one, names.get(one.template) ?? []]));
+  return new Map(members.map((server) => [server, names.get(server.template) ?? []]));
 }
 
 /** Returns the name of the only workload, or the start that all names share. */
-export function nameOfGroup(names: readonly string[]): string {
+export function commonName(names: readonly string[]): string {
   const [first, ...others] = names.map((name) => name.split('-'));
-  const differs = first.findIndex((word, i) => others.some((words) => words[i] !== word));
-  return differs <= 0 ? names[0] : first.slice(0, differs).join('-');
+  const firstDifference = first.findIndex((word, i) => others.some((words) => words[i] !== word));
+  return firstDifference <= 0 ? names[0] : first.slice(0, firstDifference).join('-');
 }

@@ -1,5 +1,5 @@
-import { textOf } from './selectors';
-import { BITNAMI, ImageFamily } from '../data-definition';
+import { scalarText } from './selectors';
+import { BITNAMI_IMAGE, ImageFamily } from '../data-definition';
 
 /** The parts of an image's reference. */
 export interface Image {
@@ -12,8 +12,8 @@ export interface Image {
   readonly version?: string;
 }
 
-export function imageOf(reference: unknown): Image {
-  const parts = (textOf(reference) ?? '').replace(/@.*/, '').toLowerCase().split('/');
+export function parseImage(reference: unknown): Image {
+  const parts = (scalarText(reference) ?? '').replace(/@.*/, '').toLowerCase().split('/');
   const [name, tag = ''] = (parts.pop() as string).split(':');
   const registry = /[.:]|^localhost$/.test(parts[0] ?? '') ? parts.shift() : 'docker.io';
   const folders = parts.length === 0 && registry?.endsWith('docker.io') ? ['library'] : parts;
@@ -28,7 +28,7 @@ export interface FoundFamily {
 }
 
 /** Returns the family of an image. A mirror of Bitnami's image is recognized by its tag or by the paths of its mounts. */
-export function familyOf(
+export function findImageFamily(
   { repository, name, tag }: Image,
   families: readonly ImageFamily[],
   mountPaths: readonly string[],
@@ -37,9 +37,9 @@ export function familyOf(
     repositories.some((one) => `/${repository}`.endsWith(`/${one}`)),
   );
   if (published) return { family: published, certain: true };
-  const named = families.filter(({ repositories }) => repositories.some((one) => one.endsWith(`/${name}`)));
+  const sameName = families.filter(({ repositories }) => repositories.some((one) => one.endsWith(`/${name}`)));
   const isBitnami = /-debian-\d+-r\d+/.test(tag) || mountPaths.some((path) => path.startsWith('/bitnami/'));
-  const family = named.find((one) => (one.name === BITNAMI) === isBitnami);
+  const family = sameName.find((one) => (one.name === BITNAMI_IMAGE) === isBitnami);
   return family && { family, certain: false };
 }
 
@@ -49,7 +49,7 @@ export function serverVersionOf({ name, tag }: Image): string | undefined {
   return extended ?? (/^(timescaledb|pgvector)/.test(name) ? undefined : /^v?(\d+(\.\d+){0,2})/.exec(tag)?.[1]);
 }
 
-const DEBIAN: Readonly<Record<string, string>> = {
+const DEBIAN_VERSIONS: Readonly<Record<string, string>> = {
   stretch: '9',
   buster: '10',
   bullseye: '11',
@@ -59,8 +59,9 @@ const DEBIAN: Readonly<Record<string, string>> = {
 };
 
 /** Returns the distribution that the tag names, which decides the C library. */
-export function distributionOf({ tag }: Image): string | undefined {
+export function findDistribution({ tag }: Image): string | undefined {
   if (tag.includes('alpine')) return 'Alpine';
-  const debian = /debian-(\d+)/.exec(tag)?.[1] ?? Object.entries(DEBIAN).find(([name]) => tag.includes(name))?.[1];
+  const debian =
+    /debian-(\d+)/.exec(tag)?.[1] ?? Object.entries(DEBIAN_VERSIONS).find(([name]) => tag.includes(name))?.[1];
   return debian === undefined ? /ubi\d+/.exec(tag)?.[0].toUpperCase() : `Debian ${debian}`;
 }

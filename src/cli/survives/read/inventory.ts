@@ -1,6 +1,6 @@
-import { keysOf, near } from './selectors';
-import { kindOf, KubeObject, nameOf } from '../../../core/manifests/kube-object';
-import { indexed } from '../../../core/manifests/once';
+import { namespacedIndexKeys, lookUpInNamespaceOf } from './selectors';
+import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { groupByKeys } from '../../../core/manifests/once';
 
 /** The objects of the input, by kind and name. Kinds have their group: `apps/StatefulSet`. */
 export class Inventory {
@@ -8,25 +8,27 @@ export class Inventory {
   private readonly byName: Map<string, KubeObject[]>;
   private readonly byOwner = new Map<string, Map<string, KubeObject[]>>();
 
-  /** `shared`: objects of other environments, in which `named` looks last. */
+  /** `shared` has the objects of other environments, which `findByName` searches last. */
   constructor(
     public readonly objects: readonly KubeObject[],
     private readonly shared?: Inventory,
   ) {
-    this.byKind = indexed(objects, (object) => [kindOf(object)]);
-    this.byName = indexed(objects, (object) => keysOf(object, `${kindOf(object)} ${nameOf(object).name}`));
+    this.byKind = groupByKeys(objects, (object) => [groupKindOf(object)]);
+    this.byName = groupByKeys(objects, (object) =>
+      namespacedIndexKeys(object, `${groupKindOf(object)} ${objectNameOf(object).name}`),
+    );
   }
 
-  public all(kind: string): readonly KubeObject[] {
+  public ofKind(kind: string): readonly KubeObject[] {
     return this.byKind.get(kind) ?? [];
   }
 
-  /** Returns the object of that name in the namespace of another one. */
-  public named(kind: string, name: unknown, beside: KubeObject): KubeObject | undefined {
+  /** Returns the object of that kind and name in the namespace of `referrer`. */
+  public findByName(kind: string, name: unknown, referrer: KubeObject): KubeObject | undefined {
     if (typeof name !== 'string') return undefined;
     return (
-      near(this.byName, `${kind} ${name}`, beside).find((some) => some.length > 0)?.[0] ??
-      this.shared?.named(kind, name, beside)
+      lookUpInNamespaceOf(this.byName, `${kind} ${name}`, referrer).find((some) => some.length > 0)?.[0] ??
+      this.shared?.findByName(kind, name, referrer)
     );
   }
 
@@ -34,10 +36,12 @@ export class Inventory {
   public belongingTo(owner: KubeObject, kind: string, ownerOf: (object: KubeObject) => unknown): KubeObject[] {
     const index =
       this.byOwner.get(kind) ??
-      indexed(this.all(kind), (object) =>
-        [ownerOf(object)].filter((name) => typeof name === 'string').flatMap((name) => keysOf(object, name)),
+      groupByKeys(this.ofKind(kind), (object) =>
+        [ownerOf(object)]
+          .filter((name) => typeof name === 'string')
+          .flatMap((name) => namespacedIndexKeys(object, name)),
       );
     this.byOwner.set(kind, index);
-    return near(index, nameOf(owner).name, owner).flat();
+    return lookUpInNamespaceOf(index, objectNameOf(owner).name, owner).flat();
   }
 }

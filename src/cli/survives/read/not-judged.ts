@@ -2,33 +2,33 @@
  * Finds the objects that may hold data, but belong to no system.
  */
 
-import { imageOf } from './image';
+import { parseImage } from './image';
 import { Inventory } from './inventory';
-import { resembledBy } from './recognize';
-import { textOf } from './selectors';
-import { claimed } from './storage';
-import { claimTemplatesOf, podSpecOf, templateOf, WORKLOAD_KINDS } from './workload';
-import { holdsData, holdsNoData } from '../../../catalogue/data-kinds';
-import { isKnown } from '../../../core/manifests/kinds';
-import { annotationOf, kindOf, KubeObject, nameOf } from '../../../core/manifests/kube-object';
-import { at, mapsOf } from '../../../core/manifests/value';
+import { findSimilarSystem } from './recognize';
+import { scalarText } from './selectors';
+import { readClaimVolume } from './storage';
+import { claimTemplatesOf, podSpecOf, readPodSet, WORKLOAD_KINDS } from './workload';
+import { holdsData, runsNoDataSystem } from '../../../catalogue/data-kinds';
+import { isStandardKind } from '../../../core/manifests/kinds';
+import { annotationOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { at, asMaps } from '../../../core/manifests/value';
 import { RESTORES_STATE_ANNOTATION } from '../../../render/builtin/remembered';
-import { isOurs } from '../../command/ours';
-import { signOfRelease } from '../signs/releases';
-import { signOfResource } from '../signs/resources';
+import { isLibraryObject } from '../../command/ours';
+import { releaseDataSign } from '../signs/releases';
+import { resourceDataSign } from '../signs/resources';
 import { DataSign } from '../signs/sign';
 
-export interface Doubt {
+export interface UnjudgedObject {
   readonly object: KubeObject;
   readonly reason: string;
   readonly next: string;
   readonly data: DataSign;
 }
 
-type Why = Pick<Doubt, 'reason' | 'next'>;
+type Explanation = Pick<UnjudgedObject, 'reason' | 'next'>;
 
 /** Kinds that name manifests which a controller renders in the cluster. */
-export const RELEASES = [
+export const RELEASE_KINDS = [
   'helm.toolkit.fluxcd.io/HelmRelease',
   'kustomize.toolkit.fluxcd.io/Kustomization',
   'argoproj.io/Application',
@@ -53,56 +53,58 @@ const OTHER_DATABASES =
   /^(.*influxdb.*|prometheus|couchdb|couchbase|neo4j|arangodb|mssql.*|oracle.*|rethinkdb|questdb|dragonfly|qdrant|weaviate|milvus|meilisearch|typesense|solr|surrealdb|yugabyte|tidb|tikv|documentdb.*|ferretdb|.*activemq.*|.*artemis.*)$/;
 const DATABASE_NAME = /(^|[-_])(db|database|datastore)$/;
 
-const BY_HAND = 'check by hand what happens to its data';
+const MANUAL_CHECK_HINT = 'check by hand what happens to its data';
 
-/** `judged`: the objects of the systems. */
-export function doubtsIn(inventory: Inventory, judged: ReadonlySet<KubeObject>): Doubt[] {
+/** Returns the objects that may hold data and are not in `judged`, the objects of the recognized systems. */
+export function unjudgedObjects(inventory: Inventory, judged: ReadonlySet<KubeObject>): UnjudgedObject[] {
   // the output of `kubectl get` also has the objects that controllers made
-  const isMade = (object: KubeObject) =>
-    mapsOf(at(object, 'metadata', 'ownerReferences')).length > 0 && !WORKLOAD_KINDS.includes(kindOf(object));
-  const mounted = new Set(
+  const isControllerCreated = (object: KubeObject) =>
+    asMaps(at(object, 'metadata', 'ownerReferences')).length > 0 && !WORKLOAD_KINDS.includes(groupKindOf(object));
+  const mountedClaims = new Set(
     inventory.objects
       .filter(isWorkload)
       .flatMap((workload) =>
-        claimsOf(workload).map((name) => inventory.named('PersistentVolumeClaim', name, workload)),
+        claimNames(workload).map((name) => inventory.findByName('PersistentVolumeClaim', name, workload)),
       ),
   );
   return inventory.objects
-    .filter((object) => !judged.has(object) && !isMade(object))
+    .filter((object) => !judged.has(object) && !isControllerCreated(object))
     .flatMap((object) => {
-      const why = whyNotJudged(object, inventory, mounted);
-      return why ? [{ object, ...why, data: signOfDoubt(object, inventory) }] : [];
+      const explanation = explainUnjudged(object, inventory, mountedClaims);
+      return explanation ? [{ object, ...explanation, data: objectDataSign(object, inventory) }] : [];
     })
     .filter(({ data }) => data !== 'none');
 }
 
-/** Workloads and claims are doubted only if they have a sign of data. */
-function signOfDoubt(object: KubeObject, inventory: Inventory): DataSign {
-  if (RELEASES.includes(kindOf(object))) return signOfRelease(object, inventory);
-  return isWorkload(object) || object.kind === 'PersistentVolumeClaim' ? 'likely' : signOfResource(object);
+/** Workloads and PVCs are always `likely`, because they are only reported if they have a sign of data. */
+function objectDataSign(object: KubeObject, inventory: Inventory): DataSign {
+  if (RELEASE_KINDS.includes(groupKindOf(object))) return releaseDataSign(object, inventory);
+  return isWorkload(object) || object.kind === 'PersistentVolumeClaim' ? 'likely' : resourceDataSign(object);
 }
 
-function whyNotJudged(
+function explainUnjudged(
   object: KubeObject,
   inventory: Inventory,
-  mounted: ReadonlySet<KubeObject | undefined>,
-): Why | undefined {
-  if (isWorkload(object)) return ofWorkload(object, inventory);
-  return object.kind === 'PersistentVolumeClaim' ? ofClaim(object, inventory, mounted) : ofResource(object);
+  mountedClaims: ReadonlySet<KubeObject | undefined>,
+): Explanation | undefined {
+  if (isWorkload(object)) return explainWorkload(object, inventory);
+  return object.kind === 'PersistentVolumeClaim'
+    ? explainClaim(object, inventory, mountedClaims)
+    : explainResource(object);
 }
 
 export function isWorkload(object: KubeObject): boolean {
-  return WORKLOAD_KINDS.includes(kindOf(object)) || OTHER_WORKLOADS.includes(kindOf(object));
+  return WORKLOAD_KINDS.includes(groupKindOf(object)) || OTHER_WORKLOADS.includes(groupKindOf(object));
 }
 
-function claimsOf(workload: KubeObject): string[] {
-  return mapsOf(podSpecOf(workload).volumes).flatMap(
-    (volume) => textOf(at(volume, 'persistentVolumeClaim', 'claimName')) ?? [],
+function claimNames(workload: KubeObject): string[] {
+  return asMaps(podSpecOf(workload).volumes).flatMap(
+    (volume) => scalarText(at(volume, 'persistentVolumeClaim', 'claimName')) ?? [],
   );
 }
 
 function imageNamesOf(workload: KubeObject): string[] {
-  return mapsOf(podSpecOf(workload).containers).map(({ image }) => imageOf(image).name);
+  return asMaps(podSpecOf(workload).containers).map(({ image }) => parseImage(image).name);
 }
 
 function runsOtherDatabase(workload: KubeObject): boolean {
@@ -113,88 +115,88 @@ function runsOtherDatabase(workload: KubeObject): boolean {
 export function looksLikeDatabase(workload: KubeObject, inventory: Inventory): boolean {
   return (
     runsOtherDatabase(workload) ||
-    [nameOf(workload).name, ...imageNamesOf(workload)].some((name) => DATABASE_NAME.test(name)) ||
-    resembledBy(templateOf(workload, inventory)) !== undefined
+    [objectNameOf(workload).name, ...imageNamesOf(workload)].some((name) => DATABASE_NAME.test(name)) ||
+    findSimilarSystem(readPodSet(workload, inventory)) !== undefined
   );
 }
 
 /** The stream processors, connectors and exporters of this library keep their state in another system, or in a store. */
 function keepsStateElsewhere(workload: KubeObject, inventory: Inventory): boolean {
-  if (!isOurs(workload)) return false;
+  if (!isLibraryObject(workload)) return false;
   const restoresState = annotationOf(workload, RESTORES_STATE_ANNOTATION) === 'true';
   if (claimTemplatesOf(workload).length > 0 && !restoresState) return false;
-  return mapsOf(podSpecOf(workload).volumes)
+  return asMaps(podSpecOf(workload).volumes)
     .filter((volume) => volume.persistentVolumeClaim !== undefined)
     .every((volume) => {
-      const claim = inventory.named(
+      const claim = inventory.findByName(
         'PersistentVolumeClaim',
         at(volume, 'persistentVolumeClaim', 'claimName'),
         workload,
       );
-      return claim ? isStore(claim, inventory) : EXISTING_SHARED_VOLUME.test(textOf(volume.name) ?? '');
+      return claim ? isDurableStoreClaim(claim, inventory) : EXISTING_SHARED_VOLUME.test(scalarText(volume.name) ?? '');
     });
 }
 
 /** The volume of a `SharedVolume` that the program does not create. Like a bucket, it is outside of the input. */
 const EXISTING_SHARED_VOLUME = /^shared-\d+$/;
 
-/** Synthesis has checked a claim of this library against the declared guarantees, but did not know whether its class is local. */
-function isStore(claim: KubeObject, inventory: Inventory): boolean {
-  return isOurs(claim) && claimed(claim, 'spec', claim.spec, inventory).storage.value !== 'node';
+/** Whether a PVC is one of this library and not node-local. Synthesis has checked it against the declared guarantees, but had no access to its StorageClass. */
+function isDurableStoreClaim(claim: KubeObject, inventory: Inventory): boolean {
+  return isLibraryObject(claim) && readClaimVolume(claim, 'spec', claim.spec, inventory).storage.value !== 'node';
 }
 
-function ofWorkload(workload: KubeObject, inventory: Inventory): Why | undefined {
-  const template = templateOf(workload, inventory);
-  const hasClaim = claimTemplatesOf(workload).length + claimsOf(workload).length > 0;
+function explainWorkload(workload: KubeObject, inventory: Inventory): Explanation | undefined {
+  const template = readPodSet(workload, inventory);
+  const hasClaim = claimTemplatesOf(workload).length + claimNames(workload).length > 0;
   const isDatabase = looksLikeDatabase(workload, inventory);
   if (!hasClaim && !isDatabase) return undefined;
   if (keepsStateElsewhere(workload, inventory)) return undefined;
-  if (!WORKLOAD_KINDS.includes(kindOf(workload))) {
-    return { reason: 'only StatefulSets and Deployments are judged', next: BY_HAND };
+  if (!WORKLOAD_KINDS.includes(groupKindOf(workload))) {
+    return { reason: 'only StatefulSets and Deployments are judged', next: MANUAL_CHECK_HINT };
   }
   if (template.replicas === 0) {
     return { reason: 'it has no replicas', next: 'judge it with the replicas that it will have' };
   }
   if (runsOtherDatabase(workload)) {
-    return { reason: 'it runs a database that this command has no rules for', next: BY_HAND };
+    return { reason: 'it runs a database that this command has no rules for', next: MANUAL_CHECK_HINT };
   }
   if (isDatabase) {
     return {
       reason: 'it looks like a database, but its image is not known',
-      next: `if it runs a known system, declare its port and name its container after it; otherwise ${BY_HAND}`,
+      next: `if it runs a known system, declare its port and name its container after it; otherwise ${MANUAL_CHECK_HINT}`,
     };
   }
-  return { reason: 'it has a PVC, but runs no known system', next: BY_HAND };
+  return { reason: 'it has a PVC, but runs no known system', next: MANUAL_CHECK_HINT };
 }
 
-/** The claims that were read from a cluster belong to StatefulSets and operators. */
-function ofClaim(
+/** PVCs that were read from a cluster are not reported, because they belong to StatefulSets and operators. */
+function explainClaim(
   claim: KubeObject,
   inventory: Inventory,
-  mounted: ReadonlySet<KubeObject | undefined>,
-): Why | undefined {
-  if (mounted.has(claim) || at(claim, 'metadata', 'uid') !== undefined) return undefined;
-  if (isStore(claim, inventory)) return undefined;
+  mountedClaims: ReadonlySet<KubeObject | undefined>,
+): Explanation | undefined {
+  if (mountedClaims.has(claim) || at(claim, 'metadata', 'uid') !== undefined) return undefined;
+  if (isDurableStoreClaim(claim, inventory)) return undefined;
   return {
     reason: 'no running workload of the input mounts the PVC',
-    next: `add the workload to the input, or ${BY_HAND}`,
+    next: `add the workload to the input, or ${MANUAL_CHECK_HINT}`,
   };
 }
 
-function ofResource(object: KubeObject): Why | undefined {
-  const kind = kindOf(object);
-  if (RELEASES.includes(kind)) {
+function explainResource(object: KubeObject): Explanation | undefined {
+  const kind = groupKindOf(object);
+  if (RELEASE_KINDS.includes(kind)) {
     return {
       reason: 'a controller renders its manifests in the cluster',
       next: 'render them with helm template or kustomize build, and name the output',
     };
   }
-  if (isKnown(kind) || holdsNoData(object)) return undefined;
+  if (isStandardKind(kind) || runsNoDataSystem(object)) return undefined;
   if (holdsData(object)) {
     return {
       reason: 'it is a data system of an operator that this command has no rules for',
       next: "read in the operator's manual what it survives",
     };
   }
-  return { reason: 'the kind is not known, and its controller may keep data', next: BY_HAND };
+  return { reason: 'the kind is not known, and its controller may keep data', next: MANUAL_CHECK_HINT };
 }

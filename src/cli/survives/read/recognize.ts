@@ -1,22 +1,22 @@
-import { dataOf, ServerData } from './data';
-import { imageOf } from './image';
+import { readServerData, ServerData } from './data';
+import { parseImage } from './image';
 import { Inventory } from './inventory';
-import { textOf } from './selectors';
-import { commandOf, Settings } from './settings';
-import { isDurable, likelyDataMount, mountsOf, volumeOf } from './storage';
-import { podSpecOf, readinessOf, replicasOf, restartOf } from './workload';
-import { nameOf } from '../../../core/manifests/kube-object';
-import { at, Fields, mapOf, mapsOf } from '../../../core/manifests/value';
-import { Server, Servers, SystemDefinition } from '../definition';
-import { Template } from '../model';
+import { scalarText } from './selectors';
+import { containerCommandLine, Settings } from './settings';
+import { isDurable, likelyDataMount, writableMounts, unboundVolume } from './storage';
+import { podSpecOf, readReadiness, readMinReplicas, readRestartBatchSize } from './workload';
+import { objectNameOf } from '../../../core/manifests/kube-object';
+import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
+import { Server, ServerPool, SystemDefinition } from '../definition';
+import { PodSet } from '../model';
 import { SYSTEMS } from '../systems';
-import { ownEngineOf } from '../systems/own-engine';
+import { findOwnEngineDefinition } from '../systems/own-engine';
 
 /** A workload that runs a system, or a proxy that may belong to one. */
-export interface Recognized {
+export interface RecognizedServer {
   readonly system: SystemDefinition;
-  readonly template: Template;
-  readonly pool: Servers;
+  readonly template: PodSet;
+  readonly pool: ServerPool;
   readonly isProxy: boolean;
   readonly version?: string;
   readonly container: Fields;
@@ -27,51 +27,51 @@ export interface Recognized {
 }
 
 /** Images that have the name of a system, but are tools for it. */
-const TOOLS =
+const TOOL_IMAGES =
   /exporter|operator|reloader|backup|admin|dashboard|console|commander|insight|manager|injector|[-_](ui|cli|client|box|k8s|tools?)$/;
 
 /** Arguments with which the entrypoint of an image starts its server. */
-const FOR_ENTRYPOINT = /^($|-|(server|agent|start|start-single-node)(\s|$))/;
+const ENTRYPOINT_ARGUMENTS = /^($|-|(server|agent|start|start-single-node)(\s|$))/;
 
 /** Returns the system that a workload runs. A proxy may fit several systems. */
-export function recognize(template: Template, inventory: Inventory): Recognized[] {
-  const found = serversIn(template, inventory);
+export function recognizeWorkload(template: PodSet, inventory: Inventory): RecognizedServer[] {
+  const found = recognizeServers(template, inventory);
   if (found.length === 0 || found[0].isProxy) {
-    const own = ofOwnEngine(template, inventory);
-    if (own) return [own];
+    const ownEngineServer = findOwnEngineServer(template, inventory);
+    if (ownEngineServer) return [ownEngineServer];
   }
   return found[0]?.isProxy ? found : [...found.filter(({ data }) => data), ...found].slice(0, 1);
 }
 
-/** The library renders the main container first. */
-function ofOwnEngine(template: Template, inventory: Inventory): Recognized | undefined {
-  const system = ownEngineOf(template.source);
-  const [container] = mapsOf(podSpecOf(template.source).containers);
+/** Returns the server of a workload that a user's engine has planned. The library renders its main container first. */
+function findOwnEngineServer(template: PodSet, inventory: Inventory): RecognizedServer | undefined {
+  const system = findOwnEngineDefinition(template.source);
+  const [container] = asMaps(podSpecOf(template.source).containers);
   if (!system || !container) return undefined;
-  const server = serverOf(template, container, inventory);
-  return recognized(system, template, container, server, system.roleOf(server), inventory);
+  const server = readServer(template, container, inventory);
+  return recognizedServer(system, template, container, server, system.roleOf(server), inventory);
 }
 
 /** Returns the server in each container of a workload that has one. */
-export function serversIn(template: Template, inventory: Inventory): Recognized[] {
-  const containers = containersOf(template);
-  const first = imageOf(containers[0]?.image).name;
-  const proxied = SYSTEMS.filter(({ proxies }) => proxies?.test(first));
+export function recognizeServers(template: PodSet, inventory: Inventory): RecognizedServer[] {
+  const containers = nonToolContainers(template);
+  const firstImage = parseImage(containers[0]?.image).name;
+  const proxied = SYSTEMS.filter(({ proxies }) => proxies?.test(firstImage));
   if (proxied.length > 0) {
-    const server = serverOf(template, containers[0], inventory);
-    return proxied.map((system) => recognized(system, template, containers[0], server, undefined, inventory));
+    const server = readServer(template, containers[0], inventory);
+    return proxied.map((system) => recognizedServer(system, template, containers[0], server, undefined, inventory));
   }
   return containers.flatMap((container) => {
-    const signs = signsOf(container);
-    const durable = () =>
-      likelyDataMount(mountsOf(template.source, container, inventory).filter(isDurable)) !== undefined;
+    const signs = readContainerSigns(container);
+    const hasDurableMount = () =>
+      likelyDataMount(writableMounts(template.source, container, inventory).filter(isDurable)) !== undefined;
     const byImage = (system: SystemDefinition) => Number(system.images.test(signs.image));
-    return SYSTEMS.filter((system) => runs(system, signs, durable))
+    return SYSTEMS.filter((system) => isServerOfSystem(system, signs, hasDurableMount))
       .sort((a, b) => byImage(b) - byImage(a))
       .flatMap((system) => {
-        const server = serverOf(template, container, inventory);
+        const server = readServer(template, container, inventory);
         const role = system.roleOf(server);
-        return role === undefined ? [] : [recognized(system, template, container, server, role, inventory)];
+        return role === undefined ? [] : [recognizedServer(system, template, container, server, role, inventory)];
       })
       .slice(0, 1);
   });
@@ -81,23 +81,24 @@ export function serversIn(template: Template, inventory: Inventory): Recognized[
 const COMMON_PORTS = [8123, 8201, 8300, 9000, 9092, 9300];
 
 /** Returns a system of which a workload has the image or the port, although it may not run a server of it. */
-export function resembledBy(template: Template): SystemDefinition | undefined {
-  const containers = containersOf(template)
-    .map(signsOf)
+export function findSimilarSystem(template: PodSet): SystemDefinition | undefined {
+  const containers = nonToolContainers(template)
+    .map(readContainerSigns)
     .filter(({ image }) => !/proxy/.test(image) && !SYSTEMS.some(({ proxies }) => proxies?.test(image)));
-  const listens = ({ signs }: SystemDefinition, { ports }: Signs) =>
+  const listens = ({ signs }: SystemDefinition, { ports }: ContainerSigns) =>
     ports.some((port) => signs.ports.includes(port) && !COMMON_PORTS.includes(port));
-  const isServer = ({ images }: SystemDefinition, { image, command }: Signs) => images.test(image) && command === '';
+  const isServer = ({ images }: SystemDefinition, { image, command }: ContainerSigns) =>
+    images.test(image) && command === '';
   return SYSTEMS.find((system) =>
     containers.some((container) => listens(system, container) || isServer(system, container)),
   );
 }
 
-function containersOf({ source }: Template): Fields[] {
-  return mapsOf(podSpecOf(source).containers).filter(({ image }) => !TOOLS.test(imageOf(image).name));
+function nonToolContainers({ source }: PodSet): Fields[] {
+  return asMaps(podSpecOf(source).containers).filter(({ image }) => !TOOL_IMAGES.test(parseImage(image).name));
 }
 
-interface Signs {
+interface ContainerSigns {
   readonly image: string;
   readonly name: string;
   readonly command: string;
@@ -106,95 +107,101 @@ interface Signs {
   readonly mountPaths: readonly string[];
 }
 
-function signsOf(container: Fields): Signs {
-  const image = imageOf(container.image).name;
-  const variables = mapsOf(container.env).map(({ name }) => textOf(name) ?? '');
-  const mountPaths = mapsOf(container.volumeMounts).map(({ mountPath }) => textOf(mountPath) ?? '');
+function readContainerSigns(container: Fields): ContainerSigns {
+  const image = parseImage(container.image).name;
+  const variables = asMaps(container.env).map(({ name }) => scalarText(name) ?? '');
+  const mountPaths = asMaps(container.volumeMounts).map(({ mountPath }) => scalarText(mountPath) ?? '');
   return {
     image,
-    name: `${image} ${textOf(container.name)}`,
-    command: commandOf(container),
+    name: `${image} ${scalarText(container.name)}`,
+    command: containerCommandLine(container),
     ports: portsOf(container),
     variables,
     mountPaths,
   };
 }
 
-function runs(
+function isServerOfSystem(
   { images, signs, data }: SystemDefinition,
-  { image, name, command, ports, variables, mountPaths }: Signs,
-  durable: () => boolean,
+  { image, name, command, ports, variables, mountPaths }: ContainerSigns,
+  hasDurableMount: () => boolean,
 ): boolean {
-  const port = ports.some((one) => signs.ports.includes(one));
-  const started = signs.command.test(command);
-  const variable = variables.some((one) => signs.variable?.test(one));
+  const hasPort = ports.some((one) => signs.ports.includes(one));
+  const hasCommand = signs.command.test(command);
+  const hasVariable = variables.some((one) => signs.variable?.test(one));
   // clients and tasks use the images of servers, too
-  if (images.test(image)) return port || started || variable || FOR_ENTRYPOINT.test(command) || durable();
-  if ([port, started, variable, signs.name.test(name)].filter(Boolean).length >= 2 || (variable && durable())) {
+  if (images.test(image))
+    return hasPort || hasCommand || hasVariable || ENTRYPOINT_ARGUMENTS.test(command) || hasDurableMount();
+  if (
+    [hasPort, hasCommand, hasVariable, signs.name.test(name)].filter(Boolean).length >= 2 ||
+    (hasVariable && hasDurableMount())
+  ) {
     return true;
   }
   // clients have the variables with the password, too, and their names often contain that of the system
-  const initialized = variables.some((one) => data.firstStart?.test(one));
-  const folder = mountPaths.some((path) => /^\/(var\/lib|bitnami|usr\/share)\//.test(path) && signs.name.test(path));
-  return [port, initialized, folder].filter(Boolean).length >= 2;
+  const hasInitVariable = variables.some((one) => data.firstStart?.test(one));
+  const hasDataFolder = mountPaths.some(
+    (path) => /^\/(var\/lib|bitnami|usr\/share)\//.test(path) && signs.name.test(path),
+  );
+  return [hasPort, hasInitVariable, hasDataFolder].filter(Boolean).length >= 2;
 }
 
 function portsOf(container: Fields): number[] {
   const ports = [
-    ...mapsOf(container.ports).map(({ containerPort }) => containerPort),
+    ...asMaps(container.ports).map(({ containerPort }) => containerPort),
     at(container, 'readinessProbe', 'tcpSocket', 'port'),
   ];
   return ports.filter((port) => typeof port === 'number');
 }
 
-function serverOf({ source, labels }: Template, container: Fields, inventory: Inventory): Server {
+function readServer({ source, labels }: PodSet, container: Fields, inventory: Inventory): Server {
   const pod = podSpecOf(source);
   const roles = Object.entries(labels)
     .filter(([key]) => /(^|\/)(component|role)$/.test(key))
     .map(([, value]) => value);
   return {
-    image: imageOf(container.image).name,
-    version: imageOf(container.image).version,
-    names: [textOf(container.name), ...roles, nameOf(source).name].join(' ').toLowerCase(),
-    command: commandOf(container),
+    image: parseImage(container.image).name,
+    version: parseImage(container.image).version,
+    names: [scalarText(container.name), ...roles, objectNameOf(source).name].join(' ').toLowerCase(),
+    command: containerCommandLine(container),
     ports: portsOf(container),
     probe:
-      textOf(at(container, 'readinessProbe', 'httpGet', 'path')) ??
-      commandOf(mapOf(at(container, 'readinessProbe', 'exec'))),
-    sidecars: mapsOf(pod.containers)
+      scalarText(at(container, 'readinessProbe', 'httpGet', 'path')) ??
+      containerCommandLine(asMap(at(container, 'readinessProbe', 'exec'))),
+    sidecars: asMaps(pod.containers)
       .filter((other) => other !== container)
-      .map((other) => `${textOf(other.name)} ${imageOf(other.image).name} ${commandOf(other)}`)
+      .map((other) => `${scalarText(other.name)} ${parseImage(other.image).name} ${containerCommandLine(other)}`)
       .join('\n'),
     settings: Settings.ofContainer(source, pod, container, inventory),
   };
 }
 
 /** A container without a role is a proxy. */
-function recognized(
+function recognizedServer(
   system: SystemDefinition,
-  template: Template,
+  template: PodSet,
   container: Fields,
   server: Server,
   role: string | undefined,
   inventory: Inventory,
-): Recognized {
+): RecognizedServer {
   const { source } = template;
   const hasData = role !== undefined && !system.stateless?.includes(role);
-  const inMemory = hasData ? system.inMemory?.(server) : undefined;
-  const data = hasData ? dataOf(system.data, source, container, server.settings, inventory) : undefined;
+  const inMemory = hasData ? system.findInMemorySetting?.(server) : undefined;
+  const data = hasData ? readServerData(system.data, source, container, server.settings, inventory) : undefined;
   const volume = inMemory
-    ? { storage: { value: 'pod' as const, field: inMemory }, bound: false, misplaced: system.notInMemory }
-    : (data?.volume ?? volumeOf(source, 'spec.volumeClaimTemplates', 'none'));
-  const pool: Servers = {
+    ? { storage: { value: 'pod' as const, field: inMemory }, bound: false, misplaced: system.inMemoryProblem }
+    : (data?.volume ?? unboundVolume(source, 'spec.volumeClaimTemplates', 'none'));
+  const pool: ServerPool = {
     ...template,
     ...server,
     ...volume,
-    name: nameOf(source).name,
+    name: objectNameOf(source).name,
     role: role ?? 'proxy',
-    replicasField: replicasOf(source, inventory).field,
+    replicasField: readMinReplicas(source, inventory).field,
     scheduling: { spec: podSpecOf(source), path: 'spec.template.spec' },
-    readiness: readinessOf(source, container),
-    restart: restartOf(template, hasData, readinessOf(source, container).value),
+    readiness: readReadiness(source, container),
+    restart: readRestartBatchSize(template, hasData, readReadiness(source, container).value),
     budgets: [],
   };
   const version = system.images.test(server.image) ? server.version : undefined;

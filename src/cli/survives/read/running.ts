@@ -2,44 +2,44 @@
  * Matches the Pods of an export with the members of a system.
  */
 
-import { guaranteesOf } from './declared-guarantees';
-import { hasEnded, isDeleted, isExported, isNodeLost, isTrue, resourceHealth } from './health';
+import { readDeclaredGuarantees } from './declared-guarantees';
+import { hasEnded, isBeingDeleted, isExported, isNodeLost, isConditionTrue, resourceHealth } from './health';
 import { Inventory } from './inventory';
-import { keysOf, labelsOf, near, selectorIndex, textOf } from './selectors';
-import { KubeObject, labelOf, nameOf } from '../../../core/manifests/kube-object';
-import { indexed, once } from '../../../core/manifests/once';
-import { at, mapsOf } from '../../../core/manifests/value';
+import { namespacedIndexKeys, toLabels, lookUpInNamespaceOf, selectorIndex, scalarText } from './selectors';
+import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { groupByKeys, memoize } from '../../../core/manifests/once';
+import { at, asMaps } from '../../../core/manifests/value';
 import { ZONE_LABEL } from '../../../core/platform/site';
-import { Positions } from '../judge/layout';
+import { PodPositions } from '../judge/layout';
 import { RunningPod } from '../live';
 import { Pod, Pool, System } from '../model';
 
 /** The zone of a node without a zone label. */
 const NO_ZONE = 'unknown';
 
-const NAMES = new Intl.Collator('en', { numeric: true });
+const NAME_COLLATOR = new Intl.Collator('en', { numeric: true });
 
 /** Returns the StatefulSet or Deployment that a pod belongs to, as `StatefulSet db`. An operator's own pods count as a StatefulSet. */
 function workloadKeys(pod: KubeObject): string[] {
-  const { name } = nameOf(pod);
-  const [owner] = mapsOf(at(pod, 'metadata', 'ownerReferences'));
+  const { name } = objectNameOf(pod);
+  const [owner] = asMaps(at(pod, 'metadata', 'ownerReferences'));
   if (owner?.kind === 'ReplicaSet') return [`Deployment ${String(owner.name).replace(/-\w+$/, '')}`];
   const numbered = /-\d+$/.test(name) ? [`StatefulSet ${name.replace(/-\d+$/, '')}`] : [];
   return owner ? numbered : [...numbered, `Deployment ${name.replace(/-\w+-\w+$/, '')}`];
 }
 
 /** The pods of Jobs are no members, although those of operators have the labels of members. */
-const candidates = once((inventory: Inventory) =>
-  inventory.all('Pod').filter((pod) => mapsOf(at(pod, 'metadata', 'ownerReferences'))[0]?.kind !== 'Job'),
+const nonJobPods = memoize((inventory: Inventory) =>
+  inventory.ofKind('Pod').filter((pod) => asMaps(at(pod, 'metadata', 'ownerReferences'))[0]?.kind !== 'Job'),
 );
 
-const podsByWorkload = once((inventory: Inventory) =>
-  indexed(candidates(inventory), (pod) => workloadKeys(pod).flatMap((key) => keysOf(pod, key))),
+const podsByWorkload = memoize((inventory: Inventory) =>
+  groupByKeys(nonJobPods(inventory), (pod) => workloadKeys(pod).flatMap((key) => namespacedIndexKeys(pod, key))),
 );
 
-const podsByLabels = once((inventory: Inventory) =>
+const podsByLabels = memoize((inventory: Inventory) =>
   selectorIndex(
-    candidates(inventory).map((source) => ({ source, replicas: 1, labels: labelsOf(source.metadata.labels) })),
+    nonJobPods(inventory).map((source) => ({ source, replicas: 1, labels: toLabels(source.metadata.labels) })),
   ),
 );
 
@@ -48,9 +48,9 @@ export function podsOfWorkload(
   workload: KubeObject,
   inventory: Inventory,
   kind: string = workload.kind,
-  name: string = nameOf(workload).name,
+  name: string = objectNameOf(workload).name,
 ): KubeObject[] {
-  const pods = near(podsByWorkload(inventory), `${kind} ${name}`, workload).flat();
+  const pods = lookUpInNamespaceOf(podsByWorkload(inventory), `${kind} ${name}`, workload).flat();
   return kind === 'Deployment' ? pods.filter((pod) => !hasEnded(pod)) : pods;
 }
 
@@ -61,27 +61,32 @@ function podsOfPool({ source, name, labels, demand }: Pool, inventory: Inventory
     .map((kind) => podsOfWorkload(source, inventory, kind, name))
     .find((pods) => pods.length > 0);
   if (named || Object.keys(labels).length === 0) return named ?? [];
-  return podsByLabels(inventory)(nameOf(source).namespace, { matchLabels: labels }).map((pod) => pod.source);
+  return podsByLabels(inventory)(objectNameOf(source).namespace, { matchLabels: labels }).map((pod) => pod.source);
 }
 
 /** A Pod without a status was written by hand, to describe a placement. */
-export function isReady(pod: KubeObject, inventory: Inventory): boolean {
+export function isPodReady(pod: KubeObject, inventory: Inventory): boolean {
   if (pod.status === undefined) return true;
-  return isTrue(pod, 'Ready') && !isDeleted(pod) && !isNodeLost(nodeOf(pod, inventory));
+  return isConditionTrue(pod, 'Ready') && !isBeingDeleted(pod) && !isNodeLost(findNodeOfPod(pod, inventory));
 }
 
-export function nodeOf(pod: KubeObject, inventory: Inventory): KubeObject | undefined {
-  return inventory.named('Node', at(pod, 'spec', 'nodeName'), pod);
+export function findNodeOfPod(pod: KubeObject, inventory: Inventory): KubeObject | undefined {
+  return inventory.findByName('Node', at(pod, 'spec', 'nodeName'), pod);
 }
 
 /** Returns an object or undefined for each member of a pool. During a rollout or a scale-in, a pool has more pods than members. */
-function assign(pool: Pool, pods: readonly KubeObject[], inventory: Inventory): (KubeObject | undefined)[] {
+function assignPodsToMembers(
+  pool: Pool,
+  pods: readonly KubeObject[],
+  inventory: Inventory,
+): (KubeObject | undefined)[] {
   if (pool.source.kind === 'StatefulSet') {
-    const byName = new Map(pods.map((pod) => [nameOf(pod).name, pod]));
+    const byName = new Map(pods.map((pod) => [objectNameOf(pod).name, pod]));
     return Array.from({ length: pool.replicas }, (_, i) => byName.get(`${pool.name}-${firstOrdinal(pool) + i}`));
   }
-  const byName = (a: KubeObject, b: KubeObject) => NAMES.compare(nameOf(a).name, nameOf(b).name);
-  const readyFirst = (a: KubeObject, b: KubeObject) => Number(isReady(b, inventory)) - Number(isReady(a, inventory));
+  const byName = (a: KubeObject, b: KubeObject) => NAME_COLLATOR.compare(objectNameOf(a).name, objectNameOf(b).name);
+  const readyFirst = (a: KubeObject, b: KubeObject) =>
+    Number(isPodReady(b, inventory)) - Number(isPodReady(a, inventory));
   const members = [...pods].sort(readyFirst).slice(0, pool.replicas).sort(byName);
   return Array.from({ length: pool.replicas }, (_, i) => members[i]);
 }
@@ -90,19 +95,19 @@ function firstOrdinal({ source }: Pool): number {
   return Number(at(source, 'spec', 'ordinals', 'start') ?? 0);
 }
 
-function missingName(pool: Pool, ordinal: number): string {
+function missingPodName(pool: Pool, ordinal: number): string {
   if (pool.source.kind === 'StatefulSet') return `${pool.name}-${firstOrdinal(pool) + ordinal}`;
   return `${pool.role} ${ordinal + 1} of ${pool.name}`;
 }
 
 /** Kubernetes copies the usual zone label to pods since version 1.35. */
 function zoneOf(pod: KubeObject, label: string, inventory: Inventory): string | undefined {
-  const node = nodeOf(pod, inventory);
+  const node = findNodeOfPod(pod, inventory);
   return node ? (labelOf(node, label) ?? NO_ZONE) : labelOf(pod, label);
 }
 
 /** Whether the status of a pool's object shows that some of its pods are not Ready. */
-export function reportsTrouble({ source, replicas, demand }: Pool): boolean {
+export function reportsUnreadyPods({ source, replicas, demand }: Pool): boolean {
   if (!isExported(source)) return false;
   if (demand) return (resourceHealth(source) ?? 'ready') !== 'ready';
   return source.status !== undefined && Number(source.status.readyReplicas ?? 0) < replicas;
@@ -117,31 +122,31 @@ export function runningPods(
   inventory: Inventory,
   hasAllPods: boolean = false,
 ): RunningPod[] | undefined {
-  if (!hasAllPods && inventory.all('Pod').length === 0) return undefined;
-  const found = new Map(pools.map((pool) => [pool, podsOfPool(pool, inventory)]));
-  const isComplete = hasAllPods || [...found.values()].some((pods) => pods.length > 0);
+  if (!hasAllPods && inventory.ofKind('Pod').length === 0) return undefined;
+  const podsByPool = new Map(pools.map((pool) => [pool, podsOfPool(pool, inventory)]));
+  const isComplete = hasAllPods || [...podsByPool.values()].some((pods) => pods.length > 0);
   // the pods of an operator may have other names and labels than expected
-  const isKnown = (pool: Pool) => isComplete && (!pool.demand || pool.replicas === 0 || reportsTrouble(pool));
-  if ([...found].some(([pool, pods]) => pods.length === 0 && !isKnown(pool))) return undefined;
-  const zoneLabel = guaranteesOf(objects).zoneLabel ?? ZONE_LABEL;
-  return [...found].flatMap(([pool, pods]) =>
-    assign(pool, pods, inventory).map((object, ordinal): RunningPod => {
-      if (!object) return { name: missingName(pool, ordinal), pool, ordinal, isReady: false };
-      const node = textOf(at(object, 'spec', 'nodeName'));
+  const canBeEmpty = (pool: Pool) => isComplete && (!pool.demand || pool.replicas === 0 || reportsUnreadyPods(pool));
+  if ([...podsByPool].some(([pool, pods]) => pods.length === 0 && !canBeEmpty(pool))) return undefined;
+  const zoneLabel = readDeclaredGuarantees(objects).zoneLabel ?? ZONE_LABEL;
+  return [...podsByPool].flatMap(([pool, pods]) =>
+    assignPodsToMembers(pool, pods, inventory).map((object, ordinal): RunningPod => {
+      if (!object) return { name: missingPodName(pool, ordinal), pool, ordinal, isReady: false };
+      const node = scalarText(at(object, 'spec', 'nodeName'));
       const zone = node === undefined ? undefined : zoneOf(object, zoneLabel, inventory);
-      const ready = node !== undefined && isReady(object, inventory);
-      return { name: nameOf(object).name, pool, ordinal, object, node, zone, isReady: ready };
+      const ready = node !== undefined && isPodReady(object, inventory);
+      return { name: objectNameOf(object).name, pool, ordinal, object, node, zone, isReady: ready };
     }),
   );
 }
 
 /** Whether the input shows the zone of each member that has a node. */
-export function hasZones(pods: readonly RunningPod[]): boolean {
+export function hasKnownZones(pods: readonly RunningPod[]): boolean {
   return pods.every(({ node, zone }) => node === undefined || zone !== undefined);
 }
 
 /** Returns the positions of the members that have a node. */
-export function runningPositions(pods: readonly RunningPod[]): Positions {
+export function runningPositions(pods: readonly RunningPod[]): PodPositions {
   const [nodes, zones] = [new Map<Pod, string>(), new Map<Pod, string>()];
   for (const pod of pods) {
     if (pod.node === undefined) continue;

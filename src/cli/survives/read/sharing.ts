@@ -4,14 +4,14 @@
  */
 
 import { posix } from 'path';
-import { Recognized } from './recognize';
-import { nameOf } from '../../../core/manifests/kube-object';
-import { indexed } from '../../../core/manifests/once';
+import { RecognizedServer } from './recognize';
+import { objectNameOf } from '../../../core/manifests/kube-object';
+import { groupByKeys } from '../../../core/manifests/once';
 import { at } from '../../../core/manifests/value';
 import { DecidingField } from '../report';
-import { referenceTo } from '../words';
+import { kindAndName } from '../words';
 
-export interface Sharing {
+export interface FolderSharing {
   /** Whether the servers overlap only while a Deployment replaces its pod. */
   readonly inRestart: boolean;
   readonly reason: string;
@@ -19,10 +19,10 @@ export interface Sharing {
   readonly fields: readonly DecidingField[];
 }
 
-export const OWN_CLAIMS = 'give each server its own PVC, with a StatefulSet and volumeClaimTemplates';
+export const SEPARATE_CLAIMS_ADVICE = 'give each server its own PVC, with a StatefulSet and volumeClaimTemplates';
 
 /** Returns the durable volume of a server, and the path of its data in that volume. */
-function placeOf({ data, pool }: Recognized): { volume: string; path: string } | undefined {
+function findDataLocation({ data, pool }: RecognizedServer): { volume: string; path: string } | undefined {
   if (!data?.mount || pool.storage.value === 'pod') return undefined;
   const { identity, subPath, path } = data.mount;
   return {
@@ -32,32 +32,32 @@ function placeOf({ data, pool }: Recognized): { volume: string; path: string } |
 }
 
 /** Returns the servers that share their folder, each with the cause. */
-export function sharingOf(servers: readonly Recognized[]): Map<Recognized, Sharing> {
-  const keyOf = (server: Recognized) => {
-    const place = server.data?.mount?.shared ? placeOf(server) : undefined;
+export function folderSharingByServer(servers: readonly RecognizedServer[]): Map<RecognizedServer, FolderSharing> {
+  const keyOf = (server: RecognizedServer) => {
+    const place = server.data?.mount?.shared ? findDataLocation(server) : undefined;
     return place
-      ? [[nameOf(server.pool.source).namespace, server.system.engine, place.volume, place.path].join('\n')]
+      ? [[objectNameOf(server.pool.source).namespace, server.system.engine, place.volume, place.path].join('\n')]
       : [];
   };
-  const users = indexed(servers, keyOf);
+  const serversByFolder = groupByKeys(servers, keyOf);
   return new Map(
     servers.flatMap((server) => {
-      const other = users.get(keyOf(server)[0])?.find(({ pool }) => pool.source !== server.pool.source);
-      const sharing = sharingBy(server, other);
+      const other = serversByFolder.get(keyOf(server)[0])?.find(({ pool }) => pool.source !== server.pool.source);
+      const sharing = findFolderSharing(server, other);
       return sharing ? [[server, sharing]] : [];
     }),
   );
 }
 
-function sharingBy(server: Recognized, other: Recognized | undefined): Sharing | undefined {
+function findFolderSharing(server: RecognizedServer, other: RecognizedServer | undefined): FolderSharing | undefined {
   const {
     pool: { source, replicas, replicasField, storage, restart },
     data,
   } = server;
-  const volume = placeOf(server)?.volume;
+  const volume = findDataLocation(server)?.volume;
   if (volume === undefined) return undefined;
   if (other) {
-    const reason = `${referenceTo(other.pool.source)} keeps its data in the same folder of ${volume}`;
+    const reason = `${kindAndName(other.pool.source)} keeps its data in the same folder of ${volume}`;
     return {
       inRestart: false,
       reason,
@@ -69,7 +69,7 @@ function sharingBy(server: Recognized, other: Recognized | undefined): Sharing |
   if (data?.folders.some(({ path }) => path.includes('$'))) return undefined;
   if (replicas > 1 && data?.mount?.shared) {
     const reason = `${replicas} pods keep their data in the same folder of ${volume}`;
-    return { inRestart: false, reason, change: OWN_CLAIMS, fields: [storage.field, replicasField] };
+    return { inRestart: false, reason, change: SEPARATE_CLAIMS_ADVICE, fields: [storage.field, replicasField] };
   }
   if (source.kind !== 'Deployment' || at(source, 'spec', 'strategy', 'type') === 'Recreate') return undefined;
   return {
@@ -81,6 +81,6 @@ function sharingBy(server: Recognized, other: Recognized | undefined): Sharing |
 }
 
 /** Returns what happens to the second server on a folder. */
-export function effectOfSharing({ system }: Recognized): string {
+export function describeSharingEffect({ system }: RecognizedServer): string {
   return system.data.unlocked ? 'on one node both servers write to the same files' : 'the second server cannot start';
 }

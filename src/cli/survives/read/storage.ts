@@ -5,13 +5,13 @@
 
 import { posix } from 'path';
 import { Inventory } from './inventory';
-import { labelsOf, textOf } from './selectors';
+import { toLabels, scalarText } from './selectors';
 import { annotationOf, KubeObject } from '../../../core/manifests/kube-object';
-import { indexed, once } from '../../../core/manifests/once';
-import { at, Fields, mapOf, mapsOf } from '../../../core/manifests/value';
+import { groupByKeys, memoize } from '../../../core/manifests/once';
+import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
 import { Pool } from '../model';
 import { Storage } from '../report';
-import { fieldOf } from '../words';
+import { decidingField } from '../words';
 import { claimTemplatesOf, podSpecOf } from './workload';
 
 export type Volume = Pick<Pool, 'storage' | 'bound' | 'misplaced'>;
@@ -19,74 +19,79 @@ export type Volume = Pick<Pool, 'storage' | 'bound' | 'misplaced'>;
 const STORAGE_CLASS = 'storage.k8s.io/StorageClass';
 
 /** Matches provisioners of node-local volumes. If the input lacks the StorageClass, its name is matched instead. */
-const LOCAL =
+const LOCAL_PROVISIONER =
   /no-provisioner|host-?path|(^|[./-])local([./-]|$)|topolvm|directpv|zfs\.csi\.openebs|lvmpv|zfspv|localpv|^lvms-|rawfile/i;
 /** The parameters with the number of copies in Longhorn, Mayastor, Portworx and LINSTOR, which keep volumes on the disks of nodes. */
-const COPIES = /^(numberOfReplicas|repl|(linstor\.csi\.linbit\.com\/)?(placementCount|autoPlace))$/;
+const REPLICA_COUNT_PARAMETER = /^(numberOfReplicas|repl|(linstor\.csi\.linbit\.com\/)?(placementCount|autoPlace))$/;
 /** Provisioners of file systems, and parameters of disks, that several zones can mount. */
-const REGIONAL = /\befs\b|nfs|filestore|file\.csi|azure-file|cephfs|regional-pd|_ZRS|high-availability/i;
+const REGIONAL_STORAGE = /\befs\b|nfs|filestore|file\.csi|azure-file|cephfs|regional-pd|_ZRS|high-availability/i;
 /** Mounts that don't hold the data of a server. */
-const NOT_DATA = /^\/(sys|proc|dev|etc|run|tmp$|var\/run|var\/log)|backup|\/logs?\/?$/;
+const NON_DATA_PATH = /^\/(sys|proc|dev|etc|run|tmp$|var\/run|var\/log)|backup|\/logs?\/?$/;
 
-export function volumeOf(source: KubeObject, path: string, value: Storage, shown?: string): Volume {
-  return { storage: { value, field: fieldOf(source, path, shown) }, bound: false };
+/** Returns a volume with the given kind of storage that does not bind its pod to a node. */
+export function unboundVolume(source: KubeObject, path: string, value: Storage, fieldValue?: string): Volume {
+  return { storage: { value, field: decidingField(source, path, fieldValue) }, bound: false };
 }
 
-const defaultClass = once((inventory: Inventory) =>
+const defaultClass = memoize((inventory: Inventory) =>
   inventory
-    .all(STORAGE_CLASS)
+    .ofKind(STORAGE_CLASS)
     .find((one) => annotationOf(one, 'storageclass.kubernetes.io/is-default-class') === 'true'),
 );
 
-const volumesByClass = once((inventory: Inventory) =>
-  indexed(inventory.all('PersistentVolume'), (one) => [textOf(at(one, 'spec', 'storageClassName')) ?? '']),
+const volumesByClass = memoize((inventory: Inventory) =>
+  groupByKeys(inventory.ofKind('PersistentVolume'), (one) => [scalarText(at(one, 'spec', 'storageClassName')) ?? '']),
 );
 
 /** Returns the volume of a claim with this spec. */
-export function claimed(source: KubeObject, path: string, spec: unknown, inventory: Inventory): Volume {
-  const name = textOf(at(spec, 'storageClassName'));
-  const storageClass = name === undefined ? defaultClass(inventory) : inventory.named(STORAGE_CLASS, name, source);
+export function readClaimVolume(source: KubeObject, path: string, spec: unknown, inventory: Inventory): Volume {
+  const name = scalarText(at(spec, 'storageClassName'));
+  const storageClass = name === undefined ? defaultClass(inventory) : inventory.findByName(STORAGE_CLASS, name, source);
   const volume =
-    inventory.named('PersistentVolume', at(spec, 'volumeName'), source) ??
+    inventory.findByName('PersistentVolume', at(spec, 'volumeName'), source) ??
     (name === undefined ? undefined : volumesByClass(inventory).get(name)?.[0]);
-  const provisioner = textOf(storageClass?.provisioner);
+  const provisioner = scalarText(storageClass?.provisioner);
   const field = storageClass
-    ? fieldOf(storageClass, 'provisioner', provisioner)
-    : fieldOf(source, path, name ? `claim of class ${name}` : 'claim');
+    ? decidingField(storageClass, 'provisioner', provisioner)
+    : decidingField(source, path, name ? `claim of class ${name}` : 'claim');
   const onNode = ['hostPath', 'local'].find((key) => at(volume, 'spec', key) !== undefined);
   if (volume && onNode) {
     return {
-      storage: { value: 'node', field: fieldOf(volume, `spec.${onNode}`, at(volume, 'spec', onNode, 'path')) },
+      storage: { value: 'node', field: decidingField(volume, `spec.${onNode}`, at(volume, 'spec', onNode, 'path')) },
       bound: onNode === 'local',
     };
   }
-  if (!volume && LOCAL.test(provisioner ?? name ?? '')) return { storage: { value: 'node', field }, bound: true };
-  const single = Object.entries(labelsOf(storageClass?.parameters)).find(
-    ([key, value]) => COPIES.test(key) && value === '1',
+  if (!volume && LOCAL_PROVISIONER.test(provisioner ?? name ?? ''))
+    return { storage: { value: 'node', field }, bound: true };
+  const singleReplica = Object.entries(toLabels(storageClass?.parameters)).find(
+    ([key, value]) => REPLICA_COUNT_PARAMETER.test(key) && value === '1',
   );
-  if (storageClass && single) {
+  if (storageClass && singleReplica) {
     return {
-      storage: { value: 'node', field: fieldOf(storageClass, `parameters.${single[0]}`, single[1]) },
+      storage: {
+        value: 'node',
+        field: decidingField(storageClass, `parameters.${singleReplica[0]}`, singleReplica[1]),
+      },
       bound: true,
     };
   }
   const shared =
     [at(spec, 'accessModes')].flat().includes('ReadWriteMany') ||
     at(volume, 'spec', 'nfs') !== undefined ||
-    REGIONAL.test([provisioner, ...Object.values(labelsOf(storageClass?.parameters))].join(' '));
+    REGIONAL_STORAGE.test([provisioner, ...Object.values(toLabels(storageClass?.parameters))].join(' '));
   return { storage: { value: shared ? 'region' : 'zone', field }, bound: false };
 }
 
 /** Returns the volume of an entry in a pod's `volumes`. */
-export function mounted(source: KubeObject, path: string, volume: Fields, inventory: Inventory): Volume {
+export function readPodVolume(source: KubeObject, path: string, volume: Fields, inventory: Inventory): Volume {
   const claim = at(volume, 'persistentVolumeClaim', 'claimName');
   if (claim !== undefined) {
-    return claimed(source, path, inventory.named('PersistentVolumeClaim', claim, source)?.spec, inventory);
+    return readClaimVolume(source, path, inventory.findByName('PersistentVolumeClaim', claim, source)?.spec, inventory);
   }
   const kind = Object.keys(volume).find((key) => key !== 'name') ?? 'emptyDir';
-  if (kind === 'hostPath') return volumeOf(source, path, 'node', kind);
-  if (['nfs', 'cephfs', 'azureFile', 'glusterfs'].includes(kind)) return volumeOf(source, path, 'region', kind);
-  return volumeOf(source, path, /Disk$|BlockStore$|^(iscsi|rbd|cinder|fc)$/.test(kind) ? 'zone' : 'pod', kind);
+  if (kind === 'hostPath') return unboundVolume(source, path, 'node', kind);
+  if (['nfs', 'cephfs', 'azureFile', 'glusterfs'].includes(kind)) return unboundVolume(source, path, 'region', kind);
+  return unboundVolume(source, path, /Disk$|BlockStore$|^(iscsi|rbd|cinder|fc)$/.test(kind) ? 'zone' : 'pod', kind);
 }
 
 /** A volume in a container. */
@@ -102,36 +107,38 @@ export interface Mount {
 }
 
 /** Returns the mounts to which a container can write. */
-export function mountsOf(source: KubeObject, container: Fields, inventory: Inventory): Mount[] {
-  return mapsOf(container.volumeMounts)
+export function writableMounts(source: KubeObject, container: Fields, inventory: Inventory): Mount[] {
+  return asMaps(container.volumeMounts)
     .filter(({ readOnly }) => readOnly !== true)
     .flatMap(({ name, mountPath, subPath, subPathExpr }): Mount[] => {
       const place = {
-        path: posix.join('/', textOf(mountPath) ?? '').replace(/\/$/, ''),
-        subPath: textOf(subPath || subPathExpr) ?? '',
+        path: posix.join('/', scalarText(mountPath) ?? '').replace(/\/$/, ''),
+        subPath: scalarText(subPath || subPathExpr) ?? '',
       };
       const template = claimTemplatesOf(source).find((one) => at(one, 'metadata', 'name') === name);
       if (template) {
         const legacy = at(template, 'metadata', 'annotations', 'volume.beta.kubernetes.io/storage-class');
-        const volume = claimed(
+        const volume = readClaimVolume(
           source,
-          `spec.volumeClaimTemplates[${textOf(name)}]`,
-          { storageClassName: legacy, ...mapOf(template.spec) },
+          `spec.volumeClaimTemplates[${scalarText(name)}]`,
+          { storageClassName: legacy, ...asMap(template.spec) },
           inventory,
         );
-        return [{ ...place, volume, identity: `claim template ${textOf(name)}`, shared: false }];
+        return [{ ...place, volume, identity: `claim template ${scalarText(name)}`, shared: false }];
       }
-      const entry = mapsOf(podSpecOf(source).volumes).find((one) => one.name === name);
+      const entry = asMaps(podSpecOf(source).volumes).find((one) => one.name === name);
       if (!entry) return [];
-      const volume = mounted(source, `spec.template.spec.volumes[${textOf(name)}]`, entry, inventory);
-      return [{ ...place, volume, identity: identityOf(entry), shared: entry.hostPath === undefined && !subPathExpr }];
+      const volume = readPodVolume(source, `spec.template.spec.volumes[${scalarText(name)}]`, entry, inventory);
+      return [
+        { ...place, volume, identity: volumeIdentity(entry), shared: entry.hostPath === undefined && !subPathExpr },
+      ];
     });
 }
 
-function identityOf(volume: Fields): string {
+function volumeIdentity(volume: Fields): string {
   const [kind = 'emptyDir', fields] = Object.entries(volume).find(([key]) => key !== 'name') ?? [];
   const names = ['claimName', 'server', 'path', 'pdName', 'volumeID', 'diskName', 'shareName', 'image'].flatMap(
-    (key) => textOf(at(fields, key)) ?? [],
+    (key) => scalarText(at(fields, key)) ?? [],
   );
   return [kind === 'persistentVolumeClaim' ? 'claim' : kind, ...names].join(' ');
 }
@@ -142,9 +149,9 @@ export function isDurable({ volume }: Mount): boolean {
 
 /** Returns the mount that probably holds the data of a container: the most durable one, and of those one with "data" in its name. */
 export function likelyDataMount(mounts: readonly Mount[]): Mount | undefined {
-  const candidates = mounts.filter(({ path }) => !NOT_DATA.test(path));
+  const candidates = mounts.filter(({ path }) => !NON_DATA_PATH.test(path));
   const durable = candidates.filter(isDurable);
-  const named = (some: readonly Mount[]) =>
+  const findNamedData = (some: readonly Mount[]) =>
     some.find(({ path, volume }) => /data/.test(path + volume.storage.field.path));
-  return named(durable) ?? durable[0] ?? named(candidates);
+  return findNamedData(durable) ?? durable[0] ?? findNamedData(candidates);
 }

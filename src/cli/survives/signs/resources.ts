@@ -5,7 +5,7 @@ import { suggestsData } from '../../../catalogue/data-names';
 import { KubeObject } from '../../../core/manifests/kube-object';
 
 /** Returns the sign of a custom resource that is neither a release nor a workload. */
-export function signOfResource(object: KubeObject): DataSign {
+export function resourceDataSign(object: KubeObject): DataSign {
   if (holdsData(object)) return 'likely';
   if (isUnrelatedToData(object)) return 'none';
   const [group] = object.apiVersion.split('/');

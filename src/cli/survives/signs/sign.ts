@@ -3,8 +3,8 @@ export type DataSign = 'likely' | 'unknown' | 'none';
 
 const STRONGEST_FIRST: readonly DataSign[] = ['likely', 'unknown', 'none'];
 
-/** Returns the sign of a whole that has these parts. Nothing is known about a whole without parts. */
-export function strongest(signs: readonly DataSign[]): DataSign {
+/** Returns the strongest of the signs, or `unknown` if there are none. */
+export function strongestSign(signs: readonly DataSign[]): DataSign {
   return STRONGEST_FIRST.find((sign) => signs.includes(sign)) ?? 'unknown';
 }
 

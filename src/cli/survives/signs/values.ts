@@ -4,7 +4,7 @@
 
 import { suggestsData } from '../../../catalogue/data-names';
 import { at, isMap } from '../../../core/manifests/value';
-import { imageOf } from '../read/image';
+import { parseImage } from '../read/image';
 import { SYSTEMS } from '../systems';
 
 const STORAGE_KEYS =
@@ -22,21 +22,21 @@ export function declaresData(value: unknown): boolean {
 }
 
 function isSignOfData(key: string, value: unknown): boolean {
-  if (STORAGE_KEYS.test(key)) return !isUnused(value);
+  if (STORAGE_KEYS.test(key)) return !isStorageDisabled(value);
   if (IMAGE_KEYS.test(key)) return [value].flat().some((image) => typeof image === 'string' && isImageWithData(image));
   return at(value, 'enabled') === true && suggestsData(key);
 }
 
 /** Whether the value of a storage key asks for no persistent volume. */
-function isUnused(value: unknown): boolean {
+function isStorageDisabled(value: unknown): boolean {
   if (!isMap(value)) return !value || (Array.isArray(value) && value.length === 0);
   if (value.enabled === false || TEMPORARY_VOLUMES.includes(value.type) || 'emptyDir' in value) return true;
-  return Object.values(value).every(isUnused);
+  return Object.values(value).every(isStorageDisabled);
 }
 
 /** Whether the name or the tag of an image is that of a database, or of a tool for storage. */
 export function isImageWithData(reference: string): boolean {
-  const { name, tag } = imageOf(reference);
+  const { name, tag } = parseImage(reference);
   // a hash in a tag may look like a word
   const words = tag.replace(/\b[\da-f]{7,}\b/g, '');
   return suggestsData(name) || suggestsData(words) || SYSTEMS.some(({ images }) => images.test(name));

@@ -1,49 +1,49 @@
 import { at } from '../../../core/manifests/value';
-import { someOf } from '../../command/lines';
+import { formatShortList } from '../../command/lines';
 import {
-  execIn,
-  factOf,
+  execArguments,
+  findFact,
   Fault,
-  Hearing,
+  CheckResults,
   LiveDefinition,
-  questionScript,
-  Reply,
+  healthCheckScript,
+  CheckOutput,
   RunningPod,
-  volumeFault,
+  findVolumeFault,
 } from '../live';
 
 const PAGE = 'docs/cassandra/README.md';
-const MEMBER_DOWN = `${PAGE}#cassandramemberdown`;
+const MEMBER_DOWN_PAGE = `${PAGE}#cassandramemberdown`;
 
 export const CASSANDRA_LIVE: LiveDefinition = {
-  inquiry: {
-    questions: (ready) =>
-      ready.map((member) => ({ members: [member], script: questionScript('cassandra.sh'), seconds: 95 })),
-    faults: (hearing) => [...hearing.replies.flatMap(ownFault), ...ringFaults(hearing)],
+  deepHealth: {
+    checks: (ready) =>
+      ready.map((member) => ({ members: [member], script: healthCheckScript('cassandra.sh'), seconds: 95 })),
+    faults: (results) => [...results.outputs.flatMap(memberFaults), ...ringFaults(results)],
   },
-  client: ([member]) => execIn(member, 'cqlsh'),
+  client: ([member]) => execArguments(member, 'cqlsh'),
   pages: { volume: `${PAGE}#cassandravolumefilling`, job: `${PAGE}#cassandrajobfailed` },
 };
 
-function ownFault(reply: Reply): Fault[] {
-  const about = { effect: 'impaired', member: reply.member.name } as const;
-  const volume = volumeFault(reply);
-  if (volume) return [{ ...about, text: volume, page: CASSANDRA_LIVE.pages.volume }];
-  const error = factOf(reply, 'silent');
+function memberFaults(output: CheckOutput): Fault[] {
+  const baseFault = { effect: 'impaired', member: output.member.name } as const;
+  const volume = findVolumeFault(output);
+  if (volume) return [{ ...baseFault, text: volume, page: CASSANDRA_LIVE.pages.volume }];
+  const error = findFact(output, 'silent');
   return error === undefined
     ? []
-    : [{ ...about, text: `does not answer nodetool${error && `: ${error}`}`, page: MEMBER_DOWN }];
+    : [{ ...baseFault, text: `does not answer nodetool${error && `: ${error}`}`, page: MEMBER_DOWN_PAGE }];
 }
 
-/** Each member has its own view of the ring. That of a member that reaches no other one says nothing about them. */
-function ringFaults({ replies, members, inventory }: Hearing): Fault[] {
-  // the ring knows a member by the address of its Service, and a replacement by that of its pod
+/** Compares the members' views of the ring. The view of a member that reaches no other member is not evidence against the others. */
+function ringFaults({ outputs, members, inventory }: CheckResults): Fault[] {
+  // the ring lists a member under the address of its Service, and a replacement under that of its pod
   const addresses = ({ name, object, pool }: RunningPod) => [
-    at(inventory.named('Service', name, pool.source), 'spec', 'clusterIP'),
+    at(inventory.findByName('Service', name, pool.source), 'spec', 'clusterIP'),
     at(object, 'status', 'podIP'),
   ];
   const ready = members.filter(({ isReady }) => isReady);
-  const views = replies
+  const views = outputs
     .filter(({ facts }) => facts.has('ring'))
     .map(({ member, facts }) => {
       const up = (facts.get('ring') ?? []).filter((line) => line.startsWith('U')).map((line) => line.split(' ')[1]);
@@ -52,15 +52,18 @@ function ringFaults({ replies, members, inventory }: Hearing): Fault[] {
     });
   const connected = views.filter(({ others, down }) => down.length < others.length);
   return ready.flatMap((member): Fault[] => {
-    const fault = (effect: Fault['effect'], text: string) => [{ effect, member: member.name, text, page: MEMBER_DOWN }];
-    const own = views.find((view) => view.member === member);
-    if (own && own.others.length > 0 && !connected.includes(own)) return fault('impaired', 'reaches no other member');
-    const witnesses = connected.filter((view) => view !== own);
-    const missing = witnesses.filter(({ down }) => down.includes(member)).map((view) => view.member.name);
-    if (missing.length === 0) return [];
+    const fault = (effect: Fault['effect'], text: string) => [
+      { effect, member: member.name, text, page: MEMBER_DOWN_PAGE },
+    ];
+    const ownView = views.find((view) => view.member === member);
+    if (ownView && ownView.others.length > 0 && !connected.includes(ownView))
+      return fault('impaired', 'reaches no other member');
+    const witnesses = connected.filter((view) => view !== ownView);
+    const reportedDownBy = witnesses.filter(({ down }) => down.includes(member)).map((view) => view.member.name);
+    if (reportedDownBy.length === 0) return [];
     return fault(
-      missing.length === witnesses.length ? 'impaired' : 'warning',
-      `is down in the ring of ${someOf(missing)}`,
+      reportedDownBy.length === witnesses.length ? 'impaired' : 'warning',
+      `is down in the ring of ${formatShortList(reportedDownBy)}`,
     );
   });
 }

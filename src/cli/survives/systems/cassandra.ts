@@ -1,12 +1,12 @@
 import { CASSANDRA_LIVE } from './cassandra-live';
 import { annotationOf, KubeObject } from '../../../core/manifests/kube-object';
 import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/remembered';
-import { bitnami, family, official } from '../data-definition';
+import { bitnamiFamily, imageFamily, officialFamily } from '../data-definition';
 import { Server, splitBy, SystemDefinition } from '../definition';
-import { Fact, fieldsOf, OpenPart, Part, Pool } from '../model';
-import { copies, Copies } from '../parts/copies';
+import { SourcedValue, decidingFields, UncertainPart, Part, Pool } from '../model';
+import { replicatedDataPart, ReplicatedDataOptions } from '../parts/copies';
 import { Settings } from '../read/settings';
-import { fieldOf } from '../words';
+import { decidingField } from '../words';
 
 /** Cassandra and ScyllaDB. */
 export const CASSANDRA: SystemDefinition = {
@@ -22,14 +22,14 @@ export const CASSANDRA: SystemDefinition = {
   },
   data: {
     folders: [
-      { variables: ['CASSANDRA_DATA_DIR'], written: /^[ \t]*data_file_directories:\s*[-[]\s*["']?([^\s"'\]]+)/m },
+      { variables: ['CASSANDRA_DATA_DIR'], pattern: /^[ \t]*data_file_directories:\s*[-[]\s*["']?([^\s"'\]]+)/m },
     ],
     families: [
-      official(['library/cassandra'], '/var/lib/cassandra'),
-      family("K8ssandra's image", ['k8ssandra/cass-management-api'], '/var/lib/cassandra'),
-      family('the image of ScyllaDB', ['scylladb/scylla'], '/var/lib/scylla', 'scylladb'),
-      bitnami(['cassandra'], '/bitnami/cassandra/data'),
-      bitnami(['scylladb'], '/bitnami/scylladb/data', 'scylladb'),
+      officialFamily(['library/cassandra'], '/var/lib/cassandra'),
+      imageFamily("K8ssandra's image", ['k8ssandra/cass-management-api'], '/var/lib/cassandra'),
+      imageFamily('the image of ScyllaDB', ['scylladb/scylla'], '/var/lib/scylla', 'scylladb'),
+      bitnamiFamily(['cassandra'], '/bitnami/cassandra/data'),
+      bitnamiFamily(['scylladb'], '/bitnami/scylladb/data', 'scylladb'),
     ],
     firstStart: /^CASSANDRA_(CLUSTER_NAME|DC|DATACENTER|RACK|NUM_TOKENS|USER|PASSWORD(_FILE)?)$/,
   },
@@ -41,15 +41,15 @@ export const CASSANDRA: SystemDefinition = {
     const datacenters = splitBy(nodes, ({ settings }) => settings.variable('dc', 'datacenter')?.value ?? '');
     const parts = datacenters.map((pools) => {
       const [{ source, settings }] = pools;
-      return keyspaces(pools, rackLayout(pools, source), source, settings);
+      return keyspacesPart(pools, rackLayout(pools, source), source, settings);
     });
     return { parts, ...(nodes[0].image.startsWith('scylla') && SCYLLA) };
   },
 };
 
-function rackLayout(pools: readonly Server[], source: KubeObject): Copies['racks'] {
+function rackLayout(pools: readonly Server[], source: KubeObject): ReplicatedDataOptions['racks'] {
   const poolsAreRacks = new Set(pools.map((pool) => pool.settings.variable('rack')?.value)).size === pools.length;
-  const zonesAreRacks = fixedValue(source, 'racks')?.value.includes(' ');
+  const zonesAreRacks = readFixedAnnotation(source, 'racks')?.value.includes(' ');
   if (zonesAreRacks) return 'zone';
   return poolsAreRacks ? 'pool' : undefined;
 }
@@ -57,44 +57,48 @@ function rackLayout(pools: readonly Server[], source: KubeObject): Copies['racks
 export const SCYLLA = { engine: 'scylladb', title: 'ScyllaDB' };
 
 /** Returns a value that this library has recorded in an annotation. */
-function fixedValue(source: KubeObject, name: string): Fact<string> | undefined {
+function readFixedAnnotation(source: KubeObject, name: string): SourcedValue<string> | undefined {
   const value = annotationOf(source, `${FIXED_ANNOTATION_PREFIX}${name}`);
   return value === undefined
     ? undefined
-    : { value, field: fieldOf(source, `annotation ${FIXED_ANNOTATION_PREFIX}${name}`, value) };
+    : { value, field: decidingField(source, `annotation ${FIXED_ANNOTATION_PREFIX}${name}`, value) };
 }
 
 /**
  * The nodes of one datacenter. A keyspace has no default for its copies, so they are only known if this library has declared the cluster in `source`.
  * Clients are assumed to use a quorum, unless such a cluster accepts writes to one copy.
  */
-export function keyspaces(
+export function keyspacesPart(
   pools: readonly Pool[],
-  racks: Copies['racks'],
+  racks: ReplicatedDataOptions['racks'],
   source?: KubeObject,
   settings?: Settings,
-): Part | OpenPart {
-  const ranges = (number: number, more: Partial<Copies> = {}) =>
-    copies(pools, {
+): Part | UncertainPart {
+  const tokenRangesPart = (replicationFactor: number, overrides: Partial<ReplicatedDataOptions> = {}) =>
+    replicatedDataPart(pools, {
       of: 'token range',
-      copies: number,
+      copies: replicationFactor,
       needs: 'majority',
-      written: 'majority',
+      acknowledgedBy: 'majority',
       racks,
       change: 'give each keyspace 3 copies',
-      ...more,
+      ...overrides,
     });
-  const declared = source && fixedValue(source, 'replicationFactor');
+  const declared = source && readFixedAnnotation(source, 'replicationFactor');
   if (declared && /^\d+$/.test(declared.value)) {
-    const [number, refused] = [Number(declared.value), settings?.get('write_consistency_levels_disallowed')];
-    const fields = fieldsOf(declared, refused);
-    if (number === 1 || /\bLOCAL_ONE\b/.test(refused?.value ?? '')) return ranges(number, { fields });
+    const [replicationFactor, disallowedLevels] = [
+      Number(declared.value),
+      settings?.get('write_consistency_levels_disallowed'),
+    ];
+    const fields = decidingFields(declared, disallowedLevels);
+    if (replicationFactor === 1 || /\bLOCAL_ONE\b/.test(disallowedLevels?.value ?? ''))
+      return tokenRangesPart(replicationFactor, { fields });
     return {
       missing: 'clients choose how many copies acknowledge a write',
       change: 'check that clients write with a quorum, then accept the finding; or declare keepsAcknowledgedWrites',
       cases: [
-        { when: 'with ONE', part: ranges(number, { needs: 1, written: 1, fields }) },
-        { when: 'with QUORUM', part: ranges(number, { fields }) },
+        { when: 'with ONE', part: tokenRangesPart(replicationFactor, { needs: 1, acknowledgedBy: 1, fields }) },
+        { when: 'with QUORUM', part: tokenRangesPart(replicationFactor, { fields }) },
       ],
     };
   }
@@ -102,8 +106,8 @@ export function keyspaces(
     missing: 'clients set the copies of each keyspace',
     change: 'check that each keyspace has 3 copies and that clients use a quorum, then accept the finding',
     cases: [
-      { when: 'with one copy', part: ranges(1) },
-      { when: 'with three and QUORUM', part: ranges(3) },
+      { when: 'with one copy', part: tokenRangesPart(1) },
+      { when: 'with three and QUORUM', part: tokenRangesPart(3) },
     ],
   };
 }

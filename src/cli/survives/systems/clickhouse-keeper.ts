@@ -1,6 +1,6 @@
-import { bitnami, family, OFFICIAL } from '../data-definition';
+import { bitnamiFamily, imageFamily, OFFICIAL_IMAGE } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorum } from '../parts/quorum';
+import { quorumPart } from '../parts/quorum';
 
 export const CLICKHOUSE_KEEPER: SystemDefinition = {
   engine: 'clickhouse-keeper',
@@ -11,12 +11,12 @@ export const CLICKHOUSE_KEEPER: SystemDefinition = {
   images: /^clickhouse-keeper$/,
   signs: { name: /\bkeeper\b/, ports: [9181, 9234], command: /clickhouse[- ]keeper\s/ },
   data: {
-    folders: [{ written: /\blog_storage_path(?:>|: *["']?)([^\s"'<]+)/ }],
+    folders: [{ pattern: /\blog_storage_path(?:>|: *["']?)([^\s"'<]+)/ }],
     families: [
-      family(OFFICIAL, ['clickhouse/clickhouse-keeper']),
-      bitnami(['clickhouse-keeper'], '/bitnami/clickhouse-keeper'),
+      imageFamily(OFFICIAL_IMAGE, ['clickhouse/clickhouse-keeper']),
+      bitnamiFamily(['clickhouse-keeper'], '/bitnami/clickhouse-keeper'),
     ],
   },
   roleOf: () => 'server',
-  design: (servers) => ({ parts: [quorum(servers)] }),
+  design: (servers) => ({ parts: [quorumPart(servers)] }),
 };

@@ -1,8 +1,8 @@
-import { bitnami, official } from '../data-definition';
-import { Servers, splitBy, SystemDefinition } from '../definition';
-import { OpenPart, Pool } from '../model';
-import { copies } from '../parts/copies';
-import { inShards } from '../words';
+import { bitnamiFamily, officialFamily } from '../data-definition';
+import { ServerPool, splitBy, SystemDefinition } from '../definition';
+import { UncertainPart, Pool } from '../model';
+import { replicatedDataPart } from '../parts/copies';
+import { describeShards } from '../words';
 
 export const CLICKHOUSE: SystemDefinition = {
   engine: 'clickhouse',
@@ -14,13 +14,13 @@ export const CLICKHOUSE: SystemDefinition = {
   images: /^clickhouse(-server)?$/,
   signs: { name: /clickhouse/, ports: [8123], command: /clickhouse[- ]server\s/ },
   data: {
-    folders: [{ variables: ['CLICKHOUSE_DATA_DIR'], written: /(?:<path>|^path: *["']?)([^\s"'<]+)/m, ambiguous: true }],
+    folders: [{ variables: ['CLICKHOUSE_DATA_DIR'], pattern: /(?:<path>|^path: *["']?)([^\s"'<]+)/m, ambiguous: true }],
     families: [
-      official(
+      officialFamily(
         ['library/clickhouse', 'clickhouse/clickhouse-server', 'yandex/clickhouse-server'],
         '/var/lib/clickhouse',
       ),
-      bitnami(['clickhouse'], '/bitnami/clickhouse/data'),
+      bitnamiFamily(['clickhouse'], '/bitnami/clickhouse/data'),
     ],
   },
   roleOf: ({ names, command }) =>
@@ -28,26 +28,29 @@ export const CLICKHOUSE: SystemDefinition = {
 
   design(servers) {
     const shards = splitBy(servers, shardOf);
-    return { form: inShards(shards.length), parts: shards.map(tables) };
+    return { form: describeShards(shards.length), parts: shards.map(tablesPart) };
   },
 };
 
-function shardOf({ settings, labels, name }: Servers): string {
+function shardOf({ settings, labels, name }: ServerPool): string {
   return settings.variable('shard.id')?.value ?? labels.shard ?? /shard-?\d+/.exec(name)?.[0] ?? '';
 }
 
 /** The servers of one shard. Only replicated table engines have copies, and an insert waits for them only with insert_quorum. */
-export function tables(pools: readonly Pool[]): OpenPart {
+export function tablesPart(pools: readonly Pool[]): UncertainPart {
   const table = { of: 'table', change: 'use replicated tables with insert_quorum' };
   return {
     missing: 'clients choose the engine of each table',
     change: 'check that the tables are replicated and written with insert_quorum, then accept the finding',
     cases: [
-      { when: 'with MergeTree', part: copies(pools, { ...table, copies: 1 }) },
-      { when: 'with ReplicatedMergeTree', part: copies(pools, { ...table, copies: Infinity, written: 1 }) },
+      { when: 'with MergeTree', part: replicatedDataPart(pools, { ...table, copies: 1 }) },
+      {
+        when: 'with ReplicatedMergeTree',
+        part: replicatedDataPart(pools, { ...table, copies: Infinity, acknowledgedBy: 1 }),
+      },
       {
         when: 'with insert_quorum',
-        part: copies(pools, { ...table, copies: Infinity, needs: 'majority', written: 'majority' }),
+        part: replicatedDataPart(pools, { ...table, copies: Infinity, needs: 'majority', acknowledgedBy: 'majority' }),
       },
     ],
   };

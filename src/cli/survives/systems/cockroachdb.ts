@@ -1,6 +1,6 @@
-import { family, OFFICIAL } from '../data-definition';
-import { settingsOf, SystemDefinition } from '../definition';
-import { copies } from '../parts/copies';
+import { imageFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
+import { replicatedDataPart } from '../parts/copies';
 
 export const COCKROACHDB: SystemDefinition = {
   engine: 'cockroachdb',
@@ -9,8 +9,8 @@ export const COCKROACHDB: SystemDefinition = {
   images: /^cockroach$/,
   signs: { name: /cockroach/, ports: [26257], command: /\bcockroach start/ },
   data: {
-    folders: [{ written: /--store[= ](?:path=)?([^\s"',]+)/ }],
-    families: [family(OFFICIAL, ['cockroachdb/cockroach'], '/cockroach/cockroach-data')],
+    folders: [{ pattern: /--store[= ](?:path=)?([^\s"',]+)/ }],
+    families: [imageFamily(OFFICIAL_IMAGE, ['cockroachdb/cockroach'], '/cockroach/cockroach-data')],
     firstStart: /^COCKROACH_(DATABASE|USER|PASSWORD)$/,
   },
   peers: ['join'],
@@ -18,14 +18,14 @@ export const COCKROACHDB: SystemDefinition = {
 
   /** A range has three replicas by default, spread over the localities. */
   design(nodes) {
-    const racks = settingsOf(nodes).find(/--locality[= ]\S*zone=/) ? 'zone' : undefined;
+    const racks = mergedSettings(nodes).find(/--locality[= ]\S*zone=/) ? 'zone' : undefined;
     return {
       parts: [
-        copies(nodes, {
+        replicatedDataPart(nodes, {
           of: 'range',
           copies: 3,
           needs: 'majority',
-          written: 'majority',
+          acknowledgedBy: 'majority',
           racks,
           change: 'keep three replicas of each range',
         }),

@@ -1,6 +1,6 @@
-import { bitnami, official } from '../data-definition';
+import { bitnamiFamily, officialFamily } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorum } from '../parts/quorum';
+import { quorumPart } from '../parts/quorum';
 
 export const CONSUL: SystemDefinition = {
   engine: 'consul',
@@ -9,13 +9,13 @@ export const CONSUL: SystemDefinition = {
   images: /^consul(-enterprise)?$/,
   signs: { name: /consul/, ports: [8300], command: /\bconsul agent\b/ },
   data: {
-    folders: [{ variables: ['CONSUL_DATA_DIR'], written: /\bdata[-_]dir"? ?[=: ] ?"?([^\s"',]+)/ }],
+    folders: [{ variables: ['CONSUL_DATA_DIR'], pattern: /\bdata[-_]dir"? ?[=: ] ?"?([^\s"',]+)/ }],
     families: [
-      official(['hashicorp/consul', 'hashicorp/consul-enterprise', 'library/consul'], '/consul/data'),
-      bitnami(['consul'], '/bitnami/consul'),
+      officialFamily(['hashicorp/consul', 'hashicorp/consul-enterprise', 'library/consul'], '/consul/data'),
+      bitnamiFamily(['consul'], '/bitnami/consul'),
     ],
   },
   roleOf: ({ names, settings }) =>
     /\bservers?\b/.test(names) || settings.find(/bootstrap[-_]expect|\s-server\b/i) ? 'server' : undefined,
-  design: (servers) => ({ parts: [quorum(servers)] }),
+  design: (servers) => ({ parts: [quorumPart(servers)] }),
 };

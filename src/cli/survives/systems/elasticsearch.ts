@@ -1,9 +1,9 @@
-import { bitnami, family, OFFICIAL } from '../data-definition';
-import { settingsOf, splitBy, SystemDefinition } from '../definition';
-import { Design, Pool } from '../model';
-import { copies } from '../parts/copies';
-import { quorum } from '../parts/quorum';
-import { anyOf } from '../parts/stateless';
+import { bitnamiFamily, imageFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { mergedSettings, splitBy, SystemDefinition } from '../definition';
+import { SystemDesign, Pool } from '../model';
+import { replicatedDataPart } from '../parts/copies';
+import { quorumPart } from '../parts/quorum';
+import { statelessPart } from '../parts/stateless';
 import { Settings } from '../read/settings';
 
 /** Elasticsearch and OpenSearch. */
@@ -25,30 +25,32 @@ export const ELASTICSEARCH: SystemDefinition = {
     folders: [
       {
         variables: ['path.data', 'ELASTICSEARCH_DATA_DIR', 'OPENSEARCH_DATA_DIR'],
-        written: /(?:\bpath\.data ?[=:]|^path:\n(?:[ \t]+.*\n)*?[ \t]+data:)\s*["']?([^\s"']+)/m,
+        pattern: /(?:\bpath\.data ?[=:]|^path:\n(?:[ \t]+.*\n)*?[ \t]+data:)\s*["']?([^\s"']+)/m,
       },
     ],
     families: [
-      family(
-        OFFICIAL,
+      imageFamily(
+        OFFICIAL_IMAGE,
         ['library/elasticsearch', 'elasticsearch/elasticsearch', 'elasticsearch/elasticsearch-oss'],
         '/usr/share/elasticsearch/data',
       ),
-      family(OFFICIAL, ['opensearchproject/opensearch'], '/usr/share/opensearch/data', 'opensearch'),
-      bitnami(['elasticsearch'], '/bitnami/elasticsearch/data'),
-      bitnami(['opensearch'], '/bitnami/opensearch/data', 'opensearch'),
+      imageFamily(OFFICIAL_IMAGE, ['opensearchproject/opensearch'], '/usr/share/opensearch/data', 'opensearch'),
+      bitnamiFamily(['elasticsearch'], '/bitnami/elasticsearch/data'),
+      bitnamiFamily(['opensearch'], '/bitnami/opensearch/data', 'opensearch'),
     ],
     firstStart: /^OPENSEARCH_INITIAL_ADMIN_PASSWORD$/,
   },
   peers: ['discovery.seed.hosts', 'cluster.hosts', 'discovery.zen.ping.unicast.hosts'],
   stateless: ['coordinating node', 'other node'],
-  roleOf: ({ settings }) => nodeRole(rolesIn(settings)),
+  roleOf: ({ settings }) => nodeRole(readNodeRoles(settings)),
 
   design(nodes) {
-    const zoned = /zone/.test(settingsOf(nodes).get('cluster.routing.allocation.awareness.attributes')?.value ?? '');
-    const design = searchCluster(
-      nodes.map((pool) => ({ pool, roles: rolesIn(pool.settings) })),
-      zoned,
+    const isZoneAware = /zone/.test(
+      mergedSettings(nodes).get('cluster.routing.allocation.awareness.attributes')?.value ?? '',
+    );
+    const design = searchClusterDesign(
+      nodes.map((pool) => ({ pool, roles: readNodeRoles(pool.settings) })),
+      isZoneAware,
     );
     return { ...design, ...(nodes[0].image.includes('opensearch') && OPENSEARCH) };
   },
@@ -57,7 +59,7 @@ export const ELASTICSEARCH: SystemDefinition = {
 export const OPENSEARCH = { engine: 'opensearch', title: 'OpenSearch' };
 
 /** A node without the setting has all roles. */
-export function rolesIn(settings: Settings): string[] {
+export function readNodeRoles(settings: Settings): string[] {
   const listed =
     settings.variable('is.dedicated.node')?.value === 'no' ? undefined : settings.get('node.roles', 'node.type')?.value;
   if (listed !== undefined && listed !== '-') {
@@ -76,29 +78,35 @@ export function nodeRole(roles: readonly string[]): string {
 }
 
 /** An index has one replica by default, in the same data tier, and accepts writes while one copy is left. */
-export function searchCluster(nodes: readonly { pool: Pool; roles: readonly string[] }[], zoned: boolean): Design {
-  const having = (test: (roles: readonly string[]) => boolean) =>
+export function searchClusterDesign(
+  nodes: readonly { pool: Pool; roles: readonly string[] }[],
+  isZoneAware: boolean,
+): SystemDesign {
+  const poolsWhere = (test: (roles: readonly string[]) => boolean) =>
     nodes.filter(({ roles }) => test(roles)).map(({ pool }) => pool);
   const tiers = ['data_content', 'data_hot', 'data_warm', 'data_cold'].map((tier) =>
-    having((roles) => roles.includes(tier) || roles.includes('data')),
+    poolsWhere((roles) => roles.includes(tier) || roles.includes('data')),
   );
-  const distinct = splitBy(
+  const distinctTiers = splitBy(
     tiers.filter((pools) => pools.length > 0),
     (pools) => pools.map(({ name }) => name).join(),
   ).map(([pools]) => pools);
-  const [masters, coordinators] = [having((roles) => roles.some(isMaster)), having((roles) => roles.length === 0)];
+  const [masters, coordinators] = [
+    poolsWhere((roles) => roles.some(isMaster)),
+    poolsWhere((roles) => roles.length === 0),
+  ];
   return {
     parts: [
-      ...distinct.map((pools) =>
-        copies(pools, {
+      ...distinctTiers.map((pools) =>
+        replicatedDataPart(pools, {
           of: 'shard',
           copies: 2,
-          racks: zoned ? 'zone' : undefined,
+          racks: isZoneAware ? 'zone' : undefined,
           change: 'keep one replica of each index',
         }),
       ),
-      ...(masters.length > 0 ? [quorum(masters)] : []),
-      ...(coordinators.length > 0 ? [anyOf(coordinators)] : []),
+      ...(masters.length > 0 ? [quorumPart(masters)] : []),
+      ...(coordinators.length > 0 ? [statelessPart(coordinators)] : []),
     ],
   };
 }

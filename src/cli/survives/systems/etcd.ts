@@ -1,10 +1,10 @@
-import { bitnami, family, OFFICIAL, setting } from '../data-definition';
+import { bitnamiFamily, imageFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorum } from '../parts/quorum';
-import { startsInOrder } from '../parts/start-order';
+import { quorumPart } from '../parts/quorum';
+import { startDeadlockParts } from '../parts/start-order';
 
 /** Probes that make a linearizable read. */
-const NEEDS_QUORUM = /endpoint health|^\/(health|readyz)$/;
+const QUORUM_PROBE = /endpoint health|^\/(health|readyz)$/;
 
 export const ETCD: SystemDefinition = {
   engine: 'etcd',
@@ -19,17 +19,17 @@ export const ETCD: SystemDefinition = {
   },
   data: {
     folders: [
-      { variables: ['ETCD_DATA_DIR'], written: setting('data-dir') },
-      { variables: ['ETCD_WAL_DIR'], written: setting('wal-dir') },
+      { variables: ['ETCD_DATA_DIR'], pattern: settingPattern('data-dir') },
+      { variables: ['ETCD_WAL_DIR'], pattern: settingPattern('wal-dir') },
     ],
     // the default is <name>.etcd in the working directory
     families: [
-      family(OFFICIAL, ['coreos/etcd', 'etcd-development/etcd'], '/default.etcd'),
-      bitnami(['etcd'], '/bitnami/etcd/data'),
+      imageFamily(OFFICIAL_IMAGE, ['coreos/etcd', 'etcd-development/etcd'], '/default.etcd'),
+      bitnamiFamily(['etcd'], '/bitnami/etcd/data'),
     ],
     firstStart: /^ETCD_(INITIAL_CLUSTER_TOKEN|ROOT_PASSWORD)$/,
   },
   peers: ['initial.cluster'],
   roleOf: ({ command }) => (/\b(grpc-proxy|gateway) start\b/.test(command) ? undefined : 'member'),
-  design: (servers) => ({ parts: [quorum(servers), ...startsInOrder(servers, NEEDS_QUORUM)] }),
+  design: (servers) => ({ parts: [quorumPart(servers), ...startDeadlockParts(servers, QUORUM_PROBE)] }),
 };

@@ -1,19 +1,28 @@
 import { KAFKA_LIVE } from './kafka-live';
-import { KubeObject, labelOf, nameOf } from '../../../core/manifests/kube-object';
-import { indexed, once } from '../../../core/manifests/once';
-import { at, mapsOf } from '../../../core/manifests/value';
-import { bitnami, OFFICIAL, official, setting } from '../data-definition';
-import { Server, settingsOf, SystemDefinition } from '../definition';
-import { Design, Fact, fieldsOf, OpenPart, Part, Pool, sizeOf, withRole } from '../model';
-import { copies } from '../parts/copies';
-import { quorum } from '../parts/quorum';
+import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { groupByKeys, memoize } from '../../../core/manifests/once';
+import { at, asMaps } from '../../../core/manifests/value';
+import { bitnamiFamily, OFFICIAL_IMAGE, officialFamily, settingPattern } from '../data-definition';
+import { Server, mergedSettings, SystemDefinition } from '../definition';
+import {
+  SystemDesign,
+  SourcedValue,
+  decidingFields,
+  UncertainPart,
+  Part,
+  Pool,
+  totalReplicas,
+  poolsWithRole,
+} from '../model';
+import { replicatedDataPart } from '../parts/copies';
+import { quorumPart } from '../parts/quorum';
 import { Inventory } from '../read/inventory';
-import { sharesNamespace, textOf } from '../read/selectors';
-import { absence, commandOf, Settings } from '../read/settings';
+import { sharesNamespace, scalarText } from '../read/selectors';
+import { explainMissingConfig, containerCommandLine, Settings } from '../read/settings';
 import { podSpecOf } from '../read/workload';
-import { fieldOf, settingField } from '../words';
+import { decidingField, settingField } from '../words';
 
-export const COMBINED = 'broker-controller';
+export const COMBINED_ROLE = 'broker-controller';
 
 export const KAFKA: SystemDefinition = {
   engine: 'kafka',
@@ -33,21 +42,28 @@ export const KAFKA: SystemDefinition = {
   },
   data: {
     folders: [
-      { variables: ['KAFKA_CFG_LOG_DIRS', 'KAFKA_LOG_DIRS'], written: setting('log\\.dirs') },
-      { variables: ['KAFKA_CFG_METADATA_LOG_DIR', 'KAFKA_METADATA_LOG_DIR'], written: setting('metadata\\.log\\.dir') },
+      { variables: ['KAFKA_CFG_LOG_DIRS', 'KAFKA_LOG_DIRS'], pattern: settingPattern('log\\.dirs') },
+      {
+        variables: ['KAFKA_CFG_METADATA_LOG_DIR', 'KAFKA_METADATA_LOG_DIR'],
+        pattern: settingPattern('metadata\\.log\\.dir'),
+      },
     ],
     families: [
       // the image declares a volume, but does not write to it by default
       {
-        name: OFFICIAL,
+        name: OFFICIAL_IMAGE,
         repositories: ['apache/kafka', 'apache/kafka-native'],
         layout: { folders: ['/tmp/kafka-logs'], volumes: ['/var/lib/kafka/data'] },
       },
       {
-        ...official(['confluentinc/cp-kafka', 'confluentinc/cp-server'], '/var/lib/kafka/data', 'confluent-platform'),
+        ...officialFamily(
+          ['confluentinc/cp-kafka', 'confluentinc/cp-server'],
+          '/var/lib/kafka/data',
+          'confluent-platform',
+        ),
         name: "Confluent's image",
       },
-      bitnami(['kafka'], '/bitnami/kafka/data'),
+      bitnamiFamily(['kafka'], '/bitnami/kafka/data'),
     ],
     firstStart: /^KAFKA_(CFG_)?(NODE|BROKER)_ID$/,
   },
@@ -62,74 +78,82 @@ export const KAFKA: SystemDefinition = {
     ) {
       return undefined;
     }
-    const roles = rolesOf(server);
+    const roles = readProcessRoles(server);
     return kafkaRole({ broker: roles.includes('broker'), controller: roles.includes('controller') });
   },
 
   design(servers, inventory) {
     // without other brokers, controllers whose roles were not found are brokers, too
-    const brokers = withRole(servers, 'broker', COMBINED);
-    const settings = settingsOf([...withRole(servers, 'controller'), ...brokers]);
+    const brokers = poolsWithRole(servers, 'broker', COMBINED_ROLE);
+    const settings = mergedSettings([...poolsWithRole(servers, 'controller'), ...brokers]);
     const racks = settings.find(/broker[._]rack/i) !== undefined;
-    return kafka(brokers.length > 0 ? brokers : servers, withRole(servers, 'controller', COMBINED), settings, {
-      racks,
-      topics: topicsOfJobs(servers[0], inventory),
-    });
+    return kafkaDesign(
+      brokers.length > 0 ? brokers : servers,
+      poolsWithRole(servers, 'controller', COMBINED_ROLE),
+      settings,
+      {
+        racks,
+        topics: topicsOfJobs(servers[0], inventory),
+      },
+    );
   },
 };
 
 export function kafkaRole({ broker, controller }: Record<'broker' | 'controller', boolean>): string {
   if (!controller) return 'broker';
-  return broker ? COMBINED : 'controller';
+  return broker ? COMBINED_ROLE : 'controller';
 }
 
-/** Brokers and controllers may share a ConfigMap. Then their names decide. */
-function rolesOf({ settings, names }: Server): string {
-  const written = new Set(settings.written('process.roles').map(({ value }) => value));
+/** Returns a text that contains the server's `process.roles`. If brokers and controllers share a ConfigMap, their names decide. */
+function readProcessRoles({ settings, names }: Server): string {
+  const valuesInFiles = new Set(settings.valuesInTexts('process.roles').map(({ value }) => value));
   const configured = settings.variable('process.roles')?.value;
   if (configured !== undefined) return configured;
-  if (written.size === 1) return [...written][0];
+  if (valuesInFiles.size === 1) return [...valuesInFiles][0];
   return /\bbrokers?\b/.test(names) ? 'broker' : names;
 }
 
 /** A topic that a manifest declares. */
 export interface Topic {
-  readonly replicas?: Fact<number>;
-  readonly inSync?: Fact<number>;
+  readonly replicas?: SourcedValue<number>;
+  readonly inSync?: SourcedValue<number>;
 }
 
 const INSTANCE = 'app.kubernetes.io/instance';
 
-const jobsByInstance = once((inventory: Inventory) =>
-  indexed(inventory.all('batch/Job'), (job) => [labelOf(job, INSTANCE) ?? []].flat()),
+const jobsByInstance = memoize((inventory: Inventory) =>
+  groupByKeys(inventory.ofKind('batch/Job'), (job) => [labelOf(job, INSTANCE) ?? []].flat()),
 );
 
-/** A long table of this library is in ConfigMaps instead of its variable. */
+/** Returns the table of topics from a Job's ConfigMaps, where this library puts a table that is too long for the variable. */
 function mountedTopics(job: KubeObject, inventory: Inventory): string {
-  return mapsOf(podSpecOf(job).volumes)
-    .map((volume) => inventory.named('ConfigMap', at(volume, 'configMap', 'name'), job))
-    .map((configMap) => textOf(at(configMap, 'data', 'TOPICS')) ?? '')
+  return asMaps(podSpecOf(job).volumes)
+    .map((volume) => inventory.findByName('ConfigMap', at(volume, 'configMap', 'name'), job))
+    .map((configMap) => scalarText(at(configMap, 'data', 'TOPICS')) ?? '')
     .join('\n');
 }
 
 /** Returns the topics that Jobs of the same instance create: with `kafka-topics.sh`, or from this library's table of name, partitions and copies. */
 function topicsOfJobs({ source, labels }: Pool, inventory: Inventory): Topic[] {
   const jobs = (jobsByInstance(inventory).get(labels[INSTANCE]) ?? []).filter((job) =>
-    sharesNamespace(nameOf(job).namespace, nameOf(source).namespace),
+    sharesNamespace(objectNameOf(job).namespace, objectNameOf(source).namespace),
   );
   return jobs.flatMap((job) =>
-    mapsOf(podSpecOf(job).containers).flatMap((container) => {
-      const variable = mapsOf(container.env).find(({ name }) => name === 'TOPICS');
-      const table = variable ? (textOf(variable.value) ?? mountedTopics(job, inventory)) : '';
-      const fact = (path: string, digits?: string) =>
-        digits === undefined ? undefined : { value: Number(digits), field: fieldOf(job, path, digits) };
+    asMaps(podSpecOf(job).containers).flatMap((container) => {
+      const variable = asMaps(container.env).find(({ name }) => name === 'TOPICS');
+      const table = variable ? (scalarText(variable.value) ?? mountedTopics(job, inventory)) : '';
+      const sourcedNumber = (path: string, digits?: string) =>
+        digits === undefined ? undefined : { value: Number(digits), field: decidingField(job, path, digits) };
       return [
         ...[...table.matchAll(/^(\S+) \d+ (\d+)(.*)$/gm)].map(([, name, replicas, config]) => ({
-          replicas: fact(`copies of topic ${name}`, replicas),
-          inSync: fact(`min.insync.replicas of topic ${name}`, /min\.insync\.replicas=(\d+)/.exec(config)?.[1]),
+          replicas: sourcedNumber(`copies of topic ${name}`, replicas),
+          inSync: sourcedNumber(
+            `min.insync.replicas of topic ${name}`,
+            /min\.insync\.replicas=(\d+)/.exec(config)?.[1],
+          ),
         })),
-        ...[...commandOf(container).matchAll(/--replication-factor[= ]+(\d+)/g)].map(([, replicas]) => ({
-          replicas: fact('--replication-factor', replicas),
+        ...[...containerCommandLine(container).matchAll(/--replication-factor[= ]+(\d+)/g)].map(([, replicas]) => ({
+          replicas: sourcedNumber('--replication-factor', replicas),
         })),
       ];
     }),
@@ -141,48 +165,55 @@ interface KafkaOptions {
   readonly racks: boolean;
   readonly topics?: readonly Topic[];
   /** The reason why a replication factor that is not in the settings may differ from Kafka's default. */
-  readonly unset?: Pick<OpenPart, 'missing' | 'change'>;
+  readonly unset?: Pick<UncertainPart, 'missing' | 'change'>;
 }
 
 /** Producers use acks=all, their default. Topics that clients create have default.replication.factor copies, by default 1. */
-export function kafka(
+export function kafkaDesign(
   brokers: readonly Pool[],
   controllers: readonly Pool[],
   settings: Settings,
   options: KafkaOptions,
-): Design {
-  const { racks, topics = [], unset = absence('the replication factor', settings) } = options;
+): SystemDesign {
+  const { racks, topics = [], unset = explainMissingConfig('the replication factor', settings) } = options;
   const [factor, inSync, offsets] = [
     'default.replication.factor',
     'min.insync.replicas',
     'offsets.topic.replication.factor',
   ].map((name) => settings.number(name));
-  const partitions = (of: string, replicas: number, needs: number, change: string, fields: Part['fields'] = []) =>
-    copies(brokers, { of, copies: replicas, needs, racks: racks ? 'zone' : undefined, change, fields });
+  const partitionsPart = (unit: string, replicas: number, needs: number, change: string, fields: Part['fields'] = []) =>
+    replicatedDataPart(brokers, {
+      of: unit,
+      copies: replicas,
+      needs,
+      racks: racks ? 'zone' : undefined,
+      change,
+      fields,
+    });
   const change = 'set default.replication.factor=3 and min.insync.replicas=2';
   const cases = [
-    { when: 'with one copy', part: partitions('partition', 1, 1, change) },
-    { when: 'with three', part: partitions('partition', 3, inSync?.value ?? 2, change) },
+    { when: 'with one copy', part: partitionsPart('partition', 1, 1, change) },
+    { when: 'with three', part: partitionsPart('partition', 3, inSync?.value ?? 2, change) },
   ];
-  const fields = [...settingField(brokers, 'default.replication.factor', factor), ...fieldsOf(inSync)];
+  const fields = [...settingField(brokers, 'default.replication.factor', factor), ...decidingFields(inSync)];
   const onlyDeclared = topics.length > 0 && settings.get('auto.create.topics.enable')?.value === 'false';
-  const created =
-    !factor && unset && sizeOf(brokers) > 1
+  const autoCreatedPart =
+    !factor && unset && totalReplicas(brokers) > 1
       ? { ...unset, cases }
-      : partitions('partition', factor?.value ?? 1, inSync?.value ?? 1, change, fields);
-  const kinds = new Map(topics.map((topic) => [`${topic.replicas?.value} ${topic.inSync?.value}`, topic]));
-  const declared = [...kinds.values()].map(({ replicas = factor, inSync: own = inSync }): Part =>
-    partitions(
+      : partitionsPart('partition', factor?.value ?? 1, inSync?.value ?? 1, change, fields);
+  const distinctTopics = new Map(topics.map((topic) => [`${topic.replicas?.value} ${topic.inSync?.value}`, topic]));
+  const declaredParts = [...distinctTopics.values()].map(({ replicas = factor, inSync: topicInSync = inSync }): Part =>
+    partitionsPart(
       'partition',
       replicas?.value ?? 1,
-      own?.value ?? 1,
+      topicInSync?.value ?? 1,
       'give the topic 3 replicas and min.insync.replicas=2',
-      fieldsOf(replicas, own),
+      decidingFields(replicas, topicInSync),
     ),
   );
-  const ofOffsets =
+  const offsetsPart =
     offsets &&
-    partitions(
+    partitionsPart(
       'partition of the consumer offsets',
       offsets.value,
       inSync?.value ?? 1,
@@ -191,10 +222,10 @@ export function kafka(
     );
   return {
     parts: [
-      ...(onlyDeclared ? [] : [created]),
-      ...declared,
-      ...(ofOffsets ? [{ ...ofOffsets, copies: undefined }] : []),
-      ...(controllers.length > 0 ? [quorum(controllers)] : []),
+      ...(onlyDeclared ? [] : [autoCreatedPart]),
+      ...declaredParts,
+      ...(offsetsPart ? [{ ...offsetsPart, copies: undefined }] : []),
+      ...(controllers.length > 0 ? [quorumPart(controllers)] : []),
     ],
   };
 }

@@ -1,7 +1,7 @@
-import { bitnami, OFFICIAL } from '../data-definition';
-import { Servers, SystemDefinition } from '../definition';
-import { fieldsOf, Part } from '../model';
-import { copies } from '../parts/copies';
+import { bitnamiFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { ServerPool, SystemDefinition } from '../definition';
+import { decidingFields, Part } from '../model';
+import { replicatedDataPart } from '../parts/copies';
 import { claimTemplatesOf } from '../read/workload';
 
 export const MINIO: SystemDefinition = {
@@ -14,38 +14,38 @@ export const MINIO: SystemDefinition = {
   images: /^minio$/,
   signs: { name: /minio/, ports: [9000], command: /\bminio server\b/ },
   data: {
-    folders: [{ variables: ['MINIO_DATA_DIR'], written: /(?:^|\s)server\s+(\/[^\s{"']*)(?=[\s"']|$)/ }],
+    folders: [{ variables: ['MINIO_DATA_DIR'], pattern: /(?:^|\s)server\s+(\/[^\s{"']*)(?=[\s"']|$)/ }],
     families: [
-      { name: OFFICIAL, repositories: ['minio/minio'], layout: { folders: [], volumes: ['/data'] } },
-      bitnami(['minio'], '/bitnami/minio/data'),
+      { name: OFFICIAL_IMAGE, repositories: ['minio/minio'], layout: { folders: [], volumes: ['/data'] } },
+      bitnamiFamily(['minio'], '/bitnami/minio/data'),
     ],
   },
   roleOf: ({ command }) => (/\bgateway\b/.test(command) ? undefined : 'server'),
-  design: (servers) => ({ parts: servers.map(erasureSet) }),
+  design: (servers) => ({ parts: servers.map(erasureSetPart) }),
 };
 
-const LARGEST_SET = 16;
+const MAX_DRIVES_PER_SET = 16;
 
 /**
  * An erasure set has up to 16 drives, evenly from the servers. Data is lost with more drives than its parity.
  * Writes need the drives for data, and one more if half of the set is parity.
  */
-function erasureSet(pool: Servers): Part {
+function erasureSetPart(pool: ServerPool): Part {
   const { replicas, settings, source } = pool;
   const drives = replicas * Math.max(1, claimTemplatesOf(source).length);
-  const sizes = Array.from({ length: LARGEST_SET }, (_, i) => LARGEST_SET - i);
+  const sizes = Array.from({ length: MAX_DRIVES_PER_SET }, (_, i) => MAX_DRIVES_PER_SET - i);
   const size = sizes.find((n) => drives % n === 0 && (n % replicas === 0 || replicas % n === 0)) ?? 1;
-  const set = settings.variable('storage.class.standard');
-  const parity = Number(/^EC:(\d+)$/.exec(set?.value ?? '')?.[1] ?? Math.min(4, Math.floor(size / 2)));
+  const storageClass = settings.variable('storage.class.standard');
+  const parity = Number(/^EC:(\d+)$/.exec(storageClass?.value ?? '')?.[1] ?? Math.min(4, Math.floor(size / 2)));
   const servers = Math.min(replicas, size);
   const serversFor = (spare: number) => Math.floor(spare / (size / servers));
   const needs = servers - serversFor(parity * 2 === size ? parity - 1 : parity);
-  return copies([pool], {
+  return replicatedDataPart([pool], {
     of: 'erasure set',
     copies: servers,
     needs,
-    written: serversFor(parity) + 1,
+    acknowledgedBy: serversFor(parity) + 1,
     change: 'use at least 4 servers, so that objects have parity',
-    fields: fieldsOf(set),
+    fields: decidingFields(storageClass),
   });
 }

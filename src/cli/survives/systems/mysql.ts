@@ -1,8 +1,8 @@
-import { bitnami, family, official, setting } from '../data-definition';
-import { isNamedReplica, primariesIn, Server, settingsOf, SystemDefinition } from '../definition';
-import { fieldsOf, Part, Pool } from '../model';
-import { fixedPrimary } from '../parts/primary';
-import { quorum } from '../parts/quorum';
+import { bitnamiFamily, imageFamily, officialFamily, settingPattern } from '../data-definition';
+import { isNamedReplica, groupByPrimary, Server, mergedSettings, SystemDefinition } from '../definition';
+import { decidingFields, Part, Pool } from '../model';
+import { fixedPrimaryPart } from '../parts/primary';
+import { quorumPart } from '../parts/quorum';
 
 /** MySQL and MariaDB, also with Galera or Group Replication. */
 export const MYSQL: SystemDefinition = {
@@ -23,18 +23,18 @@ export const MYSQL: SystemDefinition = {
     variable: /^(MYSQL|MARIADB)_(ALLOW_EMPTY_(ROOT_)?PASSWORD|REPLICATION_MODE)$/,
   },
   data: {
-    folders: [{ variables: ['MYSQL_DATA_DIR', 'MARIADB_DATA_DIR'], written: setting('datadir') }],
+    folders: [{ variables: ['MYSQL_DATA_DIR', 'MARIADB_DATA_DIR'], pattern: settingPattern('datadir') }],
     families: [
-      official(['library/mysql'], '/var/lib/mysql'),
-      official(['library/mariadb'], '/var/lib/mysql', 'mariadb'),
-      family("Oracle's image", ['mysql/mysql-server', 'mysql/community-server'], '/var/lib/mysql'),
-      family(
+      officialFamily(['library/mysql'], '/var/lib/mysql'),
+      officialFamily(['library/mariadb'], '/var/lib/mysql', 'mariadb'),
+      imageFamily("Oracle's image", ['mysql/mysql-server', 'mysql/community-server'], '/var/lib/mysql'),
+      imageFamily(
         "Percona's image",
         ['library/percona', 'percona/percona-server', 'percona/percona-xtradb-cluster'],
         '/var/lib/mysql',
       ),
-      bitnami(['mysql'], '/bitnami/mysql/data'),
-      bitnami(['mariadb', 'mariadb-galera'], '/bitnami/mariadb/data', 'mariadb'),
+      bitnamiFamily(['mysql'], '/bitnami/mysql/data'),
+      bitnamiFamily(['mariadb', 'mariadb-galera'], '/bitnami/mariadb/data', 'mariadb'),
     ],
     firstStart: /^(MYSQL|MARIADB)_(ROOT_PASSWORD|ROOT_HOST|PASSWORD|USER|DATABASE)(_FILE)?$/,
   },
@@ -42,7 +42,7 @@ export const MYSQL: SystemDefinition = {
   peers: ['master.host'],
 
   roleOf(server) {
-    if (clusterOf(server)) return 'member';
+    if (findClusterType(server)) return 'member';
     const mode = server.settings.variable('replication.mode')?.value;
     if (mode) return /master|primary/.test(mode) ? 'primary' : 'replica';
     return isNamedReplica(server) ? 'replica' : 'instance';
@@ -50,27 +50,27 @@ export const MYSQL: SystemDefinition = {
 
   design(servers) {
     const names = servers[0].image.includes('mariadb') ? MARIADB : { engine: 'mysql', title: 'MySQL' };
-    const cluster = servers.map(clusterOf).find(Boolean);
+    const cluster = servers.map(findClusterType).find(Boolean);
     if (!cluster) {
       return {
         ...names,
-        parts: primariesIn(servers).map((pools) =>
-          sourceAndReplicas(pools, fieldsOf(pools[0].settings.variable('replication.mode'))),
+        parts: groupByPrimary(servers).map((pools) =>
+          sourceReplicaPart(pools, decidingFields(pools[0].settings.variable('replication.mode'))),
         ),
       };
     }
-    const forced = settingsOf(servers).enabled('force.safetobootstrap');
+    const forced = mergedSettings(servers).enabled('force.safetobootstrap');
     const step = forced
       ? 'the first member is forced to bootstrap, so a person must check that it has the last writes'
       : 'a person must then choose the member that starts the cluster again';
     const recovery = { step, change: 'use an operator that recovers the cluster' };
     if (cluster === 'group') {
-      return { ...names, form: 'with Group Replication', parts: [quorum(servers, { shrinks: true, recovery })] };
+      return { ...names, form: 'with Group Replication', parts: [quorumPart(servers, { shrinks: true, recovery })] };
     }
     return {
       engine: `${names.engine}-galera`,
       title: `${names.title} Galera`,
-      parts: [quorum(servers, { ...GALERA, recovery })],
+      parts: [quorumPart(servers, { ...GALERA_QUORUM, recovery })],
     };
   },
 };
@@ -78,15 +78,15 @@ export const MYSQL: SystemDefinition = {
 export const MARIADB = { engine: 'mariadb', title: 'MariaDB' };
 
 /** Galera sends each write to all members before it commits. A member that shuts down leaves the cluster. */
-export const GALERA = { writesToAll: true, shrinks: true };
+export const GALERA_QUORUM = { writesToAll: true, shrinks: true };
 
-export function sourceAndReplicas(pools: readonly Pool[], fields: Part['fields'] = []): Part {
-  return fixedPrimary(pools, { fields, change: 'run three members with Galera or Group Replication' });
+export function sourceReplicaPart(pools: readonly Pool[], fields: Part['fields'] = []): Part {
+  return fixedPrimaryPart(pools, { fields, change: 'run three members with Galera or Group Replication' });
 }
 
 const [GALERA_PORT, GROUP_PORT] = [4567, 33061];
 
-function clusterOf({ image, ports, settings }: Server): 'galera' | 'group' | undefined {
+function findClusterType({ image, ports, settings }: Server): 'galera' | 'group' | undefined {
   if (
     /galera|xtradb/.test(image) ||
     ports.includes(GALERA_PORT) ||

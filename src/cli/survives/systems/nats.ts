@@ -1,12 +1,12 @@
 import { at } from '../../../core/manifests/value';
-import { BITNAMI, family, OFFICIAL, setting } from '../data-definition';
-import { settingsOf, SystemDefinition } from '../definition';
-import { copies } from '../parts/copies';
-import { quorum } from '../parts/quorum';
-import { anyOf } from '../parts/stateless';
-import { absence } from '../read/settings';
-import { countOf } from '../read/workload';
-import { fieldOf } from '../words';
+import { BITNAMI_IMAGE, imageFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
+import { replicatedDataPart } from '../parts/copies';
+import { quorumPart } from '../parts/quorum';
+import { statelessPart } from '../parts/stateless';
+import { explainMissingConfig } from '../read/settings';
+import { parseCount } from '../read/workload';
+import { decidingField } from '../words';
 
 export const NATS: SystemDefinition = {
   engine: 'nats',
@@ -18,43 +18,46 @@ export const NATS: SystemDefinition = {
   images: /^nats(-server)?$/,
   signs: { name: /\bnats\b/, ports: [4222], command: /\bnats-server\b/ },
   data: {
-    folders: [{ written: setting('store_dir|sd') }],
-    families: [family(OFFICIAL, ['library/nats'], '/tmp/nats'), family(BITNAMI, ['bitnami/nats'])],
+    folders: [{ pattern: settingPattern('store_dir|sd') }],
+    families: [
+      imageFamily(OFFICIAL_IMAGE, ['library/nats'], '/tmp/nats'),
+      imageFamily(BITNAMI_IMAGE, ['bitnami/nats']),
+    ],
     cache: true,
   },
   roleOf: () => 'server',
 
   /** Without JetStream, NATS stores no messages. A stream has one replica by default. */
   design(servers, inventory) {
-    const settings = settingsOf(servers);
-    const [fewest] = inventory
-      .all('jetstream.nats.io/Stream')
-      .map((stream) => ({ stream, replicas: countOf(at(stream, 'spec', 'replicas'), 1) || 1 }))
+    const settings = mergedSettings(servers);
+    const [leastReplicated] = inventory
+      .ofKind('jetstream.nats.io/Stream')
+      .map((stream) => ({ stream, replicas: parseCount(at(stream, 'spec', 'replicas'), 1) || 1 }))
       .sort((a, b) => a.replicas - b.replicas);
-    const streams = copies(servers, {
+    const streams = replicatedDataPart(servers, {
       of: 'stream',
-      copies: fewest?.replicas ?? 1,
+      copies: leastReplicated?.replicas ?? 1,
       needs: 'majority',
-      written: 'majority',
+      acknowledgedBy: 'majority',
       change: 'create each stream with 3 replicas',
-      fields: fewest ? [fieldOf(fewest.stream, 'spec.replicas', fewest.replicas)] : [],
+      fields: leastReplicated ? [decidingField(leastReplicated.stream, 'spec.replicas', leastReplicated.replicas)] : [],
     });
     const durable = servers.some(({ storage }) => storage.value !== 'pod');
     if (durable || settings.find(/\bjetstream["']?\s*[:={]|(^|\s)--?(js|jetstream)\b/)) {
-      return { parts: [streams, quorum(servers)] };
+      return { parts: [streams, quorumPart(servers)] };
     }
-    const unset = absence('JetStream', settings);
+    const missingConfig = explainMissingConfig('JetStream', settings);
     return {
       parts: [
-        unset
+        missingConfig
           ? {
-              ...unset,
+              ...missingConfig,
               cases: [
                 { when: 'with it', part: streams },
-                { when: 'without it', part: anyOf(servers) },
+                { when: 'without it', part: statelessPart(servers) },
               ],
             }
-          : anyOf(servers),
+          : statelessPart(servers),
       ],
     };
   },

@@ -3,22 +3,22 @@ import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { Domain, LossEffect, Takeover } from '../../../core/plan';
 import { COMPONENT_LABEL, NAME_LABEL } from '../../../render/builtin/names';
 import { GROUPS_ANNOTATION } from '../../../render/builtin/remembered';
-import { Servers, SystemDefinition } from '../definition';
-import { Part, sizeOf } from '../model';
-import { copies } from '../parts/copies';
-import { quorum } from '../parts/quorum';
-import { anyOf } from '../parts/stateless';
-import { DeclaredGroup, declaredGroupsOf } from '../read/declared-groups';
+import { ServerPool, SystemDefinition } from '../definition';
+import { Part, totalReplicas } from '../model';
+import { replicatedDataPart } from '../parts/copies';
+import { quorumPart } from '../parts/quorum';
+import { statelessPart } from '../parts/stateless';
+import { DeclaredGroup, readDeclaredGroups } from '../read/declared-groups';
 import { DecidingField } from '../report';
-import { fieldOf } from '../words';
+import { decidingField } from '../words';
 
 /* A system that a user's engine of `DataCluster` runs. Its replication is taken from the engine's plan, and its pods and volumes from the manifests. */
 
-const NEVER = /(?!)/;
+const MATCHES_NOTHING = /(?!)/;
 
 /** Returns the system of a workload, if a user's engine has declared its groups. */
-export function ownEngineOf(workload: KubeObject): SystemDefinition | undefined {
-  const groups = declaredGroupsOf(workload);
+export function findOwnEngineDefinition(workload: KubeObject): SystemDefinition | undefined {
+  const groups = readDeclaredGroups(workload);
   const engine = labelOf(workload, NAME_LABEL);
   const role = labelOf(workload, COMPONENT_LABEL);
   if (groups.length === 0 || engine === undefined || role === undefined) return undefined;
@@ -26,56 +26,56 @@ export function ownEngineOf(workload: KubeObject): SystemDefinition | undefined 
     engine,
     title: engine,
     sources: [],
-    images: NEVER,
-    signs: { name: NEVER, ports: [], command: NEVER },
+    images: MATCHES_NOTHING,
+    signs: { name: MATCHES_NOTHING, ports: [], command: MATCHES_NOTHING },
     data: { folders: [{}], families: [] },
     stateless: groups.some(({ holdsState }) => holdsState) ? [] : [role],
     roleOf: () => role,
-    design: (servers) => ({ parts: partsOf(servers), form: 'as its engine declares' }),
+    design: (servers) => ({ parts: declaredParts(servers), form: 'as its engine declares' }),
   };
 }
 
-function partsOf(servers: readonly Servers[]): Part[] {
-  const groups = new Map<string, { group: DeclaredGroup; members: Servers[] }>();
+function declaredParts(servers: readonly ServerPool[]): Part[] {
+  const groups = new Map<string, { group: DeclaredGroup; members: ServerPool[] }>();
   for (const server of servers) {
-    for (const group of declaredGroupsOf(server.source)) {
+    for (const group of readDeclaredGroups(server.source)) {
       groups.set(group.name, { group, members: [...(groups.get(group.name)?.members ?? []), server] });
     }
   }
   return [...groups.values()].flatMap(({ group, members }) => partsOfGroup(group, members));
 }
 
-function partsOfGroup(group: DeclaredGroup, members: Servers[]): Part[] {
+function partsOfGroup(group: DeclaredGroup, members: ServerPool[]): Part[] {
   const { holdsState, votes, servesWith, acknowledgedBy = group.copies } = group;
   const declared = `${group.name}: ${group.copies} copies, serves with ${servesWith}, acknowledged by ${acknowledgedBy}`;
-  const fields = [fieldOf(members[0].source, `metadata.annotations['${GROUPS_ANNOTATION}']`, declared)];
+  const fields = [decidingField(members[0].source, `metadata.annotations['${GROUPS_ANNOTATION}']`, declared)];
   const needsAll = group.takeover === Takeover.SAME_POD || group.lossOfOne !== LossEffect.NOTHING;
   const needs = needsAll ? group.copies : servesWith;
-  if (!holdsState) return [anyOf(members, needs)];
+  if (!holdsState) return [statelessPart(members, needs)];
 
   const majority = majorityOf(group.copies);
-  const isQuorum = votes && group.copies >= sizeOf(members) && needs === majority && acknowledgedBy >= majority;
-  if (isQuorum) return [quorum(members, { writesToAll: group.acknowledgedBy === group.copies, fields })];
+  const isQuorum = votes && group.copies >= totalReplicas(members) && needs === majority && acknowledgedBy >= majority;
+  if (isQuorum) return [quorumPart(members, { writesToAll: group.acknowledgedBy === group.copies, fields })];
 
-  const replicated = copies(members, {
+  const replicated = replicatedDataPart(members, {
     of: 'piece of data',
     copies: group.copies,
     needs,
-    written: acknowledgedBy,
+    acknowledgedBy,
     racks: group.spreadOver === Domain.ZONE ? 'zone' : undefined,
     change: 'let the engine keep more copies',
     fields,
   });
-  return group.electsStale ? [replicated, staleLeader(members, acknowledgedBy, fields)] : [replicated];
+  return group.electsStale ? [replicated, staleLeaderPart(members, acknowledgedBy, fields)] : [replicated];
 }
 
 /** If all copies with a write crash, another one takes over without it, even if their disks remain. */
-function staleLeader(members: Servers[], acknowledgedBy: number, fields: DecidingField[]): Part {
+function staleLeaderPart(members: ServerPool[], acknowledgedBy: number, fields: DecidingField[]): Part {
   return {
     pools: members,
     fields,
     judge({ down, cause }) {
-      const takesOver = down.length < sizeOf(members);
+      const takesOver = down.length < totalReplicas(members);
       if (cause !== 'crash' || down.length < Math.max(1, acknowledgedBy) || !takesOver) {
         return { verdict: 'serves', reason: 'no copy that lacks writes takes over' };
       }

@@ -1,57 +1,57 @@
-import { count } from '../../../core/guarantees/words';
+import { formatCount } from '../../../core/guarantees/words';
 import {
-  execIn,
-  factOf,
+  execArguments,
+  findFact,
   Fault,
   LiveDefinition,
-  Question,
-  questionScript,
-  Reply,
+  HealthCheck,
+  healthCheckScript,
+  CheckOutput,
   RunningPod,
-  volumeFault,
+  findVolumeFault,
 } from '../live';
 
-const ALERTS = 'docs/postgresql/alerts.md';
+const ALERTS_PAGE = 'docs/postgresql/alerts.md';
 
-export function instanceQuestion(member: RunningPod): Question {
-  return { members: [member], script: questionScript('postgresql.sh'), seconds: 70 };
+export function instanceHealthCheck(member: RunningPod): HealthCheck {
+  return { members: [member], script: healthCheckScript('postgresql.sh'), seconds: 70 };
 }
 
 /** Returns the faults of one instance. Those of the primary block writes. */
-export function instanceFaults(reply: Reply, isPrimary: boolean, noAnswerPage: string): Fault[] {
-  const about = { member: reply.member.name, effect: isPrimary ? 'blocked' : 'impaired' } as const;
-  const volume = volumeFault(reply);
+export function instanceFaults(output: CheckOutput, isPrimary: boolean, noAnswerPage: string): Fault[] {
+  const baseFault = { member: output.member.name, effect: isPrimary ? 'blocked' : 'impaired' } as const;
+  const volume = findVolumeFault(output);
   if (volume) {
-    const alert = reply.facts.has('stalled-seconds') ? 'postgresdiskstalled' : 'postgresvolumefilling';
-    return [{ ...about, text: volume, page: `${ALERTS}#${alert}` }];
+    const alert = output.facts.has('stalled-seconds') ? 'postgresdiskstalled' : 'postgresvolumefilling';
+    return [{ ...baseFault, text: volume, page: `${ALERTS_PAGE}#${alert}` }];
   }
-  if (!reply.facts.has('role')) {
-    const error = factOf(reply, 'silent');
-    return [{ ...about, text: `answers no query${error ? `: ${error}` : ''}`, page: noAnswerPage }];
+  if (!output.facts.has('role')) {
+    const error = findFact(output, 'silent');
+    return [{ ...baseFault, text: `answers no query${error ? `: ${error}` : ''}`, page: noAnswerPage }];
   }
-  if (Number(factOf(reply, 'free-connections')) <= 0) {
-    const page = `${ALERTS}#postgresconnectionsnearlimit`;
-    return [{ ...about, effect: 'warning', text: 'refuses new clients, because all connections are used', page }];
+  if (Number(findFact(output, 'free-connections')) <= 0) {
+    const page = `${ALERTS_PAGE}#postgresconnectionsnearlimit`;
+    return [{ ...baseFault, effect: 'warning', text: 'refuses new clients, because all connections are used', page }];
   }
-  const waiting = Number(factOf(reply, 'waiting-commits'));
+  const waiting = Number(findFact(output, 'waiting-commits'));
   if (waiting > 0) {
     const page = 'docs/postgresql/cloudnative-pg.md#postgrescommitswait';
-    return [{ ...about, text: `has ${count(waiting, 'commit')} that no standby confirms`, page }];
+    return [{ ...baseFault, text: `has ${formatCount(waiting, 'commit')} that no standby confirms`, page }];
   }
   return [];
 }
 
 /** One instance on built-in objects. */
 export const POSTGRESQL_LIVE: LiveDefinition = {
-  inquiry: {
-    questions: (ready) => ready.map(instanceQuestion),
-    faults: ({ replies }) =>
-      replies.flatMap((reply) => instanceFaults(reply, true, 'docs/postgresql/README.md#when-the-server-hangs')),
+  deepHealth: {
+    checks: (ready) => ready.map(instanceHealthCheck),
+    faults: ({ outputs }) =>
+      outputs.flatMap((output) => instanceFaults(output, true, 'docs/postgresql/README.md#when-the-server-hangs')),
   },
-  client: ([server]) => execIn(server, 'psql'),
+  client: ([server]) => execArguments(server, 'psql'),
   pages: {
-    volume: `${ALERTS}#postgresvolumefilling`,
-    job: `${ALERTS}#postgresjobfailed`,
-    backup: `${ALERTS}#postgresbackupold`,
+    volume: `${ALERTS_PAGE}#postgresvolumefilling`,
+    job: `${ALERTS_PAGE}#postgresjobfailed`,
+    backup: `${ALERTS_PAGE}#postgresbackupold`,
   },
 };

@@ -1,9 +1,9 @@
 import { POSTGRESQL_LIVE } from './postgresql-live';
-import { bitnami, family, ImageLayout, OFFICIAL } from '../data-definition';
-import { isNamedReplica, primariesIn, settingsOf, SystemDefinition } from '../definition';
-import { Fact, fieldsOf, Part, Pool, sizeOf, withRole } from '../model';
-import { failover, fixedPrimary } from '../parts/primary';
-import { anyOf } from '../parts/stateless';
+import { bitnamiFamily, imageFamily, ImageLayout, OFFICIAL_IMAGE } from '../data-definition';
+import { isNamedReplica, groupByPrimary, mergedSettings, SystemDefinition } from '../definition';
+import { SourcedValue, decidingFields, Part, Pool, totalReplicas, poolsWithRole } from '../model';
+import { failoverPart, fixedPrimaryPart } from '../parts/primary';
+import { statelessPart } from '../parts/stateless';
 import { Settings } from '../read/settings';
 import { settingField } from '../words';
 
@@ -27,17 +27,17 @@ export const POSTGRESQL: SystemDefinition = {
     folders: [
       {
         variables: ['POSTGRESQL_DATA_DIR', 'PATRONI_POSTGRESQL_DATA_DIR', 'PGDATA'],
-        written: /(?:\bdata_directory ?= ?'?|\bpostgres -D ?)([^\s"';]+)/,
+        pattern: /(?:\bdata_directory ?= ?'?|\bpostgres -D ?)([^\s"';]+)/,
       },
     ],
     families: [
-      { name: OFFICIAL, repositories: ['library/postgres'], layout: officialLayout },
+      { name: OFFICIAL_IMAGE, repositories: ['library/postgres'], layout: officialLayout },
       { name: 'the image of pgvector', repositories: ['pgvector/pgvector'], layout: officialLayout },
       { name: 'the image of PostGIS', repositories: ['postgis/postgis'], layout: officialLayout },
       { name: 'the image of TimescaleDB', repositories: ['timescale/timescaledb'], layout: officialLayout },
-      family('the HA image of TimescaleDB', ['timescale/timescaledb-ha']),
-      family("CloudNativePG's image", ['cloudnative-pg/postgresql']),
-      bitnami(['postgresql', 'postgresql-repmgr'], '/bitnami/postgresql/data'),
+      imageFamily('the HA image of TimescaleDB', ['timescale/timescaledb-ha']),
+      imageFamily("CloudNativePG's image", ['cloudnative-pg/postgresql']),
+      bitnamiFamily(['postgresql', 'postgresql-repmgr'], '/bitnami/postgresql/data'),
     ],
     firstStart:
       /^POSTGRES(QL)?_((POSTGRES_)?PASSWORD|USER(NAME)?|DB|DATABASE|INITDB_ARGS|INITDB_WALDIR|HOST_AUTH_METHOD)(_FILE)?$/,
@@ -53,30 +53,36 @@ export const POSTGRESQL: SystemDefinition = {
   roleOf({ image, names, settings }) {
     if (image === 'stolon') return /sentinel|proxy/.exec(names)?.[0] ?? 'instance';
     if (settings.variable('node.type')?.value === 'witness') return 'witness';
-    if (managerOf(image, settings)) return 'instance';
+    if (findFailoverManager(image, settings)) return 'instance';
     const mode = settings.variable('replication.mode')?.value;
     if (mode) return /master|primary/.test(mode) ? 'primary' : 'replica';
     return isNamedReplica({ names }) ? 'replica' : 'instance';
   },
 
   design(servers) {
-    const instances = withRole(servers, 'instance', 'primary', 'replica');
-    const settings = settingsOf(instances);
-    const manager = instances.map(({ image }) => managerOf(image, settings)).find(Boolean);
-    const proxies = withRole(servers, 'proxy').map((pool) => anyOf([pool]));
-    if (manager === undefined || sizeOf(instances) < 2) {
+    const instances = poolsWithRole(servers, 'instance', 'primary', 'replica');
+    const settings = mergedSettings(instances);
+    const manager = instances.map(({ image }) => findFailoverManager(image, settings)).find(Boolean);
+    const proxies = poolsWithRole(servers, 'proxy').map((pool) => statelessPart([pool]));
+    if (manager === undefined || totalReplicas(instances) < 2) {
       return {
-        parts: [...primariesIn(instances).map((pools) => withoutFailover(pools, pools[0].settings)), ...proxies],
+        parts: [...groupByPrimary(instances).map((pools) => manualFailoverPart(pools, pools[0].settings)), ...proxies],
       };
     }
-    if (manager === 'patroni') return { form: 'with Patroni', parts: [patroni(instances, settings), ...proxies] };
-    const standbys = synchronousOf(settings);
+    if (manager === 'patroni') return { form: 'with Patroni', parts: [patroniPart(instances, settings), ...proxies] };
+    const standbys = readSynchronousStandbys(settings);
     const synchronous = standbys?.value ?? 0;
     const checked = { change: 'keep each instance in another zone' };
     const fields = settingField(instances, 'synchronous_standby_names', standbys);
     return {
       parts: [
-        failover(instances, { synchronous, required: synchronous, checked, change: SYNCHRONOUS, fields }),
+        failoverPart(instances, {
+          synchronous,
+          required: synchronous,
+          checked,
+          change: SYNCHRONOUS_STANDBY_ADVICE,
+          fields,
+        }),
         ...proxies,
       ],
     };
@@ -90,38 +96,40 @@ function officialLayout(major?: number): ImageLayout {
   return { folders: [`/var/lib/postgresql/${major}/docker`], volumes: ['/var/lib/postgresql'] };
 }
 
-const SYNCHRONOUS =
+const SYNCHRONOUS_STANDBY_ADVICE =
   'run three instances, and make any one standby synchronous (synchronous_standby_names, or POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS=1)';
 
 /** A single instance, or a primary whose standbys only a person promotes. */
-export function withoutFailover(pools: readonly Pool[], settings: Settings): Part {
-  const standbys = sizeOf(pools) > 1 ? synchronousOf(settings) : undefined;
+export function manualFailoverPart(pools: readonly Pool[], settings: Settings): Part {
+  const standbys = totalReplicas(pools) > 1 ? readSynchronousStandbys(settings) : undefined;
   const synchronous = standbys?.value ?? 0;
-  const off = ['synchronous_commit', 'fsync'].flatMap((name) => {
+  const disabledSettings = ['synchronous_commit', 'fsync'].flatMap((name) => {
     const found = settings.get(name);
     return found && /^(off|false)$/.test(found.value) ? [{ change: `set ${name} to on`, fields: [found.field] }] : [];
   });
-  return fixedPrimary(pools, {
+  return fixedPrimaryPart(pools, {
     synchronous,
     required: synchronous,
-    unwritten:
-      off.length > 0 ? { reason: 'commits are acknowledged before they are on the disk', ...off[0] } : undefined,
+    unflushedLoss:
+      disabledSettings.length > 0
+        ? { reason: 'commits are acknowledged before they are on the disk', ...disabledSettings[0] }
+        : undefined,
     change: 'run three instances with automatic failover and a synchronous standby',
-    fields: fieldsOf(standbys, settings.variable('replication.mode')),
+    fields: decidingFields(standbys, settings.variable('replication.mode')),
   });
 }
 
 /** Patroni in synchronous mode promotes only a synchronous standby. Unless the mode is strict, a primary without standbys accepts writes. */
-export function patroni(pools: readonly Pool[], settings: Settings): Part {
-  if (sizeOf(pools) === 1) return withoutFailover(pools, settings);
+export function patroniPart(pools: readonly Pool[], settings: Settings): Part {
+  if (totalReplicas(pools) === 1) return manualFailoverPart(pools, settings);
   const mode = settings.get('synchronous.mode');
   const [count, strict] = [settings.number('synchronous.node.count'), settings.enabled('synchronous.mode.strict')];
   const synchronous =
     mode && /^(true|on|quorum)$/i.test(mode.value) && !commitsLocally(settings)
-      ? Math.min(count?.value ?? 1, sizeOf(pools) - 1)
+      ? Math.min(count?.value ?? 1, totalReplicas(pools) - 1)
       : 0;
-  const fields = [...settingField(pools, 'synchronous_mode', mode), ...fieldsOf(count, strict)];
-  return failover(pools, {
+  const fields = [...settingField(pools, 'synchronous_mode', mode), ...decidingFields(count, strict)];
+  return failoverPart(pools, {
     synchronous,
     required: strict ? Math.min(1, synchronous) : 0,
     change: 'set synchronous_mode: true in Patroni',
@@ -129,7 +137,7 @@ export function patroni(pools: readonly Pool[], settings: Settings): Part {
   });
 }
 
-function managerOf(image: string, settings: Settings): 'patroni' | 'other' | undefined {
+function findFailoverManager(image: string, settings: Settings): 'patroni' | 'other' | undefined {
   if (/spilo|patroni/.test(image) || settings.find(/^PATRONI_|^SPILO_|(^|[\s/])patroni\s+\S+\.ya?ml/m)) {
     return 'patroni';
   }
@@ -140,7 +148,7 @@ export function commitsLocally(settings: Settings): boolean {
   return /^(off|local|false)$/.test(settings.get('synchronous.commit', 'synchronous.commit.mode')?.value ?? '');
 }
 
-function synchronousOf(settings: Settings): Fact<number> | undefined {
+function readSynchronousStandbys(settings: Settings): SourcedValue<number> | undefined {
   if (commitsLocally(settings)) return undefined;
   const names = settings.get('synchronous.standby.names');
   const listed = names?.value

@@ -1,12 +1,12 @@
-import { family, Identity, OFFICIAL } from '../data-definition';
-import { settingsOf, SystemDefinition } from '../definition';
-import { fieldsOf, withRole } from '../model';
-import { copies } from '../parts/copies';
-import { anyOf } from '../parts/stateless';
+import { imageFamily, ServerIdentity, OFFICIAL_IMAGE } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
+import { decidingFields, poolsWithRole } from '../model';
+import { replicatedDataPart } from '../parts/copies';
+import { statelessPart } from '../parts/stateless';
 import { PodNames } from '../read/identity';
-import { absence, Settings } from '../read/settings';
+import { explainMissingConfig, Settings } from '../read/settings';
 
-/** The settings of a bookie's id, the strongest first. */
+/** The settings of a bookie's id, in the order of their precedence. */
 const ID_SETTINGS = ['bookieId', 'advertisedAddress', 'useHostNameAsBookieID'];
 
 export const PULSAR: SystemDefinition = {
@@ -20,8 +20,8 @@ export const PULSAR: SystemDefinition = {
       { variables: ['PULSAR_PREFIX_journalDirectories', 'journalDirectories', 'journalDirectory'] },
       { variables: ['PULSAR_PREFIX_ledgerDirectories', 'ledgerDirectories'] },
     ],
-    families: [family(OFFICIAL, ['apachepulsar/pulsar', 'apachepulsar/pulsar-all'], '/pulsar/data')],
-    identity: { variables: ID_SETTINGS.flatMap(variablesOf), read: bookieId },
+    families: [imageFamily(OFFICIAL_IMAGE, ['apachepulsar/pulsar', 'apachepulsar/pulsar-all'], '/pulsar/data')],
+    identity: { variables: ID_SETTINGS.flatMap(variableNames), read: readBookieId },
   },
   stateless: ['broker', 'proxy'],
 
@@ -34,34 +34,34 @@ export const PULSAR: SystemDefinition = {
 
   /** By default a ledger is written to two bookies, and both confirm. A new ledger needs as many bookies as its ensemble. */
   design(servers) {
-    const [bookies, brokers, proxies] = ['bookie', 'broker', 'proxy'].map((role) => withRole(servers, role));
-    const settings = settingsOf(brokers);
-    const [confirmed, ensemble] = ['managedLedgerDefaultAckQuorum', 'managedLedgerDefaultEnsembleSize'].map((name) =>
+    const [bookies, brokers, proxies] = ['bookie', 'broker', 'proxy'].map((role) => poolsWithRole(servers, role));
+    const settings = mergedSettings(brokers);
+    const [ackQuorum, ensemble] = ['managedLedgerDefaultAckQuorum', 'managedLedgerDefaultEnsembleSize'].map((name) =>
       settings.number(name),
     );
-    const ledgers = (number: number) =>
-      copies(bookies, {
+    const ledgersPart = (number: number) =>
+      replicatedDataPart(bookies, {
         of: 'ledger',
         copies: number,
         change: 'set the ensemble, the write quorum and the ack quorum to 2',
-        fields: fieldsOf(confirmed),
+        fields: decidingFields(ackQuorum),
       });
-    const unset = confirmed ? undefined : absence('the number of copies', settings);
-    const stored = unset
+    const missingConfig = ackQuorum ? undefined : explainMissingConfig('the number of copies', settings);
+    const storagePart = missingConfig
       ? {
-          ...unset,
+          ...missingConfig,
           cases: [
-            { when: 'with one copy', part: ledgers(1) },
-            { when: 'with two', part: ledgers(2) },
+            { when: 'with one copy', part: ledgersPart(1) },
+            { when: 'with two', part: ledgersPart(2) },
           ],
         }
-      : ledgers(confirmed?.value ?? 2);
-    const stateless = [brokers, proxies].filter((pools) => pools.length > 0).map((pools) => anyOf(pools));
-    return { parts: [stored, anyOf(bookies, ensemble?.value ?? 2), ...stateless] };
+      : ledgersPart(ackQuorum?.value ?? 2);
+    const stateless = [brokers, proxies].filter((pools) => pools.length > 0).map((pools) => statelessPart(pools));
+    return { parts: [storagePart, statelessPart(bookies, ensemble?.value ?? 2), ...stateless] };
   },
 };
 
-function variablesOf(setting: string): string[] {
+function variableNames(setting: string): string[] {
   return [`PULSAR_PREFIX_${setting}`, setting];
 }
 
@@ -69,20 +69,21 @@ function variablesOf(setting: string): string[] {
  * A bookie is named after its IP address by default. It writes that id into its folders, and does not start with another one.
  * Source: https://github.com/apache/bookkeeper/blob/master/conf/bk_server.conf
  */
-function bookieId(names: PodNames, settings: Settings): Identity | undefined {
-  const started = settings.find(/\bpulsar bookie\b/);
-  if (!started || settings.missing.length > 0) return undefined;
+function readBookieId(names: PodNames, settings: Settings): ServerIdentity | undefined {
+  const bookieCommand = settings.find(/\bpulsar bookie\b/);
+  if (!bookieCommand || settings.missing.length > 0) return undefined;
   const [id, address, useHostname] = ID_SETTINGS.map(
-    (setting) => variablesOf(setting).flatMap((name) => names.variable(name) ?? [])[0] ?? settings.get(setting),
+    (setting) => variableNames(setting).flatMap((name) => names.variable(name) ?? [])[0] ?? settings.get(setting),
   );
-  const byDefault = useHostname?.value === 'true' ? names.hostname : { value: names.address, field: started.field };
-  const written = [id, address].find((setting) => setting?.value);
+  const byDefault =
+    useHostname?.value === 'true' ? names.hostname : { value: names.address, field: bookieCommand.field };
+  const configured = [id, address].find((setting) => setting?.value);
   // a script may compute either
-  if (!written && settings.find(/\b(bookieId|advertisedAddress)=["']?\$/)) return undefined;
+  if (!configured && settings.find(/\b(bookieId|advertisedAddress)=["']?\$/)) return undefined;
   return {
-    ...(written ?? byDefault),
+    ...(configured ?? byDefault),
     title: 'bookie id',
-    otherwise: 'refuses to start',
+    effectOfRename: 'refuses to start',
     change: 'use a StatefulSet with useHostNameAsBookieID=true, and decommission the bookies with the former ids',
   };
 }

@@ -1,14 +1,21 @@
-import { BITNAMI, bitnami, Identity, ImageFamily, OFFICIAL, setting } from '../data-definition';
-import { settingsOf, SystemDefinition } from '../definition';
-import { Design, fieldsOf, Pool } from '../model';
-import { copies } from '../parts/copies';
-import { quorum } from '../parts/quorum';
-import { startsInOrder } from '../parts/start-order';
+import {
+  BITNAMI_IMAGE,
+  bitnamiFamily,
+  ServerIdentity,
+  ImageFamily,
+  OFFICIAL_IMAGE,
+  settingPattern,
+} from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
+import { SystemDesign, decidingFields, Pool } from '../model';
+import { replicatedDataPart } from '../parts/copies';
+import { quorumPart } from '../parts/quorum';
+import { startDeadlockParts } from '../parts/start-order';
 import { PodNames } from '../read/identity';
 import { Settings } from '../read/settings';
 import { settingField } from '../words';
 
-/** The second is that of Bitnami's image. */
+/** The variables that set the node name. Only Bitnami's image reads the second one. */
 const NAME_VARIABLES = ['RABBITMQ_NODENAME', 'RABBITMQ_NODE_NAME'];
 
 export const RABBITMQ: SystemDefinition = {
@@ -28,23 +35,23 @@ export const RABBITMQ: SystemDefinition = {
     folders: [{ variables: ['RABBITMQ_MNESIA_DIR', 'RABBITMQ_MNESIA_BASE'] }],
     families: [
       {
-        name: OFFICIAL,
+        name: OFFICIAL_IMAGE,
         repositories: ['library/rabbitmq'],
         layout: { folders: ['/var/lib/rabbitmq/mnesia'], volumes: ['/var/lib/rabbitmq'] },
       },
-      bitnami(['rabbitmq'], '/bitnami/rabbitmq/mnesia'),
+      bitnamiFamily(['rabbitmq'], '/bitnami/rabbitmq/mnesia'),
     ],
-    identity: { variables: NAME_VARIABLES, read: nodeName },
+    identity: { variables: NAME_VARIABLES, read: readNodeName },
     firstStart: /^RABBITMQ_DEFAULT_(USER|PASS|VHOST)$/,
   },
   roleOf: () => 'server',
 
   design(servers) {
-    const settings = settingsOf(servers);
+    const settings = mergedSettings(servers);
     return {
       parts: [
-        ...queues(servers, settings).parts,
-        ...(settings.enabled('force.boot') ? [] : startsInOrder(servers, NEEDS_BOOT)),
+        ...queuesDesign(servers, settings).parts,
+        ...(settings.enabled('force.boot') ? [] : startDeadlockParts(servers, BOOT_COMPLETE_PROBE)),
       ],
     };
   },
@@ -56,21 +63,21 @@ export const RABBITMQ: SystemDefinition = {
  * Sources: https://hub.docker.com/_/rabbitmq, https://github.com/helm/charts/pull/247,
  * https://github.com/bitnami/bitnami-docker-rabbitmq/pull/23
  */
-function nodeName(names: PodNames, settings: Settings, family?: ImageFamily): Identity | undefined {
-  const isBitnami = family?.name === BITNAMI;
-  const [set] = [
+function readNodeName(names: PodNames, settings: Settings, family?: ImageFamily): ServerIdentity | undefined {
+  const isBitnami = family?.name === BITNAMI_IMAGE;
+  const [configured] = [
     ...NAME_VARIABLES.slice(0, isBitnami ? 2 : 1).flatMap((name) => names.variable(name) ?? []),
-    ...settings.matches(setting('(?:export )?(?:RABBITMQ_)?NODENAME')),
+    ...settings.lastMatches(settingPattern('(?:export )?(?:RABBITMQ_)?NODENAME')),
   ];
-  if (!set && !family) return undefined;
-  const name = set ? names.resolve(set.value) : `rabbit${isBitnami ? '@localhost' : ''}`;
+  if (!configured && !family) return undefined;
+  const name = configured ? names.resolve(configured.value) : `rabbit${isBitnami ? '@localhost' : ''}`;
   // an unresolved variable may have the host
   const hasHost = /[@$]/.test(name);
   return {
     title: 'node name',
     value: hasHost ? name : `${name}@${names.hostname.value}`,
-    field: (set ?? names.hostname).field,
-    otherwise: settings.exactly('RABBITMQ_MNESIA_DIR') ? 'refuses to start' : 'starts empty',
+    field: (configured ?? names.hostname).field,
+    effectOfRename: settings.exactVariable('RABBITMQ_MNESIA_DIR') ? 'refuses to start' : 'starts empty',
     change: hasHost
       ? 'give the node name a host that stays, such as localhost, after exporting the definitions and draining the queues'
       : 'set a hostname for the pod or use a StatefulSet, after exporting the definitions and draining the queues',
@@ -78,30 +85,30 @@ function nodeName(names: PodNames, settings: Settings, family?: ImageFamily): Id
 }
 
 /** Probes that pass only when the server has started, for which it waits for its peers. */
-const NEEDS_BOOT =
+const BOOT_COMPLETE_PROBE =
   /api\/(health|aliveness)|check_(running|local_alarms|port_connectivity|virtual_hosts)|node_health_check|\bstatus\b/;
 
 /** A queue is classic by default, with one copy. A quorum queue has three. Before version 4, a policy can mirror classic queues. */
-export function queues(pools: readonly Pool[], settings: Settings): Design {
+export function queuesDesign(pools: readonly Pool[], settings: Settings): SystemDesign {
   const type = settings.get('default.queue.type');
   const change = 'set default_queue_type = quorum';
   if (type?.value === 'quorum') {
     const size = settings.number('quorum.queue.initial.cluster.size');
     return {
       parts: [
-        copies(pools, {
+        replicatedDataPart(pools, {
           of: 'quorum queue',
           copies: size?.value ?? 3,
           needs: 'majority',
-          written: 'majority',
+          acknowledgedBy: 'majority',
           change: 'give each queue 3 members',
-          fields: fieldsOf(type, size),
+          fields: decidingFields(type, size),
         }),
-        quorum(pools),
+        quorumPart(pools),
       ],
     };
   }
-  const classic = copies(pools, {
+  const classic = replicatedDataPart(pools, {
     of: 'classic queue',
     copies: 1,
     change,
@@ -109,11 +116,11 @@ export function queues(pools: readonly Pool[], settings: Settings): Design {
   });
   const policy = settings.get('ha-mode');
   if (!policy) return { parts: [classic] };
-  const mirrored = copies(pools, {
+  const mirrored = replicatedDataPart(pools, {
     of: 'mirrored queue',
     copies: policy.value === 'all' ? Infinity : (settings.number('ha-params')?.value ?? 2),
     change,
-    fields: fieldsOf(policy),
+    fields: decidingFields(policy),
   });
   return {
     parts: [

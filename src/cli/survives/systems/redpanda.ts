@@ -1,9 +1,9 @@
-import { official, setting } from '../data-definition';
-import { settingsOf, SystemDefinition } from '../definition';
-import { fieldsOf } from '../model';
-import { copies } from '../parts/copies';
-import { quorum } from '../parts/quorum';
-import { absence } from '../read/settings';
+import { officialFamily, settingPattern } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
+import { decidingFields } from '../model';
+import { replicatedDataPart } from '../parts/copies';
+import { quorumPart } from '../parts/quorum';
+import { explainMissingConfig } from '../read/settings';
 
 export const REDPANDA: SystemDefinition = {
   engine: 'redpanda',
@@ -15,29 +15,31 @@ export const REDPANDA: SystemDefinition = {
   images: /^redpanda$/,
   signs: { name: /redpanda/, ports: [9644, 33145], command: /\bredpanda start\b/ },
   data: {
-    folders: [{ written: setting('data_directory') }],
-    families: [official(['redpandadata/redpanda', 'vectorized/redpanda'], '/var/lib/redpanda/data')],
+    folders: [{ pattern: settingPattern('data_directory') }],
+    families: [officialFamily(['redpandadata/redpanda', 'vectorized/redpanda'], '/var/lib/redpanda/data')],
     firstStart: /^RP_BOOTSTRAP_USER$/,
   },
   roleOf: () => 'broker',
 
   design(brokers) {
-    const settings = settingsOf(brokers);
+    const settings = mergedSettings(brokers);
     const factor = settings.number('default.topic.replications');
-    const partitions = (replicas: number) =>
-      copies(brokers, {
+    const partitionsPart = (replicas: number) =>
+      replicatedDataPart(brokers, {
         of: 'partition',
         copies: replicas,
         needs: 'majority',
-        written: 'majority',
+        acknowledgedBy: 'majority',
         change: 'set default_topic_replications: 3',
-        fields: fieldsOf(factor),
+        fields: decidingFields(factor),
       });
-    const unset = factor ? undefined : absence('the replication factor', settings);
+    const missingConfig = factor ? undefined : explainMissingConfig('the replication factor', settings);
     const cases = [
-      { when: 'with one copy', part: partitions(1) },
-      { when: 'with three', part: partitions(3) },
+      { when: 'with one copy', part: partitionsPart(1) },
+      { when: 'with three', part: partitionsPart(3) },
     ];
-    return { parts: [unset ? { ...unset, cases } : partitions(factor?.value ?? 1), quorum(brokers)] };
+    return {
+      parts: [missingConfig ? { ...missingConfig, cases } : partitionsPart(factor?.value ?? 1), quorumPart(brokers)],
+    };
   },
 };

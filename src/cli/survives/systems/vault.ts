@@ -1,9 +1,9 @@
-import { family, OFFICIAL } from '../data-definition';
-import { settingsOf, SystemDefinition } from '../definition';
+import { imageFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
 import { Part } from '../model';
-import { quorum } from '../parts/quorum';
-import { anyOf } from '../parts/stateless';
-import { absence } from '../read/settings';
+import { quorumPart } from '../parts/quorum';
+import { statelessPart } from '../parts/stateless';
+import { explainMissingConfig } from '../read/settings';
 
 /** Vault and OpenBao. */
 export const VAULT: SystemDefinition = {
@@ -17,52 +17,52 @@ export const VAULT: SystemDefinition = {
   signs: { name: /vault/, ports: [8201], command: /\b(vault|bao) server\b/ },
   data: {
     folders: [
-      { variables: ['VAULT_RAFT_PATH'], written: /\bstorage\s+"(?:raft|file)"\s*\{[^}]*?\bpath\s*=\s*"([^"]+)"/ },
+      { variables: ['VAULT_RAFT_PATH'], pattern: /\bstorage\s+"(?:raft|file)"\s*\{[^}]*?\bpath\s*=\s*"([^"]+)"/ },
     ],
     families: [
       {
-        name: OFFICIAL,
+        name: OFFICIAL_IMAGE,
         repositories: ['hashicorp/vault', 'hashicorp/vault-enterprise', 'library/vault'],
         layout: { folders: [], volumes: ['/vault/file'] },
       },
-      family('the image of OpenBao', ['openbao/openbao'], undefined, 'openbao'),
+      imageFamily('the image of OpenBao', ['openbao/openbao'], undefined, 'openbao'),
     ],
   },
   roleOf: ({ names, command }) => (/\bagent\b/.test(`${names} ${command}`) ? undefined : 'server'),
 
   design(servers) {
-    const settings = settingsOf(servers);
+    const settings = mergedSettings(servers);
     const development = settings.find(/\s-dev\b|^VAULT_DEV_/);
     const backend = settings.find(/\bstorage\s+"(\w+)"/)?.value;
     const external =
       backend === undefined
         ? !development && servers.every(({ storage }) => storage.value === 'pod')
         : !['raft', 'file', 'inmem'].includes(backend);
-    const part = external ? anyOf(servers) : quorum(servers);
+    const part = external ? statelessPart(servers) : quorumPart(servers);
     const names = servers[0].image === 'openbao' ? { engine: 'openbao', title: 'OpenBao' } : {};
     if (development ?? settings.find(/\bseal"?\s*:?\s*\{?\s*"(?!shamir)\w+"|^VAULT_SEAL_TYPE$/)) {
       return { ...names, parts: [part] };
     }
-    const unset = absence('the seal', settings);
+    const missingConfig = explainMissingConfig('the seal', settings);
     return {
       ...names,
       parts: [
-        unset
+        missingConfig
           ? {
-              ...unset,
+              ...missingConfig,
               cases: [
-                { when: 'without auto-unseal', part: sealed(part) },
+                { when: 'without auto-unseal', part: withManualUnseal(part) },
                 { when: 'with it', part },
               ],
             }
-          : sealed(part),
+          : withManualUnseal(part),
       ],
     };
   },
 };
 
 /** A server that starts again is sealed until a person enters the keys. */
-function sealed(part: Part): Part {
+function withManualUnseal(part: Part): Part {
   return {
     ...part,
     judge(outage) {

@@ -1,6 +1,6 @@
-import { bitnami, OFFICIAL, setting } from '../data-definition';
+import { bitnamiFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorum } from '../parts/quorum';
+import { quorumPart } from '../parts/quorum';
 
 const CONFLUENT_FOLDERS = ['/var/lib/zookeeper/data', '/var/lib/zookeeper/log'];
 
@@ -19,12 +19,12 @@ export const ZOOKEEPER: SystemDefinition = {
   },
   data: {
     folders: [
-      { variables: ['ZOO_DATA_DIR', 'ZOOKEEPER_DATA_DIR'], written: setting('dataDir|data_dir') },
-      { variables: ['ZOO_DATA_LOG_DIR', 'ZOOKEEPER_DATA_LOG_DIR'], written: setting('dataLogDir|data_log_dir') },
+      { variables: ['ZOO_DATA_DIR', 'ZOOKEEPER_DATA_DIR'], pattern: settingPattern('dataDir|data_dir') },
+      { variables: ['ZOO_DATA_LOG_DIR', 'ZOOKEEPER_DATA_LOG_DIR'], pattern: settingPattern('dataLogDir|data_log_dir') },
     ],
     families: [
       {
-        name: OFFICIAL,
+        name: OFFICIAL_IMAGE,
         repositories: ['library/zookeeper'],
         layout: { folders: ['/data', '/datalog'], volumes: ['/data', '/datalog'] },
       },
@@ -34,11 +34,11 @@ export const ZOOKEEPER: SystemDefinition = {
         software: 'confluent-platform',
         layout: { folders: CONFLUENT_FOLDERS, volumes: CONFLUENT_FOLDERS },
       },
-      bitnami(['zookeeper'], '/bitnami/zookeeper/data'),
+      bitnamiFamily(['zookeeper'], '/bitnami/zookeeper/data'),
     ],
     firstStart: /^ZOO_MY_ID$/,
   },
   peers: ['zoo.servers'],
   roleOf: () => 'server',
-  design: (servers) => ({ parts: [quorum(servers)] }),
+  design: (servers) => ({ parts: [quorumPart(servers)] }),
 };

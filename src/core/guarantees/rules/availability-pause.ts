@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { LossEffect } from '../../plan';
-import { onlyPauses } from '../groups';
-import { podsOf } from '../words';
+import { pausesOnPodLoss } from '../groups';
+import { describeGroupPods } from '../words';
 
 export const AVAILABILITY_PAUSE: RuleDefinition = {
   id: 'availability/pause',
@@ -11,8 +11,8 @@ export const AVAILABILITY_PAUSE: RuleDefinition = {
     'https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/task_failure_recovery/ (a lost task restarts its region from the last checkpoint)',
   check: (plan) =>
     plan.promise.servesDuringMaintenance
-      ? plan.groups.filter(onlyPauses).map((group) => ({
-          problem: `the work of the ${podsOf(plan, group)} ${group.lossOfOne === LossEffect.START_OVER ? 'restarts from its last checkpoint' : 'pauses'} whenever one pod restarts`,
+      ? plan.groups.filter(pausesOnPodLoss).map((group) => ({
+          problem: `the work of the ${describeGroupPods(plan, group)} ${group.lossOfOne === LossEffect.START_OVER ? 'restarts from its last checkpoint' : 'pauses'} whenever one pod restarts`,
           change: 'set servesDuringMaintenance: false',
         }))
       : [],

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Failure, GroupPlan, PromisePlan, Takeover, WorkloadPlan } from '../../plan';
-import { livesOnCopies, membersOf, onlyPauses } from '../groups';
-import { count, morePods, podsOf } from '../words';
+import { replicatesData, countGroupMembers, pausesOnPodLoss } from '../groups';
+import { formatCount, suggestMorePods, describeGroupPods } from '../words';
 
 export const AVAILABILITY_SINGLE_POINT: RuleDefinition = {
   id: 'availability/single-point',
@@ -17,42 +17,47 @@ export const AVAILABILITY_SINGLE_POINT: RuleDefinition = {
       return [];
     }
     return plan.groups
-      .filter((group) => !onlyPauses(group))
+      .filter((group) => !pausesOnPodLoss(group))
       .flatMap((group) => {
-        const found = what(plan, group);
+        const found = findSinglePointOfFailure(plan, group);
         return found
-          ? [{ ...found, change: `${found.change}, or lower the guarantees to ${lowered(plan.promise)}` }]
+          ? [
+              {
+                ...found,
+                change: `${found.change}, or lower the guarantees to ${formatLoweredGuarantees(plan.promise)}`,
+              },
+            ]
           : [];
       });
   },
 };
 
-function what(plan: WorkloadPlan, group: GroupPlan) {
-  const members = membersOf(plan, group);
+function findSinglePointOfFailure(plan: WorkloadPlan, group: GroupPlan) {
+  const members = countGroupMembers(plan, group);
   if (members === 1) {
-    const enough = group.votes || group.acknowledgedBy !== undefined ? 3 : 2;
+    const minPods = group.votes || group.acknowledgedBy !== undefined ? 3 : 2;
     return {
-      problem: `there is only 1 ${podsOf(plan, group, 'pod')}, so no other can take over while it is down`,
-      change: morePods(plan, group, enough),
+      problem: `there is only 1 ${describeGroupPods(plan, group, 'pod')}, so no other can take over while it is down`,
+      change: suggestMorePods(plan, group, minPods),
     };
   }
   if (group.takeover === Takeover.SAME_POD) {
     return {
-      problem: `none of the ${members} ${podsOf(plan, group)} takes over when another is lost, so the same pod must come back`,
+      problem: `none of the ${members} ${describeGroupPods(plan, group)} takes over when another is lost, so the same pod must come back`,
       change: 'use an agent or an operator that promotes another member',
     };
   }
   // With other values of survives, replication/copies and quorum/majority do this calculation.
-  if (plan.promise.survives === Failure.NONE && livesOnCopies(group) && group.copies <= group.servesWith) {
+  if (plan.promise.survives === Failure.NONE && replicatesData(group) && group.copies <= group.servesWith) {
     return {
-      problem: `the ${podsOf(plan, group)} keep ${count(group.copies, 'copy', 'copies')} of the data and need ${group.servesWith} to serve, so none of them can restart`,
+      problem: `the ${describeGroupPods(plan, group)} keep ${formatCount(group.copies, 'copy', 'copies')} of the data and need ${group.servesWith} to serve, so none of them can restart`,
       change: `keep ${group.servesWith + 1} copies`,
     };
   }
   return undefined;
 }
 
-function lowered(promise: PromisePlan): string {
+function formatLoweredGuarantees(promise: PromisePlan): string {
   return [
     ...(promise.survives === Failure.NONE ? [] : ['survives: Failure.NONE']),
     ...(promise.servesDuringMaintenance ? ['servesDuringMaintenance: false'] : []),

@@ -1,7 +1,7 @@
 import { Finding, RuleDefinition } from './rule-definition';
 import { Failure, GroupPlan, LossEffect, WorkloadPlan } from '../../plan';
-import { componentsOf, membersOf } from '../groups';
-import { DECLARE_CHECKPOINTS, podsOf } from '../words';
+import { componentsOf, countGroupMembers } from '../groups';
+import { DECLARE_CHECKPOINTS, describeGroupPods } from '../words';
 
 export const CHECKPOINT_DURABLE: RuleDefinition = {
   id: 'checkpoint/durable',
@@ -13,16 +13,18 @@ export const CHECKPOINT_DURABLE: RuleDefinition = {
     '(highly available storage for production setups); TensorFlow, Fault tolerance: ' +
     'https://www.tensorflow.org/tutorials/distribute/multi_worker_with_keras#fault_tolerance',
   check: (plan) =>
-    plan.groups.filter(({ lossOfOne }) => lossOfOne !== LossEffect.NOTHING).flatMap((group) => missing(plan, group)),
+    plan.groups
+      .filter(({ lossOfOne }) => lossOfOne !== LossEffect.NOTHING)
+      .flatMap((group) => validateCheckpoints(plan, group)),
 };
 
-function missing(plan: WorkloadPlan, group: GroupPlan): Finding[] {
+function validateCheckpoints(plan: WorkloadPlan, group: GroupPlan): Finding[] {
   const { progress } = group;
   if (!progress) return [];
   if (progress.everySeconds === undefined) {
     return [
       {
-        problem: `the ${podsOf(plan, group)} make no checkpoints, so the loss of one pod discards all work`,
+        problem: `the ${describeGroupPods(plan, group)} make no checkpoints, so the loss of one pod discards all work`,
         change: DECLARE_CHECKPOINTS,
         tolerated: mayStartOver(plan, group),
       },
@@ -32,16 +34,16 @@ function missing(plan: WorkloadPlan, group: GroupPlan): Finding[] {
     ? []
     : [
         {
-          problem: `the ${podsOf(plan, group)} make a checkpoint every ${progress.everySeconds} s, but store it locally, so it is lost with them`,
+          problem: `the ${describeGroupPods(plan, group)} make a checkpoint every ${progress.everySeconds} s, but store it locally, so it is lost with them`,
           change: 'store checkpoints in an object store or on a shared volume',
         },
       ];
 }
 
-/** The rules for `delivery`, `recoveryPoint` and interruptible nodes demand checkpoints of such work too. */
+/** Whether the work is cheap enough to restart without a checkpoint. The rules for `delivery`, `recoveryPoint` and interruptible nodes still demand checkpoints of such work. */
 function mayStartOver(plan: WorkloadPlan, group: GroupPlan): boolean {
   const hasAccelerators = componentsOf(plan, group).some(
     ({ resources }) => Object.keys(resources.devices ?? {}).length > 0,
   );
-  return plan.promise.survives === Failure.NONE && membersOf(plan, group) === 1 && !hasAccelerators;
+  return plan.promise.survives === Failure.NONE && countGroupMembers(plan, group) === 1 && !hasAccelerators;
 }

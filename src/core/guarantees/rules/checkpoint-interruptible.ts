@@ -17,7 +17,7 @@ export const CHECKPOINT_INTERRUPTIBLE: RuleDefinition = {
       .filter(({ interruptible }) => interruptible)
       .flatMap((component) =>
         groupsOf(plan, component).flatMap((group) => [
-          ...(losesMore(group)
+          ...(losesWorkOnInterruption(group)
             ? [
                 {
                   problem: `the ${component.name} pods run on interruptible nodes, but store no checkpoint in an object store or on a shared volume`,
@@ -25,32 +25,32 @@ export const CHECKPOINT_INTERRUPTIBLE: RuleDefinition = {
                 },
               ]
             : []),
-          ...tooLate(plan.site, component, group),
+          ...validateLastCheckpointTime(plan.site, component, group),
         ]),
       ),
 };
 
-function losesMore({ lossOfOne, progress, holdsState }: GroupPlan): boolean {
+function losesWorkOnInterruption({ lossOfOne, progress, holdsState }: GroupPlan): boolean {
   if (lossOfOne === LossEffect.NOTHING) return holdsState;
   return progress !== undefined && !(progress.keptOutside && progress.everySeconds !== undefined);
 }
 
 /** If the last checkpoint is incomplete, each removal of a node costs the work since the previous checkpoint. */
-function tooLate(
+function validateLastCheckpointTime(
   { platform, interruptible }: SitePlan,
   { name, farewell }: ComponentPlan,
   group: GroupPlan,
 ): Finding[] {
   const { noticeSeconds = Infinity } = interruptible ?? {};
   const { stopSeconds = 0, killedAfterSeconds = Infinity } = farewell ?? {};
-  const most = Math.min(noticeSeconds, killedAfterSeconds);
-  if (stopSeconds <= most || !makesLastCheckpoint(group)) return [];
+  const availableSeconds = Math.min(noticeSeconds, killedAfterSeconds);
+  if (stopSeconds <= availableSeconds || !makesLastCheckpoint(group)) return [];
   const limit =
     noticeSeconds <= killedAfterSeconds ? `${platform} removes the node` : 'the launcher kills their processes';
   return [
     {
       problem:
-        `the ${name} pods need ${stopSeconds} s for their last checkpoint, but ${limit} after ${most} s, ` +
+        `the ${name} pods need ${stopSeconds} s for their last checkpoint, but ${limit} after ${availableSeconds} s, ` +
         `so up to ${group.progress!.everySeconds} s of work are lost each time`,
       change: 'make the checkpoint faster, or run them on regular nodes',
     },

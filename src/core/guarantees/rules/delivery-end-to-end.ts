@@ -1,7 +1,7 @@
 import { Finding, RuleDefinition } from './rule-definition';
 import { Delivery, FlowDirection, FlowEnd, FlowPlan, WorkloadPlan } from '../../plan';
-import { progressOutside } from '../groups';
-import { constant, DECLARE_CHECKPOINTS } from '../words';
+import { durableCheckpoints } from '../groups';
+import { formatEnumConstant, DECLARE_CHECKPOINTS } from '../words';
 
 export const DELIVERY_END_TO_END: RuleDefinition = {
   id: 'delivery/end-to-end',
@@ -16,15 +16,21 @@ export const DELIVERY_END_TO_END: RuleDefinition = {
   check: (plan) =>
     plan.promise.delivery === undefined
       ? []
-      : [upstreams, sources, progress, losingSinks, sinks].flatMap((of) => of(plan)),
+      : [
+          validateUpstreams,
+          validateReplayableSources,
+          validateCheckpoints,
+          validateDurableSinks,
+          validateExactlyOnceSinks,
+        ].flatMap((validate) => validate(plan)),
 };
 
-function flows(plan: WorkloadPlan, direction: FlowDirection): FlowPlan[] {
+function flowsInDirection(plan: WorkloadPlan, direction: FlowDirection): FlowPlan[] {
   return (plan.flows ?? []).filter((flow) => flow.direction === direction);
 }
 
-function upstreams(plan: WorkloadPlan): Finding[] {
-  return flows(plan, FlowDirection.IN).flatMap(({ name, upstream }) => [
+function validateUpstreams(plan: WorkloadPlan): Finding[] {
+  return flowsInDirection(plan, FlowDirection.IN).flatMap(({ name, upstream }) => [
     ...(upstream?.losesWrites
       ? [
           {
@@ -45,8 +51,8 @@ function upstreams(plan: WorkloadPlan): Finding[] {
   ]);
 }
 
-function sources(plan: WorkloadPlan): Finding[] {
-  return flows(plan, FlowDirection.IN)
+function validateReplayableSources(plan: WorkloadPlan): Finding[] {
+  return flowsInDirection(plan, FlowDirection.IN)
     .filter(({ end }) => end !== FlowEnd.REPLAYABLE)
     .map(({ name }) => ({
       problem: `the source ${name} can't be read again, so a failure loses the records since the last checkpoint`,
@@ -55,8 +61,8 @@ function sources(plan: WorkloadPlan): Finding[] {
     }));
 }
 
-function losingSinks(plan: WorkloadPlan): Finding[] {
-  return flows(plan, FlowDirection.OUT)
+function validateDurableSinks(plan: WorkloadPlan): Finding[] {
+  return flowsInDirection(plan, FlowDirection.OUT)
     .filter(({ losesWrites }) => losesWrites)
     .map(({ name }) => ({
       problem: `a failure of the sink ${name} can lose writes that it has acknowledged, which the processor does not repeat`,
@@ -64,19 +70,19 @@ function losingSinks(plan: WorkloadPlan): Finding[] {
     }));
 }
 
-function progress(plan: WorkloadPlan): Finding[] {
-  if (slowest(plan) !== undefined) return [];
+function validateCheckpoints(plan: WorkloadPlan): Finding[] {
+  if (findSlowestCheckpoints(plan) !== undefined) return [];
   return [
     {
-      problem: `${constant('Delivery', plan.promise.delivery!)} needs checkpoints in an object store or on a shared volume, but none are stored there`,
+      problem: `${formatEnumConstant('Delivery', plan.promise.delivery!)} needs checkpoints in an object store or on a shared volume, but none are stored there`,
       change: `${DECLARE_CHECKPOINTS}, or remove guarantees.delivery`,
     },
   ];
 }
 
 /** The checkpoints that need the longest transactions. */
-function slowest(plan: WorkloadPlan): Checkpoints | undefined {
-  const kept = progressOutside(plan).map(
+function findSlowestCheckpoints(plan: WorkloadPlan): CheckpointTiming | undefined {
+  const timings = durableCheckpoints(plan).map(
     ({ everySeconds: every, takesSeconds: takes = 0, takesSetting: setting, resumesSeconds: resumes = 0 }) => ({
       every,
       takes,
@@ -84,10 +90,11 @@ function slowest(plan: WorkloadPlan): Checkpoints | undefined {
       resumes,
     }),
   );
-  return kept.sort((a, b) => needed(b) - needed(a))[0];
+  return timings.sort((a, b) => maxOpenTransactionSeconds(b) - maxOpenTransactionSeconds(a))[0];
 }
 
-interface Checkpoints {
+/** The checkpoint interval, the checkpoint timeout with the name of its setting, and the duration of a restart, in seconds. */
+interface CheckpointTiming {
   readonly every: number;
   readonly takes: number;
   readonly setting?: string;
@@ -95,14 +102,14 @@ interface Checkpoints {
 }
 
 /** A transaction is open until the next checkpoint completes. If the work fails at that time, it is committed only after the restart. */
-function needed({ every, takes, resumes }: Checkpoints): number {
+function maxOpenTransactionSeconds({ every, takes, resumes }: CheckpointTiming): number {
   return every + takes + resumes;
 }
 
-function sinks(plan: WorkloadPlan): Finding[] {
+function validateExactlyOnceSinks(plan: WorkloadPlan): Finding[] {
   if (plan.promise.delivery !== Delivery.EXACTLY_ONCE) return [];
-  const out = flows(plan, FlowDirection.OUT);
-  if (out.length === 0) {
+  const sinks = flowsInDirection(plan, FlowDirection.OUT);
+  if (sinks.length === 0) {
     return [
       {
         problem: 'Delivery.EXACTLY_ONCE depends on the sinks, but none are declared',
@@ -110,10 +117,10 @@ function sinks(plan: WorkloadPlan): Finding[] {
       },
     ];
   }
-  return out.flatMap((flow) => sink(flow, slowest(plan)));
+  return sinks.flatMap((flow) => validateExactlyOnceSink(flow, findSlowestCheckpoints(plan)));
 }
 
-function sink(flow: FlowPlan, checkpoints: Checkpoints | undefined): Finding[] {
+function validateExactlyOnceSink(flow: FlowPlan, checkpoints: CheckpointTiming | undefined): Finding[] {
   const { name, end, transactionSeconds, longestTransactionSeconds } = flow;
   if (end !== FlowEnd.TRANSACTIONAL && end !== FlowEnd.IDEMPOTENT) {
     return [
@@ -133,7 +140,7 @@ function sink(flow: FlowPlan, checkpoints: Checkpoints | undefined): Finding[] {
       },
     ];
   }
-  if (checkpoints !== undefined && transactionSeconds <= needed(checkpoints)) {
+  if (checkpoints !== undefined && transactionSeconds <= maxOpenTransactionSeconds(checkpoints)) {
     const { every, takes, resumes } = checkpoints;
     const alsoLonger =
       transactionSeconds === longestTransactionSeconds
@@ -142,11 +149,11 @@ function sink(flow: FlowPlan, checkpoints: Checkpoints | undefined): Finding[] {
     return [
       {
         problem:
-          `the sink ${name} can lose records, because its transactions time out after ${transactionSeconds} s but may be open for ${needed(checkpoints)} s ` +
+          `the sink ${name} can lose records, because its transactions time out after ${transactionSeconds} s but may be open for ${maxOpenTransactionSeconds(checkpoints)} s ` +
           `(${every} s between checkpoints${takes > 0 ? `, ${takes} s for a checkpoint` : ''}${resumes > 0 ? `, ${resumes} s for a restart` : ''})`,
         change:
-          longer(checkpoints, longestTransactionSeconds) ??
-          shorter(checkpoints, longestTransactionSeconds!) + alsoLonger,
+          suggestLongerTransactions(checkpoints, longestTransactionSeconds) ??
+          suggestFasterCheckpoints(checkpoints, longestTransactionSeconds!) + alsoLonger,
       },
     ];
   }
@@ -154,16 +161,21 @@ function sink(flow: FlowPlan, checkpoints: Checkpoints | undefined): Finding[] {
 }
 
 /** Rounds up to whole minutes, if the sink allows that. */
-function longer(checkpoints: Checkpoints, granted = Infinity): string | undefined {
-  const least = needed(checkpoints) + 1;
-  const round = Math.ceil(least / 60) * 60;
-  return least > granted ? undefined : `set the transaction timeout to ${round > granted ? least : round} s`;
+function suggestLongerTransactions(checkpoints: CheckpointTiming, sinkLimitSeconds = Infinity): string | undefined {
+  const minSeconds = maxOpenTransactionSeconds(checkpoints) + 1;
+  const roundedSeconds = Math.ceil(minSeconds / 60) * 60;
+  return minSeconds > sinkLimitSeconds
+    ? undefined
+    : `set the transaction timeout to ${roundedSeconds > sinkLimitSeconds ? minSeconds : roundedSeconds} s`;
 }
 
-function shorter({ every, takes, setting, resumes }: Checkpoints, granted: number): string {
-  const left = granted - every - resumes - 1;
-  const often = `make checkpoints more often, or raise the limit of the sink above ${needed({ every, takes, resumes })} s`;
-  return left < 1 || setting === undefined
-    ? often
-    : `set the checkpoint timeout to ${left} s (${setting}), or raise the limit of the sink above ${needed({ every, takes, resumes })} s`;
+function suggestFasterCheckpoints(
+  { every, takes, setting, resumes }: CheckpointTiming,
+  sinkLimitSeconds: number,
+): string {
+  const maxTimeoutSeconds = sinkLimitSeconds - every - resumes - 1;
+  const moreOftenHint = `make checkpoints more often, or raise the limit of the sink above ${maxOpenTransactionSeconds({ every, takes, resumes })} s`;
+  return maxTimeoutSeconds < 1 || setting === undefined
+    ? moreOftenHint
+    : `set the checkpoint timeout to ${maxTimeoutSeconds} s (${setting}), or raise the limit of the sink above ${maxOpenTransactionSeconds({ every, takes, resumes })} s`;
 }

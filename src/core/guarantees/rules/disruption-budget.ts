@@ -1,7 +1,7 @@
 import { Finding, RuleDefinition } from './rule-definition';
 import { GroupPlan, WorkloadPlan } from '../../plan';
-import { componentsOf, groupsOfSeveral, livesOnCopies, membersOf } from '../groups';
-import { count } from '../words';
+import { componentsOf, redundantGroups, replicatesData, countGroupMembers } from '../groups';
+import { formatCount } from '../words';
 
 export const DISRUPTION_BUDGET: RuleDefinition = {
   id: 'disruption/budget',
@@ -14,58 +14,58 @@ export const DISRUPTION_BUDGET: RuleDefinition = {
     'Kubernetes, API-initiated Eviction: https://kubernetes.io/docs/concepts/scheduling-eviction/api-eviction/ ' +
     "(a pod in two PDBs can't be evicted: 500; a pod in none always can)",
   check: (plan) => [
-    ...blockedDrains(plan),
-    ...(plan.promise.servesDuringMaintenance ? [...unguarded(plan), ...tooGenerous(plan)] : []),
+    ...validateDrainsComplete(plan),
+    ...(plan.promise.servesDuringMaintenance ? [...validateBudgetsExist(plan), ...validateEvictionLimits(plan)] : []),
   ],
 };
 
-function budgetsOver(plan: WorkloadPlan, component: string) {
+function budgetsOfComponent(plan: WorkloadPlan, component: string) {
   return plan.budgets.filter((budget) => budget.components.includes(component));
 }
 
-function blockedDrains(plan: WorkloadPlan): Finding[] {
-  const zero = plan.budgets
+function validateDrainsComplete(plan: WorkloadPlan): Finding[] {
+  const withoutEvictions = plan.budgets
     .filter((budget) => budget.maxUnavailable < 1)
     .map((budget) => ({
       problem: `the PodDisruptionBudget (PDB) of the ${budget.components.join(' and ')} pods allows ${budget.maxUnavailable} evictions, so node drains never complete`,
       change: 'set maxUnavailable: 1',
     }));
-  const twice = plan.components
-    .filter((c) => budgetsOver(plan, c.name).length > 1)
+  const inSeveralBudgets = plan.components
+    .filter((c) => budgetsOfComponent(plan, c.name).length > 1)
     .map((component) => ({
-      problem: `the ${component.name} pods are in ${budgetsOver(plan, component.name).length} PodDisruptionBudgets (PDBs), so they can't be evicted`,
+      problem: `the ${component.name} pods are in ${budgetsOfComponent(plan, component.name).length} PodDisruptionBudgets (PDBs), so they can't be evicted`,
       change: `keep ${component.name} in only one of them`,
     }));
-  return [...zero, ...twice];
+  return [...withoutEvictions, ...inSeveralBudgets];
 }
 
-/** Components without a budget: drains may evict all of their pods at once. */
-function unguarded(plan: WorkloadPlan): Finding[] {
-  const guarded = new Set(groupsOfSeveral(plan).flatMap((group) => componentsOf(plan, group)));
-  return [...guarded]
-    .filter((component) => budgetsOver(plan, component.name).length === 0)
+/** Reports components without a PDB: drains may evict all of their pods at once. */
+function validateBudgetsExist(plan: WorkloadPlan): Finding[] {
+  const needingBudget = new Set(redundantGroups(plan).flatMap((group) => componentsOf(plan, group)));
+  return [...needingBudget]
+    .filter((component) => budgetsOfComponent(plan, component.name).length === 0)
     .map((component) => ({
       problem: `the ${component.name} pods have no PodDisruptionBudget (PDB), so drains may evict all ${component.replicas} pods at once`,
       change: `add a PDB for ${component.name} with maxUnavailable: 1`,
     }));
 }
 
-function tooGenerous(plan: WorkloadPlan): Finding[] {
-  return groupsOfSeveral(plan).flatMap((group) => {
-    // Pods in two budgets can't be evicted. blockedDrains() reports them.
-    if (group.components.some((name) => budgetsOver(plan, name).length > 1)) {
+function validateEvictionLimits(plan: WorkloadPlan): Finding[] {
+  return redundantGroups(plan).flatMap((group) => {
+    // Pods in two PDBs can't be evicted. validateDrainsComplete() reports them.
+    if (group.components.some((name) => budgetsOfComponent(plan, name).length > 1)) {
       return [];
     }
-    const allowed = allowedAtOnce(plan, group);
-    const left = pieces(plan, group) - Math.min(pieces(plan, group), allowed);
-    if (allowed === 0 || left >= needed(group)) {
+    const allowed = maxConcurrentEvictions(plan, group);
+    const left = totalCopies(plan, group) - Math.min(totalCopies(plan, group), allowed);
+    if (allowed === 0 || left >= copiesNeededToServe(group)) {
       return [];
     }
     return [
       {
         problem:
-          `drains may evict ${count(allowed, 'pod')} at once (${words(plan, group)}), ` +
-          `which leaves ${left} of ${pieces(plan, group)} ${livesOnCopies(group) ? 'copies' : 'pods'}, but serving needs ${needed(group)}`,
+          `drains may evict ${formatCount(allowed, 'pod')} at once (${describeBudgets(plan, group)}), ` +
+          `which leaves ${left} of ${totalCopies(plan, group)} ${replicatesData(group) ? 'copies' : 'pods'}, but serving needs ${copiesNeededToServe(group)}`,
         change: suggestTighterBudget(plan, group),
       },
     ];
@@ -73,21 +73,21 @@ function tooGenerous(plan: WorkloadPlan): Finding[] {
 }
 
 function suggestTighterBudget(plan: WorkloadPlan, group: GroupPlan): string {
-  const spare = pieces(plan, group) - needed(group);
-  const budgets = budgetsOf(plan, group);
-  if (spare < 1) return group.moreBy ?? `keep ${needed(group) + 1} copies`;
+  const spare = totalCopies(plan, group) - copiesNeededToServe(group);
+  const budgets = budgetsOfGroup(plan, group);
+  if (spare < 1) return group.moreBy ?? `keep ${copiesNeededToServe(group) + 1} copies`;
   return budgets.length > 1
     ? `count ${group.components.join(' and ')} in one PDB with maxUnavailable: ${spare}`
     : `set maxUnavailable: ${spare}`;
 }
 
-function budgetsOf(plan: WorkloadPlan, group: GroupPlan) {
+function budgetsOfGroup(plan: WorkloadPlan, group: GroupPlan) {
   return plan.budgets.filter((budget) => budget.components.some((name) => group.components.includes(name)));
 }
 
 /** The worst case: all evictions that the budgets allow hit this group. */
-function allowedAtOnce(plan: WorkloadPlan, group: GroupPlan): number {
-  return budgetsOf(plan, group).reduce((sum, budget) => {
+function maxConcurrentEvictions(plan: WorkloadPlan, group: GroupPlan): number {
+  return budgetsOfGroup(plan, group).reduce((sum, budget) => {
     const pods = componentsOf(plan, group)
       .filter((c) => budget.components.includes(c.name))
       .reduce((n, c) => n + c.replicas, 0);
@@ -95,17 +95,17 @@ function allowedAtOnce(plan: WorkloadPlan, group: GroupPlan): number {
   }, 0);
 }
 
-/** All drained members may hold copies of the same piece. In groups of interchangeable pods, all pods count as one piece. */
-function pieces(plan: WorkloadPlan, group: GroupPlan): number {
-  return livesOnCopies(group) ? group.copies : membersOf(plan, group);
+/** All drained members may hold copies of the same piece of data. In groups of interchangeable pods, each pod counts as a copy. */
+function totalCopies(plan: WorkloadPlan, group: GroupPlan): number {
+  return replicatesData(group) ? group.copies : countGroupMembers(plan, group);
 }
 
-function needed(group: GroupPlan): number {
-  return livesOnCopies(group) ? group.servesWith : 1;
+function copiesNeededToServe(group: GroupPlan): number {
+  return replicatesData(group) ? group.servesWith : 1;
 }
 
-function words(plan: WorkloadPlan, group: GroupPlan): string {
-  return budgetsOf(plan, group)
+function describeBudgets(plan: WorkloadPlan, group: GroupPlan): string {
+  return budgetsOfGroup(plan, group)
     .map((budget) => `${budget.maxUnavailable} of ${budget.components.join(', ')}`)
     .join(' + ');
 }

@@ -1,5 +1,5 @@
 import { RuleDefinition } from './rule-definition';
-import { podsOf } from '../words';
+import { describeGroupPods } from '../words';
 
 export const ELECTION_CLEAN: RuleDefinition = {
   id: 'election/clean',
@@ -12,7 +12,7 @@ export const ELECTION_CLEAN: RuleDefinition = {
       ? plan.groups
           .filter((group) => group.holdsState && group.electsStale)
           .map((group) => ({
-            problem: `the ${podsOf(plan, group)} may elect a leader that lacks acknowledged writes, which are then lost`,
+            problem: `the ${describeGroupPods(plan, group)} may elect a leader that lacks acknowledged writes, which are then lost`,
             change: 'disable unclean leader election, or set keepsAcknowledgedWrites: false',
           }))
       : [],

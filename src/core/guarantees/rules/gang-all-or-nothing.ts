@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
-import { isGang, membersOf } from '../groups';
-import { podsOf } from '../words';
+import { isGang, countGroupMembers } from '../groups';
+import { describeGroupPods } from '../words';
 
 export const GANG_ALL_OR_NOTHING: RuleDefinition = {
   id: 'gang/all-or-nothing',
@@ -13,7 +13,7 @@ export const GANG_ALL_OR_NOTHING: RuleDefinition = {
     plan.groups
       .filter((group) => isGang(plan, group) && group.startedTogetherBy === undefined)
       .map((group) => ({
-        problem: `the ${membersOf(plan, group)} ${podsOf(plan, group)} can only work together, but no queue or scheduler starts all of them or none`,
+        problem: `the ${countGroupMembers(plan, group)} ${describeGroupPods(plan, group)} can only work together, but no queue or scheduler starts all of them or none`,
         change: 'declare a queue, or use an operator with gang scheduling',
       })),
 };

@@ -6,13 +6,13 @@ export const GUARANTEES_CONTRADICTION: RuleDefinition = {
   proves: 'No explicit setting contradicts a guarantee. The library overrides neither: change one of the two.',
   source:
     "By definition: a setting and a guarantee that contradict each other can't both be intended, and only the author knows which one is.",
-  check: (plan) => plan.conflicts.map(finding),
+  check: (plan) => plan.conflicts.map(conflictFinding),
 };
 
 /** The value that renderers report for a patched field that no rule reads. */
 const PATCHED = 'a patch';
 
-function finding({ setting, got, expected, guarantee }: ConflictPlan): Finding {
+function conflictFinding({ setting, got, expected, guarantee }: ConflictPlan): Finding {
   if (got === PATCHED) {
     return {
       setting,
@@ -20,7 +20,7 @@ function finding({ setting, got, expected, guarantee }: ConflictPlan): Finding {
       change: 'remove the patch',
     };
   }
-  const lower = lowered(guarantee);
+  const lower = suggestLowerGuarantee(guarantee);
   return {
     setting,
     problem: `${setting} is ${got}, but ${lower ? `for ${guarantee} it ` : ''}must be ${expected}`,
@@ -29,7 +29,7 @@ function finding({ setting, got, expected, guarantee }: ConflictPlan): Finding {
 }
 
 /** Returns how to give up a guarantee. A setting can also contradict a prop such as `replicas`, where a lower value doesn't help. */
-function lowered(guarantee: string): string | undefined {
+function suggestLowerGuarantee(guarantee: string): string | undefined {
   if (guarantee.startsWith('survives')) return 'lower guarantees.survives';
   return ['keepsAcknowledgedWrites', 'servesDuringMaintenance'].includes(guarantee)
     ? `set ${guarantee}: false`

@@ -1,11 +1,11 @@
 import { RuleDefinition } from './rule-definition';
 import { ComponentPlan } from '../../plan';
-import { bytes } from '../words';
+import { formatMiBOrGiB } from '../words';
 
 /** The largest share of the memory for the heap, if the system also depends on the page cache. */
 const SHARE_WITH_PAGE_CACHE = 0.5;
 /** The largest share without the page cache. The rest is for threads, code, direct buffers and tools in the same container. */
-const SHARE_ALONE = 0.75;
+const SHARE_WITHOUT_PAGE_CACHE = 0.75;
 
 export const MEMORY_HEAP: RuleDefinition = {
   id: 'memory/heap',
@@ -23,24 +23,26 @@ export const MEMORY_HEAP: RuleDefinition = {
       if (heapBytes === undefined) {
         return [];
       }
-      const inMemory = volumesInMemory(component);
-      const most = memoryBytes * (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_ALONE);
-      if (heapBytes + inMemory <= most) {
+      const inMemory = inMemoryVolumeBytes(component);
+      const maxBytes = memoryBytes * (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_WITHOUT_PAGE_CACHE);
+      if (heapBytes + inMemory <= maxBytes) {
         return [];
       }
-      const memory = Math.ceil((heapBytes + inMemory) / (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_ALONE));
+      const neededMemory = Math.ceil(
+        (heapBytes + inMemory) / (usesPageCache ? SHARE_WITH_PAGE_CACHE : SHARE_WITHOUT_PAGE_CACHE),
+      );
       return [
         {
           problem:
-            `each ${component.name} pod uses ${bytes(heapBytes)} of its ${bytes(memoryBytes)} for the heap` +
-            `${inMemory > 0 ? ` and ${bytes(inMemory)} for in-memory volumes` : ''}, ` +
-            `but more than ${bytes(most)} leaves too little for ${usesPageCache ? 'the page cache' : 'the rest of the process'}`,
-          change: `${most > inMemory ? `reduce the heap to ${bytes(most - inMemory)}, or ` : ''}raise the memory to ${bytes(memory)}`,
+            `each ${component.name} pod uses ${formatMiBOrGiB(heapBytes)} of its ${formatMiBOrGiB(memoryBytes)} for the heap` +
+            `${inMemory > 0 ? ` and ${formatMiBOrGiB(inMemory)} for in-memory volumes` : ''}, ` +
+            `but more than ${formatMiBOrGiB(maxBytes)} leaves too little for ${usesPageCache ? 'the page cache' : 'the rest of the process'}`,
+          change: `${maxBytes > inMemory ? `reduce the heap to ${formatMiBOrGiB(maxBytes - inMemory)}, or ` : ''}raise the memory to ${formatMiBOrGiB(neededMemory)}`,
         },
       ];
     }),
 };
 
-function volumesInMemory(component: ComponentPlan): number {
+function inMemoryVolumeBytes(component: ComponentPlan): number {
   return (component.volumes ?? []).filter((v) => v.inMemory).reduce((sum, v) => sum + (v.bytes ?? 0), 0);
 }

@@ -1,10 +1,10 @@
 import { Finding, RuleDefinition } from './rule-definition';
 import { ComponentPlan, Domain, Failure, WorkloadPlan } from '../../plan';
 import { evenShare } from '../arithmetic';
-import { componentsOf, groupsOfSeveral, livesOnCopies } from '../groups';
-import { hardCap } from '../loss';
-import { lowerSurvives } from '../words';
-import { nameZones } from '../zones';
+import { componentsOf, redundantGroups, replicatesData } from '../groups';
+import { hardPlacementLimit } from '../loss';
+import { suggestLowerSurvives } from '../words';
+import { suggestDeclaringZones } from '../zones';
 
 export const PLACEMENT_DOMAINS: RuleDefinition = {
   id: 'placement/domains',
@@ -19,75 +19,77 @@ export const PLACEMENT_DOMAINS: RuleDefinition = {
     if (plan.promise.survives === Failure.NONE) {
       return [];
     }
-    const findings = survivors(plan).flatMap(({ component, mostOnHost }) => host(component, mostOnHost));
+    const findings = requiredPlacementLimits(plan).flatMap(({ component, maxPerNode }) =>
+      validateNodePlacement(component, maxPerNode),
+    );
     if (plan.promise.survives !== Failure.ZONE) {
       return findings;
     }
-    return [...findings, ...zones(plan)];
+    return [...findings, ...validateZonePlacement(plan)];
   },
 };
 
-interface Survivor {
+interface PlacementLimits {
   readonly component: ComponentPlan;
   /** 1 if each pod holds copies. For interchangeable pods: one less than all, so that they don't all run on one node. */
-  readonly mostOnHost: number;
+  readonly maxPerNode: number;
   /** For pods with copies other rules calculate the limit. For interchangeable pods: one less than all, so that they don't all run in one zone. */
-  readonly mostInZone: number;
+  readonly maxPerZone: number;
 }
 
-/** The components of groups that must keep some of their members when the failure happens. */
-function survivors(plan: WorkloadPlan): Survivor[] {
-  const groups = groupsOfSeveral(plan);
+/** Returns the limits for the components of groups that must keep some of their members when the failure happens. */
+function requiredPlacementLimits(plan: WorkloadPlan): PlacementLimits[] {
+  const groups = redundantGroups(plan);
   return plan.components
     .filter((component) => component.replicas > 1)
     .flatMap((component) => {
-      const own = groups.filter((group) => componentsOf(plan, group).includes(component));
-      if (own.length === 0) {
+      const componentGroups = groups.filter((group) => componentsOf(plan, group).includes(component));
+      if (componentGroups.length === 0) {
         return [];
       }
-      const copies = own.some(livesOnCopies);
+      const holdsCopies = componentGroups.some(replicatesData);
       return [
         {
           component,
-          mostOnHost: copies ? 1 : component.replicas - 1,
-          mostInZone: copies ? component.replicas : component.replicas - 1,
+          maxPerNode: holdsCopies ? 1 : component.replicas - 1,
+          maxPerZone: holdsCopies ? component.replicas : component.replicas - 1,
         },
       ];
     });
 }
 
-function host(component: ComponentPlan, most: number): Finding[] {
-  const cap = hardCap(component, Domain.HOST);
-  if (cap !== undefined && cap <= most) {
+function validateNodePlacement(component: ComponentPlan, maxPerNode: number): Finding[] {
+  const cap = hardPlacementLimit(component, Domain.HOST);
+  if (cap !== undefined && cap <= maxPerNode) {
     return [];
   }
   return [
     {
-      problem: asWritten(component, Domain.HOST),
-      change: `place ${component.name} with { over: Domain.HOST, atMost: ${most}, hard: true }`,
+      problem: describeWeakPlacement(component, Domain.HOST),
+      change: `place ${component.name} with { over: Domain.HOST, atMost: ${maxPerNode}, hard: true }`,
     },
   ];
 }
 
-function zones(plan: WorkloadPlan): Finding[] {
-  const known = plan.site.zones.length;
-  if (known < 2) {
+function validateZonePlacement(plan: WorkloadPlan): Finding[] {
+  const zoneCount = plan.site.zones.length;
+  if (zoneCount < 2) {
     return [
       {
         problem:
           `survives: Failure.ZONE needs ${plan.groups.some(({ votes }) => votes) ? 'three' : 'two'} zones or more, ` +
-          `but ${known === 0 ? 'the zones of the platform are not declared' : `the platform has only one zone, ${plan.site.zones[0]}`}`,
-        change: `${nameZones(plan.site)}, or ${lowerSurvives(plan.promise)}`,
+          `but ${zoneCount === 0 ? 'the zones of the platform are not declared' : `the platform has only one zone, ${plan.site.zones[0]}`}`,
+        change: `${suggestDeclaringZones(plan.site)}, or ${suggestLowerSurvives(plan.promise)}`,
       },
     ];
   }
-  return survivors(plan).flatMap(({ component, mostInZone }) => {
-    const share = evenShare(component.replicas, known);
-    const cap = hardCap(component, Domain.ZONE);
-    if (cap === undefined || cap > mostInZone) {
+  return requiredPlacementLimits(plan).flatMap(({ component, maxPerZone }) => {
+    const share = evenShare(component.replicas, zoneCount);
+    const cap = hardPlacementLimit(component, Domain.ZONE);
+    if (cap === undefined || cap > maxPerZone) {
       return [
         {
-          problem: asWritten(component, Domain.ZONE),
+          problem: describeWeakPlacement(component, Domain.ZONE),
           change: `place ${component.name} with { over: Domain.ZONE, atMost: ${share}, hard: true }`,
         },
       ];
@@ -97,14 +99,14 @@ function zones(plan: WorkloadPlan): Finding[] {
       return [
         {
           problem: `the node selector keeps the ${component.name} pods in the zone ${pinned}, where only ${cap} of the ${component.replicas} can be scheduled`,
-          change: `remove ${plan.site.zoneLabel} from pods.nodeSelector, or ${lowerSurvives(plan.promise)}`,
+          change: `remove ${plan.site.zoneLabel} from pods.nodeSelector, or ${suggestLowerSurvives(plan.promise)}`,
         },
       ];
     }
-    if (cap * known < component.replicas) {
+    if (cap * zoneCount < component.replicas) {
       return [
         {
-          problem: `only ${cap * known} of the ${component.replicas} ${component.name} pods can be scheduled (${cap} in each of ${known} zones)`,
+          problem: `only ${cap * zoneCount} of the ${component.replicas} ${component.name} pods can be scheduled (${cap} in each of ${zoneCount} zones)`,
           change: `allow ${share} per zone`,
         },
       ];
@@ -113,9 +115,9 @@ function zones(plan: WorkloadPlan): Finding[] {
   });
 }
 
-function asWritten(component: ComponentPlan, over: Domain): string {
+function describeWeakPlacement(component: ComponentPlan, over: Domain): string {
   const soft = (component.placement ?? []).some((p) => p.over === over && !p.hard);
-  const cap = hardCap(component, over);
+  const cap = hardPlacementLimit(component, over);
   const name = over === Domain.ZONE ? 'zone' : 'node';
   const together = `${component.name} pods may run ${over === Domain.ZONE ? 'in one zone' : 'on one node'} and fail together`;
   if (cap !== undefined) {

@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
 import { Domain, Failure } from '../../plan';
-import { componentsOf, groupsOfSeveral } from '../groups';
+import { componentsOf, redundantGroups } from '../groups';
 
 export const PLACEMENT_EQUAL_ZONES: RuleDefinition = {
   id: 'placement/equal-zones',
@@ -16,16 +16,16 @@ export const PLACEMENT_EQUAL_ZONES: RuleDefinition = {
     if (plan.promise.survives !== Failure.ZONE || zones < 2) {
       return [];
     }
-    const spread = groupsOfSeveral(plan).filter((group) => group.spreadOver === Domain.ZONE);
+    const spread = redundantGroups(plan).filter((group) => group.spreadOver === Domain.ZONE);
     const components = new Set(spread.flatMap((group) => componentsOf(plan, group)));
     // With fewer members than zones, each member has its own zone.
     return [...components]
       .filter((c) => c.replicas > zones && c.replicas % zones !== 0)
       .map((component) => {
-        const below = component.replicas - (component.replicas % zones);
+        const roundedDown = component.replicas - (component.replicas % zones);
         return {
           problem: `${component.replicas} ${component.name} pods can't be spread evenly over ${zones} zones, so the disks of the smallest zone fill up first`,
-          change: `set replicas to ${below + zones} or ${below}`,
+          change: `set replicas to ${roundedDown + zones} or ${roundedDown}`,
         };
       });
   },

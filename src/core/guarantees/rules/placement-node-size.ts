@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
 import { NodeSizePlan } from '../../plan';
-import { bytes, count } from '../words';
+import { formatMiBOrGiB, formatCount } from '../words';
 
 export const PLACEMENT_NODE_SIZE: RuleDefinition = {
   id: 'placement/node-size',
@@ -16,13 +16,13 @@ export const PLACEMENT_NODE_SIZE: RuleDefinition = {
       }
       return [
         {
-          problem: `each ${name} pod requests ${words({ cpuMillis, memoryBytes })}, so it stays pending: the nodes have ${nodeSizes.map(words).join(', or ')}`,
+          problem: `each ${name} pod requests ${formatCpuAndMemory({ cpuMillis, memoryBytes })}, so it stays pending: the nodes have ${nodeSizes.map(formatCpuAndMemory).join(', or ')}`,
           change: 'request less for each pod, or add a larger node to nodeSizes of the platform',
         },
       ];
     }),
 };
 
-function words({ cpuMillis, memoryBytes }: NodeSizePlan): string {
-  return `${count(cpuMillis / 1000, 'core')} and ${bytes(memoryBytes)}`;
+function formatCpuAndMemory({ cpuMillis, memoryBytes }: NodeSizePlan): string {
+  return `${formatCount(cpuMillis / 1000, 'core')} and ${formatMiBOrGiB(memoryBytes)}`;
 }

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Failure } from '../../plan';
-import { toleratedBy } from '../arithmetic';
-import { podsOf } from '../words';
+import { toleratedFailures } from '../arithmetic';
+import { describeGroupPods } from '../words';
 
 export const QUORUM_ODD_VOTERS: RuleDefinition = {
   id: 'quorum/odd-voters',
@@ -14,7 +14,8 @@ export const QUORUM_ODD_VOTERS: RuleDefinition = {
       : plan.groups
           .filter((group) => group.votes && group.copies % 2 === 0)
           .map((group) => ({
-            problem: `${group.copies} voting ${podsOf(plan, group)} tolerate no more failures than ${group.copies - 1}, so their number must be odd`,
-            change: group.moreBy ?? `use ${toleratedBy(group.copies) > 0 ? group.copies - 1 : group.copies + 1} voters`,
+            problem: `${group.copies} voting ${describeGroupPods(plan, group)} tolerate no more failures than ${group.copies - 1}, so their number must be odd`,
+            change:
+              group.moreBy ?? `use ${toleratedFailures(group.copies) > 0 ? group.copies - 1 : group.copies + 1} voters`,
           })),
 };

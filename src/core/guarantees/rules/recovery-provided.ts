@@ -1,6 +1,6 @@
 import { Finding, RuleDefinition } from './rule-definition';
 import { BackupPlan, PromisePlan, WorkloadPlan } from '../../plan';
-import { checkpointsOutside } from '../groups';
+import { durableCheckpointIntervals } from '../groups';
 import { DECLARE_CHECKPOINTS } from '../words';
 
 export const RECOVERY_PROVIDED: RuleDefinition = {
@@ -12,11 +12,14 @@ export const RECOVERY_PROVIDED: RuleDefinition = {
     'Those need a backup or a mirror elsewhere.',
   check: (plan) =>
     plan.backup
-      ? ofBackup(plan.promise, plan.backup)
-      : [...point(plan), ...refused('recoveryTime', 'RTO', plan.promise.recoveryTimeSeconds)],
+      ? validateBackupObjectives(plan.promise, plan.backup)
+      : [
+          ...validateRecoveryPoint(plan),
+          ...missingBackupFindings('recoveryTime', 'RTO', plan.promise.recoveryTimeSeconds),
+        ],
 };
 
-function ofBackup(
+function validateBackupObjectives(
   { recoveryPointSeconds = Infinity, recoveryTimeSeconds = Infinity }: PromisePlan,
   backup: BackupPlan,
 ): Finding[] {
@@ -40,31 +43,31 @@ function ofBackup(
   ];
 }
 
-function point(plan: WorkloadPlan): Finding[] {
-  const promised = plan.promise.recoveryPointSeconds;
-  const kept = checkpointsOutside(plan);
-  if (promised === undefined) return [];
-  if (kept.length === 0 && plan.groups.some(({ progress }) => progress)) {
+function validateRecoveryPoint(plan: WorkloadPlan): Finding[] {
+  const rpoSeconds = plan.promise.recoveryPointSeconds;
+  const intervals = durableCheckpointIntervals(plan);
+  if (rpoSeconds === undefined) return [];
+  if (intervals.length === 0 && plan.groups.some(({ progress }) => progress)) {
     return [
       {
-        problem: `recoveryPoint (RPO) is ${promised} s, but no checkpoints are stored outside of the pods`,
-        change: `${DECLARE_CHECKPOINTS}, and make one every ${promised} s or less`,
+        problem: `recoveryPoint (RPO) is ${rpoSeconds} s, but no checkpoints are stored outside of the pods`,
+        change: `${DECLARE_CHECKPOINTS}, and make one every ${rpoSeconds} s or less`,
       },
     ];
   }
-  if (kept.length === 0) return refused('recoveryPoint', 'RPO', promised);
-  const seconds = Math.max(...kept);
-  return seconds <= promised
+  if (intervals.length === 0) return missingBackupFindings('recoveryPoint', 'RPO', rpoSeconds);
+  const seconds = Math.max(...intervals);
+  return seconds <= rpoSeconds
     ? []
     : [
         {
-          problem: `recoveryPoint (RPO) is ${promised} s, but checkpoints are made every ${seconds} s`,
-          change: `make a checkpoint every ${promised} s or less, or raise recoveryPoint`,
+          problem: `recoveryPoint (RPO) is ${rpoSeconds} s, but checkpoints are made every ${seconds} s`,
+          change: `make a checkpoint every ${rpoSeconds} s or less, or raise recoveryPoint`,
         },
       ];
 }
 
-function refused(guarantee: string, objective: 'RPO' | 'RTO', seconds: number | undefined) {
+function missingBackupFindings(guarantee: string, objective: 'RPO' | 'RTO', seconds: number | undefined) {
   return seconds === undefined
     ? []
     : [

@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
 import { GroupPlan, WorkloadPlan } from '../../plan';
-import { membersOf } from '../groups';
-import { copiesLost } from '../loss';
-import { count, failureInWords, lowerSurvives, morePods, podsOf } from '../words';
-import { mendZones } from '../zones';
+import { countGroupMembers } from '../groups';
+import { maxCopiesLost } from '../loss';
+import { formatCount, describeLostDomain, suggestLowerSurvives, suggestMorePods, describeGroupPods } from '../words';
+import { suggestZoneFix } from '../zones';
 
 export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
   id: 'replication/acknowledged-copies',
@@ -23,21 +23,21 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
           if (acknowledgedBy > copies) {
             return [
               {
-                problem: `a write waits for ${acknowledgedBy} copies, but the ${podsOf(plan, group)} keep only ${copies}`,
-                change: `make writes wait for ${count(copies, 'copy', 'copies')}, or keep ${acknowledgedBy} copies`,
+                problem: `a write waits for ${acknowledgedBy} copies, but the ${describeGroupPods(plan, group)} keep only ${copies}`,
+                change: `make writes wait for ${formatCount(copies, 'copy', 'copies')}, or keep ${acknowledgedBy} copies`,
               },
             ];
           }
-          const lost = copiesLost(plan, group, plan.promise.survives);
+          const lost = maxCopiesLost(plan, group, plan.promise.survives);
           if (acknowledgedBy > lost) {
             return [];
           }
           return [
             {
               problem:
-                `a write is acknowledged when it is on ${acknowledgedBy} ${podsOf(plan, group, acknowledgedBy === 1 ? 'pod' : 'pods')}, ` +
-                `so the loss of ${lost === 0 ? 'a pod' : failureInWords(plan.promise.survives)} can destroy it`,
-              change: `${mend(plan, group, lost)}, or ${lost === 0 ? '' : `${lowerSurvives(plan.promise)}, or `}set keepsAcknowledgedWrites: false`,
+                `a write is acknowledged when it is on ${acknowledgedBy} ${describeGroupPods(plan, group, acknowledgedBy === 1 ? 'pod' : 'pods')}, ` +
+                `so the loss of ${lost === 0 ? 'a pod' : describeLostDomain(plan.promise.survives)} can destroy it`,
+              change: `${suggestFix(plan, group, lost)}, or ${lost === 0 ? '' : `${suggestLowerSurvives(plan.promise)}, or `}set keepsAcknowledgedWrites: false`,
             },
           ];
         })
@@ -45,13 +45,13 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
 };
 
 /** With 2n + 1 copies, n + 1 can acknowledge a write while n are lost. */
-function mend(plan: WorkloadPlan, group: GroupPlan, lost: number): string {
-  const acknowledge = `make writes wait for ${count(lost + 1, 'copy', 'copies')}`;
+function suggestFix(plan: WorkloadPlan, group: GroupPlan, lost: number): string {
+  const acknowledge = `make writes wait for ${formatCount(lost + 1, 'copy', 'copies')}`;
   const needed = 2 * lost + 1;
-  const zoneFix = mendZones(plan, group);
+  const zoneFix = suggestZoneFix(plan, group);
   if (zoneFix !== undefined) return zoneFix;
-  if (membersOf(plan, group) < needed) {
-    return group.moreBy ?? `${morePods(plan, group, needed)} with a copy on each, and ${acknowledge}`;
+  if (countGroupMembers(plan, group) < needed) {
+    return group.moreBy ?? `${suggestMorePods(plan, group, needed)} with a copy on each, and ${acknowledge}`;
   }
   return lost + 1 <= group.copies ? acknowledge : `keep ${needed} copies and ${acknowledge}`;
 }

@@ -8,7 +8,7 @@ export interface Finding {
   readonly change: string;
   /** The setting or patched field that causes it, if an accepted risk can be limited to that. */
   readonly setting?: string;
-  /** Whether it is so cheap that it needs no accepted risk. A program may still accept it, without a warning. */
+  /** Whether the violation is so harmless that it needs no accepted risk. A program may still accept it, without a warning. */
   readonly tolerated?: boolean;
 }
 

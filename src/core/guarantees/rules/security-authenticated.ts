@@ -1,6 +1,6 @@
 import { Finding, RuleDefinition } from './rule-definition';
 import { Credentials, EndpointPlan, WorkloadPlan } from '../../plan';
-import { clientEndpoints } from '../groups';
+import { clientFacingEndpoints } from '../groups';
 
 export const SECURITY_AUTHENTICATED: RuleDefinition = {
   id: 'security/authenticated',
@@ -10,10 +10,10 @@ export const SECURITY_AUTHENTICATED: RuleDefinition = {
     'Kafka, Security Overview: https://kafka.apache.org/42/security/security-overview/; ' +
     'Kubernetes, Network Policies, "What you can\'t do with network policies": ' +
     'https://kubernetes.io/docs/concepts/services-networking/network-policies/ (they work on addresses and ports)',
-  check: (plan) => [...clientEndpoints(plan).flatMap(findings), ...ofExistingServer(plan)],
+  check: (plan) => [...clientFacingEndpoints(plan).flatMap(validateEndpoint), ...validateExistingServer(plan)],
 };
 
-function findings({ name, credentials, passwordOnly }: EndpointPlan): Finding[] {
+function validateEndpoint({ name, credentials, passwordOnly }: EndpointPlan): Finding[] {
   if (credentials === Credentials.NONE) {
     return [
       {
@@ -26,7 +26,7 @@ function findings({ name, credentials, passwordOnly }: EndpointPlan): Finding[] 
   return passwordOnly ? [{ problem, change: 'remove acceptsPasswordOnly' }] : [];
 }
 
-function ofExistingServer({ existing, principals = [] }: WorkloadPlan): Finding[] {
+function validateExistingServer({ existing, principals = [] }: WorkloadPlan): Finding[] {
   if (existing === undefined || existing.hasOtherLogins) return [];
   const anonymous = principals.find(({ credentials }) => credentials === Credentials.NONE);
   if (anonymous === undefined) return [];

@@ -1,6 +1,6 @@
 import { Finding, RuleDefinition } from './rule-definition';
 import { WorkloadPlan } from '../../plan';
-import { clientEndpoints } from '../groups';
+import { clientFacingEndpoints } from '../groups';
 
 export const SECURITY_ENCRYPTED: RuleDefinition = {
   id: 'security/encrypted',
@@ -8,11 +8,11 @@ export const SECURITY_ENCRYPTED: RuleDefinition = {
   source:
     'NSA and CISA, Kubernetes Hardening Guide, Network separation and hardening: ' +
     'https://media.defense.gov/2022/Aug/29/2003066362/-1/-1/0/CTR_KUBERNETES_HARDENING_GUIDANCE_1.2_20220829.PDF',
-  check: (plan) => [...ofEndpoints(plan), ...ofExistingServer(plan), ...ofTasks(plan)],
+  check: (plan) => [...validateEndpoints(plan), ...validateExistingServer(plan), ...validateTasks(plan)],
 };
 
-function ofEndpoints(plan: WorkloadPlan): Finding[] {
-  return clientEndpoints(plan)
+function validateEndpoints(plan: WorkloadPlan): Finding[] {
+  return clientFacingEndpoints(plan)
     .filter((endpoint) => !endpoint.encrypted)
     .map((endpoint) => ({
       problem: `connections to the endpoint '${endpoint.name}' are not encrypted`,
@@ -20,7 +20,7 @@ function ofEndpoints(plan: WorkloadPlan): Finding[] {
     }));
 }
 
-function ofTasks({ tasks }: WorkloadPlan): Finding[] {
+function validateTasks({ tasks }: WorkloadPlan): Finding[] {
   return tasks.flatMap(({ name, destinations = [] }) =>
     destinations
       .filter(({ plaintext }) => plaintext)
@@ -31,7 +31,7 @@ function ofTasks({ tasks }: WorkloadPlan): Finding[] {
   );
 }
 
-function ofExistingServer({ existing }: WorkloadPlan): Finding[] {
+function validateExistingServer({ existing }: WorkloadPlan): Finding[] {
   if (existing?.encrypted !== false) return [];
   const change = 'enable TLS on the server, and write ca instead of plaintext';
   return [{ problem: 'connections to the server are not encrypted', change }];

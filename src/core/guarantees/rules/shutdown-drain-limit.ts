@@ -19,14 +19,14 @@ export const SHUTDOWN_DRAIN_LIMIT: RuleDefinition = {
       if (grace === undefined || grace <= limit) {
         return [];
       }
-      const last = groupsOf(plan, component).some(makesLastCheckpoint);
-      if (!last && !plan.promise.servesDuringMaintenance) {
+      const checkpointsOnStop = groupsOf(plan, component).some(makesLastCheckpoint);
+      if (!checkpointsOnStop && !plan.promise.servesDuringMaintenance) {
         return [];
       }
       return [
         {
           problem:
-            `the ${component.name} pods have a grace period of ${grace} s${last ? ` (${component.farewell!.stopSeconds} s for their last checkpoint)` : ''}, ` +
+            `the ${component.name} pods have a grace period of ${grace} s${checkpointsOnStop ? ` (${component.farewell!.stopSeconds} s for their last checkpoint)` : ''}, ` +
             `but a node drain on ${plan.site.platform} waits only ${limit} s`,
           change: `shorten the grace period to ${limit} s, or raise the limit in the cluster and write it in drainLimit of the platform`,
         },

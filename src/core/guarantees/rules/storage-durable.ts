@@ -12,11 +12,11 @@ export const STORAGE_DURABLE: RuleDefinition = {
     'https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#persistentvolumeclaim-retention',
   check: (plan) =>
     plan.promise.keepsAcknowledgedWrites
-      ? plan.components.filter((c) => groupsOf(plan, c).some((group) => group.holdsState)).flatMap(check)
+      ? plan.components.filter((c) => groupsOf(plan, c).some((group) => group.holdsState)).flatMap(validateVolumes)
       : [],
 };
 
-function check(component: ComponentPlan): Finding[] {
+function validateVolumes(component: ComponentPlan): Finding[] {
   if (component.life !== ComponentLife.MEMBER) {
     return [
       {

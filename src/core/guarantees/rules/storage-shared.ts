@@ -9,7 +9,7 @@ export const STORAGE_SHARED: RuleDefinition = {
     'Kubernetes, Persistent Volumes, Access Modes: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes',
   check: (plan) =>
     (plan.claims ?? []).flatMap((claim) => {
-      const { pods, writers, onOneNode } = users(plan, claim);
+      const { pods, writers, onOneNode } = claimUsage(plan, claim);
       if (claim.access === ClaimAccess.MANY_READERS && writers.length > 0) {
         return [
           {
@@ -18,7 +18,7 @@ export const STORAGE_SHARED: RuleDefinition = {
           },
         ];
       }
-      const found = ofOneNode(plan, claim, pods);
+      const found = findUnsupportedAccessMode(plan, claim, pods);
       if (found) return [found];
       if (claim.access !== ClaimAccess.ONE_NODE || pods < 2 || onOneNode) return [];
       if (plan.onOneNode !== undefined) {
@@ -39,21 +39,21 @@ export const STORAGE_SHARED: RuleDefinition = {
 };
 
 /** Reports a new claim with a storage class that does not support the access mode. It would never be bound. */
-function ofOneNode(
+function findUnsupportedAccessMode(
   { site }: WorkloadPlan,
-  { name, access, bytes, storageClass: own }: ClaimPlan,
+  { name, access, bytes, storageClass: declaredClass }: ClaimPlan,
   pods: number,
 ): Finding | undefined {
-  const storageClass = own ?? site.storageClass;
+  const storageClass = declaredClass ?? site.storageClass;
   if (bytes === undefined || access !== ClaimAccess.MANY_NODES) return undefined;
   if (storageClass === undefined || !site.storage?.oneNode.includes(storageClass)) return undefined;
   return {
-    problem: `the PVC ${name} would stay pending, because the storage class ${storageClass}${own === undefined ? ` (the default on ${site.platform})` : ''} does not support ReadWriteMany`,
+    problem: `the PVC ${name} would stay pending, because the storage class ${storageClass}${declaredClass === undefined ? ` (the default on ${site.platform})` : ''} does not support ReadWriteMany`,
     change: `write storageClass: ${site.storage.manyNodes}${pods === 1 ? ', or access: ClaimAccess.ONE_NODE, which is enough for one pod' : ''}`,
   };
 }
 
-function users(plan: WorkloadPlan, claim: ClaimPlan): { pods: number; writers: string[]; onOneNode: boolean } {
+function claimUsage(plan: WorkloadPlan, claim: ClaimPlan): { pods: number; writers: string[]; onOneNode: boolean } {
   const mounting = plan.components.filter(({ shared }) => shared?.some((volume) => volume.claim === claim.name));
   return {
     pods: mounting.reduce((sum, { replicas }) => sum + replicas, 0),

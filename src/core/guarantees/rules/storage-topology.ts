@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
 import { Domain, Failure } from '../../plan';
-import { hardCap } from '../loss';
+import { hardPlacementLimit } from '../loss';
 
 export const STORAGE_TOPOLOGY: RuleDefinition = {
   id: 'storage/topology',
@@ -15,7 +15,8 @@ export const STORAGE_TOPOLOGY: RuleDefinition = {
       : plan.components
           .filter((component) => (component.volumes ?? []).some((volume) => volume.durable))
           .filter(
-            (component) => plan.promise.survives === Failure.ZONE || hardCap(component, Domain.ZONE) !== undefined,
+            (component) =>
+              plan.promise.survives === Failure.ZONE || hardPlacementLimit(component, Domain.ZONE) !== undefined,
           )
           .map((component) => ({
             problem: `the volumes of the ${component.name} pods are created before the pods are scheduled, so they may be in the wrong zone`,

@@ -1,7 +1,7 @@
 import { Finding, RuleDefinition } from './rule-definition';
 import { ComponentLife, ComponentPlan, UpdateOrder, WorkloadPlan } from '../../plan';
-import { componentsOf, groupsOf, groupsOfSeveral, livesOnCopies } from '../groups';
-import { constant, podsOf } from '../words';
+import { componentsOf, groupsOf, redundantGroups, replicatesData } from '../groups';
+import { formatEnumConstant, describeGroupPods } from '../words';
 
 export const UPDATE_SERIAL: RuleDefinition = {
   id: 'update/serial',
@@ -15,12 +15,12 @@ export const UPDATE_SERIAL: RuleDefinition = {
   check: (plan) =>
     plan.promise.servesDuringMaintenance
       ? [
-          ...served(plan).flatMap((component) => [
-            ...order(plan, component),
-            ...gate(component),
-            ...farewell(component),
+          ...rollingComponents(plan).flatMap((component) => [
+            ...validateUpdateOrder(plan, component),
+            ...validateReadinessProbe(component),
+            ...validateGracefulShutdown(component),
           ]),
-          ...together(plan),
+          ...validateConcurrentRollouts(plan),
         ]
       : [],
 };
@@ -29,13 +29,13 @@ export const UPDATE_SERIAL: RuleDefinition = {
  * Returns the components that must restart without interrupting clients. Run-to-completion components are never rolled; availability/pause checks whether
  * their work pauses.
  */
-function served(plan: WorkloadPlan): ComponentPlan[] {
-  const groups = groupsOfSeveral(plan);
+function rollingComponents(plan: WorkloadPlan): ComponentPlan[] {
+  const groups = redundantGroups(plan);
   const rolled = plan.components.filter(({ life }) => life !== ComponentLife.RUN_TO_COMPLETION);
   return rolled.filter(({ name }) => groups.some(({ components }) => components.includes(name)));
 }
 
-function order(plan: WorkloadPlan, component: ComponentPlan): Finding[] {
+function validateUpdateOrder(plan: WorkloadPlan, component: ComponentPlan): Finding[] {
   const holdsState = groupsOf(plan, component).some((group) => group.holdsState);
   const maySurge = component.life === ComponentLife.STATELESS && !holdsState;
   if (component.update.order === UpdateOrder.SERIAL || (component.update.order === UpdateOrder.SURGE && maySurge)) {
@@ -43,13 +43,13 @@ function order(plan: WorkloadPlan, component: ComponentPlan): Finding[] {
   }
   return [
     {
-      problem: `with ${constant('UpdateOrder', component.update.order)}, the ${component.name} pods don't restart one at a time`,
+      problem: `with ${formatEnumConstant('UpdateOrder', component.update.order)}, the ${component.name} pods don't restart one at a time`,
       change: `set UpdateOrder.${maySurge ? 'SURGE' : 'SERIAL'}, or set servesDuringMaintenance: false`,
     },
   ];
 }
 
-function gate(component: ComponentPlan): Finding[] {
+function validateReadinessProbe(component: ComponentPlan): Finding[] {
   if (component.gate) {
     return [];
   }
@@ -61,7 +61,7 @@ function gate(component: ComponentPlan): Finding[] {
   ];
 }
 
-function farewell(component: ComponentPlan): Finding[] {
+function validateGracefulShutdown(component: ComponentPlan): Finding[] {
   if (component.farewell || component.life !== ComponentLife.MEMBER) {
     return [];
   }
@@ -74,9 +74,9 @@ function farewell(component: ComponentPlan): Finding[] {
 }
 
 /** If a template changes, all components of a group roll at the same time, each one pod at a time. */
-function together(plan: WorkloadPlan): Finding[] {
-  return groupsOfSeveral(plan)
-    .filter(livesOnCopies)
+function validateConcurrentRollouts(plan: WorkloadPlan): Finding[] {
+  return redundantGroups(plan)
+    .filter(replicatesData)
     .flatMap((group) => {
       const atOnce = componentsOf(plan, group).length;
       const left = group.copies - Math.min(group.copies, atOnce);
@@ -85,7 +85,7 @@ function together(plan: WorkloadPlan): Finding[] {
       }
       return [
         {
-          problem: `the ${podsOf(plan, group)} restart at the same time, which leaves ${left} of ${group.copies} copies, but serving needs ${group.servesWith}`,
+          problem: `the ${describeGroupPods(plan, group)} restart at the same time, which leaves ${left} of ${group.copies} copies, but serving needs ${group.servesWith}`,
           change: `merge ${group.components.join(' and ')} into one component`,
         },
       ];

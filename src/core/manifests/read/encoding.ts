@@ -1,7 +1,7 @@
 import { isUtf8 } from 'buffer';
 
 /** The text of a file, or the reason why kubectl refuses its encoding. */
-interface Decoded {
+interface DecodedFile {
   readonly text: string;
   /** Whether bytes were replaced by U+FFFD because they are not UTF-8. kubectl replaces them too. */
   readonly replaced: boolean;
@@ -10,7 +10,7 @@ interface Decoded {
 }
 
 /** The beginnings of files that a tool encrypts as a whole. */
-const ENCRYPTED: Readonly<Record<string, RegExp>> = {
+const ENCRYPTION_HEADERS: Readonly<Record<string, RegExp>> = {
   'git-crypt': /^\0GITCRYPT\0/,
   'age': /^(age-encryption\.org\/v1\n|-----BEGIN AGE ENCRYPTED FILE-----)/,
   'Ansible Vault': /^\$ANSIBLE_VAULT;/,
@@ -22,9 +22,9 @@ const ENCRYPTED: Readonly<Record<string, RegExp>> = {
 const KIND_ENCRYPTED_BY_SOPS = /^(kind: |\s{0,4}"kind": ")ENC\[AES256_GCM,/m;
 
 /** Returns the tool that has encrypted a file, if its content can't be read. */
-export function encryptionOf(bytes: Buffer): string | undefined {
+export function findEncryptionTool(bytes: Buffer): string | undefined {
   const start = bytes.toString('latin1', 0, 64);
-  const tool = Object.keys(ENCRYPTED).find((name) => ENCRYPTED[name].test(start));
+  const tool = Object.keys(ENCRYPTION_HEADERS).find((name) => ENCRYPTION_HEADERS[name].test(start));
   return tool ?? (bytes.includes('ENC[') && KIND_ENCRYPTED_BY_SOPS.test(bytes.toString()) ? 'SOPS' : undefined);
 }
 
@@ -38,15 +38,15 @@ const UTF32_BE = [0, 0, ...UTF16_BE];
  * UTF-32 without a mark consists of characters and null bytes by turns.
  * https://github.com/kubernetes/cli-runtime/blob/master/pkg/resource/visitor.go (FileVisitor)
  */
-export function decode(bytes: Buffer): Decoded {
-  const begins = (...mark: number[]) => mark.every((byte, i) => bytes[i] === byte);
-  const refuse = (refused: string) => ({ text: '', replaced: false, refused });
-  if (begins(...UTF32_LE) || begins(...UTF32_BE)) return refuse('UTF-32');
-  if (begins(...UTF16_LE)) return { text: bytes.toString('utf16le', 2), replaced: false };
-  if (begins(...UTF16_BE)) {
+export function decodeLikeKubectl(bytes: Buffer): DecodedFile {
+  const startsWith = (...mark: number[]) => mark.every((byte, i) => bytes[i] === byte);
+  const unsupported = (refused: string) => ({ text: '', replaced: false, refused });
+  if (startsWith(...UTF32_LE) || startsWith(...UTF32_BE)) return unsupported('UTF-32');
+  if (startsWith(...UTF16_LE)) return { text: bytes.toString('utf16le', 2), replaced: false };
+  if (startsWith(...UTF16_BE)) {
     const even = Buffer.from(bytes.subarray(2, bytes.length - (bytes.length % 2)));
     return { text: even.swap16().toString('utf16le'), replaced: false };
   }
-  if (bytes.length > 1 && (bytes[0] === 0) !== (bytes[1] === 0)) return refuse('UTF-16 without a byte order mark');
+  if (bytes.length > 1 && (bytes[0] === 0) !== (bytes[1] === 0)) return unsupported('UTF-16 without a byte order mark');
   return { text: bytes.toString('utf8'), replaced: !isUtf8(bytes) };
 }

@@ -1,14 +1,14 @@
-import { plainKey, plainValue, Scalar } from './plain-value';
+import { parsePlainKey, parsePlainScalar, Scalar } from './plain-value';
 import { Fields } from '../value';
 
 /** Thrown, without a stack trace, if a document needs the complete parser. */
-export const OTHER_YAML = Symbol('other YAML');
+export const NEEDS_FULL_PARSER = Symbol('other YAML');
 
 /** The key that adds another map. */
-const MERGE = '<<';
+const MERGE_KEY = '<<';
 
 /** The longest key that YAML allows has 1,024 characters. */
-const LONGEST_KEY = 1000;
+const MAX_KEY_LENGTH = 1000;
 
 const BLANKS = / */y;
 const QUOTED = /"(?:[^"\\\t]|\\["\\nrt])*"|'(?:[^'\t]|'')*'/y;
@@ -18,92 +18,95 @@ const COLON = /: */y;
 
 /** Reads texts in quotes, `{a: b}` and `[a, b]` that begin and end on one line. */
 export class FlowReader {
-  private at = 0;
+  private offset = 0;
 
   public constructor(private readonly line: string) {}
 
   /** The value that the line consists of, apart from a comment. */
-  public value(): unknown {
-    const value = this.read();
-    this.take(BLANKS);
-    if (this.at < this.line.length && this.line[this.at] === '#' && this.line[this.at - 1] === ' ') return value;
-    return this.at === this.line.length ? value : other();
+  public readLine(): unknown {
+    const value = this.readValue();
+    this.consume(BLANKS);
+    if (this.offset < this.line.length && this.line[this.offset] === '#' && this.line[this.offset - 1] === ' ')
+      return value;
+    return this.offset === this.line.length ? value : deferToFullParser();
   }
 
-  private read(): unknown {
-    switch (this.line[this.at]) {
+  private readValue(): unknown {
+    switch (this.line[this.offset]) {
       case '{':
-        return this.map();
+        return this.readMap();
       case '[':
-        return this.list();
+        return this.readList();
       case '"':
       case "'":
-        return unquoted(this.take(QUOTED));
+        return unquote(this.consume(QUOTED));
       default:
-        return finite(this.take(PLAIN));
+        return parseFiniteScalar(this.consume(PLAIN));
     }
   }
 
-  private map(): Fields {
+  private readMap(): Fields {
     const map: Fields = {};
-    this.items('}', () => {
-      const isQuoted = /["']/.test(this.line[this.at]);
-      const text = this.take(isQuoted ? QUOTED : PLAIN);
-      const name = isQuoted ? unquoted(text) : plainKey(text === MERGE ? other() : text);
-      if (this.line[this.at + 1] !== ' ') other();
-      this.take(COLON);
-      addTo(map, name, this.read());
+    this.readItems('}', () => {
+      const isQuoted = /["']/.test(this.line[this.offset]);
+      const text = this.consume(isQuoted ? QUOTED : PLAIN);
+      const name = isQuoted ? unquote(text) : parsePlainKey(text === MERGE_KEY ? deferToFullParser() : text);
+      if (this.line[this.offset + 1] !== ' ') deferToFullParser();
+      this.consume(COLON);
+      addUniqueKey(map, name, this.readValue());
     });
     return map;
   }
 
-  private list(): unknown[] {
+  private readList(): unknown[] {
     const list: unknown[] = [];
-    this.items(']', () => list.push(this.read()));
+    this.readItems(']', () => list.push(this.readValue()));
     return list;
   }
 
-  private items(end: string, item: () => void): void {
-    this.at++;
-    this.take(BLANKS);
-    while (this.line[this.at] !== end) {
-      item();
-      this.take(BLANKS);
-      if (this.line[this.at] === ',') {
-        this.at++;
-        this.take(BLANKS);
-      } else if (this.line[this.at] !== end) {
-        other();
+  private readItems(end: string, readItem: () => void): void {
+    this.offset++;
+    this.consume(BLANKS);
+    while (this.line[this.offset] !== end) {
+      readItem();
+      this.consume(BLANKS);
+      if (this.line[this.offset] === ',') {
+        this.offset++;
+        this.consume(BLANKS);
+      } else if (this.line[this.offset] !== end) {
+        deferToFullParser();
       }
     }
-    this.at++;
+    this.offset++;
   }
 
-  private take(pattern: RegExp): string {
-    pattern.lastIndex = this.at;
-    const found = pattern.exec(this.line)?.[0] ?? other();
-    this.at += found.length;
+  private consume(pattern: RegExp): string {
+    pattern.lastIndex = this.offset;
+    const found = pattern.exec(this.line)?.[0] ?? deferToFullParser();
+    this.offset += found.length;
     return found;
   }
 }
 
 /** Returns the value of a text without quotes. JSON has no `.inf` and `.nan`, so the complete parser reports their position. */
-export function finite(text: string): Scalar {
-  const value = plainValue(text);
-  return typeof value === 'number' && !Number.isFinite(value) ? other() : value;
+export function parseFiniteScalar(text: string): Scalar {
+  const value = parsePlainScalar(text);
+  return typeof value === 'number' && !Number.isFinite(value) ? deferToFullParser() : value;
 }
 
-export function other(): never {
-  throw OTHER_YAML;
+/** Aborts the fast reader, so that the package `yaml` parses the document. */
+export function deferToFullParser(): never {
+  throw NEEDS_FULL_PARSER;
 }
 
 /** Adds a key that the map does not have yet. */
-export function addTo(map: Fields, name: string | undefined, value: unknown): void {
-  if (name === undefined || name.length > LONGEST_KEY || name === '__proto__' || Object.hasOwn(map, name)) other();
+export function addUniqueKey(map: Fields, name: string | undefined, value: unknown): void {
+  if (name === undefined || name.length > MAX_KEY_LENGTH || name === '__proto__' || Object.hasOwn(map, name))
+    deferToFullParser();
   map[name!] = value;
 }
 
-function unquoted(text: string): string {
+function unquote(text: string): string {
   if (text.startsWith("'")) return text.slice(1, -1).replaceAll("''", "'");
   return text.includes('\\') ? JSON.parse(text) : text.slice(1, -1);
 }

@@ -1,46 +1,53 @@
 import { readdirSync, readFileSync, realpathSync, Stats, statSync } from 'fs';
 import { join } from 'path';
-import { decode, encryptionOf } from './encoding';
+import { decodeLikeKubectl, findEncryptionTool } from './encoding';
 import { ManifestFile } from './manifests';
 import { readStandardInput } from './standard-input';
-import { wrong } from './usage-error';
+import { throwUsageError } from './usage-error';
 
 /** Standard input on the command line, as in kubectl. */
 export const STANDARD_INPUT = '-';
 
 /** The names of files that may have manifests. */
-export const MANIFEST = /\.(ya?ml|json)$/i;
+export const MANIFEST_FILE_NAME = /\.(ya?ml|json)$/i;
 
 /** The largest size of a folder or a file. */
-export const MOST_MEGABYTES = 100;
+export const MAX_INPUT_MEGABYTES = 100;
 
 /** Reads the manifests in a folder and below it, ordered by name, or a single file. */
-export function readFolder(folder: string, use: string): ManifestFile[] {
+export function readFolder(folder: string, argumentName: string): ManifestFile[] {
   let megabytes = 0;
-  return filesIn(folder, use, MANIFEST).map((name) => {
+  return listMatchingFiles(folder, argumentName, MANIFEST_FILE_NAME).map((name) => {
     megabytes += statSync(name).size / 1e6;
-    return megabytes > MOST_MEGABYTES ? tooLarge(folder, use) : manifestFile(name, bytesOf(name));
+    return megabytes > MAX_INPUT_MEGABYTES
+      ? refuseTooLargeInput(folder, argumentName)
+      : decodeManifestFile(name, readFileBytes(name));
   });
 }
 
-/** Reads the same, or standard input for `-`. */
-export function readInput(input: string, use: string): ManifestFile[] {
-  if (input !== STANDARD_INPUT) return readFolder(input, use);
-  return [manifestFile('standard input', readStandardInput(MOST_MEGABYTES * 1e6) ?? tooLarge(input, use))];
+/** Like `readFolder`, but reads standard input for `-`. */
+export function readInput(input: string, argumentName: string): ManifestFile[] {
+  if (input !== STANDARD_INPUT) return readFolder(input, argumentName);
+  return [
+    decodeManifestFile(
+      'standard input',
+      readStandardInput(MAX_INPUT_MEGABYTES * 1e6) ?? refuseTooLargeInput(input, argumentName),
+    ),
+  ];
 }
 
 /** Whether both arguments of the command line are the same folder, file or standard input. */
 export function isSameInput(one: string, other: string): boolean {
   if (one === STANDARD_INPUT || other === STANDARD_INPUT) return one === other;
-  const [a, b] = [one, other].map(statusOf);
+  const [a, b] = [one, other].map(tryStat);
   return a !== undefined && a.dev === b?.dev && a.ino === b.ino;
 }
 
-export function bytesOf(name: string): Buffer {
+export function readFileBytes(name: string): Buffer {
   try {
     return readFileSync(name);
   } catch (error) {
-    return wrong(
+    return throwUsageError(
       name,
       'manifest',
       (error as Error).message,
@@ -50,36 +57,37 @@ export function bytesOf(name: string): Buffer {
   }
 }
 
-export function tooLarge(input: string, use: string): never {
-  return wrong(
+export function refuseTooLargeInput(input: string, argumentName: string): never {
+  return throwUsageError(
     input,
-    use,
-    `more than ${MOST_MEGABYTES} MB`,
+    argumentName,
+    `more than ${MAX_INPUT_MEGABYTES} MB`,
     'fewer manifests',
     'name one environment or one application at a time',
   );
 }
 
 /** Decodes the bytes of a file, and refuses the encodings that kubectl refuses. */
-export function manifestFile(name: string, bytes: Buffer): ManifestFile {
-  const { text, refused, replaced } = decode(bytes);
+export function decodeManifestFile(name: string, bytes: Buffer): ManifestFile {
+  const { text, refused, replaced } = decodeLikeKubectl(bytes);
   if (refused !== undefined) {
-    const tool = encryptionOf(bytes);
-    if (tool) wrong(name, 'content', `a file that is encrypted with ${tool}`, 'YAML or JSON', 'decrypt it first');
-    wrong(name, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
+    const tool = findEncryptionTool(bytes);
+    if (tool)
+      throwUsageError(name, 'content', `a file that is encrypted with ${tool}`, 'YAML or JSON', 'decrypt it first');
+    throwUsageError(name, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
   }
   return { name, text, ...(replaced && { replaced }) };
 }
 
 /** Returns the files with matching names in a folder and below it, or the file itself. Hidden files and links to nothing are omitted. */
-export function filesIn(path: string, use: string, wanted: RegExp): string[] {
+export function listMatchingFiles(path: string, argumentName: string, namePattern: RegExp): string[] {
   try {
-    return statSync(path).isDirectory() ? filesBelow(path, wanted, new Set()) : [path];
+    return statSync(path).isDirectory() ? listFilesRecursively(path, namePattern, new Set()) : [path];
   } catch (error) {
     const absent = (error as { code?: string }).code === 'ENOENT';
-    return wrong(
+    return throwUsageError(
       path,
-      use,
+      argumentName,
       absent ? 'no file or folder with that name' : (error as Error).message,
       'a folder with manifests',
       'use an existing folder',
@@ -87,7 +95,7 @@ export function filesIn(path: string, use: string, wanted: RegExp): string[] {
   }
 }
 
-function filesBelow(folder: string, wanted: RegExp, seen: Set<string>): string[] {
+function listFilesRecursively(folder: string, namePattern: RegExp, seen: Set<string>): string[] {
   const real = realpathSync(folder);
   if (seen.has(real)) return [];
   seen.add(real);
@@ -96,14 +104,14 @@ function filesBelow(folder: string, wanted: RegExp, seen: Set<string>): string[]
     .sort()
     .flatMap((name) => {
       const path = join(folder, name);
-      const status = statusOf(path);
-      if (status?.isDirectory()) return filesBelow(path, wanted, seen);
-      return status?.isFile() && wanted.test(name) ? [path] : [];
+      const status = tryStat(path);
+      if (status?.isDirectory()) return listFilesRecursively(path, namePattern, seen);
+      return status?.isFile() && namePattern.test(name) ? [path] : [];
     });
 }
 
 /** Returns undefined for a path that leads nowhere, such as a link to itself. */
-export function statusOf(path: string): Stats | undefined {
+export function tryStat(path: string): Stats | undefined {
   try {
     return statSync(path);
   } catch (error) {

@@ -1,7 +1,7 @@
-import { keyOf, KubeObject, nameOf, nameText } from '../kube-object';
-import { wrong } from './usage-error';
-import { at, isMap, mapsOf, same } from '../value';
-import { TOO_DEEP } from './nesting';
+import { objectKeyOf, KubeObject, objectNameOf, formatObjectName } from '../kube-object';
+import { throwUsageError } from './usage-error';
+import { at, isMap, asMaps, isDeepEqual } from '../value';
+import { TOO_DEEP_MESSAGE } from './nesting';
 import { readYaml } from './yaml';
 
 /** A file's text and name. */
@@ -25,7 +25,7 @@ export interface Manifests {
 }
 
 /** An object, and the line where its document begins. */
-export interface Written {
+export interface LocatedObject {
   readonly object: KubeObject;
   readonly line: number;
   /** Whether the document is a list of objects. */
@@ -33,13 +33,13 @@ export interface Written {
 }
 
 export interface FileContent {
-  readonly objects: Written[];
+  readonly objects: LocatedObject[];
   readonly notes: Note[];
   /** The documents that are no objects, or the whole text of a template. */
   readonly skipped: { readonly note: Note; readonly value: unknown }[];
 }
 
-export const TEMPLATE = 'a template, not a manifest: render it first (helm template)';
+export const TEMPLATE_NOTE = 'a template, not a manifest: render it first (helm template)';
 
 /** Reads the objects in files. Other documents cause a note, and files that can't be parsed an error. */
 export function readManifests(files: ManifestFile[]): Manifests {
@@ -48,24 +48,24 @@ export function readManifests(files: ManifestFile[]): Manifests {
     const content = readObjects(file);
     for (const { object, line } of content.objects) {
       const place = `${file.name}:${line}`;
-      const twin = found.get(keyOf(object));
-      if (twin && !same(twin.object, object)) {
-        wrong(
+      const duplicate = found.get(objectKeyOf(object));
+      if (duplicate && !isDeepEqual(duplicate.object, object)) {
+        throwUsageError(
           place,
-          nameText(nameOf(twin.object)),
-          `another manifest than in ${twin.place}`,
+          formatObjectName(objectNameOf(duplicate.object)),
+          `another manifest than in ${duplicate.place}`,
           'one manifest for one object',
           'name the folder of one environment, and of rendered manifests (kustomize build, helm template)',
         );
       }
-      found.set(keyOf(object), { object, place });
+      found.set(objectKeyOf(object), { object, place });
     }
     return content.notes;
   });
   return { objects: [...found.values()].map(({ object }) => object), notes };
 }
 
-/** Reads one file in the same way. */
+/** Reads the objects in one file. Other documents cause a note, and a file that can't be parsed an error. */
 export function readObjects({ name: file, text, replaced }: ManifestFile): FileContent {
   const content: FileContent = { objects: [], notes: [], skipped: [] };
   const skip = (line: number, reason: string, value: unknown) => {
@@ -82,21 +82,27 @@ export function readObjects({ name: file, text, replaced }: ManifestFile): FileC
     });
   }
   const documents = readYaml(text);
-  const broken = documents.find(({ error }) => error)?.error;
+  const parseError = documents.find(({ error }) => error)?.error;
   // The parts of a template depend on each other, so the whole file counts as a template.
-  if (broken && broken.text !== TOO_DEEP && /\{\{/.test(text)) {
-    skip(broken.line, TEMPLATE, text);
+  if (parseError && parseError.text !== TOO_DEEP_MESSAGE && /\{\{/.test(text)) {
+    skip(parseError.line, TEMPLATE_NOTE, text);
     return content;
   }
-  if (broken) {
-    wrong(`${file}:${broken.line}`, 'manifest', broken.text, 'YAML or JSON', 'fix it, or move it out of this folder');
+  if (parseError) {
+    throwUsageError(
+      `${file}:${parseError.line}`,
+      'manifest',
+      parseError.text,
+      'YAML or JSON',
+      'fix it, or move it out of this folder',
+    );
   }
   for (const { remarks } of documents) for (const remark of remarks) content.notes.push({ file, ...remark });
   for (const { value, line } of documents.filter(
     (document) => document.value !== undefined && document.value !== null,
   )) {
-    for (const object of unfolded(value)) {
-      const problem = unfit(object);
+    for (const object of flattenLists(value)) {
+      const problem = findSkipReason(object);
       if (problem === undefined) content.objects.push({ object: object as KubeObject, line, isItem: object !== value });
       else skip(line, problem, object);
     }
@@ -105,18 +111,18 @@ export function readObjects({ name: file, text, replaced }: ManifestFile): FileC
 }
 
 /** Returns the items of a list, including those of nested lists, or the document itself. */
-function unfolded(value: unknown): unknown[] {
+function flattenLists(value: unknown): unknown[] {
   if (!isMap(value) || typeof value.kind !== 'string' || !value.kind.endsWith('List') || !Array.isArray(value.items)) {
     return [value];
   }
   const kind = value.kind.slice(0, -'List'.length);
   // items of a list with a kind may omit the fields that the list specifies
   const inherited = kind === '' ? {} : { apiVersion: value.apiVersion, kind };
-  return mapsOf(value.items).flatMap((item) => unfolded({ ...inherited, ...item }));
+  return asMaps(value.items).flatMap((item) => flattenLists({ ...inherited, ...item }));
 }
 
 /** Returns the reason why a document can't be compared, if there is one. */
-function unfit(value: unknown): string | undefined {
+function findSkipReason(value: unknown): string | undefined {
   const name = at(value, 'metadata', 'name');
   const kustomization =
     typeof at(value, 'apiVersion') === 'string' &&
@@ -126,7 +132,7 @@ function unfit(value: unknown): string | undefined {
   if (typeof at(value, 'apiVersion') !== 'string' || typeof at(value, 'kind') !== 'string') {
     return 'no Kubernetes object: it has no apiVersion and kind';
   }
-  if (isMap(name)) return TEMPLATE;
+  if (isMap(name)) return TEMPLATE_NOTE;
   if (name === undefined || name === '') return `a ${at(value, 'kind')} without a name can't be compared`;
   return undefined;
 }

@@ -1,13 +1,13 @@
 import { readSync } from 'fs';
 
-const CHUNK = 65_536;
+const CHUNK_BYTES = 65_536;
 const PAUSE_MILLISECONDS = 10;
 
-/** All bytes of standard input, or nothing if there are more than `most`. */
-export function readStandardInput(most: number): Buffer | undefined {
+/** Returns all bytes of standard input, or undefined if there are more than `maxBytes`. */
+export function readStandardInput(maxBytes: number): Buffer | undefined {
   const chunks: Buffer[] = [];
-  for (let size = 0; size <= most;) {
-    const chunk = Buffer.allocUnsafe(CHUNK);
+  for (let size = 0; size <= maxBytes;) {
+    const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
     const read = readChunk(chunk);
     if (read === 0) return Buffer.concat(chunks);
     chunks.push(chunk.subarray(0, read));

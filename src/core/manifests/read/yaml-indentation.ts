@@ -7,20 +7,20 @@ import { CST, Lexer } from 'yaml';
 export const QUOTED = /^(?:"(?:[^"\\]|\\[^])*"|'(?:[^']|'')*')$/;
 
 /** A value between brackets or quotes. */
-interface Enclosed {
+interface FlowValueRange {
   readonly from: number;
   /** Undefined if the package finds no end. */
   readonly to?: number;
 }
 
 /** Returns the text with enough indentation between brackets and quotes. Its values and line numbers stay the same. */
-export function indentEnclosed(source: string): string {
+export function indentFlowValues(source: string): string {
   let text = source;
-  for (let done = -1; ;) {
-    const from = [...enclosedIn(text)].find(({ to }) => to === undefined)?.from;
-    if (from === undefined || from <= done) return text;
+  for (let lastIndented = -1; ;) {
+    const from = [...flowValueRanges(text)].find(({ to }) => to === undefined)?.from;
+    if (from === undefined || from <= lastIndented) return text;
     // at the start of a document, a value needs no indentation
-    const [{ to: length } = { to: undefined }] = enclosedIn(text.slice(from));
+    const [{ to: length } = { to: undefined }] = flowValueRanges(text.slice(from));
     if (length === undefined) return text;
     const spaces = ' '.repeat(from - text.lastIndexOf('\n', from));
     // kubectl refuses some tabs as indentation, so lines with such a tab are not indented
@@ -28,12 +28,12 @@ export function indentEnclosed(source: string): string {
       text.slice(0, from) +
       text.slice(from, from + length).replace(/\n(?! *\t)/g, `\n${spaces}`) +
       text.slice(from + length);
-    done = from;
+    lastIndented = from;
   }
 }
 
 /** Yields the outermost values between brackets or quotes, up to the first without an end. */
-function* enclosedIn(text: string): Generator<Enclosed> {
+function* flowValueRanges(text: string): Generator<FlowValueRange> {
   let [offset, from, depth, previous] = [0, 0, 0, ''];
   for (const token of new Lexer().lex(text)) {
     const type = previous === CST.SCALAR ? 'scalar' : (CST.tokenType(token) ?? '');

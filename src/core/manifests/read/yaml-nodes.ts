@@ -1,7 +1,7 @@
 import { Alias, isAlias, isMap, isScalar, isSeq, Node, parseAllDocuments, Scalar, YAMLMap } from 'yaml';
-import { plainKey, plainValue } from './plain-value';
+import { parsePlainKey, parsePlainScalar } from './plain-value';
 import { Fields } from '../value';
-import { TOO_DEEP } from './nesting';
+import { TOO_DEEP_MESSAGE } from './nesting';
 import { QUOTED } from './yaml-indentation';
 
 /** A position in the text of a document, with a remark. */
@@ -11,7 +11,7 @@ interface TextRemark {
 }
 
 /** Thrown if kubectl refuses a document. */
-class Refused extends Error {
+class InvalidYamlError extends Error {
   public constructor(
     message: string,
     public readonly offset: number,
@@ -20,28 +20,28 @@ class Refused extends Error {
   }
 }
 
-/** All values are read as texts. `plainValue` determines their types. */
+/** All values are read as texts. `parsePlainScalar` determines their types. */
 const OPTIONS = { schema: 'failsafe', resolveKnownTags: false, uniqueKeys: false, logLevel: 'silent' } as const;
 
-const TAG = 'tag:yaml.org,2002:';
-const MERGE = '<<';
+const TAG_PREFIX = 'tag:yaml.org,2002:';
+const MERGE_KEY = '<<';
 
 /*
  * The share of a document's values that aliases may yield: 99 % of up to 400,000 values, 10 % of 4,000,000 and more. These are the
  * limits of kubectl.
  * https://github.com/yaml/go-yaml/blob/v2/decode.go (allowedAliasRatio)
  */
-const SMALL = 400_000;
-const LARGE = 4_000_000;
+const SMALL_DOCUMENT_VALUES = 400_000;
+const LARGE_DOCUMENT_VALUES = 4_000_000;
 
 /** Reads the first document of a text. kubectl ignores others, which can only follow on a line with `...`. */
-export function readNodes(source: string): {
+export function parseWithFullParser(source: string): {
   readonly value?: unknown;
   readonly remarks: TextRemark[];
   readonly error?: TextRemark;
 } {
   try {
-    const [document, other] = parseAllDocuments(source, OPTIONS);
+    const [document, secondDocument] = parseAllDocuments(source, OPTIONS);
     if (document === undefined) return { value: null, remarks: [] };
     const [error] = document.errors;
     if (error) {
@@ -49,19 +49,20 @@ export function readNodes(source: string): {
         remarks: [],
         error: {
           offset: error.pos[0],
-          text: error.code === 'RESOURCE_EXHAUSTION' ? TOO_DEEP : firstLine(error.message),
+          text: error.code === 'RESOURCE_EXHAUSTION' ? TOO_DEEP_MESSAGE : firstLine(error.message),
         },
       };
     }
     const reader = new NodeReader(source);
-    const value = reader.document(document.contents);
-    const ignored = other?.contents
-      ? [{ offset: offsetOf(other.contents), text: 'kubectl ignores content between ... and the next ---' }]
+    const value = reader.readDocument(document.contents);
+    const ignored = secondDocument?.contents
+      ? [{ offset: offsetOf(secondDocument.contents), text: 'kubectl ignores content between ... and the next ---' }]
       : [];
     return { value, remarks: [...reader.remarks, ...ignored] };
   } catch (thrown) {
-    if (thrown instanceof Refused) return { remarks: [], error: { offset: thrown.offset, text: thrown.message } };
-    if (thrown instanceof RangeError) return { remarks: [], error: { offset: 0, text: TOO_DEEP } };
+    if (thrown instanceof InvalidYamlError)
+      return { remarks: [], error: { offset: thrown.offset, text: thrown.message } };
+    if (thrown instanceof RangeError) return { remarks: [], error: { offset: 0, text: TOO_DEEP_MESSAGE } };
     throw thrown;
   }
 }
@@ -75,88 +76,95 @@ class NodeReader {
   public readonly remarks: TextRemark[] = [];
   private readonly targets = new Map<Alias, Node>();
   /** The aliases that contain the current node. */
-  private readonly open = new Set<Alias>();
-  private values = 0;
-  private copies = 0;
+  private readonly enclosingAliases = new Set<Alias>();
+  private valueCount = 0;
+  private aliasedValueCount = 0;
 
   public constructor(private readonly source: string) {}
 
-  public document(contents: Node | null): unknown {
-    this.link(contents, new Map(), false);
+  public readDocument(contents: Node | null): unknown {
+    this.linkAliases(contents, new Map(), false);
     return this.read(contents);
   }
 
   /** Finds the node of each alias: the last one before it that has the anchor. Refuses texts that the package `yaml` accepts and kubectl does not. */
-  private link(node: unknown, anchors: Map<string, Node>, inBrackets: boolean): void {
+  private linkAliases(node: unknown, anchors: Map<string, Node>, inBrackets: boolean): void {
     if (isAlias(node)) {
       const target = anchors.get(node.source);
       if (target === undefined) {
-        throw new Refused(`alias *${node.source} without an anchor &${node.source} before it`, offsetOf(node));
+        throw new InvalidYamlError(`alias *${node.source} without an anchor &${node.source} before it`, offsetOf(node));
       }
       this.targets.set(node, target);
     } else if (isScalar(node) || isMap(node) || isSeq(node)) {
       if (node.anchor !== undefined) anchors.set(node.anchor, node);
       if (isScalar(node)) return this.checkText(node, inBrackets);
       const parts = isMap(node) ? node.items.flatMap(({ key, value }) => [key, value]) : node.items;
-      for (const part of parts) this.link(part, anchors, inBrackets || node.flow === true);
+      for (const part of parts) this.linkAliases(part, anchors, inBrackets || node.flow === true);
     }
   }
 
   private checkText(node: Scalar, inBrackets: boolean): void {
     const [from, to] = node.range!;
     if (inBrackets && isPlain(node) && node.source?.startsWith(':')) {
-      refuse(`${node.source} between brackets, which needs quotes because it begins with a colon`, node);
+      refuseNode(`${node.source} between brackets, which needs quotes because it begins with a colon`, node);
     }
     // The package only looks at the last character of the document.
     if (to === this.source.length && /^["']/.test(this.source[from]) && !QUOTED.test(this.source.slice(from, to))) {
-      refuse('a text without its closing quote', node);
+      refuseNode('a text without its closing quote', node);
     }
   }
 
   private read(node: unknown): unknown {
-    this.count();
-    if (isAlias(node)) return this.follow(node, (target) => this.read(target));
+    this.countValue();
+    if (isAlias(node)) return this.followAlias(node, (target) => this.read(target));
     if (isSeq(node)) return node.items.map((item) => this.read(item));
-    if (isMap(node)) return this.fill({}, node);
+    if (isMap(node)) return this.fillMap({}, node);
     return isScalar(node) ? scalarValue(node) : null;
   }
 
-  private count(): void {
-    this.values++;
-    if (this.open.size === 0) return;
-    this.copies++;
-    const allowed = 0.99 - 0.89 * Math.min(1, Math.max(0, (this.values - SMALL) / (LARGE - SMALL)));
-    if (this.copies > 100 && this.values > 1000 && this.copies / this.values > allowed) {
-      throw new Refused(
+  /** Counts a value, and throws if aliases yield a larger share of the document than kubectl allows. */
+  private countValue(): void {
+    this.valueCount++;
+    if (this.enclosingAliases.size === 0) return;
+    this.aliasedValueCount++;
+    const allowed =
+      0.99 -
+      0.89 *
+        Math.min(
+          1,
+          Math.max(0, (this.valueCount - SMALL_DOCUMENT_VALUES) / (LARGE_DOCUMENT_VALUES - SMALL_DOCUMENT_VALUES)),
+        );
+    if (this.aliasedValueCount > 100 && this.valueCount > 1000 && this.aliasedValueCount / this.valueCount > allowed) {
+      throw new InvalidYamlError(
         'aliases that multiply: nearly all of the document would be copies',
-        offsetOf([...this.open][0]),
+        offsetOf([...this.enclosingAliases][0]),
       );
     }
   }
 
-  private follow<T>(alias: Alias, read: (target: Node) => T): T {
-    if (this.open.has(alias)) {
-      throw new Refused(`anchor &${alias.source} that contains an alias of itself`, offsetOf(alias));
+  private followAlias<T>(alias: Alias, read: (target: Node) => T): T {
+    if (this.enclosingAliases.has(alias)) {
+      throw new InvalidYamlError(`anchor &${alias.source} that contains an alias of itself`, offsetOf(alias));
     }
-    this.open.add(alias);
+    this.enclosingAliases.add(alias);
     const value = read(this.targets.get(alias)!);
-    this.open.delete(alias);
+    this.enclosingAliases.delete(alias);
     return value;
   }
 
   /** Later keys replace earlier ones, also those that `<<` adds. */
-  private fill(map: Fields, node: YAMLMap): Fields {
-    const own = new Set<string>();
+  private fillMap(map: Fields, node: YAMLMap): Fields {
+    const seenKeys = new Set<string>();
     for (const { key, value } of node.items) {
-      if (isScalar(key) && key.source === MERGE && (isPlain(key) || key.tag === `${TAG}merge`)) {
+      if (isScalar(key) && key.source === MERGE_KEY && (isPlain(key) || key.tag === `${TAG_PREFIX}merge`)) {
         for (const merged of isSeq(value) ? [...value.items].reverse() : [value]) this.merge(map, merged);
         continue;
       }
-      const name = this.key(key);
-      if (own.has(name) && this.open.size === 0) {
+      const name = this.readKey(key);
+      if (seenKeys.has(name) && this.enclosingAliases.size === 0) {
         this.remarks.push({ offset: offsetOf(key), text: 'the map already has this key: kubectl uses the last value' });
       }
-      own.add(name);
+      seenKeys.add(name);
       // An assignment to __proto__ would set the prototype.
       Object.defineProperty(map, name, {
         value: this.read(value),
@@ -169,25 +177,25 @@ class NodeReader {
   }
 
   private merge(map: Fields, node: unknown): void {
-    this.count();
+    this.countValue();
     if (isAlias(node) && isMap(this.targets.get(node))) {
-      this.follow(node, (target) => this.fill(map, target as YAMLMap));
+      this.followAlias(node, (target) => this.fillMap(map, target as YAMLMap));
     } else if (isMap(node)) {
-      this.fill(map, node);
+      this.fillMap(map, node);
     } else {
-      throw new Refused(`${MERGE} with a value that is no map`, offsetOf(node));
+      throw new InvalidYamlError(`${MERGE_KEY} with a value that is no map`, offsetOf(node));
     }
   }
 
-  private key(node: unknown): string {
-    this.count();
-    if (isAlias(node)) return this.follow(node, (target) => this.key(target));
-    if (isMap(node) || isSeq(node)) throw new Refused('a map or a list as a key', offsetOf(node));
+  private readKey(node: unknown): string {
+    this.countValue();
+    if (isAlias(node)) return this.followAlias(node, (target) => this.readKey(target));
+    if (isMap(node) || isSeq(node)) throw new InvalidYamlError('a map or a list as a key', offsetOf(node));
     const name =
       isScalar(node) && !isPlain(node)
         ? String(scalarValue(node))
-        : plainKey(isScalar(node) ? (node.source ?? '') : '');
-    return name ?? refuse('null as a key', node);
+        : parsePlainKey(isScalar(node) ? (node.source ?? '') : '');
+    return name ?? refuseNode('null as a key', node);
   }
 }
 
@@ -196,29 +204,29 @@ function isPlain({ tag, type }: Scalar): boolean {
   return tag === undefined && (type === undefined || type === 'PLAIN');
 }
 
-const TYPES: Record<string, (value: unknown) => boolean> = {
-  [`${TAG}bool`]: (value) => typeof value === 'boolean',
-  [`${TAG}float`]: (value) => typeof value === 'number' || typeof value === 'bigint',
-  [`${TAG}int`]: (value) => Number.isInteger(value) || typeof value === 'bigint',
-  [`${TAG}null`]: (value) => value === null,
+const TYPE_CHECKS_BY_TAG: Record<string, (value: unknown) => boolean> = {
+  [`${TAG_PREFIX}bool`]: (value) => typeof value === 'boolean',
+  [`${TAG_PREFIX}float`]: (value) => typeof value === 'number' || typeof value === 'bigint',
+  [`${TAG_PREFIX}int`]: (value) => Number.isInteger(value) || typeof value === 'bigint',
+  [`${TAG_PREFIX}null`]: (value) => value === null,
 };
 
 function scalarValue(node: Scalar): unknown {
   const { source = '', tag = '' } = node;
-  if (tag === `${TAG}binary`) return Buffer.from(source, 'base64').toString();
-  const isOfType = Object.hasOwn(TYPES, tag) ? TYPES[tag] : undefined;
+  if (tag === `${TAG_PREFIX}binary`) return Buffer.from(source, 'base64').toString();
+  const isOfType = Object.hasOwn(TYPE_CHECKS_BY_TAG, tag) ? TYPE_CHECKS_BY_TAG[tag] : undefined;
   if (!isPlain(node) && !isOfType) return source;
-  const value = plainValue(source);
+  const value = parsePlainScalar(source);
   if (typeof value === 'number' && !Number.isFinite(value)) {
-    return refuse(`${source}, which no JSON number can express`, node);
+    return refuseNode(`${source}, which no JSON number can express`, node);
   }
   return isOfType?.(value) === false
-    ? refuse(`${source}, which is not of the type !!${tag.slice(TAG.length)}`, node)
+    ? refuseNode(`${source}, which is not of the type !!${tag.slice(TAG_PREFIX.length)}`, node)
     : value;
 }
 
-function refuse(message: string, node: unknown): never {
-  throw new Refused(message, offsetOf(node));
+function refuseNode(message: string, node: unknown): never {
+  throw new InvalidYamlError(message, offsetOf(node));
 }
 
 function offsetOf(node: unknown): number {

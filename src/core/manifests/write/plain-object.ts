@@ -5,7 +5,7 @@ import { sortedKeys } from '../value';
 
 /** An ApiObject that is faster to synthesize if its content is plain data. */
 export class PlainObject extends ApiObject {
-  protected readonly applied: JsonPatch[] = [];
+  protected readonly jsonPatches: JsonPatch[] = [];
 
   constructor(
     scope: Construct,
@@ -17,7 +17,7 @@ export class PlainObject extends ApiObject {
 
   public addJsonPatch(...patches: JsonPatch[]): void {
     super.addJsonPatch(...patches);
-    this.applied.push(...patches);
+    this.jsonPatches.push(...patches);
   }
 
   /**
@@ -25,14 +25,15 @@ export class PlainObject extends ApiObject {
    * are plain data. Everything else (patches, the user's resolvers, objects in sidecars) is passed to cdk8s.
    */
   public toJson(): any {
-    const usual = this.applied.length === 0 && !process.env.CDK8S_DISABLE_SORT && !hasCustomResolvers(this);
+    const canUseFastPath =
+      this.jsonPatches.length === 0 && !process.env.CDK8S_DISABLE_SORT && !hasCustomResolvers(this);
     const { apiVersion, kind, metadata, ...rest } = this.manifest;
-    const plain = usual ? plainCopy(rest) : NOT_PLAIN;
+    const plain = canUseFastPath ? plainCopy(rest) : NOT_PLAIN;
     return plain === NOT_PLAIN ? super.toJson() : { apiVersion, kind, metadata: this.metadata.toJson(), ...plain };
   }
 
   /** The rendered content without patches. */
-  public rendered(): any {
+  public unpatchedContent(): any {
     const { apiVersion, kind, metadata, ...rest } = this.manifest;
     const plain = plainCopy(rest);
     return plain === NOT_PLAIN ? rest : plain;

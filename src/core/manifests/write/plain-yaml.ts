@@ -26,51 +26,51 @@ class Unsupported extends Error {}
  */
 export function fasterWriter(stringify: Stringify): Stringify {
   /** The written values, for each depth. A key that contained the depth would copy each script at each lookup. */
-  const knownAt: Map<unknown, string>[] = [];
+  const scalarCacheByDepth: Map<unknown, string>[] = [];
   /** The maps and lists of the current document. cdk8s writes an alias for each repetition. */
-  const written = new Set<object>();
+  const visited = new Set<object>();
 
-  /** `indent`: that of the value's further lines. */
-  function scalar(value: unknown, indent: string): string {
+  /** Formats a scalar as cdk8s does. `indent` is the indentation of its continuation lines. */
+  function writeScalar(value: unknown, indent: string): string {
     if (typeof value === 'string' && PLAIN.test(value)) return value;
     if (!['string', 'number', 'boolean'].includes(typeof value) || Object.is(value, -0)) throw new Unsupported();
     const depth = typeof value === 'string' && value.includes('\n') ? indent.length / 2 : 1;
-    const known = (knownAt[depth] ??= new Map<unknown, string>());
-    let text = known.get(value);
+    const cache = (scalarCacheByDepth[depth] ??= new Map<unknown, string>());
+    let text = cache.get(value);
     if (text === undefined) {
       const nested = Array.from({ length: depth }).reduce((inner) => [inner], value);
       text = stringify(nested).slice(2 * depth, -1);
-      known.set(value, text);
+      cache.set(value, text);
     }
     return text;
   }
 
-  /** `indent`: that of the value's entries. `opening`: the text before a map or list with entries. `space`: the text before other values. */
+  /** Formats any value. `indent` is the indentation of its entries, `opening` the text before a map or list with entries, and `space` the text before other values. */
   function write(value: unknown, indent: string, space: string, opening: string): string {
-    if (typeof value !== 'object' || value === null) return space + scalar(value, indent);
+    if (typeof value !== 'object' || value === null) return space + writeScalar(value, indent);
     const inner = `${indent}  `;
     if (!Array.isArray(value) && Object.getPrototypeOf(value) !== Object.prototype) throw new Unsupported();
-    if (written.has(value)) throw new Unsupported();
-    written.add(value);
+    if (visited.has(value)) throw new Unsupported();
+    visited.add(value);
     const entries = Array.isArray(value)
       ? Array.from(value, (item) => `-${write(item, inner, ' ', ' ')}`)
       : Object.entries(value).map(([key, item]) => {
           if (!SIMPLE_KEY.test(key)) throw new Unsupported();
-          return `${scalar(key, inner)}:${write(item, inner, ' ', `\n${inner}`)}`;
+          return `${writeScalar(key, inner)}:${write(item, inner, ' ', `\n${inner}`)}`;
         });
     if (entries.length === 0) return space + (Array.isArray(value) ? '[]' : '{}');
     return opening + entries.join(`\n${indent}`);
   }
 
-  function whole(document: unknown): string {
-    written.clear();
+  function writeDocument(document: unknown): string {
+    visited.clear();
     return `${write(document, '', '', '')}\n`;
   }
 
-  if (whole(SAMPLE) !== stringify(SAMPLE)) return stringify;
+  if (writeDocument(SAMPLE) !== stringify(SAMPLE)) return stringify;
   return (document) => {
     try {
-      return isMap(document) ? whole(document) : stringify(document);
+      return isMap(document) ? writeDocument(document) : stringify(document);
     } catch (error) {
       if (error instanceof Unsupported) return stringify(document);
       throw error;

@@ -35,12 +35,12 @@ export class PlannedObject extends PlainObject {
 
   /** The patches in the order in which they are applied. */
   public get appliedPatches(): JsonPatch[] {
-    return [...this.applied];
+    return [...this.jsonPatches];
   }
 
   /** The number of patches. */
   public get patchCount(): number {
-    return this.applied.length;
+    return this.jsonPatches.length;
   }
 
   public addJsonPatch(...patches: JsonPatch[]): void {
@@ -56,13 +56,13 @@ export class PlannedObject extends PlainObject {
 
   /** The content, including patches. */
   public content(): any {
-    return this.applied.length > 0 ? this.toJson() : this.manifest;
+    return this.jsonPatches.length > 0 ? this.toJson() : this.manifest;
   }
 
   /** Adds the library's annotations after all patches, so that a patch can't remove them. */
   public toJson(): any {
     const json = super.toJson();
-    if (this.applied.length === 0) return json;
+    if (this.jsonPatches.length === 0) return json;
     const annotations = {
       ...json.metadata?.annotations,
       ...this.manifest.metadata?.annotations,

@@ -13,27 +13,27 @@ interface Internals {
 }
 
 /** Runs the synthesis of an app. Nothing changes if the app is from another copy of cdk8s, or if that version lacks the function. */
-export function validatedOnce<T>(app: App, synthesize: () => T): T {
+export function synthWithSingleValidation<T>(app: App, synthesize: () => T): T {
   const internals = App as Internals;
-  const { _synthChart: validating } = internals;
-  if (validating === undefined || !App.prototype.isPrototypeOf(app)) return synthesize();
+  const { _synthChart: originalSynthChart } = internals;
+  if (originalSynthChart === undefined || !App.prototype.isPrototypeOf(app)) return synthesize();
   let validated = false;
   internals._synthChart = (chart) => {
-    if (chart.node.root !== app) return validating.call(App, chart);
-    if (validated) return manifestsOf(chart);
-    const manifests = validating.call(App, chart);
+    if (chart.node.root !== app) return originalSynthChart.call(App, chart);
+    if (validated) return chartManifests(chart);
+    const manifests = originalSynthChart.call(App, chart);
     validated = true;
     return manifests;
   };
   try {
     return synthesize();
   } finally {
-    internals._synthChart = validating;
+    internals._synthChart = originalSynthChart;
   }
 }
 
 /** The objects of a chart without those of nested charts, each after its dependencies. */
-function manifestsOf(chart: Chart): unknown[] {
+function chartManifests(chart: Chart): unknown[] {
   return new DependencyGraph(chart.node)
     .topology()
     .filter(ApiObject.isApiObject)

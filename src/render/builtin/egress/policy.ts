@@ -1,15 +1,15 @@
-import { toApiServer, toDestinations, toDns, toStores } from './rules';
+import { egressToApiServer, egressToDestinations, egressToDns, egressToStores } from './rules';
 import type * as k8s from '../../../core/manifests/k8s';
 import { lazy } from '../../../core/manifests/write/lazy';
 import { ComponentPlan, DestinationPlan, ObjectStoreRequest, TaskPlan, WorkloadPlan } from '../../../core/plan';
-import { metadata } from '../manifest';
-import { INSTANCE_LABEL, NAME_LABEL, partName, selector } from '../names';
+import { objectMetadata } from '../manifest';
+import { INSTANCE_LABEL, NAME_LABEL, partName, selectorLabels } from '../names';
 import { hasPermissions } from '../pod';
-import { asksApi } from '../prepare-container';
-import { isPermitted } from '../task';
+import { prepareNeedsApiServer } from '../prepare-container';
+import { taskHasPermissions } from '../task';
 
 /** Pods of a workload that connect to the same destinations. */
-export interface Connecting {
+export interface EgressSource {
   /** A short name, such as that of their component or task. */
   readonly name: string;
   readonly labels: Record<string, string>;
@@ -21,29 +21,33 @@ export interface Connecting {
 }
 
 /** Selects the pods of all components and tasks. */
-export function ownPods({ system, name }: WorkloadPlan): Record<string, string> {
+export function workloadPodLabels({ system, name }: WorkloadPlan): Record<string, string> {
   return { [NAME_LABEL]: system, [INSTANCE_LABEL]: name };
 }
 
-export function componentConnections(plan: WorkloadPlan, component: ComponentPlan): Connecting {
+export function componentEgressSource(plan: WorkloadPlan, component: ComponentPlan): EgressSource {
   const { name, stores = [] } = component;
   return {
     name,
-    labels: selector(plan, name),
-    peers: [ownPods(plan)],
-    usesApiServer: hasPermissions(component) || asksApi(plan, component),
+    labels: selectorLabels(plan, name),
+    peers: [workloadPodLabels(plan)],
+    usesApiServer: hasPermissions(component) || prepareNeedsApiServer(plan, component),
     stores,
   };
 }
 
 /** `tasks` have the same name, and so the same labels. `members`: the labels of the pods that tasks connect to. */
-export function taskConnections(plan: WorkloadPlan, tasks: TaskPlan[], members: Record<string, string>[]): Connecting {
+export function taskEgressSource(
+  plan: WorkloadPlan,
+  tasks: TaskPlan[],
+  members: Record<string, string>[],
+): EgressSource {
   const [{ name }] = tasks;
   return {
     name,
-    labels: selector(plan, name),
+    labels: selectorLabels(plan, name),
     peers: tasks.some(({ uses = [] }) => uses.length > 0) ? members : [],
-    usesApiServer: tasks.some(isPermitted),
+    usesApiServer: tasks.some(taskHasPermissions),
     stores: tasks.flatMap(({ stores = [] }) => stores),
     destinations: tasks.flatMap(({ destinations = [] }) => destinations),
   };
@@ -55,22 +59,22 @@ export function backupStores({ backup, restore, pair }: WorkloadPlan): ObjectSto
 }
 
 /** Renders the policy of some pods, if the platform asks for egress rules. `pods` is called again at synthesis, so that it includes later declarations. */
-export function egressPolicy(plan: WorkloadPlan, pods: () => Connecting): k8s.NetworkPolicy[] {
+export function egressPolicy(plan: WorkloadPlan, pods: () => EgressSource): k8s.NetworkPolicy[] {
   const { egress } = plan.site;
   if (!egress) return [];
   const { name, labels } = pods();
-  const rules = ({ peers, usesApiServer, stores, destinations = [] }: Connecting): k8s.NetworkPolicyEgressRule[] => [
-    toDns(egress),
+  const rules = ({ peers, usesApiServer, stores, destinations = [] }: EgressSource): k8s.NetworkPolicyEgressRule[] => [
+    egressToDns(egress),
     ...(peers.length > 0 ? [{ to: peers.map((matchLabels) => ({ podSelector: { matchLabels } })) }] : []),
-    ...(usesApiServer ? [toApiServer(egress)] : []),
-    ...toStores(egress, plan.namespaceName, stores),
-    ...toDestinations(plan.namespaceName, destinations),
+    ...(usesApiServer ? [egressToApiServer(egress)] : []),
+    ...egressToStores(egress, plan.namespaceName, stores),
+    ...egressToDestinations(plan.namespaceName, destinations),
   ];
   return [
     {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',
-      metadata: metadata(plan, `${partName(plan, name)}-egress`, name),
+      metadata: objectMetadata(plan, `${partName(plan, name)}-egress`, name),
       spec: {
         egress: lazy(() => rules(pods())),
         podSelector: { matchLabels: labels },

@@ -1,5 +1,5 @@
 import { ManualScaling } from '../../../core/changes/manual-scaling';
-import { removalSteps, WITH_OPERATOR } from '../ring';
+import { describeRemovalSteps, OPERATOR_PROP_CODE } from '../ring';
 
 /** "More members" and "Fewer members" of docs/cassandra/README.md. */
 export const CASSANDRA_SCALING: ManualScaling = {
@@ -7,10 +7,10 @@ export const CASSANDRA_SCALING: ManualScaling = {
     'new members join one at a time and copy their data. Then run nodetool cleanup on one old member after the other, ' +
     'or deleted rows come back when members are removed',
   beforeRemoval: (ordinals) =>
-    `fewer members need a controller that decommissions them, which a cluster with ${WITH_OPERATOR} has. ` +
-    `By hand: keep replicas, ${removalSteps(`decommissioned: ${ordinals}`)}`,
+    `fewer members need a controller that decommissions them, which a cluster with ${OPERATOR_PROP_CODE} has. ` +
+    `By hand: keep replicas, ${describeRemovalSteps(`decommissioned: ${ordinals}`)}`,
   declared: (members) =>
-    `decommissioned moves no data. Let this rule through when nodetool status no longer lists ${members}. Otherwise ${removalSteps()}`,
+    `decommissioned moves no data. Let this rule through when nodetool status no longer lists ${members}. Otherwise ${describeRemovalSteps()}`,
   undeclared: (members) =>
     `if nodetool decommission has run on ${members}, each stays out of the ring until you delete its PVC and its pod`,
   removed: (members) =>

@@ -21,19 +21,21 @@ export interface Statement {
 const TOKEN = /'(?:[^']|'')*'|"(?:[^"]|"")*"|\$\$[^]*?\$\$|\/\*[^]*?\*\/|(?:--|\/\/).*|\w+|\S/g;
 
 /** Names without quotes are not case-sensitive, so quotes around a lower-case name make no difference. */
-function tokensOf(cql: string): string[] {
+function tokenize(cql: string): string[] {
   return (cql.match(TOKEN) ?? [])
     .filter((token) => !/^(\/\*|--|\/\/)/.test(token))
     .map((token) => (/^\w/.test(token) ? token.toLowerCase() : token.replace(/^"([a-z][a-z0-9_]*)"$/, '$1')));
 }
 
-function without(tokens: string[], ...words: string[]): string[] {
-  const at = tokens.findIndex((_, start) => words.every((word, i) => tokens[start + i] === word));
-  return at < 0 ? tokens : [...tokens.slice(0, at), ...without(tokens.slice(at + words.length), ...words)];
+function withoutSequence(tokens: string[], ...words: string[]): string[] {
+  const index = tokens.findIndex((_, start) => words.every((word, i) => tokens[start + i] === word));
+  return index < 0
+    ? tokens
+    : [...tokens.slice(0, index), ...withoutSequence(tokens.slice(index + words.length), ...words)];
 }
 
 /** Splits `(a int, b map<int, text>)` or `a int` into its columns. */
-function columnsOf(tokens: string[]): string[][] {
+function splitColumns(tokens: string[]): string[][] {
   const columns: string[][] = [[]];
   let depth = 0;
   for (const token of tokens[0] === '(' ? tokens.slice(1, -1) : tokens) {
@@ -48,31 +50,31 @@ function columnsOf(tokens: string[]): string[][] {
   return columns;
 }
 
-function optionsOf(tokens: string[]): Record<string, number> {
+function parseIntegerOptions(tokens: string[]): Record<string, number> {
   return Object.fromEntries(
-    tokens.flatMap((name, at) => {
-      const [, digits] = /^= '?(\d+)'?$/.exec(tokens.slice(at + 1, at + 3).join(' ')) ?? [];
+    tokens.flatMap((name, index) => {
+      const [, digits] = /^= '?(\d+)'?$/.exec(tokens.slice(index + 1, index + 3).join(' ')) ?? [];
       return digits === undefined ? [] : [[name, Number(digits)]];
     }),
   );
 }
 
-export function statementOf(keyspace: string, cql: string): Statement {
-  const noise = [
+export function parseCqlStatement(keyspace: string, cql: string): Statement {
+  const ignoredSequences = [
     ['if', 'not', 'exists'],
     ['if', 'exists'],
     [keyspace, '.'],
   ];
-  const tokens = noise.reduce((left, words) => without(left, ...words), tokensOf(cql));
+  const tokens = ignoredSequences.reduce((left, words) => withoutSequence(left, ...words), tokenize(cql));
   const [verb, kind, name, ...rest] = tokens[1] === 'custom' ? [tokens[0], ...tokens.slice(2)] : tokens;
   const creates = verb === 'create';
-  const common = { creates, options: optionsOf(rest), ...(kind === 'table' && { table: name }) };
+  const common = { creates, options: parseIntegerOptions(rest), ...(kind === 'table' && { table: name }) };
   if (creates) {
     // Cassandra names an index without a name after its table and its column.
     const subject = name === 'on' ? `index on ${rest.slice(0, rest.indexOf(')') + 1).join('')}` : `${kind} ${name}`;
     return { ...common, definitions: [{ subject, text: rest.join(' ') }] };
   }
-  const added = rest[0] === 'add' ? columnsOf(rest.slice(1)) : [];
+  const added = rest[0] === 'add' ? splitColumns(rest.slice(1)) : [];
   return {
     ...common,
     definitions: added.map(([column, ...type]) => ({

@@ -4,10 +4,10 @@ import { K8SSANDRA } from './release';
 import { k8ssandraRenderer } from './renderer';
 import { k8ssandraValues } from './values';
 import { SitePlan } from '../../../core/plan';
-import { existing, ExistingOperator } from '../../../operators/install/existing-operator';
+import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { installs } from '../../../operators/install/one-operator';
-import { watchedOf } from '../../../operators/install/watches';
+import { registerInstalledOperator } from '../../../operators/install/one-operator';
+import { resolveWatchedNamespaces } from '../../../operators/install/watches';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { Renderer } from '../../../render/renderer';
 
@@ -28,7 +28,13 @@ export class K8ssandraOperator extends InstalledOperator implements IClusterOper
     const path = 'K8ssandraOperator.existing';
     const { version, namespaceName = 'k8ssandra-operator', watches, watchesAll } = options;
     return new ExistingK8ssandra(
-      existing(path, K8SSANDRA, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName)),
+      resolveExistingOperator(
+        path,
+        K8SSANDRA,
+        version,
+        namespaceName,
+        resolveWatchedNamespaces(path, watches, watchesAll, namespaceName),
+      ),
     );
   }
 
@@ -40,20 +46,20 @@ export class K8ssandraOperator extends InstalledOperator implements IClusterOper
     this._install(
       K8SSANDRA,
       props,
-      (asked) => {
-        const named = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
+      (request) => {
+        const declared = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
         // For a cluster with Medusa, the operator looks for an old CronJob in its own namespace, and fails if it does not watch it.
-        const watched = named === 'all' ? named : [...new Set([...named, asked.namespaceName])].sort();
+        const watched = declared === 'all' ? declared : [...new Set([...declared, request.namespaceName])].sort();
         return {
           watched,
           environment: {},
           controllers: {},
-          values: (inherited) => k8ssandraValues(asked, { ...props, ...inherited }, watched),
+          values: (inherited) => k8ssandraValues(request, { ...props, ...inherited }, watched),
         };
       },
       props.certManager,
     );
-    installs(this, this);
+    registerInstalledOperator(this, this);
   }
 
   /** @internal */

@@ -30,7 +30,7 @@ const PLURALS = {
 export const K8SSANDRA: CatalogueEntry = {
   name: 'k8ssandra-operator',
   construct: 'K8ssandraOperator',
-  sources: [{ since: '1.32.0', leastKubernetesMinor: 21 }],
+  sources: [{ since: '1.32.0', minKubernetesMinor: 21 }],
   alsoUnlisted: true,
   chart: {
     repository: 'https://helm.k8ssandra.io/stable',

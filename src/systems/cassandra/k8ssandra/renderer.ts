@@ -1,16 +1,16 @@
 import { OPERATIONS } from './operations';
-import { cluster, serviceAccounts, VOLUMES } from './render/cluster';
-import { kept } from './render/kept';
-import { folderOf, medusaObjects } from './render/medusa';
+import { clusterResource, serviceAccounts, OPERATOR_VOLUMES } from './render/cluster';
+import { withPruneProtection } from './render/kept';
+import { medusaFolder, medusaObjects } from './render/medusa';
 import { monitoringObjects } from './render/monitoring';
 import { createdSecrets, memberLabels } from './render/names';
-import { clientService, connections, networkPolicies } from './render/network';
+import { clientService, podConnections, clusterNetworkPolicies } from './render/network';
 import { checkPlan } from './render/plan-check';
-import { operatedTask } from './render/setup-task';
+import { withOperatorSteps } from './render/setup-task';
 import { SitePlan } from '../../../core/plan';
-import { checkSees } from '../../../operators/custom-resources/custom-renderer';
-import { CustomWorkload, Operating } from '../../../operators/custom-resources/custom-workload';
-import { isRunBy } from '../../../operators/install/one-operator';
+import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
+import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
+import { registerManagingOperator } from '../../../operators/install/one-operator';
 import { checkNoPullPolicy } from '../../../render/builtin/pod-additions';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
@@ -22,7 +22,7 @@ export function k8ssandraRenderer(
   namespaceName: string,
   site: SitePlan,
 ): Renderer {
-  checkSees(operator, path, namespaceName, site);
+  checkOperatorUsable(operator, path, namespaceName, site);
   const name = `${operator.operatorName} ${operator.version}`;
   return {
     name,
@@ -32,31 +32,31 @@ export function k8ssandraRenderer(
     access: (plan) => ({ podLabels: () => memberLabels(plan) }),
     // Each pod has a subfolder with its name, so clusters with other names can share a folder.
     backupFormat: ({ system }) => `${system} on k8ssandra-operator`,
-    backupFolder: (plan) => `${folderOf(plan)}/${plan.name}-*`,
+    backupFolder: (plan) => `${medusaFolder(plan)}/${plan.name}-*`,
     render: (scope, plan) => {
       checkPlan(path, plan);
-      isRunBy(scope, operator, plan.namespaceName);
+      registerManagingOperator(scope, operator, plan.namespaceName);
       // The operator has no kinds for keyspaces and permissions, so the setup task remains a Job.
       checkNoPullPolicy(path, plan.site, plan.components[0].pod, {
         problem: "the operator's image configuration has the pull policy of its containers",
         change: 'remove it, and set the policy in that configuration',
       });
-      const operating: Operating = {
+      const operating: OperatorBehavior = {
         name,
         duties: [],
         allowsJobs: true,
-        task: (task) => operatedTask(plan, task),
-        pods: connections(plan),
-        volumes: VOLUMES,
-        egress: (policy) => kept(plan, policy),
+        task: (task) => withOperatorSteps(plan, task),
+        pods: podConnections(plan),
+        volumes: OPERATOR_VOLUMES,
+        egress: (policy) => withPruneProtection(plan, policy),
       };
       return new CustomWorkload(scope, plan, operating, [
         ...[
-          ...networkPolicies(plan, operator.namespaceName),
+          ...clusterNetworkPolicies(plan, operator.namespaceName),
           ...serviceAccounts(plan),
           clientService(path, plan),
-          cluster(path, plan),
-        ].map((manifest) => kept(plan, manifest)),
+          clusterResource(path, plan),
+        ].map((manifest) => withPruneProtection(plan, manifest)),
         ...medusaObjects(plan),
         ...monitoringObjects(plan),
       ]);

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../../../core/guarantees/message';
-import { required, wholeNumber } from '../../../core/props/values';
+import { checkInstance, checkWholeNumber } from '../../../core/props/values';
 
 /**
  * Settings of the operator's autoscaler, which sets the parallelism of each vertex of a job from its measured load.
@@ -37,10 +37,10 @@ export interface FlinkAutoscaling {
 /** Returns the autoscaler's settings in the operator's notation. @throws if a value is not valid, or if minParallelism is above maxParallelism */
 export function autoscalerSettings(path: string, autoscaling: FlinkAutoscaling | undefined): Record<string, string> {
   if (autoscaling === undefined) return {};
-  const { targetUtilization: target, minParallelism: least, maxParallelism: most, stabilization, window } = autoscaling;
+  const { targetUtilization: target, minParallelism: min, maxParallelism: max, stabilization, window } = autoscaling;
   if (target !== undefined && !(typeof target === 'number' && target > 0 && target <= 1)) {
-    const typed = parseFloat(String(target));
-    const share = typed > 1 ? typed / 100 : typed;
+    const parsed = parseFloat(String(target));
+    const share = parsed > 1 ? parsed / 100 : parsed;
     refuse({
       path,
       what: 'autoscaling.targetUtilization',
@@ -49,34 +49,34 @@ export function autoscalerSettings(path: string, autoscaling: FlinkAutoscaling |
       change: `write targetUtilization: ${share > 0 && share <= 1 ? share : 0.7}`,
     });
   }
-  if (least !== undefined) wholeNumber(path, 'autoscaling.minParallelism', least, 1);
-  if (most !== undefined) wholeNumber(path, 'autoscaling.maxParallelism', most, 1);
-  if (least !== undefined && most !== undefined && least > most) {
+  if (min !== undefined) checkWholeNumber(path, 'autoscaling.minParallelism', min, 1);
+  if (max !== undefined) checkWholeNumber(path, 'autoscaling.maxParallelism', max, 1);
+  if (min !== undefined && max !== undefined && min > max) {
     refuse({
       path,
       what: 'autoscaling.minParallelism',
-      got: `${least} with maxParallelism: ${most}`,
-      expected: `${most} or less`,
-      change: `write minParallelism: ${most}`,
+      got: `${min} with maxParallelism: ${max}`,
+      expected: `${max} or less`,
+      change: `write minParallelism: ${max}`,
     });
   }
   const values: Record<string, string | undefined> = {
     'enabled': 'true',
-    'metrics.window': seconds(path, 'window', window),
-    'stabilization.interval': seconds(path, 'stabilization', stabilization),
+    'metrics.window': resolveDurationSetting(path, 'window', window),
+    'stabilization.interval': resolveDurationSetting(path, 'stabilization', stabilization),
     'utilization.target': target === undefined ? undefined : String(target),
-    'vertex.max-parallelism': most === undefined ? undefined : String(most),
-    'vertex.min-parallelism': least === undefined ? undefined : String(least),
+    'vertex.max-parallelism': max === undefined ? undefined : String(max),
+    'vertex.min-parallelism': min === undefined ? undefined : String(min),
   };
   return Object.fromEntries(
     Object.entries(values).flatMap(([name, value]) => (value === undefined ? [] : [[`job.autoscaler.${name}`, value]])),
   );
 }
 
-function seconds(path: string, what: string, duration: Duration | undefined): string | undefined {
+function resolveDurationSetting(path: string, what: string, duration: Duration | undefined): string | undefined {
   if (duration === undefined) return undefined;
-  const value = required(path, `autoscaling.${what}`, duration, 'toSeconds', 'Duration.minutes(5)').toSeconds({
+  const value = checkInstance(path, `autoscaling.${what}`, duration, 'toSeconds', 'Duration.minutes(5)').toSeconds({
     integral: false,
   });
-  return `${wholeNumber(path, `autoscaling.${what}`, value, 1)} s`;
+  return `${checkWholeNumber(path, `autoscaling.${what}`, value, 1)} s`;
 }

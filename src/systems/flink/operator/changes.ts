@@ -1,8 +1,8 @@
 import { Consequence, Effect, FieldPath, KnownKind } from '../../../core/changes/known-kind';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { at, keysOf, mapOf, same } from '../../../core/manifests/value';
-import { noStatePath } from '../identity';
-import { versionProblem } from '../state-fit';
+import { at, unionOfKeys, asMap, isDeepEqual } from '../../../core/manifests/value';
+import { emptySavepointPath } from '../identity';
+import { findStateVersionProblem } from '../state-fit';
 
 /*
  * Changes of the resources of the Flink Kubernetes Operator: docs/content/docs/custom-resource/job-management.md, and the annotations @SpecDiff in
@@ -27,160 +27,168 @@ const LIVE_JOB_FIELDS = [
 ];
 const LIVE_SETTINGS = /^(job\.autoscaler|parallelism\.default|kubernetes\.operator)/;
 
-const RESTARTS: Record<string, string> = {
+const RESTART_BY_UPGRADE_MODE: Record<string, string> = {
   'last-state': 'the operator stops the job and starts it again from its last checkpoint',
   'savepoint': 'the operator stops the job with a savepoint and starts it again from there',
   'stateless':
     'the operator stops the job and starts it again with an empty state, because its upgradeMode is stateless',
 };
 
-const FLINK_JOB: KnownKind = {
+const FLINK_JOB_KIND: KnownKind = {
   consequences: (before, after) => {
     if (!before) return [];
     const paths = restartingFields(before, after);
-    const restarts = paths.map((path) => ({ effect: Effect.RESTARTED, path, todo: restartOf(before, after) }));
-    const misfits =
-      modeOf(after) === 'stateless' || startsEmpty(before, after)
+    const restarts = paths.map((path) => ({ effect: Effect.RESTARTED, path, remedy: describeRestart(before, after) }));
+    const incompatibilities =
+      readUpgradeMode(after) === 'stateless' || startsEmpty(before, after)
         ? []
-        : [...keyGroups(before, after), ...otherVersion(before, after)];
+        : [...maxParallelismChanges(before, after), ...flinkVersionChanges(before, after)];
     return [
-      ...lostState(before, after, paths.length > 0),
-      ...otherMode(before, after),
-      ...otherStart(before, after),
-      ...misfits,
+      ...statelessModeChanges(before, after, paths.length > 0),
+      ...deploymentModeChanges(before, after),
+      ...initialSavepointChanges(before, after),
+      ...incompatibilities,
       ...restarts,
     ];
   },
 };
 
 export const FLINK_KINDS: Record<string, KnownKind> = {
-  'flink.apache.org/FlinkDeployment': FLINK_JOB,
-  'flink.apache.org/FlinkSessionJob': FLINK_JOB,
+  'flink.apache.org/FlinkDeployment': FLINK_JOB_KIND,
+  'flink.apache.org/FlinkSessionJob': FLINK_JOB_KIND,
 };
 
-function modeOf(object: KubeObject): string {
+function readUpgradeMode(object: KubeObject): string {
   return String(at(object, ...UPGRADE_MODE) ?? 'stateless');
 }
 
 /** Whether the operator drops the state of the job, and starts it from `initialSavepointPath`. It ignores a removed nonce. */
-function redeploys(before: KubeObject, after: KubeObject): boolean {
+function isRedeployed(before: KubeObject, after: KubeObject): boolean {
   return at(after, ...REDEPLOY_NONCE) !== undefined && at(after, ...REDEPLOY_NONCE) !== at(before, ...REDEPLOY_NONCE);
 }
 
 /** Whether it is redeployed from the savepoint of `Savepoint.none`. */
 function startsEmpty(before: KubeObject, after: KubeObject): boolean {
-  return redeploys(before, after) && String(at(after, ...INITIAL_PATH)).endsWith(noStatePath(''));
+  return isRedeployed(before, after) && String(at(after, ...INITIAL_PATH)).endsWith(emptySavepointPath(''));
 }
 
-function restartOf(before: KubeObject, after: KubeObject): string {
+function describeRestart(before: KubeObject, after: KubeObject): string {
   if (at(after, ...JOB) === undefined) return 'the operator restarts the Flink cluster';
   if (startsEmpty(before, after)) {
     return 'the operator cancels the job, and starts it without state. The earlier state stays in the store';
   }
-  if (redeploys(before, after)) {
+  if (isRedeployed(before, after)) {
     return `the operator cancels the job and starts it from ${at(after, ...INITIAL_PATH)}, so all later records are processed again`;
   }
-  const [was, is] = [before, after].map((object) => at(object, ...JOB, 'state') === 'suspended');
-  const state = modeOf(after) === 'stateless' ? 'without state' : 'from its last state';
-  if (is) return `the operator keeps the job stopped. When it is resumed, it starts ${state}`;
-  return was ? `the operator starts the job ${state}` : (RESTARTS[modeOf(after)] ?? 'the operator restarts the job');
+  const [wasSuspended, isSuspended] = [before, after].map((object) => at(object, ...JOB, 'state') === 'suspended');
+  const state = readUpgradeMode(after) === 'stateless' ? 'without state' : 'from its last state';
+  if (isSuspended) return `the operator keeps the job stopped. When it is resumed, it starts ${state}`;
+  return wasSuspended
+    ? `the operator starts the job ${state}`
+    : (RESTART_BY_UPGRADE_MODE[readUpgradeMode(after)] ?? 'the operator restarts the job');
 }
 
 /** The operator reads `initialSavepointPath` only at the first deployment, and when the nonce changes. */
-function otherStart(before: KubeObject, after: KubeObject): Consequence[] {
+function initialSavepointChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const fields = [INITIAL_PATH, REDEPLOY_NONCE];
-  if (redeploys(before, after)) {
-    return fields.map((path) => ({ effect: Effect.STATE_REPLACED, path, todo: restartOf(before, after) }));
+  if (isRedeployed(before, after)) {
+    return fields.map((path) => ({ effect: Effect.STATE_REPLACED, path, remedy: describeRestart(before, after) }));
   }
   const path = at(after, ...INITIAL_PATH);
   if (path === undefined || path === at(before, ...INITIAL_PATH)) {
-    return fields.map((field) => ({ effect: Effect.CONTENTS, path: field, todo: 'the job keeps its state' }));
+    return fields.map((field) => ({
+      effect: Effect.RESOURCES_CHANGED,
+      path: field,
+      remedy: 'the job keeps its state',
+    }));
   }
-  const todo =
+  const remedy =
     'the operator ignores this path for an existing job, which keeps its state. To start it from there, ' +
     `write restoreFrom: Savepoint.at('${path}', '<new name>', { redeploy: true }), or in other manifests a new savepointRedeployNonce`;
-  return [{ effect: Effect.IGNORED, path: INITIAL_PATH, todo }];
+  return [{ effect: Effect.IGNORED, path: INITIAL_PATH, remedy }];
 }
 
-/** DefaultValidator.validateSpecChange. */
-function otherMode(before: KubeObject, after: KubeObject): Consequence[] {
-  const [was, is] = [before, after].map((object) => at(object, 'spec', 'mode') ?? 'native');
-  if (was === is) return [];
-  const todo =
-    `the operator rejects another mode for an existing FlinkDeployment, and with it all other changes. Keep the mode ${was} (standalone: ${was === 'standalone'}), ` +
+/** The operator rejects a change between the modes `native` and `standalone`: DefaultValidator.validateSpecChange. */
+function deploymentModeChanges(before: KubeObject, after: KubeObject): Consequence[] {
+  const [previous, next] = [before, after].map((object) => at(object, 'spec', 'mode') ?? 'native');
+  if (previous === next) return [];
+  const remedy =
+    `the operator rejects another mode for an existing FlinkDeployment, and with it all other changes. Keep the mode ${previous} (standalone: ${previous === 'standalone'}), ` +
     'or suspend the job, delete the FlinkDeployment, and create it again with the path of its savepoint';
-  return [{ effect: Effect.IGNORED, path: ['spec', 'mode'], todo }];
+  return [{ effect: Effect.IGNORED, path: ['spec', 'mode'], remedy }];
 }
 
-function otherVersion(before: KubeObject, after: KubeObject): Consequence[] {
-  const [was, is] = [before, after].map((object) =>
+function flinkVersionChanges(before: KubeObject, after: KubeObject): Consequence[] {
+  const [previous, next] = [before, after].map((object) =>
     /^v(\d+)_(\d+)$/
       .exec(String(at(object, 'spec', 'flinkVersion')))
       ?.slice(1)
       .join('.'),
   );
   const problem =
-    was === undefined || is === undefined || redeploys(before, after) ? undefined : versionProblem(was, is);
+    previous === undefined || next === undefined || isRedeployed(before, after)
+      ? undefined
+      : findStateVersionProblem(previous, next);
   if (problem === undefined) return [];
-  const todo =
+  const remedy =
     `${problem}. Restore a savepoint with this version in a second job first, and then let this rule through. To go back to a savepoint of this version, ` +
     "write restoreFrom: Savepoint.at('<path>', '<new name>', { redeploy: true }); to start without state, Savepoint.none('<new name>')";
-  return [{ effect: Effect.UNPREPARED, path: ['spec', 'flinkVersion'], todo }];
+  return [{ effect: Effect.PREREQUISITE_MISSING, path: ['spec', 'flinkVersion'], remedy }];
 }
 
-function lostState(before: KubeObject, after: KubeObject, restarts: boolean): Consequence[] {
+function statelessModeChanges(before: KubeObject, after: KubeObject, restarts: boolean): Consequence[] {
   if (
     at(before, ...JOB) === undefined ||
     at(after, ...JOB) === undefined ||
-    modeOf(before) === 'stateless' ||
-    modeOf(after) !== 'stateless'
+    readUpgradeMode(before) === 'stateless' ||
+    readUpgradeMode(after) !== 'stateless'
   ) {
     return [];
   }
   return [
     {
-      effect: Effect.KEPT_NO_MORE,
+      effect: Effect.RETENTION_DISABLED,
       path: UPGRADE_MODE,
-      todo: `the job loses its state ${restarts ? 'with this change' : 'with the next change of its spec'}, because it starts again without a savepoint: write upgradeMode: ${modeOf(before)}`,
+      remedy: `the job loses its state ${restarts ? 'with this change' : 'with the next change of its spec'}, because it starts again without a savepoint: write upgradeMode: ${readUpgradeMode(before)}`,
     },
   ];
 }
 
 /** An explicit maximum parallelism must be equal to that of the state: Checkpoints.loadAndValidateCheckpoint in Flink. */
-function keyGroups(before: KubeObject, after: KubeObject): Consequence[] {
+function maxParallelismChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const path = [...CONFIGURATION, 'pipeline.max-parallelism'];
-  const [was, is] = [before, after].map((object) => Number(at(object, ...path)));
-  if (!(was > 0 && is > 0) || was === is) return [];
-  if (redeploys(before, after)) {
+  const [previous, next] = [before, after].map((object) => Number(at(object, ...path)));
+  if (!(previous > 0 && next > 0) || previous === next) return [];
+  if (isRedeployed(before, after)) {
     return [
       {
-        effect: Effect.CONTENTS,
+        effect: Effect.RESOURCES_CHANGED,
         path,
-        todo: `the job only starts if that savepoint has the maximum parallelism ${is} too`,
+        remedy: `the job only starts if that savepoint has the maximum parallelism ${next} too`,
       },
     ];
   }
   return [
     {
-      effect: Effect.UNPREPARED,
+      effect: Effect.PREREQUISITE_MISSING,
       path,
-      todo: `Flink refuses state that was written with another maximum parallelism, so the job never starts: write ${was} again`,
+      remedy: `Flink refuses state that was written with another maximum parallelism, so the job never starts: write ${previous} again`,
     },
   ];
 }
 
 /** The changed fields for which the operator restarts the job. */
 function restartingFields(before: KubeObject, after: KubeObject): FieldPath[] {
-  const changed = (path: FieldPath) => {
-    const [was, is] = [before, after].map((object) => mapOf(at(object, ...path)));
-    return keysOf(was, is)
-      .filter((key) => !same(was[key], is[key]))
+  const changedFieldsAt = (path: FieldPath) => {
+    const [previous, next] = [before, after].map((object) => asMap(at(object, ...path)));
+    return unionOfKeys(previous, next)
+      .filter((key) => !isDeepEqual(previous[key], next[key]))
       .map((key) => [...path, key]);
   };
-  const last = (path: FieldPath) => path[path.length - 1];
+  const lastKey = (path: FieldPath) => path[path.length - 1];
   return [
-    ...changed(['spec']).filter((path) => !['flinkConfiguration', 'job'].includes(last(path))),
-    ...changed(JOB).filter((path) => !LIVE_JOB_FIELDS.includes(last(path))),
-    ...changed(CONFIGURATION).filter((path) => !LIVE_SETTINGS.test(last(path))),
+    ...changedFieldsAt(['spec']).filter((path) => !['flinkConfiguration', 'job'].includes(lastKey(path))),
+    ...changedFieldsAt(JOB).filter((path) => !LIVE_JOB_FIELDS.includes(lastKey(path))),
+    ...changedFieldsAt(CONFIGURATION).filter((path) => !LIVE_SETTINGS.test(lastKey(path))),
   ];
 }

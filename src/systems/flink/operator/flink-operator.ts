@@ -6,34 +6,37 @@ import { flinkRenderer } from './renderer';
 import { flinkOperatorValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
 import { SitePlan } from '../../../core/plan';
-import { Inherited } from '../../../core/platform/defaults';
-import { shown, writtenText } from '../../../core/props/values';
-import { checkSees } from '../../../operators/custom-resources/custom-renderer';
-import { existing, ExistingOperator } from '../../../operators/install/existing-operator';
-import { InCharge } from '../../../operators/install/in-charge';
+import { InheritedProps } from '../../../core/platform/defaults';
+import { formatValue, formatSettingCode } from '../../../core/props/values';
+import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
+import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import { OperatorInstance } from '../../../operators/install/in-charge';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { quantities } from '../../../operators/install/resources';
-import { watchedOf } from '../../../operators/install/watches';
+import { resourceQuantities } from '../../../operators/install/resources';
+import { resolveWatchedNamespaces } from '../../../operators/install/watches';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { IStreamOperator } from '../../../render/operator/stream-operator';
 import { Renderer } from '../../../render/renderer';
 
 /** The operator's mode and settings for stream processors. */
-interface Ways {
+interface DeploymentOptions {
   readonly standalone: boolean;
   readonly settings: Record<string, string>;
 }
 
-function waysOf(path: string, { standalone = false, autoscaling, settings = {} }: FlinkWatchOptions): Ways {
+function resolveDeploymentOptions(
+  path: string,
+  { standalone = false, autoscaling, settings = {} }: FlinkWatchOptions,
+): DeploymentOptions {
   for (const [key, value] of Object.entries(settings)) {
     if (/^kubernetes\.operator\.[\w.-]+$/.test(key) && typeof value === 'string' && value.trim() !== '') continue;
     refuse({
       path,
       what: `settings['${key}']`,
-      got: shown(value),
+      got: formatValue(value),
       expected: 'a non-empty text for a setting below kubernetes.operator',
       change: key.startsWith('kubernetes.operator.')
-        ? `write '${key}': ${writtenText(value)}`
+        ? `write '${key}': ${formatSettingCode(value)}`
         : 'move settings of Flink to config of the StreamProcessor',
     });
   }
@@ -54,17 +57,21 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
   public static existing(options: ExistingFlinkOperatorOptions): IStreamOperator {
     const path = 'FlinkOperator.existing';
     const { version, namespaceName = 'flink-operator', watches, watchesAll } = options;
-    const inCharge = existing(
+    const installation = resolveExistingOperator(
       path,
       FLINK_OPERATOR,
       version,
       namespaceName,
-      watchedOf(path, watches, watchesAll, namespaceName),
+      resolveWatchedNamespaces(path, watches, watchesAll, namespaceName),
     );
-    return new ExistingFlinkOperator(inCharge, waysOf(path, options), options.namespaceName !== undefined);
+    return new ExistingFlinkOperator(
+      installation,
+      resolveDeploymentOptions(path, options),
+      options.namespaceName !== undefined,
+    );
   }
 
-  private readonly ways: Ways;
+  private readonly deploymentOptions: DeploymentOptions;
 
   /**
    * @throws without Argo CD or Flux, if the Kubernetes version is not supported, or if the app has another Flink operator
@@ -72,7 +79,7 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
   constructor(scope: Construct, id: string, props: FlinkOperatorProps) {
     super(scope, id);
     const { path } = this.node;
-    this.ways = waysOf(path, props);
+    this.deploymentOptions = resolveDeploymentOptions(path, props);
     if (props.keystoreSecret !== undefined && props.webhook === false) {
       refuse({
         path,
@@ -83,16 +90,16 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
       });
     }
     const resources = {
-      operator: quantities(path, props.resources),
-      webhook: quantities(path, props.webhookResources),
+      operator: resourceQuantities(path, props.resources),
+      webhook: resourceQuantities(path, props.webhookResources),
     };
     this._install(
       FLINK_OPERATOR,
       props,
-      (asked) => {
-        const watched = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
-        const values = (inherited: Inherited) =>
-          flinkOperatorValues(asked, { ...props, ...inherited }, watched, resources);
+      (request) => {
+        const watched = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
+        const values = (inherited: InheritedProps) =>
+          flinkOperatorValues(request, { ...props, ...inherited }, watched, resources);
         return { watched, environment: {}, controllers: {}, needsCertManager: props.webhook ?? true, values };
       },
       props.certManager,
@@ -101,36 +108,36 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
 
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site, this.ways);
+    return resolveRenderer(this, path, namespaceName, site, this.deploymentOptions);
   }
 }
 
 class ExistingFlinkOperator extends ExistingOperator implements IStreamOperator {
   constructor(
-    inCharge: InCharge,
-    private readonly ways: Ways,
+    installation: OperatorInstance,
+    private readonly deploymentOptions: DeploymentOptions,
     private readonly hasKnownNamespace: boolean,
   ) {
-    super(inCharge);
+    super(installation);
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site, this.ways, this.hasKnownNamespace);
+    return resolveRenderer(this, path, namespaceName, site, this.deploymentOptions, this.hasKnownNamespace);
   }
 }
 
-function mechanismOf(
+function resolveRenderer(
   operator: IInstalledOperator,
   path: string,
   namespaceName: string,
   site: SitePlan,
-  ways: Ways,
+  deploymentOptions: DeploymentOptions,
   hasKnownNamespace = true,
 ): Renderer {
-  checkSees(operator, path, namespaceName, site);
+  checkOperatorUsable(operator, path, namespaceName, site);
   return flinkRenderer({
     version: operator.version,
     ...(hasKnownNamespace && { operatorNamespace: operator.namespaceName }),
-    ...ways,
+    ...deploymentOptions,
   });
 }

@@ -8,7 +8,7 @@ import { CatalogueEntry } from '../../../operators/vendor/entry';
 export const FLINK_OPERATOR: CatalogueEntry = {
   name: 'flink-operator',
   construct: 'FlinkOperator',
-  sources: [{ since: '1.15.0', leastKubernetesMinor: 27 }],
+  sources: [{ since: '1.15.0', minKubernetesMinor: 27 }],
   // downloads.apache.org removes a release when a newer one is published; the archive keeps it, with the same chart
   chart: {
     repository: 'https://archive.apache.org/dist/flink/flink-kubernetes-operator-{version}',

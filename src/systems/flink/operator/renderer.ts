@@ -1,8 +1,8 @@
 import { operations } from './operations';
-import { connections } from './render/access';
-import { flinkDeployment, FlinkWay } from './render/flink-deployment';
-import { FLINK_CONFIG } from './render/state-guard';
-import { customJob } from '../../../operators/custom-resources/custom-workload';
+import { podConnections } from './render/access';
+import { flinkDeployment, FlinkOperatorConfig } from './render/flink-deployment';
+import { FLINK_CONFIG_MOUNT } from './render/state-guard';
+import { customJobWorkload } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
 import { Renderer } from '../../../render/renderer';
 
@@ -19,16 +19,16 @@ const FREE_FIELDS: FreeFields = {
 /**
  * Returns the renderer for stream processors on a version of the Flink operator. For each change, the operator stops the job and restores its state.
  */
-export function flinkRenderer(way: FlinkWay): Renderer {
-  const name = `flink-operator ${way.version}`;
+export function flinkRenderer(operator: FlinkOperatorConfig): Renderer {
+  const name = `flink-operator ${operator.version}`;
   return {
     name,
     issuesCertificates: false,
-    operations: operations(way.settings['job.autoscaler.enabled'] === 'true'),
+    operations: operations(operator.settings['job.autoscaler.enabled'] === 'true'),
     render: (scope, plan) =>
-      customJob(scope, plan, name, (current) => flinkDeployment(scope.node.path, current, way), {
-        pods: connections(plan),
-        volumes: [FLINK_CONFIG.name],
+      customJobWorkload(scope, plan, name, (current) => flinkDeployment(scope.node.path, current, operator), {
+        pods: podConnections(plan),
+        volumes: [FLINK_CONFIG_MOUNT.name],
         freeFields: FREE_FIELDS,
       }),
   };

@@ -1,10 +1,10 @@
 import { FlinkOperatorProps } from './props';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
-import { moved, podValues, pullSecrets, variables } from '../../../operators/install/helm';
-import { Asked } from '../../../operators/install/installation';
-import { apart } from '../../../operators/vendor/controller';
+import { imageRepositoryValues, podChartValues, pullSecretValues, podEnvVars } from '../../../operators/install/helm';
+import { InstallRequest } from '../../../operators/install/installation';
+import { softSpreadConstraints } from '../../../operators/vendor/controller';
 import { Quantities } from '../../../operators/vendor/controller-choice';
-import { Watched } from '../../../operators/vendor/watched';
+import { WatchedNamespaces } from '../../../operators/vendor/watched';
 
 /** The chart's default settings of the operator. They are repeated here, because a value for the same field replaces them. */
 const CHART_SETTINGS: Record<string, string> = {
@@ -16,29 +16,35 @@ const CHART_SETTINGS: Record<string, string> = {
 
 /** Returns the values for the chart: helm/flink-kubernetes-operator/values.yaml at the tag release-1.15.0. */
 export function flinkOperatorValues(
-  asked: Asked,
+  request: InstallRequest,
   props: FlinkOperatorProps,
-  watched: Watched,
+  watched: WatchedNamespaces,
   resources: { readonly operator?: Quantities; readonly webhook?: Quantities },
 ): Record<string, any> {
   const { imageRegistry, pods, webhook = true, keystoreSecret } = props;
-  const several = asked.replicas !== undefined && asked.replicas > 1;
+  const isReplicated = request.replicas !== undefined && request.replicas > 1;
   return withoutUndefined({
     ...(watched !== 'all' && { watchNamespaces: watched }),
-    replicas: asked.replicas,
-    ...(several && { defaultConfiguration: { 'flink-conf.yaml': leading() }, strategy: { type: 'RollingUpdate' } }),
-    image: orNone(moved(imageRegistry, 'apache/flink-kubernetes-operator')),
-    ...pullSecrets(pods),
+    replicas: request.replicas,
+    ...(isReplicated && {
+      defaultConfiguration: { 'flink-conf.yaml': leaderElectionConfig() },
+      strategy: { type: 'RollingUpdate' },
+    }),
+    image: orNone(imageRepositoryValues(imageRegistry, 'apache/flink-kubernetes-operator')),
+    ...pullSecretValues(pods),
     operatorPod: orNone({
-      ...(several && {
-        topologySpreadConstraints: apart({ 'app.kubernetes.io/name': 'flink-kubernetes-operator' }, asked.site),
+      ...(isReplicated && {
+        topologySpreadConstraints: softSpreadConstraints(
+          { 'app.kubernetes.io/name': 'flink-kubernetes-operator' },
+          request.site,
+        ),
       }),
       resources: resources.operator,
       ...(resources.webhook && { webhook: { resources: resources.webhook } }),
-      ...podValues(asked.path, pods),
+      ...podChartValues(request.path, pods),
       labels: orNone(pods?.labels),
       annotations: orNone(pods?.annotations),
-      env: orNone(variables(pods)),
+      env: orNone(podEnvVars(pods)),
     }),
     ...(!webhook && { webhook: { create: false } }),
     ...(keystoreSecret !== undefined && {
@@ -50,7 +56,7 @@ export function flinkOperatorValues(
 }
 
 /** Returns the settings for leader election: docs/content/docs/operations/configuration.md at the tag release-1.15.0. */
-function leading(): string {
+function leaderElectionConfig(): string {
   const settings: Record<string, string> = {
     ...CHART_SETTINGS,
     'kubernetes.operator.leader-election.enabled': 'true',

@@ -1,5 +1,5 @@
-import { statementsOf } from './statements';
-import { BaseTable, baseTables, createTable } from './tables';
+import { parseStatements } from './statements';
+import { BaseTable, baseTables, formatCreateTable } from './tables';
 import { refuse } from '../../../core/guarantees/message';
 import { majorOf } from '../../../core/props/version';
 import { StreamRequest } from '../../../workloads/stream/stream-application';
@@ -9,7 +9,7 @@ import { FlinkVersion } from '../flink-version';
 /** The main class for SQL scripts in application mode, which Flink has since 2.0 (FLIP-480). It runs them with the classes of the SQL gateway. */
 export const SQL_DRIVER = 'org.apache.flink.table.runtime.application.SqlDriver';
 /** Linux allows 128 KiB for one argument. */
-const MOST_BYTES = 96 * 1024;
+const MAX_SCRIPT_BYTES = 96 * 1024;
 
 /**
  * Returns the program that runs the statements, after those that create the base tables. The script is an argument, so that a changed statement is a
@@ -27,14 +27,14 @@ export function sqlProgram(request: StreamRequest, version: FlinkVersion, statem
     });
   }
   const tables = baseTables(request);
-  checkInherited(path, statements, tables);
-  const script = [...tables.map(createTable), statements].join('\n');
-  if (Buffer.byteLength(script) > MOST_BYTES) {
+  checkLikeClauses(path, statements, tables);
+  const script = [...tables.map(formatCreateTable), statements].join('\n');
+  if (Buffer.byteLength(script) > MAX_SCRIPT_BYTES) {
     refuse({
       path,
       what: 'statements',
       got: `${Buffer.byteLength(script)} bytes with the tables of reads and writes`,
-      expected: `at most ${MOST_BYTES}, because they are part of a command line`,
+      expected: `at most ${MAX_SCRIPT_BYTES}, because they are part of a command line`,
       change: 'split them into several processors',
     });
   }
@@ -48,8 +48,8 @@ export function sqlProgram(request: StreamRequest, version: FlinkVersion, statem
 }
 
 /** Refuses `LIKE` with the name of a topic or store that is not declared, and that the script does not create itself. */
-function checkInherited(path: string, script: string, tables: BaseTable[]): void {
-  const statements = statementsOf(script);
+function checkLikeClauses(path: string, script: string, tables: BaseTable[]): void {
+  const statements = parseStatements(script);
   const created = statements.flatMap(
     (statement) => /^CREATE (?:TEMPORARY )?TABLE (?:IF NOT EXISTS )?`([^`]*)`/i.exec(statement)?.[1] ?? [],
   );

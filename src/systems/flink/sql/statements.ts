@@ -1,13 +1,13 @@
 import { refuse, warn } from '../../../core/guarantees/message';
 import { embedsPassword } from '../../../core/props/embedded-password';
-import { shown } from '../../../core/props/values';
+import { formatValue } from '../../../core/props/values';
 
-/** Comments, and the texts and names in quotes that may contain the signs of comments or semicolons. A doubled quote reads as two texts. */
-const PIECES = /--[^\n]*|\/\*[^]*?\*\/|'[^']*'|"[^"]*"|`[^`]*`|[^]/g;
+/** Matches a comment, a quoted string or name, or any other character. Quoted text may contain comment marks and semicolons. A doubled quote matches as two strings. */
+const TOKENS = /--[^\n]*|\/\*[^]*?\*\/|'[^']*'|"[^"]*"|`[^`]*`|[^]/g;
 const STARTS_JOB = /^(INSERT|EXECUTE|COMPILE AND EXECUTE|BEGIN STATEMENT SET)\b/i;
 const STARTS_SET = /^(EXECUTE |BEGIN |EXPLAIN |COMPILE .*)STATEMENT SET\b/i;
 /** Settings of the planner, and the name of the job. Others could contradict the settings that the library derives. */
-const MAY_BE_SET = /^(table\.|pipeline\.name$)/;
+const SETTABLE_KEYS = /^(table\.|pipeline\.name$)/;
 /** An option whose name ends like that of a secret, with a value that is no reference to a file. */
 const SECRET_OPTION =
   /'([\w.-]*(?:password|secret|token|credential|(?:secret|account)[.-](?:access[.-])?key))' ?= ?'(?!\$\{)[^']/i;
@@ -15,23 +15,23 @@ const SECRET_OPTION =
 const OPTION = /'([\w.-]+)' ?= ?'((?:[^']|'')*)'/g;
 
 /** Returns the statements of a script, without comments and with single spaces. */
-export function statementsOf(script: string): string[] {
+export function parseStatements(script: string): string[] {
   const statements = [''];
-  for (const piece of script.match(PIECES) ?? []) {
-    if (piece === ';') statements.push('');
-    else statements[statements.length - 1] += /^(--|\/\*)/.test(piece) ? ' ' : piece;
+  for (const token of script.match(TOKENS) ?? []) {
+    if (token === ';') statements.push('');
+    else statements[statements.length - 1] += /^(--|\/\*)/.test(token) ? ' ' : token;
   }
   return statements.map((statement) => statement.replace(/\s+/g, ' ').trim()).filter((statement) => statement !== '');
 }
 
 /** Returns the script. Only Flink can check its syntax. @throws if it does not fit a processor, which is one job with declared settings */
-export function checkedStatements(path: string, script: string): string {
-  const statements = typeof script === 'string' && !script.includes('\0') ? statementsOf(script) : [];
+export function checkStatements(path: string, script: string): string {
+  const statements = typeof script === 'string' && !script.includes('\0') ? parseStatements(script) : [];
   if (statements.length === 0) {
     refuse({
       path,
       what: 'statements',
-      got: shown(script),
+      got: formatValue(script),
       expected: 'a text with SQL',
       change: "write statements: readFileSync('job.sql', 'utf8')",
     });
@@ -40,14 +40,14 @@ export function checkedStatements(path: string, script: string): string {
     refuse({
       path,
       what: 'statements',
-      got: shown(script),
+      got: formatValue(script),
       expected: 'the SQL itself, not the name of a file',
       change: `write statements: readFileSync('${statements[0]}', 'utf8')`,
     });
   }
   checkOneJob(path, statements);
   for (const statement of statements) {
-    checkSetting(path, statement);
+    checkSetStatement(path, statement);
     warnOfSecret(path, statement);
   }
   return script;
@@ -70,9 +70,9 @@ function checkOneJob(path: string, statements: string[]): void {
   });
 }
 
-function checkSetting(path: string, statement: string): void {
+function checkSetStatement(path: string, statement: string): void {
   const [, key] = /^(?:RE)?SET ?'([^']*)'/i.exec(statement) ?? [];
-  if (key === undefined || MAY_BE_SET.test(key)) return;
+  if (key === undefined || SETTABLE_KEYS.test(key)) return;
   refuse({
     path,
     what: 'statements',

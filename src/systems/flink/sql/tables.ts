@@ -1,5 +1,5 @@
 import { FlowServer } from '../../../core/flow/flow-server';
-import { shaded } from '../../../core/flow/shaded';
+import { withShadedClassNames } from '../../../core/flow/shaded';
 import { FlowDirection, FlowPlan } from '../../../core/plan';
 import { StreamRequest } from '../../../workloads/stream/stream-application';
 import { SHADED_PACKAGE } from '../kafka-connector';
@@ -23,33 +23,32 @@ export function baseTables(request: StreamRequest): BaseTable[] {
 }
 
 /** Formats the statement that creates the table, in one line. */
-export function createTable({ name, options }: BaseTable): string {
-  const quoted = (text: string) => `'${text.replace(/'/g, "''")}'`;
+export function formatCreateTable({ name, options }: BaseTable): string {
+  const quote = (text: string) => `'${text.replace(/'/g, "''")}'`;
   const pairs = Object.keys(options)
     .sort()
-    .map((key) => `${quoted(key)} = ${quoted(options[key])}`);
+    .map((key) => `${quote(key)} = ${quote(options[key])}`);
   return `CREATE TEMPORARY TABLE \`${name}\` WITH (${pairs.join(', ')});`;
 }
 
 function topicTables({ name: processor, flows }: StreamRequest, server: FlowServer): BaseTable[] {
   const prefix = `${server.name}/`;
-  const written = flows.filter(({ name, direction }) => direction === FlowDirection.OUT && name.startsWith(prefix));
-  const read = Object.keys(server.partitions);
-  const topics = new Set([...read, ...written.map(({ name }) => name.slice(prefix.length))]);
-  const client = Object.entries(shaded(server.clientSettings, SHADED_PACKAGE)).map(([key, value]) => [
-    `properties.${key}`,
-    value,
-  ]);
+  const sinkFlows = flows.filter(({ name, direction }) => direction === FlowDirection.OUT && name.startsWith(prefix));
+  const sourceTopics = Object.keys(server.partitions);
+  const topics = new Set([...sourceTopics, ...sinkFlows.map(({ name }) => name.slice(prefix.length))]);
+  const clientOptions = Object.entries(withShadedClassNames(server.clientSettings, SHADED_PACKAGE)).map(
+    ([key, value]) => [`properties.${key}`, value],
+  );
   return [...topics].map((topic) => ({
     name: `${prefix}${topic}`,
     options: {
       connector: 'kafka',
       topic,
-      ...Object.fromEntries(client),
-      ...(read.includes(topic) && sourceOptions(processor)),
+      ...Object.fromEntries(clientOptions),
+      ...(sourceTopics.includes(topic) && sourceOptions(processor)),
       ...transactionOptions(
         `${processor}-${topic}`,
-        written.filter(({ name }) => name === `${prefix}${topic}`),
+        sinkFlows.filter(({ name }) => name === `${prefix}${topic}`),
       ),
     },
   }));

@@ -1,7 +1,7 @@
-import { hasStores, OfProcessor, settingOf } from './processor';
+import { hasStateStores, ProcessorChange, readStreamsSetting } from './processor';
 import { Effect } from '../../../core/changes/known-kind';
 import { DeclaredSystem } from '../../../core/changes/system-change';
-import { at, mapOf, mapsOf } from '../../../core/manifests/value';
+import { at, asMap, asMaps } from '../../../core/manifests/value';
 import { STATE_VOLUME, WORKER } from '../identity';
 
 /*
@@ -18,14 +18,19 @@ interface Members {
 }
 
 /** Returns the effects of scaling, and of restarts that move tasks. */
-export function memberChanges(before: DeclaredSystem, after: DeclaredSystem): OfProcessor[] {
-  const [was, is] = [before, after].map(membersOf);
-  if (!was || !is) return [];
-  if (was.suspended || is.suspended) return leftClaims(was, is);
-  return [...scaledDuringRestart(was, is), ...fewerPods(was, is), ...fewerThreads(was, is), ...rejoined(was, is)];
+export function memberChanges(before: DeclaredSystem, after: DeclaredSystem): ProcessorChange[] {
+  const [previous, next] = [before, after].map(readMembers);
+  if (!previous || !next) return [];
+  if (previous.suspended || next.suspended) return orphanedClaimChanges(previous, next);
+  return [
+    ...scaleWithRestartChanges(previous, next),
+    ...scaleInChanges(previous, next),
+    ...fewerThreadsChanges(previous, next),
+    ...instanceIdChanges(previous, next),
+  ];
 }
 
-function membersOf(system: DeclaredSystem): Members | undefined {
+function readMembers(system: DeclaredSystem): Members | undefined {
   const {
     members,
     suspended = false,
@@ -35,77 +40,83 @@ function membersOf(system: DeclaredSystem): Members | undefined {
   return {
     system,
     pods: members,
-    threads: Number(settingOf(system, 'num.stream.threads')),
+    threads: Number(readStreamsSetting(system, 'num.stream.threads')),
     suspended,
     template: JSON.parse(template),
   };
 }
 
-const sessionOf = ({ system }: Members) =>
-  `${Number(settingOf(system, 'main.consumer.session.timeout.ms')) / 1000} s (sessionTimeout)`;
+const formatSessionTimeout = ({ system }: Members) =>
+  `${Number(readStreamsSetting(system, 'main.consumer.session.timeout.ms')) / 1000} s (sessionTimeout)`;
 
-/** Returns the claims of the pods that are removed. */
-function claimsOf(was: Members, is: Members): string {
-  const claim = (ordinal: number) => `${STATE_VOLUME}-${was.system.name}-${WORKER}-${ordinal}`;
-  return was.pods - is.pods === 1
-    ? `the PVC ${claim(is.pods)}`
-    : `the PVCs ${claim(is.pods)} to ${claim(was.pods - 1)}`;
+/** Returns a phrase that names the PVCs of the removed pods. */
+function describeRemovedClaims(previous: Members, next: Members): string {
+  const claim = (ordinal: number) => `${STATE_VOLUME}-${previous.system.name}-${WORKER}-${ordinal}`;
+  return previous.pods - next.pods === 1
+    ? `the PVC ${claim(next.pods)}`
+    : `the PVCs ${claim(next.pods)} to ${claim(previous.pods - 1)}`;
 }
 
-function scaledDuringRestart(was: Members, is: Members): OfProcessor[] {
-  if (was.pods === is.pods) return [];
-  // a single pod has other settings and no placement, so only its images can be kept
-  const kept = was.pods === 1 || is.pods === 1 ? imagesOf : withoutPlacement;
-  if (JSON.stringify(kept(was.template)) === JSON.stringify(kept(is.template))) return [];
-  const todo =
-    `pods would restart during the rebalance, which then waits up to ${sessionOf(was)} for each of them, and no pod can commit meanwhile. ` +
-    `Scale in a separate change: parallelism: ${was.pods * is.threads} keeps the number of pods`;
-  return [{ effect: Effect.UNPREPARED, path: ['pods'], was: was.pods, is: is.pods, todo }];
+function scaleWithRestartChanges(previous: Members, next: Members): ProcessorChange[] {
+  if (previous.pods === next.pods) return [];
+  // a single pod always has other settings than several pods, and no placement, so only the images are compared
+  const comparedPart = previous.pods === 1 || next.pods === 1 ? readImages : withoutPlacement;
+  if (JSON.stringify(comparedPart(previous.template)) === JSON.stringify(comparedPart(next.template))) return [];
+  const remedy =
+    `pods would restart during the rebalance, which then waits up to ${formatSessionTimeout(previous)} for each of them, and no pod can commit meanwhile. ` +
+    `Scale in a separate change: parallelism: ${previous.pods * next.threads} keeps the number of pods`;
+  return [{ effect: Effect.PREREQUISITE_MISSING, path: ['pods'], was: previous.pods, is: next.pods, remedy }];
 }
 
-function imagesOf(template: unknown): unknown[] {
-  return mapsOf(at(template, 'spec', 'containers')).map(({ image }) => image);
+function readImages(template: unknown): unknown[] {
+  return asMaps(at(template, 'spec', 'containers')).map(({ image }) => image);
 }
 
 /** The placement of a program without stores depends on the number of pods. */
 function withoutPlacement(template: unknown): unknown {
   return {
-    ...mapOf(template),
-    spec: { ...mapOf(at(template, 'spec')), affinity: undefined, topologySpreadConstraints: undefined },
+    ...asMap(template),
+    spec: { ...asMap(at(template, 'spec')), affinity: undefined, topologySpreadConstraints: undefined },
   };
 }
 
-function fewerPods(was: Members, is: Members): OfProcessor[] {
-  if (is.pods >= was.pods) return [];
-  const change = { path: ['pods'], was: was.pods, is: is.pods };
-  const pause = `the tasks of the removed pods pause for ${sessionOf(was)}`;
-  if (!hasStores(was.system)) return [{ ...change, effect: Effect.CONTENTS, todo: pause }];
-  const standbys = Number(settingOf(was.system, 'num.standby.replicas'));
+function scaleInChanges(previous: Members, next: Members): ProcessorChange[] {
+  if (next.pods >= previous.pods) return [];
+  const change = { path: ['pods'], was: previous.pods, is: next.pods };
+  const pause = `the tasks of the removed pods pause for ${formatSessionTimeout(previous)}`;
+  if (!hasStateStores(previous.system)) return [{ ...change, effect: Effect.RESOURCES_CHANGED, remedy: pause }];
+  const standbys = Number(readStreamsSetting(previous.system, 'num.standby.replicas'));
   const restored =
-    was.pods - is.pods <= standbys
+    previous.pods - next.pods <= standbys
       ? 'Other pods continue from their standby replicas: wait until these have caught up'
       : `Tasks that lose all their copies also pause until their state is restored from Kafka${standbys > 0 ? `: with a large state, remove ${standbys} at a time` : ''}`;
   return [
-    { ...change, effect: Effect.MOVED, todo: `${pause}, and Kubernetes deletes ${claimsOf(was, is)}. ${restored}` },
+    {
+      ...change,
+      effect: Effect.DATA_MOVED,
+      remedy: `${pause}, and Kubernetes deletes ${describeRemovedClaims(previous, next)}. ${restored}`,
+    },
   ];
 }
 
 /** Kubernetes deletes the claims of a scale-in together with their pods, and a suspended processor has none. */
-function leftClaims(was: Members, is: Members): OfProcessor[] {
-  if (is.pods >= was.pods || !hasStores(was.system)) return [];
-  const todo = `delete ${claimsOf(was, is)}, which Kubernetes keeps for a suspended processor. Pods that are added later would find outdated stores there`;
-  return [{ effect: Effect.MOVED, path: ['pods'], was: was.pods, is: is.pods, todo }];
+function orphanedClaimChanges(previous: Members, next: Members): ProcessorChange[] {
+  if (next.pods >= previous.pods || !hasStateStores(previous.system)) return [];
+  const remedy = `delete ${describeRemovedClaims(previous, next)}, which Kubernetes keeps for a suspended processor. Pods that are added later would find outdated stores there`;
+  return [{ effect: Effect.DATA_MOVED, path: ['pods'], was: previous.pods, is: next.pods, remedy }];
 }
 
-function fewerThreads(was: Members, is: Members): OfProcessor[] {
-  if (!(is.threads < was.threads)) return [];
-  const todo = `the tasks of the removed threads pause for ${sessionOf(was)}`;
-  return [{ effect: Effect.RESTARTED, path: ['threadsPerPod'], was: was.threads, is: is.threads, todo }];
+function fewerThreadsChanges(previous: Members, next: Members): ProcessorChange[] {
+  if (!(next.threads < previous.threads)) return [];
+  const remedy = `the tasks of the removed threads pause for ${formatSessionTimeout(previous)}`;
+  return [{ effect: Effect.RESTARTED, path: ['threadsPerPod'], was: previous.threads, is: next.threads, remedy }];
 }
 
-function rejoined(was: Members, is: Members): OfProcessor[] {
-  const [from, to] = [was, is].map(({ system }) => settingOf(system, 'main.consumer.group.instance.id'));
+function instanceIdChanges(previous: Members, next: Members): ProcessorChange[] {
+  const [from, to] = [previous, next].map(({ system }) =>
+    readStreamsSetting(system, 'main.consumer.group.instance.id'),
+  );
   if (from === to) return [];
-  const todo = `the pods join as new members. For each of them the group waits up to ${sessionOf(was)}, and with exactly-once delivery all output pauses meanwhile`;
-  return [{ effect: Effect.RESTARTED, path: ['group.instance.id'], was: from, is: to, todo }];
+  const remedy = `the pods join as new members. For each of them the group waits up to ${formatSessionTimeout(previous)}, and with exactly-once delivery all output pauses meanwhile`;
+  return [{ effect: Effect.RESTARTED, path: ['group.instance.id'], was: from, is: to, remedy }];
 }

@@ -2,18 +2,18 @@ import { DeclaredSystem, SystemChange } from '../../../core/changes/system-chang
 import { CONFIG_FILE, STATE_PATH, WORKER } from '../identity';
 
 /** A change of a processor, without the processor's name. */
-export type OfProcessor = Pick<SystemChange, 'effect' | 'is' | 'path' | 'todo' | 'was'>;
+export type ProcessorChange = Pick<SystemChange, 'effect' | 'is' | 'path' | 'remedy' | 'was'>;
 
 /** Returns the properties in a file of the processor. */
-export function properties({ name, files }: DeclaredSystem, file: string): Map<string, string> {
+export function readProcessorProperties({ name, files }: DeclaredSystem, file: string): Map<string, string> {
   const lines = (files[`${name}-${WORKER}`]?.[file] ?? '').matchAll(/^([^=\n]+)=(.*)$/gm);
   return new Map([...lines].map(([, key, value]) => [key, value]));
 }
 
-export function settingOf(system: DeclaredSystem, key: string): string | undefined {
-  return properties(system, CONFIG_FILE).get(key);
+export function readStreamsSetting(system: DeclaredSystem, key: string): string | undefined {
+  return readProcessorProperties(system, CONFIG_FILE).get(key);
 }
 
-export function hasStores(system: DeclaredSystem): boolean {
-  return settingOf(system, 'state.dir')?.startsWith(STATE_PATH) ?? false;
+export function hasStateStores(system: DeclaredSystem): boolean {
+  return readStreamsSetting(system, 'state.dir')?.startsWith(STATE_PATH) ?? false;
 }

@@ -1,4 +1,4 @@
-import { hasStores, OfProcessor, properties, settingOf } from './processor';
+import { hasStateStores, ProcessorChange, readProcessorProperties, readStreamsSetting } from './processor';
 import { Effect } from '../../../core/changes/known-kind';
 import { DeclaredSystem, namespaceOption } from '../../../core/changes/system-change';
 import { compareMinors } from '../../../core/props/version';
@@ -10,85 +10,91 @@ import { SOURCES_FILE, VERSION_FILE, WORKER } from '../identity';
  */
 
 /** Returns the changes after which a program loses its state, or does not start. */
-export function stateChanges(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
-  return [...otherId(was, is), ...otherSources(was, is), ...downgrade(was, is)];
+export function stateChanges(before: DeclaredSystem, after: DeclaredSystem): ProcessorChange[] {
+  return [...applicationIdChanges(before, after), ...sourceChanges(before, after), ...downgradeChanges(before, after)];
 }
 
-const idOf = (system: DeclaredSystem) => settingOf(system, 'application.id');
+const readApplicationId = (system: DeclaredSystem) => readStreamsSetting(system, 'application.id');
 
 const STARTS_OVER = 'starts without state and offsets, and processes its topics again from their beginning';
 
-function otherId(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
-  const [from, to] = [was, is].map(idOf);
+function applicationIdChanges(before: DeclaredSystem, after: DeclaredSystem): ProcessorChange[] {
+  const [from, to] = [before, after].map(readApplicationId);
   if (from === undefined || to === undefined || from === to) return [];
-  const todo = `with another application id the program ${STARTS_OVER}. Write applicationId: '${from}'. To start over on purpose, declare a second processor`;
-  return [{ effect: Effect.STATE_LOST, path: ['applicationId'], was: from, is: to, todo }];
+  const remedy = `with another application id the program ${STARTS_OVER}. Write applicationId: '${from}'. To start over on purpose, declare a second processor`;
+  return [{ effect: Effect.STATE_LOST, path: ['applicationId'], was: from, is: to, remedy }];
 }
 
-/** A processor that is removed while another one with the same sources is added. */
-export function renamed(was: DeclaredSystem, added: DeclaredSystem[]): OfProcessor[] {
-  const sourcesOf = (system: DeclaredSystem) =>
-    [settingOf(system, 'bootstrap.servers'), ...properties(system, SOURCES_FILE).keys()].join();
-  const successor = added.find((one) => sourcesOf(one) === sourcesOf(was));
-  if (!successor || added.some((one) => idOf(one) === idOf(was))) return [];
-  const todo = `${successor.name} seems to be its new name. It has another application id, so it ${STARTS_OVER}: write processorName: '${was.name}'`;
-  return [{ effect: Effect.STATE_LOST, path: [], todo }];
+/** Reports a processor that is removed while another one with the same sources and another application ID is added. */
+export function processorRenameChanges(before: DeclaredSystem, added: DeclaredSystem[]): ProcessorChange[] {
+  const sourcesKey = (system: DeclaredSystem) =>
+    [readStreamsSetting(system, 'bootstrap.servers'), ...readProcessorProperties(system, SOURCES_FILE).keys()].join();
+  const successor = added.find((one) => sourcesKey(one) === sourcesKey(before));
+  if (!successor || added.some((one) => readApplicationId(one) === readApplicationId(before))) return [];
+  const remedy = `${successor.name} seems to be its new name. It has another application id, so it ${STARTS_OVER}: write processorName: '${before.name}'`;
+  return [{ effect: Effect.STATE_LOST, path: [], remedy }];
 }
 
-function otherSources(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
-  const [from, to] = [was, is].map((system) => properties(system, SOURCES_FILE));
+function sourceChanges(before: DeclaredSystem, after: DeclaredSystem): ProcessorChange[] {
+  const [from, to] = [before, after].map((system) => readProcessorProperties(system, SOURCES_FILE));
   const [formerCluster, cluster] = [from, to].map((sources) => [...sources.keys()][0]?.split('/')[0]);
   if (formerCluster !== undefined && cluster !== undefined && formerCluster !== cluster) {
-    const todo = `its offsets and state are in the cluster ${formerCluster}, and its volumes don't match the topics of ${cluster}. Declare a second processor for that cluster`;
-    return [{ effect: Effect.STATE_LOST, path: ['reads'], was: formerCluster, is: cluster, todo }];
+    const remedy = `its offsets and state are in the cluster ${formerCluster}, and its volumes don't match the topics of ${cluster}. Declare a second processor for that cluster`;
+    return [{ effect: Effect.STATE_LOST, path: ['reads'], was: formerCluster, is: cluster, remedy }];
   }
-  const [formerHost, host] = [was, is].map((system) => settingOf(system, 'bootstrap.servers')?.replace(/:\d+/g, ''));
+  const [formerHost, host] = [before, after].map((system) =>
+    readStreamsSetting(system, 'bootstrap.servers')?.replace(/:\d+/g, ''),
+  );
   if (formerHost !== host) {
-    return [otherAddress(formerHost, host, formerCluster !== undefined && cluster !== undefined)];
+    return [bootstrapAddressChange(formerHost, host, formerCluster !== undefined && cluster !== undefined)];
   }
-  if (!hasStores(was)) return [];
+  if (!hasStateStores(before)) return [];
   return [...from]
     .filter(([topic, partitions]) => to.has(topic) && to.get(topic) !== partitions)
     .map(([topic, partitions]) => ({
-      effect: Effect.UNPREPARED,
+      effect: Effect.PREREQUISITE_MISSING,
       path: ['reads', `[${topic}]`, 'partitions'],
       was: Number(partitions),
       is: Number(to.get(topic)),
-      todo:
+      remedy:
         'its internal topics keep their partitions, so the program stops with "Existing internal topic has invalid partitions", and keys would move ' +
         `away from their state. Keep partitions: ${partitions}, or declare a new topic and a second processor`,
     }));
 }
 
-/** A declared cluster keeps its host name. An external one may have several. */
-function otherAddress(was: string | undefined, is: string | undefined, declared: boolean): OfProcessor {
-  const fix = 'its offsets and state stay in the previous cluster. Declare a second processor for the new one';
-  return declared
-    ? { effect: Effect.STATE_LOST, path: ['reads'], was, is, todo: fix }
+/** Another host name of a declared cluster means another cluster. An external cluster may have several names, so it may be the same one. */
+function bootstrapAddressChange(
+  before: string | undefined,
+  after: string | undefined,
+  isDeclaredCluster: boolean,
+): ProcessorChange {
+  const remedy = 'its offsets and state stay in the previous cluster. Declare a second processor for the new one';
+  return isDeclaredCluster
+    ? { effect: Effect.STATE_LOST, path: ['reads'], was: before, is: after, remedy }
     : {
-        effect: Effect.UNPREPARED,
+        effect: Effect.PREREQUISITE_MISSING,
         path: ['config', 'bootstrap.servers'],
-        was,
-        is,
-        todo: `if this is another Kafka cluster, ${fix}. Otherwise let this rule through`,
+        was: before,
+        is: after,
+        remedy: `if this is another Kafka cluster, ${remedy}. Otherwise let this rule through`,
       };
 }
 
 /** The minor versions that changed the format of stores, so that older versions can't open them. */
-const NEW_FORMATS = [
+const STORE_FORMAT_VERSIONS = [
   [4, 0],
   [4, 3],
 ];
 
-function downgrade(was: DeclaredSystem, is: DeclaredSystem): OfProcessor[] {
-  const [from, to] = [was, is].map(({ name, files }) => files[`${name}-${WORKER}`]?.[VERSION_FILE]?.trim());
-  if (from === undefined || to === undefined || !hasStores(was)) return [];
-  const reaches = (version: string, minor: number[]) => compareMinors(version, minor.join('.')) >= 0;
-  const format = NEW_FORMATS.find((first) => reaches(from, first) && !reaches(to, first));
-  if (!format) return [];
-  const pod = `${was.name}-${WORKER}-N`;
-  const todo =
-    `versions before ${format.join('.')} can't open the stores on the volumes. Let this rule through, and when a pod has the older version, delete ` +
-    `its PVC and then the pod, so that it restores its state: kubectl delete${namespaceOption(was)} --wait=false pvc/state-${pod} pod/${pod}`;
-  return [{ effect: Effect.UNPREPARED, path: ['version'], was: from, is: to, todo }];
+function downgradeChanges(before: DeclaredSystem, after: DeclaredSystem): ProcessorChange[] {
+  const [from, to] = [before, after].map(({ name, files }) => files[`${name}-${WORKER}`]?.[VERSION_FILE]?.trim());
+  if (from === undefined || to === undefined || !hasStateStores(before)) return [];
+  const isAtLeast = (version: string, minor: number[]) => compareMinors(version, minor.join('.')) >= 0;
+  const formatVersion = STORE_FORMAT_VERSIONS.find((first) => isAtLeast(from, first) && !isAtLeast(to, first));
+  if (!formatVersion) return [];
+  const pod = `${before.name}-${WORKER}-N`;
+  const remedy =
+    `versions before ${formatVersion.join('.')} can't open the stores on the volumes. Let this rule through, and when a pod has the older version, delete ` +
+    `its PVC and then the pod, so that it restores its state: kubectl delete${namespaceOption(before)} --wait=false pvc/state-${pod} pod/${pod}`;
+  return [{ effect: Effect.PREREQUISITE_MISSING, path: ['version'], was: from, is: to, remedy }];
 }

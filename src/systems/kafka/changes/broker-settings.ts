@@ -1,5 +1,5 @@
-import { ACCEPT, BROKER_KEYS, lossesOf, ownsChange, Settings } from './kept-records';
-import { count } from '../../../core/guarantees/words';
+import { ACCEPT_LOSS_HINT, BROKER_RETENTION_KEYS, recordLosses, hasRetentionChange, Settings } from './kept-records';
+import { formatCount } from '../../../core/guarantees/words';
 
 /** The settings of a cluster that define how long records are kept. */
 export interface ClusterSettings {
@@ -11,30 +11,34 @@ export interface ClusterSettings {
 /** A changed broker setting that deletes records of topics without their own setting. */
 interface BrokerLoss {
   readonly key: string;
-  readonly todo: string;
+  readonly remedy: string;
 }
 
-export function brokerLosses(was: ClusterSettings, is: ClusterSettings): BrokerLoss[] {
-  const changed = BROKER_KEYS.filter((key) => was.brokers[key] !== is.brokers[key]);
+export function brokerRetentionLosses(before: ClusterSettings, after: ClusterSettings): BrokerLoss[] {
+  const changed = BROKER_RETENTION_KEYS.filter((key) => before.brokers[key] !== after.brokers[key]);
   if (changed.length === 0) return [];
-  const affected = new Map<string, string[]>();
-  for (const [name, topic] of is.topics) {
-    const former = was.topics.get(name);
-    if (!former || ownsChange(former, topic)) continue;
-    for (const { what } of lossesOf({ topic: former, brokers: was.brokers }, { topic, brokers: is.brokers })) {
-      affected.set(what, [...(affected.get(what) ?? []), name]);
+  const topicsByLoss = new Map<string, string[]>();
+  for (const [name, topic] of after.topics) {
+    const previous = before.topics.get(name);
+    if (!previous || hasRetentionChange(previous, topic)) continue;
+    for (const { description } of recordLosses(
+      { topic: previous, brokers: before.brokers },
+      { topic, brokers: after.brokers },
+    )) {
+      topicsByLoss.set(description, [...(topicsByLoss.get(description) ?? []), name]);
     }
   }
-  if (affected.size === 0) return [];
-  const lost = [...affected].map(
-    ([what, topics]) => `${what} in ${count(topics.length, 'topic')} without a setting for it: ${shown(topics)}`,
+  if (topicsByLoss.size === 0) return [];
+  const lost = [...topicsByLoss].map(
+    ([what, topics]) =>
+      `${what} in ${formatCount(topics.length, 'topic')} without a setting for it: ${formatFirstNames(topics)}`,
   );
-  const todo = `${lost.join('. ')}. Write the former value, or set it for these topics. ${ACCEPT}`;
-  return changed.map((key) => ({ key, todo }));
+  const remedy = `${lost.join('. ')}. Write the former value, or set it for these topics. ${ACCEPT_LOSS_HINT}`;
+  return changed.map((key) => ({ key, remedy }));
 }
 
-const MOST_NAMES = 5;
+const MAX_LISTED_NAMES = 5;
 
-function shown(names: string[]): string {
-  return [...names.slice(0, MOST_NAMES), ...(names.length > MOST_NAMES ? ['...'] : [])].join(', ');
+function formatFirstNames(names: string[]): string {
+  return [...names.slice(0, MAX_LISTED_NAMES), ...(names.length > MAX_LISTED_NAMES ? ['...'] : [])].join(', ');
 }

@@ -1,63 +1,64 @@
-import { Contents } from './contents';
+import { ClusterContents } from './contents';
 import { Settings } from './kept-records';
 import { Effect } from '../../../core/changes/known-kind';
 import { DeclaredSystem, SystemChange } from '../../../core/changes/system-change';
-import { EXTERNAL, INTERNAL } from '../listeners';
+import { EXTERNAL_LISTENER, INTERNAL_LISTENER } from '../listeners';
 
 /* Changes of the cluster itself that a rolling restart can't make. docs/kafka/changes.md has their steps. */
 
 /** A change of the cluster, without its name. */
-type OfCluster = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
+type ClusterChange = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 
-const NEW_CLUSTER = 'create a second cluster and move the data';
+const NEW_CLUSTER_REMEDY = 'create a second cluster and move the data';
 
-/** The copies of Kafka's own topics follow the number of brokers, up to three. */
-export function moreCopies(was: Contents, is: Contents): OfCluster[] {
-  const [before, after] = [was, is].map(({ brokers }) => Number(brokers['offsets.topic.replication.factor']));
+/** Reports a growth to three brokers or more. It raises the declared replication factor, but existing topics, also Kafka's own, keep theirs. */
+export function replicationFactorChanges(previous: ClusterContents, next: ClusterContents): ClusterChange[] {
+  const [before, after] = [previous, next].map(({ brokers }) => Number(brokers['offsets.topic.replication.factor']));
   if (!(before < 3 && after >= 3)) return [];
-  const kept =
+  const keptCopies =
     before === 1
       ? 'one copy, so they are offline at each restart of their broker'
       : 'two copies, so each restart stops their writes';
-  const todo =
-    `existing topics, including those of offsets and transactions, keep ${kept}: ${NEW_CLUSTER}; ` +
+  const remedy =
+    `existing topics, including those of offsets and transactions, keep ${keptCopies}: ${NEW_CLUSTER_REMEDY}; ` +
     'or let this rule through, and add copies to all of them with kafka-reassign-partitions.sh';
-  return [{ path: ['replicas'], was: before, is: '3 or more', effect: Effect.IGNORED, todo }];
+  return [{ path: ['replicas'], was: before, is: '3 or more', effect: Effect.IGNORED, remedy }];
 }
 
 /** Returns the security protocol of each listener. */
-function protocolsOf(brokers: Settings): Map<string, string> {
+function readListenerProtocols(brokers: Settings): Map<string, string> {
   const pairs = String(brokers['listener.security.protocol.map'] ?? '').split(',');
   return new Map(pairs.map((pair) => pair.split(':') as [string, string]));
 }
 
-export function listenerChanges(was: Contents, is: Contents): OfCluster[] {
-  const [before, after] = [was, is].map(({ brokers }) => protocolsOf(brokers));
-  const changed = (listener: string, prop: string, todo: string) => [
-    { path: [prop], was: before.get(listener), is: after.get(listener), effect: Effect.ENDPOINT, todo },
+export function listenerChanges(previous: ClusterContents, next: ClusterContents): ClusterChange[] {
+  const [before, after] = [previous, next].map(({ brokers }) => readListenerProtocols(brokers));
+  const protocolChange = (listener: string, prop: string, remedy: string) => [
+    { path: [prop], was: before.get(listener), is: after.get(listener), effect: Effect.CLIENTS_BROKEN, remedy },
   ];
-  if (before.get(INTERNAL.name) !== after.get(INTERNAL.name)) {
-    return changed(
-      INTERNAL.name,
+  if (before.get(INTERNAL_LISTENER.name) !== after.get(INTERNAL_LISTENER.name)) {
+    return protocolChange(
+      INTERNAL_LISTENER.name,
       'plaintext',
-      `members with and without TLS can't connect to each other, so the restart stops at the first one: keep plaintext, or ${NEW_CLUSTER}`,
+      `members with and without TLS can't connect to each other, so the restart stops at the first one: keep plaintext, or ${NEW_CLUSTER_REMEDY}`,
     );
   }
-  if (!before.has(EXTERNAL.name) || before.get(EXTERNAL.name) === after.get(EXTERNAL.name)) return [];
-  return changed(
-    EXTERNAL.name,
+  if (!before.has(EXTERNAL_LISTENER.name) || before.get(EXTERNAL_LISTENER.name) === after.get(EXTERNAL_LISTENER.name))
+    return [];
+  return protocolChange(
+    EXTERNAL_LISTENER.name,
     'externalAccess',
-    after.has(EXTERNAL.name)
+    after.has(EXTERNAL_LISTENER.name)
       ? 'clients outside of the Kubernetes cluster must authenticate in another way: prepare their new credentials, then let this rule through'
       : 'clients outside of the Kubernetes cluster can no longer connect: stop or move them first, then let this rule through',
   );
 }
 
-/** The manifests don't show the root of the user's own Secrets, so a change to them passes. */
-export function otherIssuer({ issuer: was }: DeclaredSystem, { issuer: is }: DeclaredSystem): OfCluster[] {
+/** Reports another certificate issuer. The manifests don't show the root CA of the user's own Secrets, so a change to them passes. */
+export function issuerChanges({ issuer: was }: DeclaredSystem, { issuer: is }: DeclaredSystem): ClusterChange[] {
   if (was === is || is === undefined) return [];
-  const todo =
+  const remedy =
     'if the new certificates have another root, the next member that restarts is cut off from the others: ' +
     'change the root in three rolling restarts with Certificates.secrets(), as docs/certificates.md describes. If the root stays, let this rule through';
-  return [{ path: ['certificates'], was, is, effect: Effect.ENDPOINT, todo }];
+  return [{ path: ['certificates'], was, is, effect: Effect.CLIENTS_BROKEN, remedy }];
 }

@@ -1,5 +1,5 @@
 import { Settings } from './kept-records';
-import { Right } from './rights';
+import { Acl } from './rights';
 import { DeclaredSystem } from '../../../core/changes/system-change';
 
 interface DeclaredTopic {
@@ -9,10 +9,10 @@ interface DeclaredTopic {
 }
 
 /** The topics, users and settings of a cluster, as its Jobs and brokers receive them. */
-export interface Contents {
+export interface ClusterContents {
   readonly topics: Map<string, DeclaredTopic>;
-  /** By principal. */
-  readonly users: Map<string, Right[]>;
+  /** The ACLs of each principal. */
+  readonly users: Map<string, Acl[]>;
   readonly revoked: string[];
   /** The topics of an existing cluster that the Job treats as its own. */
   readonly adopted: string[];
@@ -21,15 +21,15 @@ export interface Contents {
 }
 
 /** Reads the variables that tasks.ts and live-settings.ts write. In release 7a4735d several Jobs had them. */
-export function contentsOf({ workloads, files }: DeclaredSystem): Contents {
+export function readClusterContents({ workloads, files }: DeclaredSystem): ClusterContents {
   // a long list is in ConfigMaps, under the name of its variable
   const sources = workloads.flatMap(({ environment, configMaps }) => [
     environment,
     ...configMaps.map((name) => files[name] ?? {}),
   ]);
-  const records = (variable: string) => sources.flatMap((source) => recordsOf(source[variable]));
-  const users = new Map<string, Right[]>(records('PRINCIPALS').map((principal) => [principal, []]));
-  for (const record of records('ACLS')) {
+  const readRecords = (variable: string) => sources.flatMap((source) => nonEmptyLines(source[variable]));
+  const users = new Map<string, Acl[]>(readRecords('PRINCIPALS').map((principal) => [principal, []]));
+  for (const record of readRecords('ACLS')) {
     // a principal may contain spaces
     const [, operation, type, pattern, name, principal] = /^(\S+) (\S+) (\S+) (\S+) (.+)$/.exec(record) ?? [];
     if (principal !== undefined) {
@@ -40,31 +40,34 @@ export function contentsOf({ workloads, files }: DeclaredSystem): Contents {
     }
   }
   // In release 7a4735d the file of the controllers had the same name.
-  const ofBrokers = Object.values(files)
-    .map((file) => recordsOf(file['server.properties']))
+  const brokerProperties = Object.values(files)
+    .map((file) => nonEmptyLines(file['server.properties']))
     .filter((lines) => !lines.includes('process.roles=controller'))
     .flat();
   return {
     topics: new Map(
-      records('TOPICS').map((record) => {
+      readRecords('TOPICS').map((record) => {
         const [name, partitions, replicas, ...settings] = record.split(' ');
-        return [name, { partitions: Number(partitions), replicas: Number(replicas), settings: settingsOf(settings) }];
+        return [
+          name,
+          { partitions: Number(partitions), replicas: Number(replicas), settings: parseSettings(settings) },
+        ];
       }),
     ),
     users,
-    revoked: records('REVOKED'),
-    adopted: records('ADOPTED_TOPICS'),
-    brokers: settingsOf([...ofBrokers, ...records('SETTINGS')]),
+    revoked: readRecords('REVOKED'),
+    adopted: readRecords('ADOPTED_TOPICS'),
+    brokers: parseSettings([...brokerProperties, ...readRecords('SETTINGS')]),
   };
 }
 
-function recordsOf(text = ''): string[] {
+function nonEmptyLines(text = ''): string[] {
   return text
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '');
 }
 
-function settingsOf(pairs: string[]): Settings {
+function parseSettings(pairs: string[]): Settings {
   return Object.fromEntries(pairs.map((pair) => [pair.split('=')[0], pair.slice(pair.indexOf('=') + 1)]));
 }

@@ -1,8 +1,8 @@
-import { contentsOf } from './contents';
+import { readClusterContents } from './contents';
 import { Effect } from '../../../core/changes/known-kind';
 import { DeclaredSystem, SystemChange } from '../../../core/changes/system-change';
 
-export function managesExisting({ workloads }: DeclaredSystem): boolean {
+export function managesExistingCluster({ workloads }: DeclaredSystem): boolean {
   return workloads.some(({ environment }) => 'RECORD' in environment);
 }
 
@@ -10,22 +10,22 @@ export function createsAcls({ workloads }: DeclaredSystem): boolean {
   return workloads.some(({ environment }) => 'ADMIN_PRINCIPAL' in environment);
 }
 
-/** The effects when the Job of an existing cluster begins to change what others may use. */
-export function takeovers(former: DeclaredSystem, system: DeclaredSystem): SystemChange[] {
-  if (!managesExisting(system)) return [];
-  const { namespace, name } = system;
-  const [was, is] = [contentsOf(former), contentsOf(system)];
-  const closes = 'on a cluster that leaves topics without ACLs open, clients without a grant lose their access';
-  const adopted = is.adopted
-    .filter((topic) => !was.adopted.includes(topic))
+/** Reports that the Job of an existing cluster adopts topics or begins to create ACLs, which can affect clients outside of this app. */
+export function adoptionChanges(previous: DeclaredSystem, next: DeclaredSystem): SystemChange[] {
+  if (!managesExistingCluster(next)) return [];
+  const { namespace, name } = next;
+  const [before, after] = [readClusterContents(previous), readClusterContents(next)];
+  const accessLoss = 'on a cluster that leaves topics without ACLs open, clients without a grant lose their access';
+  const adopted = after.adopted
+    .filter((topic) => !before.adopted.includes(topic))
     .flatMap((topic): SystemChange[] => {
-      const settings = Object.keys(is.topics.get(topic)?.settings ?? {});
+      const settings = Object.keys(after.topics.get(topic)?.settings ?? {});
       const effects = [
         ...(settings.length > 0 ? [`the Job replaces its ${settings.join(', ')}, which may delete records`] : []),
-        ...(createsAcls(system) ? [closes] : []),
+        ...(createsAcls(next) ? [accessLoss] : []),
       ];
       if (effects.length === 0) return [];
-      const todo = `${effects.join('; and ')}: check the topic and its clients first, and then let this rule through`;
+      const remedy = `${effects.join('; and ')}: check the topic and its clients first, and then let this rule through`;
       return [
         {
           namespace,
@@ -33,15 +33,23 @@ export function takeovers(former: DeclaredSystem, system: DeclaredSystem): Syste
           name: `${name}/${topic}`,
           path: ['adopted'],
           is: true,
-          effect: Effect.ENDPOINT,
-          todo,
+          effect: Effect.CLIENTS_BROKEN,
+          remedy,
         },
       ];
     });
-  if (!managesExisting(former) || createsAcls(former) || !createsAcls(system)) return adopted;
-  const todo = `${closes}: grant all clients of the program's topics first, and then let this rule through`;
+  if (!managesExistingCluster(previous) || createsAcls(previous) || !createsAcls(next)) return adopted;
+  const remedy = `${accessLoss}: grant all clients of the program's topics first, and then let this rule through`;
   return [
     ...adopted,
-    { namespace, kind: 'KafkaCluster', name, path: ['acls'], is: 'present', effect: Effect.ENDPOINT, todo },
+    {
+      namespace,
+      kind: 'KafkaCluster',
+      name,
+      path: ['acls'],
+      is: 'present',
+      effect: Effect.CLIENTS_BROKEN,
+      remedy,
+    },
   ];
 }

@@ -1,4 +1,4 @@
-import { bytes, count } from '../../../core/guarantees/words';
+import { formatMiBOrGiB, formatCount } from '../../../core/guarantees/words';
 
 /*
  * Which records a changed setting deletes. Sources: https://kafka.apache.org/43/configuration/topic-configs/ (cleanup.policy, retention.ms,
@@ -10,8 +10,8 @@ import { bytes, count } from '../../../core/guarantees/words';
 export type Settings = Readonly<Record<string, unknown>>;
 
 /** The settings of topics and of brokers that define how long records are kept. */
-const TOPIC_KEYS = ['cleanup.policy', 'retention.bytes', 'retention.ms'];
-export const BROKER_KEYS = [
+const TOPIC_RETENTION_KEYS = ['cleanup.policy', 'retention.bytes', 'retention.ms'];
+export const BROKER_RETENTION_KEYS = [
   'log.cleanup.policy',
   'log.retention.bytes',
   'log.retention.hours',
@@ -20,47 +20,47 @@ export const BROKER_KEYS = [
 ];
 
 /** A topic, and the settings of the brokers, which apply if the topic has none. */
-export interface Kept {
+export interface TopicAndBrokerSettings {
   readonly topic: Settings;
   readonly brokers: Settings;
 }
 
 /** Records that are deleted after a change. */
-interface Loss {
+interface RecordLoss {
   /** The setting of the topic that causes the loss. */
   readonly key: string;
-  readonly what: string;
+  readonly description: string;
   /** The value with which the records are kept. */
-  readonly keep: string;
+  readonly safeValue: string;
 }
 
-export function lossesOf(before: Kept, after: Kept): Loss[] {
-  const [was, is] = [keepingOf(before), keepingOf(after)];
-  const policy = { key: 'cleanup.policy', keep: was.policy };
-  const limits = (key: string, former: number) =>
-    was.deletes ? { key, keep: former === Infinity ? '-1' : String(former) } : policy;
+export function recordLosses(before: TopicAndBrokerSettings, after: TopicAndBrokerSettings): RecordLoss[] {
+  const [previous, next] = [readRetention(before), readRetention(after)];
+  const policyCause = { key: 'cleanup.policy', safeValue: previous.policy };
+  const limitCause = (key: string, previousLimit: number) =>
+    previous.deletes ? { key, safeValue: previousLimit === Infinity ? '-1' : String(previousLimit) } : policyCause;
   return [
-    ...(is.compacts && !was.compacts
+    ...(next.compacts && !previous.compacts
       ? [
           {
-            ...policy,
-            what: 'Kafka keeps only the last record of each key, and deletes all others and those without a key',
+            ...policyCause,
+            description: 'Kafka keeps only the last record of each key, and deletes all others and those without a key',
           },
         ]
       : []),
-    ...(is.milliseconds < was.milliseconds
+    ...(next.milliseconds < previous.milliseconds
       ? [
           {
-            ...limits('retention.ms', was.milliseconds),
-            what: `Kafka deletes all records that are older than ${time(is.milliseconds)} (before: ${time(was.milliseconds)})`,
+            ...limitCause('retention.ms', previous.milliseconds),
+            description: `Kafka deletes all records that are older than ${formatTimeLimit(next.milliseconds)} (before: ${formatTimeLimit(previous.milliseconds)})`,
           },
         ]
       : []),
-    ...(is.bytes < was.bytes
+    ...(next.bytes < previous.bytes
       ? [
           {
-            ...limits('retention.bytes', was.bytes),
-            what: `Kafka deletes the oldest records of each partition that is larger than ${bytes(is.bytes)} (before: ${size(was.bytes)})`,
+            ...limitCause('retention.bytes', previous.bytes),
+            description: `Kafka deletes the oldest records of each partition that is larger than ${formatMiBOrGiB(next.bytes)} (before: ${formatSizeLimit(previous.bytes)})`,
           },
         ]
       : []),
@@ -68,24 +68,27 @@ export function lossesOf(before: Kept, after: Kept): Loss[] {
 }
 
 /** Whether a topic's own settings change how long its records are kept. */
-export function ownsChange(former: Settings, topic: Settings): boolean {
-  return TOPIC_KEYS.some((key) => former[key] !== topic[key]);
+export function hasRetentionChange(before: Settings, after: Settings): boolean {
+  return TOPIC_RETENTION_KEYS.some((key) => before[key] !== after[key]);
 }
 
 /** The end of a message about deleted records. */
-export const ACCEPT = 'If these records are not needed, let this rule through';
+export const ACCEPT_LOSS_HINT = 'If these records are not needed, let this rule through';
 
 /** Returns the changed settings of a topic that delete records. */
-export function topicLosses(before: Kept, after: Kept): { readonly key: string; readonly todo: string }[] {
-  return ownsChange(before.topic, after.topic)
-    ? lossesOf(before, after).map(({ key, what, keep }) => ({
+export function topicRetentionLosses(
+  before: TopicAndBrokerSettings,
+  after: TopicAndBrokerSettings,
+): { readonly key: string; readonly remedy: string }[] {
+  return hasRetentionChange(before.topic, after.topic)
+    ? recordLosses(before, after).map(({ key, description, safeValue }) => ({
         key,
-        todo: `${what}. Write '${key}': '${keep}'. ${ACCEPT}`,
+        remedy: `${description}. Write '${key}': '${safeValue}'. ${ACCEPT_LOSS_HINT}`,
       }))
     : [];
 }
 
-interface Keeping {
+interface Retention {
   /** The value from the manifest. */
   readonly policy: string;
   readonly compacts: boolean;
@@ -95,7 +98,7 @@ interface Keeping {
   readonly bytes: number;
 }
 
-function keepingOf({ topic, brokers }: Kept): Keeping {
+function readRetention({ topic, brokers }: TopicAndBrokerSettings): Retention {
   const policy = String(topic['cleanup.policy'] ?? brokers['log.cleanup.policy'] ?? 'delete');
   const policies = policy.split(',').map((one) => one.trim());
   const deletes = policies.includes('delete');
@@ -103,17 +106,17 @@ function keepingOf({ topic, brokers }: Kept): Keeping {
     policy,
     compacts: policies.includes('compact'),
     deletes,
-    milliseconds: deletes ? limit(topic['retention.ms'] ?? ofBrokers(brokers)) : Infinity,
-    bytes: deletes ? limit(topic['retention.bytes'] ?? brokers['log.retention.bytes'] ?? -1) : Infinity,
+    milliseconds: deletes ? parseLimit(topic['retention.ms'] ?? readBrokerRetentionMs(brokers)) : Infinity,
+    bytes: deletes ? parseLimit(topic['retention.bytes'] ?? brokers['log.retention.bytes'] ?? -1) : Infinity,
   };
 }
 
-function ofBrokers(brokers: Settings): unknown {
+function readBrokerRetentionMs(brokers: Settings): unknown {
   const { 'log.retention.ms': ms, 'log.retention.minutes': minutes, 'log.retention.hours': hours = 168 } = brokers;
   return ms ?? (minutes === undefined ? Number(hours) * HOUR : Number(minutes) * MINUTE);
 }
 
-function limit(value: unknown): number {
+function parseLimit(value: unknown): number {
   const number = Number(value);
   return number < 0 ? Infinity : number;
 }
@@ -128,12 +131,15 @@ const UNITS: [number, string][] = [
   [1, 'millisecond'],
 ];
 
-function time(milliseconds: number): string {
+function formatTimeLimit(milliseconds: number): string {
   if (milliseconds === Infinity) return 'no limit';
-  const [length, unit] = UNITS.find(([of]) => milliseconds >= of && milliseconds % of === 0) ?? [1, 'millisecond'];
-  return count(milliseconds / length, unit);
+  const [length, unit] = UNITS.find(([unitMs]) => milliseconds >= unitMs && milliseconds % unitMs === 0) ?? [
+    1,
+    'millisecond',
+  ];
+  return formatCount(milliseconds / length, unit);
 }
 
-function size(most: number): string {
-  return most === Infinity ? 'no limit' : bytes(most);
+function formatSizeLimit(maxBytes: number): string {
+  return maxBytes === Infinity ? 'no limit' : formatMiBOrGiB(maxBytes);
 }

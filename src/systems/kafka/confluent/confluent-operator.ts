@@ -2,15 +2,15 @@ import { Construct } from 'constructs';
 import { ConfluentOperatorProps, ExistingConfluentOptions } from './props';
 import { CONFLUENT } from './release';
 import { confluentRenderer } from './renderer';
-import { chartVersionOf, confluentValues } from './values';
+import { resolveChartVersion, confluentValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
 import { SitePlan } from '../../../core/plan';
 import { isNamespaceName } from '../../../core/props/namespace';
-import { existing, ExistingOperator } from '../../../operators/install/existing-operator';
-import { InCharge } from '../../../operators/install/in-charge';
+import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import { OperatorInstance } from '../../../operators/install/in-charge';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { installs } from '../../../operators/install/one-operator';
-import { watchedOf } from '../../../operators/install/watches';
+import { registerInstalledOperator } from '../../../operators/install/one-operator';
+import { resolveWatchedNamespaces } from '../../../operators/install/watches';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { Renderer } from '../../../render/renderer';
 
@@ -29,8 +29,11 @@ export class ConfluentOperator extends InstalledOperator implements IClusterOper
   public static existing(options: ExistingConfluentOptions): IClusterOperator {
     const path = 'ConfluentOperator.existing';
     const { version, namespaceName = 'confluent', watches, watchesAll, globalLicense = false } = options;
-    const watched = watchedOf(path, watches, watchesAll, namespaceName);
-    return new ExistingConfluent(existing(path, CONFLUENT, version, namespaceName, watched), globalLicense);
+    const watched = resolveWatchedNamespaces(path, watches, watchesAll, namespaceName);
+    return new ExistingConfluent(
+      resolveExistingOperator(path, CONFLUENT, version, namespaceName, watched),
+      globalLicense,
+    );
   }
 
   private readonly globalLicense: boolean;
@@ -52,19 +55,19 @@ export class ConfluentOperator extends InstalledOperator implements IClusterOper
       });
     }
     this.globalLicense = licenseSecret !== undefined;
-    this._install(CONFLUENT, props, (asked) => {
-      const named = watchedOf(path, props.watches, props.watchesAll, asked.namespaceName);
-      const watched = named === 'all' ? named : [...new Set([...named, asked.namespaceName])].sort();
-      const chartVersion = chartVersionOf(path, props);
+    this._install(CONFLUENT, props, (request) => {
+      const declared = resolveWatchedNamespaces(path, props.watches, props.watchesAll, request.namespaceName);
+      const watched = declared === 'all' ? declared : [...new Set([...declared, request.namespaceName])].sort();
+      const chartVersion = resolveChartVersion(path, props);
       return {
         watched,
         environment: {},
         controllers: {},
         chartVersion,
-        values: (inherited) => confluentValues(asked, { ...props, ...inherited }, watched),
+        values: (inherited) => confluentValues(request, { ...props, ...inherited }, watched),
       };
     });
-    installs(this, this);
+    registerInstalledOperator(this, this);
   }
 
   /** @internal */
@@ -75,10 +78,10 @@ export class ConfluentOperator extends InstalledOperator implements IClusterOper
 
 class ExistingConfluent extends ExistingOperator implements IClusterOperator {
   constructor(
-    inCharge: InCharge,
+    installation: OperatorInstance,
     private readonly globalLicense: boolean,
   ) {
-    super(inCharge);
+    super(installation);
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {

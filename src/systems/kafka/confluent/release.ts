@@ -19,7 +19,7 @@ export const CHART_VERSIONS: Readonly<Record<string, string>> = { '3.4.0': '0.20
 export const CONFLUENT: CatalogueEntry = {
   name: 'confluent',
   construct: 'ConfluentOperator',
-  sources: [{ since: '3.4.0', leastKubernetesMinor: 28 }],
+  sources: [{ since: '3.4.0', minKubernetesMinor: 28 }],
   alsoUnlisted: true,
   chart: {
     repository: 'https://packages.confluent.io/helm',

@@ -5,8 +5,8 @@ import { checkPlan } from './render/plan-check';
 import { ConfluentWorkload } from './workload';
 import { warn } from '../../../core/guarantees/message';
 import { SitePlan } from '../../../core/plan';
-import { checkSees } from '../../../operators/custom-resources/custom-renderer';
-import { isRunBy } from '../../../operators/install/one-operator';
+import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
+import { registerManagingOperator } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 
@@ -23,7 +23,7 @@ export function confluentRenderer(
   site: SitePlan,
   globalLicense: boolean,
 ): Renderer {
-  checkSees(operator, path, namespaceName, site);
+  checkOperatorUsable(operator, path, namespaceName, site);
   const name = `${operator.operatorName} ${operator.version}`;
   return {
     name,
@@ -32,7 +32,7 @@ export function confluentRenderer(
     issuesCertificates: false,
     render: (scope, plan) => {
       checkPlan(path, plan);
-      isRunBy(scope, operator, namespaceName);
+      registerManagingOperator(scope, operator, namespaceName);
       const workload = new ConfluentWorkload(scope, plan, {
         name,
         version: operator.version,
@@ -46,11 +46,11 @@ export function confluentRenderer(
 }
 
 /** The apps that have printed the warning. */
-const warned = new WeakSet<IConstruct>();
+const warnedApps = new WeakSet<IConstruct>();
 
 function warnOfTrial({ node: { root, path } }: Construct): void {
-  if (warned.has(root)) return;
-  warned.add(root);
+  if (warnedApps.has(root)) return;
+  warnedApps.add(root);
   warn(
     `${path}: operator: Confluent for Kubernetes needs a commercial licence after 30 days (${LATEST_DOCS}/co-license.md). ` +
       'If you have one, write licenseSecret in ConfluentOperator, or globalLicense: true in ConfluentOperator.existing().',

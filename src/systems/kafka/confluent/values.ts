@@ -3,13 +3,13 @@ import { CHART_VERSIONS, CONFLUENT } from './release';
 import { refuse } from '../../../core/guarantees/message';
 import { Fields } from '../../../core/manifests/value';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
-import { shown } from '../../../core/props/values';
-import { withoutPrefix } from '../../../core/props/version';
-import { apartByAffinity, podValues, variables } from '../../../operators/install/helm';
-import { Asked } from '../../../operators/install/installation';
-import { quantities } from '../../../operators/install/resources';
+import { formatValue } from '../../../core/props/values';
+import { withoutVPrefix } from '../../../core/props/version';
+import { softAntiAffinity, podChartValues, podEnvVars } from '../../../operators/install/helm';
+import { InstallRequest } from '../../../operators/install/installation';
+import { resourceQuantities } from '../../../operators/install/resources';
 import { isVersion } from '../../../operators/vendor/entry';
-import { Watched } from '../../../operators/vendor/watched';
+import { WatchedNamespaces } from '../../../operators/vendor/watched';
 import { withNodeSelector } from '../custom-resources';
 
 /** A label of the operator's pods, unless the chart's value `name` was changed. */
@@ -17,18 +17,18 @@ export const OPERATOR_LABELS = { app: 'confluent-operator' };
 
 /** Returns the values for the chart. */
 export function confluentValues(
-  { path, replicas, site }: Asked,
+  { path, replicas, site }: InstallRequest,
   props: ConfluentOperatorProps,
-  watched: Watched,
+  watched: WatchedNamespaces,
 ): Fields {
   const { pods, imageRegistry, licenseSecret } = props;
-  const { nodeSelector, ...placement } = podValues(path, pods);
-  const [pullSecret, ...more] = pods?.imagePullSecrets ?? [];
-  if (more.length > 0) {
+  const { nodeSelector, ...placement } = podChartValues(path, pods);
+  const [pullSecret, ...otherSecrets] = pods?.imagePullSecrets ?? [];
+  if (otherSecrets.length > 0) {
     refuse({
       path,
       what: 'pods.imagePullSecrets',
-      got: `${more.length + 1}`,
+      got: `${otherSecrets.length + 1}`,
       expected: 'only one, because the chart supports no more',
       change: 'put the credentials of all registries into one Secret',
     });
@@ -40,29 +40,29 @@ export function confluentValues(
     ...(imageRegistry !== undefined && { image: { registry: imageRegistry } }),
     imagePullSecretRef: pullSecret,
     replicas,
-    resources: orNone(quantities(path, props.resources)),
+    resources: orNone(resourceQuantities(path, props.resources)),
     affinity: orNone(
-      withNodeSelector((replicas ?? 1) > 1 ? apartByAffinity(OPERATOR_LABELS, site) : undefined, nodeSelector),
+      withNodeSelector((replicas ?? 1) > 1 ? softAntiAffinity(OPERATOR_LABELS, site) : undefined, nodeSelector),
     ),
     // https://github.com/confluentinc/confluent-kubernetes-examples/tree/master/security/openshift-security
     ...(site.admission?.assignsUsers && { podSecurity: { enabled: false } }),
     ...placement,
     pod: orNone({ annotations: orNone(pods?.annotations), labels: orNone(pods?.labels) }),
-    customEnvVars: orNone(variables(pods)),
+    customEnvVars: orNone(podEnvVars(pods)),
   });
 }
 
 /** Returns the version of the chart. */
-export function chartVersionOf(path: string, props: ConfluentOperatorProps): string {
-  const version = withoutPrefix(props.version);
-  const chartVersion = withoutPrefix(props.chartVersion ?? CHART_VERSIONS[version]);
+export function resolveChartVersion(path: string, props: ConfluentOperatorProps): string {
+  const version = withoutVPrefix(props.version);
+  const chartVersion = withoutVPrefix(props.chartVersion ?? CHART_VERSIONS[version]);
   // the operator's own version is the likely mistake, and no chart has it
   if (isVersion(String(chartVersion)) && chartVersion !== version) return chartVersion;
   const { repository, name } = CONFLUENT.chart!;
   return refuse({
     path,
     what: 'chartVersion',
-    got: chartVersion === undefined ? 'none' : shown(chartVersion),
+    got: chartVersion === undefined ? 'none' : formatValue(chartVersion),
     expected: `the version of the chart with the app version ${version}, because Confluent numbers its charts separately`,
     change: `write the chart version that this lists: helm repo add confluentinc ${repository}; helm search repo confluentinc/${name} --versions`,
   });

@@ -3,18 +3,18 @@ import { BROKER } from '../identity';
 import { confluentCluster } from './render/cluster';
 import { toolsImage } from './render/images';
 import { PORTS } from './render/listeners';
-import { Operator } from './render/member';
-import { connections } from './render/network-policy';
-import { topic } from './render/topics';
+import { ConfluentInstallation } from './render/member';
+import { podConnections } from './render/network-policy';
+import { topicResource } from './render/topics';
 import { refuse } from '../../../core/guarantees/message';
 import { Credentials, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
-import { headlessName } from '../../../workloads/cluster/members/addresses';
+import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
 
-const FREE = ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'];
-const FREE_FIELDS: FreeFields = { Kafka: FREE, KRaftController: FREE };
+const FREE_MEMBER_FIELDS = ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'];
+const FREE_FIELDS: FreeFields = { Kafka: FREE_MEMBER_FIELDS, KRaftController: FREE_MEMBER_FIELDS };
 
 /**
  * The duties without a Job. The operator creates topics, and Self-Balancing moves partitions. A person raises the metadata version: the library's
@@ -22,31 +22,31 @@ const FREE_FIELDS: FreeFields = { Kafka: FREE, KRaftController: FREE };
  *
  * The task for settings stays, because Kafka keeps a cluster-wide `min.insync.replicas` that has priority over the members' files.
  */
-const DUTIES = [Duty.CONTENTS, Duty.SPREAD, Duty.STATE_VERSION, Duty.PASSWORDS];
+const DUTIES_WITHOUT_JOB = [Duty.CONTENTS, Duty.SPREAD, Duty.STATE_VERSION, Duty.PASSWORDS];
 
 /** A Kafka cluster as Confluent's custom resources, with a Job for ACLs and cluster-wide settings. */
 export class ConfluentWorkload extends CustomWorkload {
   private readonly clusterPath: string;
 
-  constructor(scope: Construct, plan: WorkloadPlan, operator: Operator) {
+  constructor(scope: Construct, plan: WorkloadPlan, operator: ConfluentInstallation) {
     const { path } = scope.node;
     const image = toolsImage(plan);
-    const bootstrap = `${dnsName(plan.site, headlessName(plan, BROKER))}:${PORTS.internal}`;
+    const bootstrap = `${dnsName(plan.site, headlessDnsName(plan, BROKER))}:${PORTS.internal}`;
     const task = (planned: TaskPlan): TaskPlan => ({
       ...planned,
       image,
       environment: { ...planned.environment, BOOTSTRAP: bootstrap },
     });
-    const operating = {
+    const options = {
       name: operator.name,
-      duties: DUTIES,
+      duties: DUTIES_WITHOUT_JOB,
       allowsJobs: true,
-      content: topic,
+      content: topicResource,
       task,
-      pods: connections(plan),
+      pods: podConnections(plan),
       freeFields: FREE_FIELDS,
     };
-    super(scope, plan, operating, confluentCluster(path, plan, operator));
+    super(scope, plan, options, confluentCluster(path, plan, operator));
     this.clusterPath = path;
   }
 

@@ -3,19 +3,16 @@ import { WORKER } from './identity';
 import type * as k8s from '../../../core/manifests/k8s';
 import { PlainObject } from '../../../core/manifests/write/plain-object';
 import { WorkloadPlan } from '../../../core/plan';
-import { tcp } from '../../../render/builtin/egress/rules';
-import { metadata } from '../../../render/builtin/manifest';
+import { tcpPorts } from '../../../render/builtin/egress/rules';
+import { objectMetadata } from '../../../render/builtin/manifest';
 
 /** Returns the port of a plugin's address, or of a broker's `host:port`. */
-function portOf(address: string): number {
+function parsePort(address: string): number {
   const [, scheme, authority] = /^(?:(https?):\/\/)?([^/]*)/.exec(address)!;
   return Number(/:(\d+)$/.exec(authority)?.[1] ?? (scheme === 'http' ? 80 : 443));
 }
 
-/**
- * Allows the workers to connect to the ports of addresses outside of the program, if the platform asks for egress rules. A NetworkPolicy can't name a host,
- * so it allows all hosts.
- */
+/** Allows the workers to connect to the ports of addresses outside of the program, if the platform enables egress rules. A NetworkPolicy can't name a host, so it allows all hosts. */
 export function allowEgress(
   scope: Construct,
   plan: WorkloadPlan,
@@ -23,14 +20,14 @@ export function allowEgress(
   addresses: string[],
 ): void {
   if (!plan.site.egress) return;
-  for (const port of addresses.map(portOf)) {
+  for (const port of addresses.map(parsePort)) {
     const name = `${plan.name}-egress-to-${port}`;
     if (scope.node.tryFindChild(name)) continue;
     new PlainObject(scope, name, {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',
-      metadata: metadata(plan, name, WORKER),
-      spec: { egress: [{ ports: tcp([port]) }], podSelector: { matchLabels: podLabels }, policyTypes: ['Egress'] },
+      metadata: objectMetadata(plan, name, WORKER),
+      spec: { egress: [{ ports: tcpPorts([port]) }], podSelector: { matchLabels: podLabels }, policyTypes: ['Egress'] },
     } satisfies k8s.NetworkPolicy);
   }
 }

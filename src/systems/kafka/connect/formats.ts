@@ -8,7 +8,7 @@ import { warn } from '../../../core/guarantees/message';
 type Settings = Record<string, string>;
 
 /** The construct and the call that declare a connector, for messages. */
-export interface Call {
+export interface CallSite {
   readonly path: string;
   readonly what: string;
 }
@@ -20,13 +20,13 @@ export interface CapturedFormat {
   readonly hasPlaceholders: boolean;
 }
 
-const CONVERTERS = ['key.converter', 'value.converter'];
+const CONVERTER_KEYS = ['key.converter', 'value.converter'];
 const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter';
 /** Kafka also accepts the simple name of a class, with and without its suffix. */
-const IS_JSON = /^(org\.apache\.kafka\.connect\.json\.)?Json(Converter)?$/;
-const IS_CONFLUENT = /^(io\.confluent\.connect\.\w+\.)?(Avro|Protobuf|JsonSchema)(Converter)?$/;
+const JSON_CLASS_PATTERN = /^(org\.apache\.kafka\.connect\.json\.)?Json(Converter)?$/;
+const CONFLUENT_CLASS_PATTERN = /^(io\.confluent\.connect\.\w+\.)?(Avro|Protobuf|JsonSchema)(Converter)?$/;
 /** These converters read records of any format. */
-const IS_RAW = /(^|\.)(String|ByteArray)(Converter)?$/;
+const RAW_CLASS_PATTERN = /(^|\.)(String|ByteArray)(Converter)?$/;
 const PLAIN_JSON = 'JSON without schemas';
 
 export const JSON_CONVERTERS = {
@@ -36,7 +36,7 @@ export const JSON_CONVERTERS = {
   'value.converter.schemas.enable': 'false',
 };
 
-const REPLACE_NULL = 'replace.null.with.default';
+const REPLACE_NULL_OPTION = 'replace.null.with.default';
 /** The transforms of Debezium and Kafka that have that option. */
 const REPLACING_TRANSFORMS = [
   'ExtractNewRecordState',
@@ -59,7 +59,7 @@ function selectConverter(settings: Settings, converter: string): Settings {
 /** Returns the settings of the converters that a connector runs with. */
 export function effectiveConverters(workers: Settings, connector: Settings): Settings {
   const settings: Settings = {};
-  for (const converter of CONVERTERS) {
+  for (const converter of CONVERTER_KEYS) {
     Object.assign(settings, selectConverter(converter in connector ? connector : workers, converter));
   }
   return settings;
@@ -69,16 +69,17 @@ export function effectiveConverters(workers: Settings, connector: Settings): Set
  * Adds the options with which converters and transforms keep a null, unless they are set. Debezium puts the default of
  * each column into the schema, and they would replace a NULL by it, when they write and when they read.
  */
-export function keepingNulls(call: Call, settings: Settings): Settings {
+export function withNullsPreserved(call: CallSite, settings: Settings): Settings {
   const options: Settings = {};
-  for (const converter of CONVERTERS) {
-    if (IS_JSON.test(settings[converter])) options[`${converter}.${REPLACE_NULL}`] = 'false';
-    if (IS_CONFLUENT.test(settings[converter])) options[`${converter}.ignore.default.for.nullables`] = 'true';
+  for (const converter of CONVERTER_KEYS) {
+    if (JSON_CLASS_PATTERN.test(settings[converter])) options[`${converter}.${REPLACE_NULL_OPTION}`] = 'false';
+    if (CONFLUENT_CLASS_PATTERN.test(settings[converter]))
+      options[`${converter}.ignore.default.for.nullables`] = 'true';
   }
   for (const alias of settings.transforms?.split(',') ?? []) {
     const transform = `transforms.${alias.trim()}`;
     const simpleName = settings[`${transform}.type`]?.replace(/^.*\.|\$.*$/g, '');
-    if (REPLACING_TRANSFORMS.includes(simpleName)) options[`${transform}.${REPLACE_NULL}`] = 'false';
+    if (REPLACING_TRANSFORMS.includes(simpleName)) options[`${transform}.${REPLACE_NULL_OPTION}`] = 'false';
     if (simpleName === 'Flatten') {
       warn({
         ...call,
@@ -90,26 +91,26 @@ export function keepingNulls(call: Call, settings: Settings): Settings {
   return { ...options, ...settings };
 }
 
-/** Returns the settings of a connector that names the converters which it has inherited, so that it can set options. */
-export function withOwnConverters(workers: Settings, connector: Settings): Settings {
+/** Copies the inherited converters into a connector's settings, because Kafka ignores its converter options unless it names the class. */
+export function withExplicitConverters(workers: Settings, connector: Settings): Settings {
   const settings = { ...connector };
   for (const name of ignoredOptions(connector)) delete settings[name];
   return { ...settings, ...effectiveConverters(workers, connector) };
 }
 
 function ignoredOptions(connector: Settings): string[] {
-  const inherited = CONVERTERS.filter((converter) => !(converter in connector));
+  const inherited = CONVERTER_KEYS.filter((converter) => !(converter in connector));
   return inherited.flatMap((converter) => Object.keys(selectConverter(connector, converter)));
 }
 
 function describeFormat(settings: Settings, converter: string): string {
-  if (!IS_JSON.test(settings[converter])) return settings[converter].replace(/^.*\.|Converter$/g, '');
+  if (!JSON_CLASS_PATTERN.test(settings[converter])) return settings[converter].replace(/^.*\.|Converter$/g, '');
   return /^false$/i.test(settings[`${converter}.schemas.enable`]) ? PLAIN_JSON : 'JSON with schemas';
 }
 
 /** Warns if the workers have a format that a capture with this `config` neither uses nor overrides. */
-export function warnOfSkippedConverter(call: Call, workers: Settings, config: Settings): void {
-  const skipped = CONVERTERS.find(
+export function warnOfSkippedConverter(call: CallSite, workers: Settings, config: Settings): void {
+  const skipped = CONVERTER_KEYS.find(
     (converter) =>
       describeFormat(workers, converter) !== PLAIN_JSON &&
       !(converter in config || `${converter}.schemas.enable` in config),
@@ -123,19 +124,20 @@ export function warnOfSkippedConverter(call: Call, workers: Settings, config: Se
 }
 
 /** Warns of formats with which a connector can't work. `captures`: those that it reads. */
-export function warnOfUnfitFormats(
-  call: Call,
+export function warnOfIncompatibleFormats(
+  call: CallSite,
   workers: Settings,
   connector: Settings,
   captures: CapturedFormat[],
 ): void {
-  const own = withOwnConverters(workers, connector);
+  const sinkSettings = withExplicitConverters(workers, connector);
   warnOfIgnoredOptions(call, workers, connector);
-  warnOfOtherFormat(call, own, captures);
-  if (/(^|\.)JdbcSink(Connector)?$/.test(own['connector.class'])) checkJdbcSink(call, own, captures);
+  warnOfFormatMismatch(call, sinkSettings, captures);
+  if (/(^|\.)JdbcSink(Connector)?$/.test(sinkSettings['connector.class']))
+    warnOfJdbcSinkInput(call, sinkSettings, captures);
 }
 
-function warnOfIgnoredOptions(call: Call, workers: Settings, connector: Settings): void {
+function warnOfIgnoredOptions(call: CallSite, workers: Settings, connector: Settings): void {
   for (const name of ignoredOptions(connector).filter((option) => connector[option] !== workers[option])) {
     const converter = name.split('.', 2).join('.');
     warn({
@@ -147,22 +149,26 @@ function warnOfIgnoredOptions(call: Call, workers: Settings, connector: Settings
   }
 }
 
-function warnOfOtherFormat(call: Call, own: Settings, captures: CapturedFormat[]): void {
+function warnOfFormatMismatch(call: CallSite, sinkSettings: Settings, captures: CapturedFormat[]): void {
   // With schema.content, the converter adds a schema to plain JSON.
-  const parsing = CONVERTERS.filter((name) => !IS_RAW.test(own[name]) && !(`${name}.schema.content` in own));
-  for (const converter of parsing) {
-    const format = describeFormat(own, converter);
-    const other = captures.map(({ settings }) => describeFormat(settings, converter)).find((each) => each !== format);
-    if (other === undefined) continue;
+  const parsingConverters = CONVERTER_KEYS.filter(
+    (name) => !RAW_CLASS_PATTERN.test(sinkSettings[name]) && !(`${name}.schema.content` in sinkSettings),
+  );
+  for (const converter of parsingConverters) {
+    const format = describeFormat(sinkSettings, converter);
+    const captureFormat = captures
+      .map(({ settings }) => describeFormat(settings, converter))
+      .find((each) => each !== format);
+    if (captureFormat === undefined) continue;
     warn({
       ...call,
-      problem: `its ${converter} reads ${format}, but a capture writes ${other} to its topics`,
+      problem: `its ${converter} reads ${format}, but a capture writes ${captureFormat} to its topics`,
       change: 'give both the same converter',
     });
   }
 }
 
-function checkJdbcSink(call: Call, own: Settings, captures: CapturedFormat[]): void {
+function warnOfJdbcSinkInput(call: CallSite, sinkSettings: Settings, captures: CapturedFormat[]): void {
   if (captures.some(({ hasPlaceholders }) => hasPlaceholders)) {
     warn({
       ...call,
@@ -171,7 +177,7 @@ function checkJdbcSink(call: Call, own: Settings, captures: CapturedFormat[]): v
     });
   }
   // A transform may add a schema.
-  if (!own.transforms && describeFormat(own, 'value.converter') === PLAIN_JSON) {
+  if (!sinkSettings.transforms && describeFormat(sinkSettings, 'value.converter') === PLAIN_JSON) {
     warn({
       ...call,
       problem: `a JDBC sink takes its columns from the schema of each record, but it reads ${PLAIN_JSON}`,

@@ -8,36 +8,36 @@ import {
 } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { KafkaCaptureOptions } from './capture/capture-options';
-import { DEBEZIUM, hasDebezium } from './capture/debezium';
+import { DEBEZIUM_PLUGIN, hasDebezium } from './capture/debezium';
 import { KafkaCapture } from './capture/kafka-capture';
 import { allowEgress } from './egress';
-import { INTERNAL_TOPICS, internalTopic, SYSTEM, WORKER } from './identity';
+import { INTERNAL_TOPICS, internalTopicName, SYSTEM, WORKER } from './identity';
 import { KafkaConnectForClusterProps, KafkaConnectProps } from './kafka-connect-props';
-import { ConnectorHome, KafkaConnector, KafkaConnectorOptions } from './kafka-connector';
+import { ConnectorContext, KafkaConnector, KafkaConnectorOptions } from './kafka-connector';
 import { KafkaMirror, KafkaMirrorOptions } from './mirror/kafka-mirror';
-import { checkedPlugins, pluginVariables } from './plugins';
+import { resolvePlugins, pluginVariables } from './plugins';
 import { connectorsTask, restartTask } from './tasks';
 import { workersPlan, WorkersRequest } from './workers-plan';
 import { addStateTopic } from './written-topics';
 import { refuse } from '../../../core/guarantees/message';
 import { ContentPlan, Delivery, MechanismPlan, SecretMountPlan, WorkloadPlan } from '../../../core/plan';
 import { resolveSite } from '../../../core/platform/construct-site';
-import { withDefaults } from '../../../core/platform/defaults';
-import { acceptedRisks, namespaceOf } from '../../../core/props/construct';
-import { registryOf } from '../../../core/props/image';
-import { checkedPods } from '../../../core/props/pod';
-import { resourcesOf } from '../../../core/props/resources';
+import { withPlatformDefaults } from '../../../core/platform/defaults';
+import { resolveAcceptedRisks, requireChartNamespace } from '../../../core/props/construct';
+import { checkImageRegistry } from '../../../core/props/image';
+import { checkPodsProp } from '../../../core/props/pod';
+import { resolveResources } from '../../../core/props/resources';
 import { withResolvedTokens } from '../../../core/props/tokens';
-import { respelled } from '../../../core/props/typed-values';
-import { required, shown, wholeNumber, word } from '../../../core/props/values';
-import { BUILTIN } from '../../../render/builtin/builtin-renderer';
+import { suggestValidSpelling } from '../../../core/props/typed-values';
+import { checkInstance, formatValue, checkWholeNumber, checkNamePart } from '../../../core/props/values';
+import { BUILTIN_RENDERER } from '../../../render/builtin/builtin-renderer';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';
 import { PlannedWorkload } from '../../../render/planned-workload';
-import { jobGrantee, sharesGrants } from '../../../workloads/grantees/grantees';
+import { registerJobGrantee, forwardGrantsToJob } from '../../../workloads/grantees/grantees';
 import { resolveStreamGuarantees } from '../../../workloads/stream/stream-guarantees';
 import { IKafkaCluster } from '../kafka-interface';
 import { KafkaUser } from '../kafka-user';
-import { connectPods, strimziConnectRenderer } from '../strimzi/connect/renderer';
+import { connectPodLabels, strimziConnectRenderer } from '../strimzi/connect/renderer';
 import { STRIMZI } from '../strimzi/release';
 
 const CONNECTOR_NAME = /^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/;
@@ -62,9 +62,9 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
   public readonly namespaceName: string;
   private readonly onStrimzi: boolean;
   private readonly podLabels: Record<string, string>;
-  private readonly declared: WorkersRequest;
+  private readonly workersRequest: WorkersRequest;
   private readonly workload: PlannedWorkload;
-  private readonly home: ConnectorHome;
+  private readonly context: ConnectorContext;
   private readonly connectors = new Map<string, ContentPlan>();
 
   /**
@@ -73,26 +73,26 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
   constructor(scope: Construct, id: string, props: KafkaConnectProps) {
     super(scope, id);
     const { path } = this.node;
-    const kafka = required<IKafkaCluster>(
+    const kafka = checkInstance<IKafkaCluster>(
       path,
       'kafka',
       props?.kafka,
       '_clients',
       "new KafkaCluster(chart, 'events', { ... })",
     );
-    const name = (this.connectName = word(path, 'connectName', props.connectName ?? id, 'connect'));
-    this.namespaceName = namespaceOf(this);
-    const { operator, existing, promise: ofKafka } = kafka._clients.facts;
+    const name = (this.connectName = checkNamePart(path, 'connectName', props.connectName ?? id, 'connect'));
+    this.namespaceName = requireChartNamespace(this);
+    const { operator, existing, promise: kafkaGuarantees } = kafka._clients.facts;
     // Workers with the same group would run and delete each other's connectors, and others use an existing cluster too.
     const group = existing ? `${this.namespaceName}.${name}` : name;
     this.onStrimzi = operator?.operatorName === STRIMZI.name;
     this.podLabels = this.onStrimzi
-      ? connectPods(name)
+      ? connectPodLabels(name)
       : { [NAME_LABEL]: SYSTEM, [INSTANCE_LABEL]: name, [COMPONENT_LABEL]: WORKER };
-    const grantee = jobGrantee(this, this.namespaceName, name);
-    const declared = this.request(props, group);
+    const grantee = registerJobGrantee(this, this.namespaceName, name);
+    const declared = this.resolveRequest(props, group);
     const delivery = declared.promise.delivery!;
-    const asClient = {
+    const flowClient = {
       path,
       name,
       nameProp: 'connectName',
@@ -101,12 +101,12 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       delivery,
       whenPlanned: grantee.whenPlanned,
     };
-    const clientOf = (cluster: IKafkaCluster) => cluster._clients.clientOf(asClient);
+    const clientOf = (cluster: IKafkaCluster) => cluster._clients.clientOf(flowClient);
     const client = clientOf(kafka);
     this.addInternalTopics(kafka, group, client.user);
-    const request = (this.declared = withResolvedTokens(this, { ...declared, kafka: client.common }));
+    const request = (this.workersRequest = withResolvedTokens(this, { ...declared, kafka: client.common }));
     const plan = workersPlan(request);
-    const renderer = this.onStrimzi ? strimziConnectRenderer(request, operator!, client.user) : BUILTIN;
+    const renderer = this.onStrimzi ? strimziConnectRenderer(request, operator!, client.user) : BUILTIN_RENDERER;
     const naming = {
       prop: `connectName '${name}'`,
       change: 'give one of them another connectName, and its connectors other names',
@@ -116,26 +116,26 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       connectorsTask(plan, [...this.connectors.values()], this.workload.components[0].secrets!),
     );
     this.workload.addTask('restart', () => restartTask(plan));
-    grantee.planned(this.workload, !this.onStrimzi);
-    this.home = {
+    grantee.attachWorkload(this.workload, !this.onStrimzi);
+    this.context = {
       scope: this,
       connectName: name,
       group,
       namespaceName: this.namespaceName,
       replicas: request.replicas,
       exactlyOnce: delivery === Delivery.EXACTLY_ONCE,
-      keepsAcknowledgedWrites: ofKafka.keepsAcknowledgedWrites,
+      keepsAcknowledgedWrites: kafkaGuarantees.keepsAcknowledgedWrites,
       kafka,
       brokerSettings: client.common.server!.serverSettings,
       workerSettings: plan.components[0].settings!,
       heapBytes: plan.components[0].resources.heapBytes!,
       user: client.user,
       clientOf,
-      add: (connector) => this.add(connector),
-      mount: (secret) => this.mount(secret),
+      addConnector: (connector) => this.registerConnector(connector),
+      mount: (secret) => this.mountSecretOnce(secret),
       allowEgress: (addresses) => allowEgress(this, plan, this.podLabels, addresses),
     };
-    this.home.allowEgress(request.plugins.map(({ url }) => url));
+    this.context.allowEgress(request.plugins.map(({ url }) => url));
   }
 
   /** The plan of the workers as plain data. Its contents are the connectors. */
@@ -155,8 +155,8 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
    */
   public addConnector(name: string, options: KafkaConnectorOptions): KafkaConnector {
     this.checkName('addConnector', name);
-    const connector = KafkaConnector._of(this.home, name, options);
-    sharesGrants(connector, this);
+    const connector = KafkaConnector._of(this.context, name, options);
+    forwardGrantsToJob(connector, this);
     return connector;
   }
 
@@ -178,7 +178,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       });
     }
     this.addDebezium(what);
-    return KafkaCapture._of(this.home, name, options);
+    return KafkaCapture._of(this.context, name, options);
   }
 
   /**
@@ -188,7 +188,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
    */
   public addMirror(name: string, options: KafkaMirrorOptions): KafkaMirror {
     this.checkName('addMirror', name);
-    return KafkaMirror._of(this.home, name, options);
+    return KafkaMirror._of(this.context, name, options);
   }
 
   /**
@@ -214,31 +214,32 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     return this;
   }
 
-  private request(given: KafkaConnectForClusterProps, group: string): Omit<WorkersRequest, 'kafka'> {
+  private resolveRequest(userProps: KafkaConnectForClusterProps, group: string): Omit<WorkersRequest, 'kafka'> {
     const { path } = this.node;
-    const site = resolveSite(this, given.platform);
-    const props = withDefaults(path, site, given);
-    const { version, promise: ofKafka, existing, copies } = props.kafka._clients.facts;
-    const { survives = ofKafka.survives, delivery = Delivery.EXACTLY_ONCE } = props.guarantees ?? {};
+    const site = resolveSite(this, userProps.platform);
+    const props = withPlatformDefaults(path, site, userProps);
+    const { version, promise: kafkaGuarantees, existing, copies } = props.kafka._clients.facts;
+    const { survives = kafkaGuarantees.survives, delivery = Delivery.EXACTLY_ONCE } = props.guarantees ?? {};
     return {
       path,
       name: this.connectName,
       group,
       createdCopies: existing && copies,
       namespaceName: this.namespaceName,
-      replicas: wholeNumber(path, 'replicas', props.replicas, 1, 2),
+      replicas: checkWholeNumber(path, 'replicas', props.replicas, 1, 2),
       onStrimzi: this.onStrimzi,
       version,
       promise: resolveStreamGuarantees({ survives, delivery }, path),
       site,
       image: props.image,
-      imageRegistry: registryOf(path, props.imageRegistry),
-      plugins: checkedPlugins(path, props.plugins),
+      imageRegistry: checkImageRegistry(path, props.imageRegistry),
+      plugins: resolvePlugins(path, props.plugins),
       config: props.config,
-      resources: resourcesOf(path, props.resources, 'resources', 'remove it'),
-      metrics: props.metrics && required(path, 'metrics', props.metrics, 'toRequest', 'Metrics.ofSystem()').toRequest(),
-      pods: checkedPods(path, props.pods),
-      acceptedRisks: acceptedRisks(path, props.acceptedRisks),
+      resources: resolveResources(path, props.resources, 'resources', 'remove it'),
+      metrics:
+        props.metrics && checkInstance(path, 'metrics', props.metrics, 'toRequest', 'Metrics.ofSystem()').toRequest(),
+      pods: checkPodsProp(path, props.pods),
+      acceptedRisks: resolveAcceptedRisks(path, props.acceptedRisks),
     };
   }
 
@@ -248,8 +249,8 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       connectName: name,
       node: { path },
     } = this;
-    const topics = Object.keys(INTERNAL_TOPICS).map((kind) => internalTopic(group, kind));
-    const taken = topics.find((topic) => kafka._clients.topic(topic));
+    const topics = Object.keys(INTERNAL_TOPICS).map((kind) => internalTopicName(group, kind));
+    const taken = topics.find((topic) => kafka._clients.findTopic(topic));
     if (taken !== undefined) {
       refuse({
         path,
@@ -258,23 +259,23 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
         change: `write connectName: '${name}-2'`,
       });
     }
-    Object.values(INTERNAL_TOPICS).forEach((partitions, at) => addStateTopic(kafka, topics[at], partitions));
+    Object.values(INTERNAL_TOPICS).forEach((partitions, index) => addStateTopic(kafka, topics[index], partitions));
     user?._allowConnectWorkers(group, topics);
   }
 
-  /** The user's image is expected to contain Debezium. */
+  /** Adds the Debezium plugin, unless `plugins` has it or `image` is set. The user's image is expected to contain Debezium. */
   private addDebezium(what: string): void {
-    const { path, image, plugins } = this.declared;
+    const { path, image, plugins } = this.workersRequest;
     if (hasDebezium(path, what, plugins) || image !== undefined) return;
     if (this.onStrimzi) {
-      const change = `build an image from Strimzi's Kafka image with ${DEBEZIUM.url} unpacked in /opt/kafka/plugins, and write image`;
+      const change = `build an image from Strimzi's Kafka image with ${DEBEZIUM_PLUGIN.url} unpacked in /opt/kafka/plugins, and write image`;
       refuse({ path, what, problem: "Strimzi's image lacks Debezium, and its workers can't download plugins", change });
     }
     this.workload.changePods(WORKER, (worker) => ({
       ...worker,
-      environment: { ...worker.environment, ...pluginVariables([...plugins, DEBEZIUM]) },
+      environment: { ...worker.environment, ...pluginVariables([...plugins, DEBEZIUM_PLUGIN]) },
     }));
-    this.home.allowEgress([DEBEZIUM.url]);
+    this.context.allowEgress([DEBEZIUM_PLUGIN.url]);
   }
 
   private checkName(method: string, name: string): void {
@@ -282,13 +283,13 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     refuse({
       path: this.node.path,
       what: method,
-      got: `the name ${shown(name)}`,
+      got: `the name ${formatValue(name)}`,
       expected: 'at most 40 lower-case letters, digits and hyphens',
-      change: `write ${method}(${respelled(name, CONNECTOR_NAME, 'orders')}, ...)`,
+      change: `write ${method}(${suggestValidSpelling(name, CONNECTOR_NAME, 'orders')}, ...)`,
     });
   }
 
-  private add(declared: ContentPlan): void {
+  private registerConnector(declared: ContentPlan): void {
     const connector = withResolvedTokens(this, declared);
     if (this.connectors.has(connector.name)) {
       refuse({
@@ -302,7 +303,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     this.workload.addContent(() => connector);
   }
 
-  private mount(secret: SecretMountPlan): void {
+  private mountSecretOnce(secret: SecretMountPlan): void {
     const mounted = this.workload.components[0].secrets!.find(({ path }) => path === secret.path);
     if (mounted === undefined) {
       this.workload.mountSecret(WORKER, secret);

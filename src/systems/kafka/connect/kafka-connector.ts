@@ -1,12 +1,12 @@
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
-import { CapturedFormat, keepingNulls, warnOfUnfitFormats, withOwnConverters } from './formats';
-import { SECRETS_PATH, sinkGroup } from './identity';
-import { checkSettings, OwnedSettings } from './settings';
+import { CapturedFormat, withNullsPreserved, warnOfIncompatibleFormats, withExplicitConverters } from './formats';
+import { SECRETS_PATH, sinkConsumerGroup } from './identity';
+import { checkConnectSettings, ReservedSettings } from './settings';
 import { CAPTURE_PREFIX } from '../../../core/flow/capture';
 import { refuse } from '../../../core/guarantees/message';
 import { ContentPlan, SecretMountPlan } from '../../../core/plan';
-import { required, shown, wholeNumber } from '../../../core/props/values';
+import { checkInstance, formatValue, checkWholeNumber } from '../../../core/props/values';
 import { contentHash } from '../../../render/builtin/content-hash';
 import { KafkaFlowClient } from '../kafka-flow-client';
 import { IKafkaCluster } from '../kafka-interface';
@@ -71,7 +71,7 @@ export interface KafkaConnectorOptions extends CommonConnectorOptions {
 }
 
 /** The parts of the workers that connectors use. */
-export interface ConnectorHome {
+export interface ConnectorContext {
   readonly scope: Construct & INetworkPolicyPeer;
   readonly connectName: string;
   /** The workers' group in Kafka, with which the names of their other groups and topics begin. */
@@ -80,7 +80,7 @@ export interface ConnectorHome {
   readonly replicas: number;
   /** Whether source connectors write in transactions. */
   readonly exactlyOnce: boolean;
-  /** Whether the Kafka cluster does. */
+  /** Whether the Kafka cluster keeps acknowledged writes. */
   readonly keepsAcknowledgedWrites: boolean;
   readonly kafka: IKafkaCluster;
   readonly brokerSettings: Record<string, string>;
@@ -92,23 +92,23 @@ export interface ConnectorHome {
   /** Returns the workers as a client of a cluster. */
   clientOf(cluster: IKafkaCluster): KafkaFlowClient;
   /** Adds a connector to the plan. */
-  add(connector: ContentPlan): void;
+  addConnector(connector: ContentPlan): void;
   /** Mounts a Secret into the workers, unless they have it. */
   mount(secret: SecretMountPlan): void;
   /** Allows the workers to connect to addresses outside of the program. */
   allowEgress(addresses: string[]): void;
 }
 
-/** The records in the topics of captures. Their sinks may belong to other workers. */
-export const capturedTopics = new WeakMap<KafkaTopic, CapturedFormat>();
+/** The record format of each topic that a capture writes. The map is global, because the topic's sinks may run on other workers. */
+export const capturedTopicFormats = new WeakMap<KafkaTopic, CapturedFormat>();
 
 /** The settings that follow from the options of every connector. */
-export const OF_OPTIONS: OwnedSettings = [
+export const RESERVED_BY_OPTIONS: ReservedSettings = [
   [/^(name|connector\.class)$/, 'it follows from the name and the class of the connector'],
   [/^tasks\.max$/, 'it follows from parallelism'],
 ];
 
-const OF_READS: OwnedSettings = [
+const RESERVED_BY_READS: ReservedSettings = [
   [
     /^(topics|topics\.regex|consumer\.override\.group\.id)$/,
     'it follows from reads, which also grants the permissions',
@@ -121,46 +121,53 @@ const OF_READS: OwnedSettings = [
  */
 export class KafkaConnector extends Construct {
   /** @internal */
-  public static _of(home: ConnectorHome, name: string, options: KafkaConnectorOptions): KafkaConnector {
-    const { path } = home.scope.node;
+  public static _of(context: ConnectorContext, name: string, options: KafkaConnectorOptions): KafkaConnector {
+    const { path } = context.scope.node;
     const what = `addConnector('${name}')`;
     const {
       className,
       parallelism = 1,
       suspended,
-    } = required(path, what, options, 'className', "{ className: 'com.example.SinkConnector' }");
+    } = checkInstance(path, what, options, 'className', "{ className: 'com.example.SinkConnector' }");
     if (typeof className !== 'string' || !/^[\w.$]+$/.test(className)) {
       refuse({
         path,
         what: `${what}.className`,
-        got: shown(className),
+        got: formatValue(className),
         expected: 'the name of a Java class',
         change: "write className: 'com.example.SinkConnector'",
       });
     }
     const [reads, writes] = (['reads', 'writes'] as const).map((prop) =>
-      topicNames(home, `${what}.${prop}`, options[prop]),
+      resolveTopicNames(context, `${what}.${prop}`, options[prop]),
     );
-    const group = sinkGroup(home.group, name);
+    const group = sinkConsumerGroup(context.group, name);
     const settings = {
       'connector.class': className,
-      'tasks.max': String(wholeNumber(path, `${what}.parallelism`, parallelism, 1)),
+      'tasks.max': String(checkWholeNumber(path, `${what}.parallelism`, parallelism, 1)),
       ...(reads.length > 0 && { 'topics': reads.join(','), 'consumer.override.group.id': group }),
-      ...userSettings(home, what, options, reads.length > 0 ? [...OF_OPTIONS, ...OF_READS] : OF_OPTIONS),
+      ...resolveConnectorConfig(
+        context,
+        what,
+        options,
+        reads.length > 0 ? [...RESERVED_BY_OPTIONS, ...RESERVED_BY_READS] : RESERVED_BY_OPTIONS,
+      ),
     };
-    checkOwnSlot(path, what, options.config);
-    const captures = (options.reads ?? []).flatMap((topic) => capturedTopics.get(topic) ?? []);
-    warnOfUnfitFormats({ path, what }, home.workerSettings, settings, captures);
+    checkSlotIsNotReserved(path, what, options.config);
+    const captures = (options.reads ?? []).flatMap((topic) => capturedTopicFormats.get(topic) ?? []);
+    warnOfIncompatibleFormats({ path, what }, context.workerSettings, settings, captures);
     // Other connectors may leave a required field empty, and rely on its default.
     const carriesRows = captures.length > 0 || className.startsWith('io.debezium.');
-    home.add({
+    context.addConnector({
       name,
-      settings: carriesRows ? keepingNulls({ path, what }, withOwnConverters(home.workerSettings, settings)) : settings,
+      settings: carriesRows
+        ? withNullsPreserved({ path, what }, withExplicitConverters(context.workerSettings, settings))
+        : settings,
       suspended,
     });
-    for (const topic of reads) home.user?.allowConsume(topic, group);
-    for (const topic of writes) home.user?.allowProduce(topic);
-    return new KafkaConnector(home.scope, name);
+    for (const topic of reads) context.user?.allowConsume(topic, group);
+    for (const topic of writes) context.user?.allowProduce(topic);
+    return new KafkaConnector(context.scope, name);
   }
 
   private constructor(
@@ -172,32 +179,32 @@ export class KafkaConnector extends Construct {
 }
 
 /** Returns the checked `config` of a connector with the references to its Secrets, and mounts these. */
-export function userSettings(
-  home: ConnectorHome,
+export function resolveConnectorConfig(
+  context: ConnectorContext,
   what: string,
   options: CommonConnectorOptions,
-  owned: OwnedSettings,
+  reserved: ReservedSettings,
 ): Record<string, string> {
-  const { path } = home.scope.node;
+  const { path } = context.scope.node;
   const { config = {}, secrets = [] } = options;
   const example = "{ setting: 'connection.password', secretName: 'warehouse', key: 'password' }";
   if (!Array.isArray(secrets)) {
     refuse({
       path,
       what: `${what}.secrets`,
-      got: shown(secrets),
+      got: formatValue(secrets),
       expected: 'a list',
       change: `write secrets: [${example}]`,
     });
   }
   const settings = { ...config };
-  secrets.forEach((secret, at) => {
+  secrets.forEach((secret, index) => {
     const { setting, secretName, key } = secret ?? {};
     if (![setting, secretName, key].every((text) => typeof text === 'string' && /^[\w.-]+$/.test(text))) {
       refuse({
         path,
-        what: `${what}.secrets[${at}]`,
-        got: shown(secret),
+        what: `${what}.secrets[${index}]`,
+        got: formatValue(secret),
         expected: 'a setting, the name of a Secret and a key',
         change: `write ${example}`,
       });
@@ -205,31 +212,31 @@ export function userSettings(
     if (Object.hasOwn(settings, setting)) {
       refuse({
         path,
-        what: `${what}.secrets[${at}]`,
+        what: `${what}.secrets[${index}]`,
         problem: `'${setting}' is set twice`,
         change: 'remove one of them',
       });
     }
-    settings[setting] = `\${directory:${mountSecret(home, secretName, { optional: true })}:${key}}`;
+    settings[setting] = `\${directory:${mountConnectorSecret(context, secretName, { optional: true })}:${key}}`;
   });
-  checkSettings(path, `${what}.config`, settings, owned);
+  checkConnectSettings(path, `${what}.config`, settings, reserved);
   return settings;
 }
 
 /** Mounts a Secret, or one of its keys, into the workers. Returns the folder. */
-export function mountSecret(
-  home: ConnectorHome,
+export function mountConnectorSecret(
+  context: ConnectorContext,
   secretName: string,
   { key, optional }: Pick<SecretMountPlan, 'key' | 'optional'>,
 ): string {
   const folder = key === undefined ? secretName : `${secretName}_${key}`;
   const path = `${SECRETS_PATH}/${folder}`;
-  home.mount({ name: `secret-${contentHash(folder, 10)}`, secretName, path, key, optional });
+  context.mount({ name: `secret-${contentHash(folder, 10)}`, secretName, path, key, optional });
   return path;
 }
 
 /** A connector of Debezium that is no capture must not use a slot that the database's setup Job would drop. */
-function checkOwnSlot(path: string, what: string, config: Record<string, string> = {}): void {
+function checkSlotIsNotReserved(path: string, what: string, config: Record<string, string> = {}): void {
   const setting = ['slot.name', 'publication.name'].find((name) => config[name]?.startsWith(CAPTURE_PREFIX));
   if (setting === undefined) return;
   refuse({
@@ -240,9 +247,9 @@ function checkOwnSlot(path: string, what: string, config: Record<string, string>
   });
 }
 
-function topicNames({ scope, kafka }: ConnectorHome, what: string, topics: KafkaTopic[] = []): string[] {
-  const isOwn = (topic?: KafkaTopic) => topic && kafka._clients.topic(topic.topicName) === topic;
-  if (Array.isArray(topics) && topics.every(isOwn)) return topics.map(({ topicName }) => topicName);
+function resolveTopicNames({ scope, kafka }: ConnectorContext, what: string, topics: KafkaTopic[] = []): string[] {
+  const isInCluster = (topic?: KafkaTopic) => topic && kafka._clients.findTopic(topic.topicName) === topic;
+  if (Array.isArray(topics) && topics.every(isInCluster)) return topics.map(({ topicName }) => topicName);
   return refuse({
     path: scope.node.path,
     what,

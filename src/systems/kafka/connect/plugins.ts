@@ -1,5 +1,5 @@
 import { refuse } from '../../../core/guarantees/message';
-import { shown } from '../../../core/props/values';
+import { formatValue } from '../../../core/props/values';
 
 /**
  * A plugin that the workers download when their pod starts.
@@ -11,26 +11,32 @@ export interface ConnectPlugin {
   readonly sha256: string;
 }
 
-const ADDRESS = /^https?:\/\/[^\s/@]+\/[^\s?#]+\.(jar|zip|tar\.gz|tgz)$/;
+const PLUGIN_URL = /^https?:\/\/[^\s/@]+\/[^\s?#]+\.(jar|zip|tar\.gz|tgz)$/;
 const EXAMPLE = "{ url: 'https://repo.example.com/s3-sink.zip', sha256: '...' }";
 
 /** @throws if a plugin has no valid address or no checksum */
-export function checkedPlugins(path: string, plugins: ConnectPlugin[] = []): ConnectPlugin[] {
+export function resolvePlugins(path: string, plugins: ConnectPlugin[] = []): ConnectPlugin[] {
   if (!Array.isArray(plugins)) {
-    refuse({ path, what: 'plugins', got: shown(plugins), expected: 'a list', change: `write plugins: [${EXAMPLE}]` });
+    refuse({
+      path,
+      what: 'plugins',
+      got: formatValue(plugins),
+      expected: 'a list',
+      change: `write plugins: [${EXAMPLE}]`,
+    });
   }
-  return plugins.map((plugin, at) => {
+  return plugins.map((plugin, index) => {
     const { url, sha256 } = plugin ?? {};
-    if (typeof url !== 'string' || !ADDRESS.test(url)) {
+    if (typeof url !== 'string' || !PLUGIN_URL.test(url)) {
       const expected =
         'an HTTP or HTTPS address without a password or a query, of a file that ends in .jar, .zip, .tar.gz or .tgz';
-      refuse({ path, what: `plugins[${at}].url`, problem: `it must be ${expected}`, change: `write ${EXAMPLE}` });
+      refuse({ path, what: `plugins[${index}].url`, problem: `it must be ${expected}`, change: `write ${EXAMPLE}` });
     }
     if (typeof sha256 !== 'string' || !/^[0-9a-f]{64}$/i.test(sha256)) {
       refuse({
         path,
-        what: `plugins[${at}].sha256`,
-        got: shown(sha256),
+        what: `plugins[${index}].sha256`,
+        got: formatValue(sha256),
         expected: 'the 64 digits of a checksum, because the plugin runs with all credentials of the workers',
         change: `write the output of curl -fsSL ${url} | sha256sum`,
       });

@@ -1,21 +1,21 @@
 import { JSON_CONVERTERS } from './formats';
-import { INTERNAL_TOPICS, internalTopic } from './identity';
+import { INTERNAL_TOPICS, internalTopicName } from './identity';
 import { refuse } from '../../../core/guarantees/message';
 import { Delivery } from '../../../core/plan';
 import { PASSWORD_IN_URL } from '../../../core/props/embedded-password';
-import { shown, writtenText } from '../../../core/props/values';
+import { formatValue, formatSettingCode } from '../../../core/props/values';
 
 /** Settings that can't be set, each with the reason. */
-export type OwnedSettings = readonly (readonly [RegExp, string])[];
+export type ReservedSettings = readonly (readonly [RegExp, string])[];
 
 /** Connectors refer to mounted Secrets and to variables through these providers, so that Kafka stores only the references. */
-const PROVIDERS = {
+const CONFIG_PROVIDERS = {
   'config.providers': 'directory,env',
   'config.providers.directory.class': 'org.apache.kafka.common.config.provider.DirectoryConfigProvider',
   'config.providers.env.class': 'org.apache.kafka.common.config.provider.EnvVarConfigProvider',
 };
 
-const OWNED: OwnedSettings = [
+const RESERVED_WORKER_SETTINGS: ReservedSettings = [
   [/^(group\.id|(config|offset|status)\.storage\.)/, 'it follows from connectName and the Kafka cluster'],
   [/^((producer|consumer|admin)\.)?(bootstrap\.servers$|ssl\.|sasl\.|security\.)/, 'it follows from the Kafka cluster'],
   [
@@ -32,13 +32,13 @@ export function workerSettings(
   delivery: Delivery,
   config: Record<string, string> = {},
 ): Record<string, string> {
-  checkSettings(path, 'config', config, OWNED);
+  checkConnectSettings(path, 'config', config, RESERVED_WORKER_SETTINGS);
   return {
-    ...PROVIDERS,
+    ...CONFIG_PROVIDERS,
     ...JSON_CONVERTERS,
     'group.id': group,
     ...Object.fromEntries(
-      Object.keys(INTERNAL_TOPICS).map((kind) => [`${kind}.storage.topic`, internalTopic(group, kind)]),
+      Object.keys(INTERNAL_TOPICS).map((kind) => [`${kind}.storage.topic`, internalTopicName(group, kind)]),
     ),
     // From `disabled`, workers would need two rolling restarts to reach `enabled`: https://kafka.apache.org/43/kafka-connect/user-guide/
     'exactly.once.source.support': delivery === Delivery.EXACTLY_ONCE ? 'enabled' : 'preparing',
@@ -51,7 +51,7 @@ export function workerSettings(
 }
 
 /** Returns the settings with which the workers create their topics as they are declared. Without `copies` they create none. */
-export function creationSettings(copies?: number): Record<string, string> {
+export function topicCreationSettings(copies?: number): Record<string, string> {
   const settings: Record<string, string> = {};
   if (copies === undefined) return settings;
   for (const [kind, partitions] of Object.entries(INTERNAL_TOPICS)) {
@@ -65,12 +65,12 @@ export function creationSettings(copies?: number): Record<string, string> {
 export function connectionSettings(client: Record<string, string>): Record<string, string> {
   return Object.assign(
     {},
-    ...['', 'producer.', 'consumer.', 'admin.'].map((prefix) => prefixedConnection(prefix, client)),
+    ...['', 'producer.', 'consumer.', 'admin.'].map((prefix) => prefixedConnectionSettings(prefix, client)),
   );
 }
 
 /** Returns the address and the credentials in the properties of a client, with a prefix before each name. */
-export function prefixedConnection(prefix: string, client: Record<string, string>): Record<string, string> {
+export function prefixedConnectionSettings(prefix: string, client: Record<string, string>): Record<string, string> {
   return Object.fromEntries(
     Object.entries(client)
       .filter(([key]) => /^(bootstrap|ssl|sasl|security)\./.test(key))
@@ -79,24 +79,29 @@ export function prefixedConnection(prefix: string, client: Record<string, string
 }
 
 /** Names of settings that usually hold a secret. */
-const SECRET_NAME =
+const SECRET_SETTING_NAME =
   /(password|passphrase|secret|token|(secret|private|api|account)[._-]?(access[._-]?)?key|keystore\.key|jaas\.config|user\.info)$/i;
-const REFERENCE = /\$\{[^}]+\}/g;
+const PROVIDER_REFERENCE = /\$\{[^}]+\}/g;
 
 /** @throws for settings that the library owns, that are no text, or that contain a secret */
-export function checkSettings(path: string, prop: string, config: Record<string, string>, owned: OwnedSettings): void {
+export function checkConnectSettings(
+  path: string,
+  prop: string,
+  config: Record<string, string>,
+  reserved: ReservedSettings,
+): void {
   for (const [key, value] of Object.entries(config)) {
     const what = `${prop}['${key}']`;
     if (!/^[^\s=:#!]+$/.test(key)) {
       refuse({
         path,
         what: prop,
-        got: `the name ${shown(key)}`,
+        got: `the name ${formatValue(key)}`,
         expected: 'a name without spaces and separators',
         change: 'correct it',
       });
     }
-    const reason = owned.find(([pattern]) => pattern.test(key))?.[1];
+    const reason = reserved.find(([pattern]) => pattern.test(key))?.[1];
     if (reason !== undefined) {
       refuse({ path, what, problem: `it can't be set, because ${reason}`, change: 'remove it' });
     }
@@ -104,9 +109,9 @@ export function checkSettings(path: string, prop: string, config: Record<string,
       refuse({
         path,
         what,
-        got: shown(value),
+        got: formatValue(value),
         expected: prop === 'config' ? 'one line of ASCII text' : 'a text',
-        change: `write '${key}': ${writtenText(value)}`,
+        change: `write '${key}': ${formatSettingCode(value)}`,
       });
     }
     if (containsSecret(key, value)) {
@@ -120,9 +125,12 @@ export function checkSettings(path: string, prop: string, config: Record<string,
 }
 
 function containsSecret(key: string, value: string): boolean {
-  const plain = value.replace(REFERENCE, '');
+  const withoutReferences = value.replace(PROVIDER_REFERENCE, '');
   const isSwitch = /^(true|false|)$/.test(value);
   // a login module without options, such as that of a cloud, has no secret
   const isPlainModule = /^\S+ required ?;$/.test(value);
-  return PASSWORD_IN_URL.test(plain) || (SECRET_NAME.test(key) && plain === value && !isSwitch && !isPlainModule);
+  return (
+    PASSWORD_IN_URL.test(withoutReferences) ||
+    (SECRET_SETTING_NAME.test(key) && withoutReferences === value && !isSwitch && !isPlainModule)
+  );
 }

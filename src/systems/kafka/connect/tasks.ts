@@ -1,16 +1,16 @@
-import { CONNECTOR_FILE, REST_PORT, WORKER } from './identity';
+import { CONNECTOR_FILE_SUFFIX, REST_PORT, WORKER } from './identity';
 import { script } from './scripts';
 import { ContentPlan, Duty, FilePlan, SecretMountPlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { MIB } from '../../../core/props/bytes';
 import { FREQUENT_TASK } from '../../../workloads/cluster/frequent-task';
-import { headlessName } from '../../../workloads/cluster/members/addresses';
+import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
 
 /** The exit code of task.sh if a retry is useless. */
-const REFUSED = 3;
+const REFUSED_EXIT_CODE = 3;
 
 /** The tasks only need bash, and use the image that the nodes already have. */
-function task(
+function restApiTask(
   plan: WorkloadPlan,
   name: string,
   environment: Record<string, string> = {},
@@ -26,14 +26,14 @@ function task(
     memoryBytes: 64 * MIB,
     cpuMillis: 50,
     temporaryBytes: 16 * MIB,
-    environment: { CONNECT_HOST: dnsName(plan.site, headlessName(plan, WORKER)), ...environment },
+    environment: { CONNECT_HOST: dnsName(plan.site, headlessDnsName(plan, WORKER)), ...environment },
     files: [script('rest.sh'), script(`${name}.sh`), ...files],
     closed: true,
     uses: [REST_PORT.name],
   };
 }
 
-/** The task that makes the declared connectors the only ones. `secrets`: those that the workers mount. */
+/** The task that creates and updates the declared connectors, and deletes all others. `secrets`: those that the workers mount. */
 export function connectorsTask(plan: WorkloadPlan, connectors: ContentPlan[], secrets: SecretMountPlan[]): TaskPlan {
   const environment = { MEMBER_DIR: '/run/task', CURRENT_FILE: '/etc/task/current/name' };
   const files = connectors.map(connectorFile);
@@ -41,22 +41,25 @@ export function connectorsTask(plan: WorkloadPlan, connectors: ContentPlan[], se
     if (suspended) files.push({ name: `${name}.suspended`, content: 'true\n' });
   }
   return {
-    ...task(plan, 'connectors', environment, files),
-    // The workers start without these, so the task looks whether they exist.
+    ...restApiTask(plan, 'connectors', environment, files),
+    // The workers start without the optional Secrets, so the task mounts them to check that they exist.
     secrets: secrets.filter(({ optional }) => optional),
     when: TaskWhen.ONCE,
     job: 'sync',
     exclusive: true,
-    fatalExitCodes: [REFUSED],
+    fatalExitCodes: [REFUSED_EXIT_CODE],
   };
 }
 
 /** The task that restarts failed connectors and tasks, which Kafka Connect never does. */
 export function restartTask(plan: WorkloadPlan): TaskPlan {
-  return { ...task(plan, 'restart'), ...FREQUENT_TASK, schedule: '*/2 * * * *', deadlineSeconds: 300 };
+  return { ...restApiTask(plan, 'restart'), ...FREQUENT_TASK, schedule: '*/2 * * * *', deadlineSeconds: 300 };
 }
 
 function connectorFile({ name, settings }: ContentPlan): FilePlan {
-  const all: Record<string, string> = { ...settings, name };
-  return { name: `${name}${CONNECTOR_FILE}`, content: `${JSON.stringify(all, Object.keys(all).sort(), 1)}\n` };
+  const config: Record<string, string> = { ...settings, name };
+  return {
+    name: `${name}${CONNECTOR_FILE_SUFFIX}`,
+    content: `${JSON.stringify(config, Object.keys(config).sort(), 1)}\n`,
+  };
 }

@@ -1,10 +1,10 @@
 import { WORKER } from './identity';
-import { RECORDS_CLASS } from './mirror/mirror-maker';
+import { MIRROR_SOURCE_CLASS } from './mirror/mirror-maker';
 import type { WorkersRequest } from './workers-plan';
 import { Rule } from '../../../core/guarantees/rule';
-import { Alert, manualPage, MINUTE, withRunbooks } from '../../../core/metrics/alerts';
+import { Alert, manualPageUrl, MINUTE, withRunbooks } from '../../../core/metrics/alerts';
 import {
-  agentOption,
+  javaAgentOption,
   AgentSetup,
   gauge,
   jmxExporterFile,
@@ -14,23 +14,23 @@ import {
 import { MetricsRequest } from '../../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../../core/metrics/panels';
 import { AlertSeverity, FilePlan, MonitoringPlan } from '../../../core/plan';
-import { jobFailed } from '../../../workloads/cluster/task-alerts';
+import { jobFailedAlert } from '../../../workloads/cluster/task-alerts';
 
-const RUNBOOKS = manualPage('kafka/connect.md');
+const RUNBOOKS = manualPageUrl('kafka/connect.md');
 /** The label of all series, with the namespace and the name of the workers. */
-const LABEL = 'kafka_connect';
+const WORKERS_LABEL = 'kafka_connect';
 
-const OF_WORKER = 'kafka.connect:type=connect-worker-metrics';
-const OF_CONNECTOR = `${OF_WORKER},connector=*`;
+const WORKER_BEAN = 'kafka.connect:type=connect-worker-metrics';
+const CONNECTOR_BEAN = `${WORKER_BEAN},connector=*`;
 const CONNECTORS = gauge(
   'kafka_connect_worker_connectors',
-  OF_WORKER,
+  WORKER_BEAN,
   'Connectors that the worker runs.',
   'connector-count',
 );
 const FAILED_TASKS = gauge(
   'kafka_connect_failed_tasks',
-  OF_CONNECTOR,
+  CONNECTOR_BEAN,
   'Failed tasks of the connector on this worker.',
   'connector-failed-task-count',
 );
@@ -42,13 +42,13 @@ const FETCHES = counter(
   'Answers of the source to a mirror.',
   'fetch-total',
 );
-const EXPORTED = [
+const EXPORTED_METRICS = [
   FETCHES,
   CONNECTORS,
   FAILED_TASKS,
   gauge(
     'kafka_connect_running_tasks',
-    OF_CONNECTOR,
+    CONNECTOR_BEAN,
     'Running tasks of the connector on this worker.',
     'connector-running-task-count',
   ),
@@ -66,7 +66,7 @@ const EXPORTED = [
   ),
 ];
 
-/** A series that exists while an attribute of a connector has a text. */
+/** A series that exists while a string attribute of a connector's MBean has a certain value. */
 interface TextMetric {
   readonly name: string;
   readonly text: string;
@@ -85,26 +85,26 @@ const RUNNING_CONNECTOR = {
 };
 const MIRROR_CONNECTOR = {
   name: 'kafka_connect_mirror_connector',
-  text: `connector-class: ${RECORDS_CLASS}`,
+  text: `connector-class: ${MIRROR_SOURCE_CLASS}`,
   help: '1 if the connector copies the records of a mirror.',
 };
 
-const workersOf = ({ namespaceName, name }: WorkersRequest) => `${namespaceName}/${name}`;
+const workersLabelValue = ({ namespaceName, name }: WorkersRequest) => `${namespaceName}/${name}`;
 
 function exporterRules(request: WorkersRequest): FilePlan {
   const { objectNames, rules } = jmxExporterSettings(
-    EXPORTED,
-    { [LABEL]: workersOf(request) },
+    EXPORTED_METRICS,
+    { [WORKERS_LABEL]: workersLabelValue(request) },
     { 'client-id': ['.+replication-consumer.*'] },
   );
   const { name, content } = jmxExporterFile({
     objectNames: [...objectNames, 'kafka.connect:type=connector-metrics,connector=*'],
     rules,
   });
-  const ofTexts = [FAILED_CONNECTOR, RUNNING_CONNECTOR, MIRROR_CONNECTOR].flatMap((metric) =>
+  const textRules = [FAILED_CONNECTOR, RUNNING_CONNECTOR, MIRROR_CONNECTOR].flatMap((metric) =>
     textRule(request, metric),
   );
-  return { name, content: `${content}${ofTexts.join('\n')}\n` };
+  return { name, content: `${content}${textRules.join('\n')}\n` };
 }
 
 /** The rule for a text has a constant value, and must not be cached. */
@@ -115,14 +115,14 @@ function textRule(request: WorkersRequest, { name, text, help }: TextMetric): st
     '  type: GAUGE',
     `  help: "${help}"`,
     '  value: 1',
-    `  labels: { ${LABEL}: "${workersOf(request)}", connector: "$1" }`,
+    `  labels: { ${WORKERS_LABEL}: "${workersLabelValue(request)}", connector: "$1" }`,
   ];
 }
 
 /** start.sh passes the option only to the worker, so that tools in the same container don't load the agent. */
 export function agentSetup(request: WorkersRequest, filesPath: string): AgentSetup {
   const rules = exporterRules(request);
-  return { environment: { WORKER_OPTS: agentOption(`${filesPath}/${rules.name}`) }, files: [rules] };
+  return { environment: { WORKER_OPTS: javaAgentOption(`${filesPath}/${rules.name}`) }, files: [rules] };
 }
 
 /** Returns how the workers are scraped, and the alerts. */
@@ -130,7 +130,7 @@ export function monitoring(request: WorkersRequest, metrics: MetricsRequest): Mo
   const { collectorNamespace, scrape, runbooks = RUNBOOKS } = metrics;
   warnOfMissingDashboard(request.path, metrics, 'Kafka Connect');
   // Strimzi applies the connectors without a Job.
-  const jobAlerts = request.onStrimzi ? [] : [jobFailed('KafkaConnect', request)];
+  const jobAlerts = request.onStrimzi ? [] : [jobFailedAlert('KafkaConnect', request)];
   return {
     port: METRICS_PORT.name,
     collectorNamespace,
@@ -141,15 +141,15 @@ export function monitoring(request: WorkersRequest, metrics: MetricsRequest): Mo
 }
 
 function alerts(request: WorkersRequest): Alert[] {
-  const series = (name: string) => `${name}{${LABEL}="${workersOf(request)}"}`;
+  const series = (name: string) => `${name}{${WORKERS_LABEL}="${workersLabelValue(request)}"}`;
   // A restart hides a failure for a moment.
-  const recently = (name: string) => `max by (connector) (max_over_time(${series(name)}[5m])) > 0`;
+  const failedRecently = (name: string) => `max by (connector) (max_over_time(${series(name)}[5m])) > 0`;
   return [
     {
       name: 'KafkaConnectorFailed',
       rule: Rule.AVAILABILITY_PAUSE.id,
       severity: AlertSeverity.CRITICAL,
-      expression: `${recently(FAILED_TASKS.name)} or ${recently(FAILED_CONNECTOR.name)}`,
+      expression: `${failedRecently(FAILED_TASKS.name)} or ${failedRecently(FAILED_CONNECTOR.name)}`,
       forSeconds: 15 * MINUTE,
       summary: 'The connector {{ $labels.connector }} or one of its tasks fails, and restarts do not help.',
     },

@@ -1,12 +1,12 @@
 import { REST_PORT, SYSTEM, WORKER } from './identity';
 import { ConnectPlugin, pluginVariables } from './plugins';
 import { script } from './scripts';
-import { connectionSettings, creationSettings, workerSettings } from './settings';
+import { connectionSettings, topicCreationSettings, workerSettings } from './settings';
 import { agentSetup, monitoring } from './watching';
 import { FlowConnection } from '../../../core/flow/flow-client';
 import { refuse } from '../../../core/guarantees/message';
-import { constant } from '../../../core/guarantees/words';
-import { watchedComponent } from '../../../core/metrics/jmx-exporter';
+import { formatEnumConstant } from '../../../core/guarantees/words';
+import { withJmxExporter } from '../../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../../core/metrics/metrics';
 import {
   AcceptedRiskPlan,
@@ -30,16 +30,16 @@ import {
   WorkloadPlan,
 } from '../../../core/plan';
 import { GIB, MIB } from '../../../core/props/bytes';
-import { checkedImage } from '../../../core/props/image';
+import { checkImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { propertiesFile } from '../../../core/props/properties-file';
 import { requestedCpuMillis, ResourceRequest } from '../../../core/props/resources';
-import { runAddedScript } from '../../../core/script/added-script';
-import { halfOf, heapOptions } from '../../../workloads/cluster/members/java-heap';
+import { optionalScriptCommand } from '../../../core/script/added-script';
+import { halfOfMemory, heapOptions } from '../../../workloads/cluster/members/java-heap';
 import { memberPlacement } from '../../../workloads/cluster/members/placement';
 import { KAFKA_USER } from '../identity';
 import { script as kafkaScript } from '../scripts';
-import { MEMBER_TEMPORARY } from '../temporary';
+import { MEMBER_TMP_BYTES } from '../temporary';
 
 /** The checked props of a `KafkaConnect`. */
 export interface WorkersRequest {
@@ -70,15 +70,15 @@ export interface WorkersRequest {
 
 const FILES_PATH = '/etc/kafka-connect/files';
 /** A worker with Debezium and a heap of 256 MiB runs in this much. */
-const LEAST_MEMORY = 512 * MIB;
+const MIN_MEMORY_BYTES = 512 * MIB;
 /** Tasks get 5 s to stop (`task.shutdown.graceful.timeout.ms`), and the REST server up to 60 s for open requests. */
 const STOP_SECONDS = 90;
 
 /** Returns the plan of the workers. They keep their state in Kafka, so they are a Deployment, which also replaces the pods of a lost node. */
 export function workersPlan(request: WorkersRequest): WorkloadPlan {
   const { name, namespaceName, version, promise, site, replicas, metrics, acceptedRisks } = request;
-  const component = worker(request);
-  const end = promise.delivery === Delivery.EXACTLY_ONCE ? FlowEnd.TRANSACTIONAL : FlowEnd.PLAIN;
+  const component = workerComponent(request);
+  const flowEnd = promise.delivery === Delivery.EXACTLY_ONCE ? FlowEnd.TRANSACTIONAL : FlowEnd.PLAIN;
   return {
     name,
     namespaceName,
@@ -86,33 +86,33 @@ export function workersPlan(request: WorkersRequest): WorkloadPlan {
     version,
     promise,
     site,
-    components: [metrics ? watchedComponent(component, request, metrics, agentSetup(request, FILES_PATH)) : component],
-    groups: groups(replicas),
-    flows: [{ name: request.kafka.server!.name, direction: FlowDirection.OUT, end }],
+    components: [metrics ? withJmxExporter(component, request, metrics, agentSetup(request, FILES_PATH)) : component],
+    groups: workerGroups(replicas),
+    flows: [{ name: request.kafka.server!.name, direction: FlowDirection.OUT, end: flowEnd }],
     budgets: replicas > 1 ? [{ components: [WORKER], maxUnavailable: 1, evictsUnready: true }] : [],
     endpoints: [],
     certificates: [],
     tasks: [],
     ...(metrics && { monitoring: monitoring(request, metrics) }),
     acceptedRisks,
-    conflicts: conflicts(request),
+    conflicts: survivalConflicts(request),
   };
 }
 
-function worker(request: WorkersRequest): ComponentPlan {
+function workerComponent(request: WorkersRequest): ComponentPlan {
   const { path, group, replicas, promise, site, kafka, image, plugins, pods } = request;
   const resources = workerResources(request);
   const settings = {
     // Other plugins may lack the manifests by which Kafka finds its own and Debezium's without scanning all classes.
     ...(image === undefined && plugins.length === 0 && { 'plugin.discovery': 'service_load' }),
-    ...creationSettings(request.createdCopies),
+    ...topicCreationSettings(request.createdCopies),
     ...workerSettings(path, group, promise.delivery!, request.config),
   };
   return {
     name: WORKER,
     life: ComponentLife.STATELESS,
     replicas,
-    image: checkedImage(path, 'image', image ?? imageName(IMAGES.kafka, request.imageRegistry, request.version)),
+    image: checkImage(path, 'image', image ?? imageName(IMAGES.kafka, request.imageRegistry, request.version)),
     command: ['bash', `${FILES_PATH}/start.sh`],
     user: KAFKA_USER,
     resources,
@@ -132,12 +132,17 @@ function worker(request: WorkersRequest): ComponentPlan {
       },
     ],
     volumes: [{ name: 'plugins', path: '/var/lib/kafka-connect', durable: false, bytes: 2 * GIB }],
-    temporaryBytes: MEMBER_TEMPORARY,
+    temporaryBytes: MEMBER_TMP_BYTES,
     secrets: kafka.secrets,
     configs: kafka.configs,
     // The worker answers within 10 s. The liveness probe does not use this path, because it also fails while Kafka is down.
     gate: { command: [], http: { port: REST_PORT.name, path: '/health' }, everySeconds: 5, timeoutSeconds: 15 },
-    alive: { command: runAddedScript(`${FILES_PATH}/alive.sh`), everySeconds: 30, timeoutSeconds: 30, failures: 4 },
+    alive: {
+      command: optionalScriptCommand(`${FILES_PATH}/alive.sh`),
+      everySeconds: 30,
+      timeoutSeconds: 30,
+      failures: 4,
+    },
     farewell: { waitSeconds: 0, stopSeconds: STOP_SECONDS, graceSeconds: STOP_SECONDS },
     placement: memberPlacement(promise, site, replicas),
     // With one worker on each node, an additional pod might find no node.
@@ -148,16 +153,16 @@ function worker(request: WorkersRequest): ComponentPlan {
 
 function workerResources({ path, resources }: WorkersRequest): ResourcePlan {
   const { memoryBytes = 2 * GIB, cpuLimitMillis } = resources;
-  if (memoryBytes < LEAST_MEMORY) {
+  if (memoryBytes < MIN_MEMORY_BYTES) {
     refuse({
       path,
       what: 'resources.memory',
       got: `${Math.floor(memoryBytes / MIB)} MiB`,
-      expected: `at least ${LEAST_MEMORY / MIB} MiB for the heap and the classes of the plugins`,
+      expected: `at least ${MIN_MEMORY_BYTES / MIB} MiB for the heap and the classes of the plugins`,
       change: 'write resources: { memory: { limit: Size.gibibytes(1) } }',
     });
   }
-  const heapBytes = halfOf(memoryBytes, Infinity);
+  const heapBytes = halfOfMemory(memoryBytes, Infinity);
   return {
     cpuMillis: requestedCpuMillis(resources, 500),
     cpuLimitMillis,
@@ -167,7 +172,7 @@ function workerResources({ path, resources }: WorkersRequest): ResourcePlan {
 }
 
 /** Any worker can run any task. The tasks of a lost worker pause, and continue from their positions in Kafka. */
-function groups(replicas: number): GroupPlan[] {
+function workerGroups(replicas: number): GroupPlan[] {
   const common = {
     components: [WORKER],
     copies: replicas,
@@ -182,15 +187,16 @@ function groups(replicas: number): GroupPlan[] {
   ];
 }
 
-function conflicts({ promise: { survives }, kafka }: WorkersRequest): ConflictPlan[] {
-  const { name, survives: ofKafka } = kafka.server!;
+/** Returns a conflict if the workers must survive a larger failure than their Kafka cluster. */
+function survivalConflicts({ promise: { survives }, kafka }: WorkersRequest): ConflictPlan[] {
+  const { name, survives: kafkaSurvives } = kafka.server!;
   const order = [Failure.NONE, Failure.NODE, Failure.ZONE];
-  if (order.indexOf(ofKafka) >= order.indexOf(survives)) return [];
+  if (order.indexOf(kafkaSurvives) >= order.indexOf(survives)) return [];
   return [
     {
       setting: `guarantees.survives of the Kafka cluster ${name}`,
-      got: constant('Failure', ofKafka),
-      expected: constant('Failure', survives),
+      got: formatEnumConstant('Failure', kafkaSurvives),
+      expected: formatEnumConstant('Failure', survives),
       guarantee: 'survives',
     },
   ];

@@ -1,8 +1,8 @@
-import { ConnectorHome } from './kafka-connector';
+import { ConnectorContext } from './kafka-connector';
 import { refuse } from '../../../core/guarantees/message';
 import { MIB } from '../../../core/props/bytes';
-import { shown } from '../../../core/props/values';
-import { largestOf } from '../changes/record-size';
+import { formatValue } from '../../../core/props/values';
+import { readMaxBatchBytes } from '../changes/record-size';
 import { IKafkaCluster } from '../kafka-interface';
 import { KafkaTopic, KafkaTopicOptions } from '../kafka-topic';
 
@@ -10,7 +10,7 @@ import { KafkaTopic, KafkaTopicOptions } from '../kafka-topic';
  * The size of a record that captures and mirrors can write by default. One record above a limit stops all their topics.
  * A producer measures it before compression and a broker after it, so this also matters for topics with a lower limit.
  */
-export const LARGEST_RECORD = 16 * MIB;
+export const DEFAULT_MAX_RECORD_BYTES = 16 * MIB;
 /** The settings of a producer that limit the size of a record, with their defaults. */
 const PRODUCER_LIMITS = { 'max.request.size': MIB, 'buffer.memory': 32 * MIB };
 
@@ -20,35 +20,37 @@ export function addStateTopic(kafka: IKafkaCluster, name: string, partitions: nu
   kafka._clients.facts.existing?.adopt(name);
 }
 
-/** The topics that a capture or a mirror writes, by the names under which the user asks for them. */
+/** The topics that a capture or a mirror writes, by the argument of its `topic()` method. */
 export class WrittenTopics {
   private readonly topics = new Map<string, KafkaTopic>();
 
   /** `what`: the call that declares them. `writer`: the capture or mirror in the messages of rules. */
   constructor(
-    private readonly home: ConnectorHome,
+    private readonly context: ConnectorContext,
     private readonly what: string,
     private readonly writer: string,
   ) {}
 
   /** The settings with which the connector can write the largest records that a topic accepts. */
   public get producerSettings(): Record<string, string> {
-    const { brokerSettings: brokers, workerSettings } = this.home;
-    const limits = [...this.topics.values()].map(({ options }) => largestOf({ topic: options.config ?? {}, brokers }));
-    const largest = Math.max(LARGEST_RECORD, ...limits);
+    const { brokerSettings: brokers, workerSettings } = this.context;
+    const limits = [...this.topics.values()].map(({ options }) =>
+      readMaxBatchBytes({ topic: options.config ?? {}, brokers }),
+    );
+    const maxRecordBytes = Math.max(DEFAULT_MAX_RECORD_BYTES, ...limits);
     const settings: Record<string, string> = {};
-    for (const [name, byDefault] of Object.entries(PRODUCER_LIMITS)) {
-      if (largest > Number(workerSettings[`producer.${name}`] ?? byDefault)) {
-        settings[`producer.override.${name}`] = String(largest);
+    for (const [name, defaultLimit] of Object.entries(PRODUCER_LIMITS)) {
+      if (maxRecordBytes > Number(workerSettings[`producer.${name}`] ?? defaultLimit)) {
+        settings[`producer.override.${name}`] = String(maxRecordBytes);
       }
     }
     return settings;
   }
 
   /** Declares a topic. */
-  public add(key: string, topicName: string, options: KafkaTopicOptions): void {
-    const { scope, kafka } = this.home;
-    if (kafka._clients.topic(topicName)) {
+  public declareTopic(key: string, topicName: string, options: KafkaTopicOptions): void {
+    const { scope, kafka } = this.context;
+    if (kafka._clients.findTopic(topicName)) {
       const change = 'remove its addTopic(), or choose another name in this call';
       refuse({
         path: scope.node.path,
@@ -57,11 +59,11 @@ export class WrittenTopics {
         change,
       });
     }
-    this.use(key, kafka.addTopic(topicName, options));
+    this.registerTopic(key, kafka.addTopic(topicName, options));
   }
 
   /** Lets the workers write a topic, and records for the rules of its readers how records reach it. */
-  public use(key: string, topic: KafkaTopic): void {
+  public registerTopic(key: string, topic: KafkaTopic): void {
     const {
       scope: {
         node: { path },
@@ -69,7 +71,7 @@ export class WrittenTopics {
       user,
       exactlyOnce,
       keepsAcknowledgedWrites,
-    } = this.home;
+    } = this.context;
     if (topic._upstream) {
       refuse({
         path,
@@ -93,9 +95,9 @@ export class WrittenTopics {
     return (
       this.topics.get(key) ??
       refuse({
-        path: this.home.scope.node.path,
+        path: this.context.scope.node.path,
         what: `${this.what}.topic`,
-        got: shown(key),
+        got: formatValue(key),
         expected: `one of ${names.join(', ')}`,
         change: `write topic('${names[0]}')`,
       })

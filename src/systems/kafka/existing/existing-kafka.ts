@@ -4,26 +4,26 @@ import { Construct, IConstruct } from 'constructs';
 import { ExistingKafkaProps } from './existing-options';
 import { KafkaLoginMethod } from './kafka-login-method';
 import { syncTask } from './sync-task';
-import { refuse, sentences } from '../../../core/guarantees/message';
+import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
 import { Credentials } from '../../../core/plan';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { propertiesFile } from '../../../core/props/properties-file';
-import { acceptsToken, withResolvedTokens } from '../../../core/props/tokens';
-import { required, shown, wholeNumber, written } from '../../../core/props/values';
+import { registerIfToken, withResolvedTokens } from '../../../core/props/tokens';
+import { checkInstance, formatValue, checkWholeNumber, formatPropCode } from '../../../core/props/values';
 import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../../workloads/cluster/clients/connection-secrets';
 import { SECRET_USERNAME, UserCredentials } from '../../../workloads/cluster/clients/credentials';
 import { GrantOptions } from '../../../workloads/cluster/clients/grant-options';
 import { ShareOptions } from '../../../workloads/cluster/clients/share-options';
-import { ExistingCluster, pathOf } from '../../../workloads/cluster/existing/existing-cluster';
+import { ExistingCluster, futureConstructPath } from '../../../workloads/cluster/existing/existing-cluster';
 import { LoginSecret } from '../../../workloads/cluster/existing/existing-props';
-import { checkedServers } from '../bootstrap-servers';
-import { ClientConnection, KafkaClientOptions, propertiesWith } from '../client-properties';
+import { parseBootstrapServers } from '../bootstrap-servers';
+import { ClientConnection, KafkaClientOptions, clientPropertiesWithOptions } from '../client-properties';
 import { KAFKA_USER } from '../identity';
 import { KafkaAuthentication } from '../kafka-authentication';
 import { KafkaClients } from '../kafka-clients';
 import { IKafkaCluster } from '../kafka-interface';
-import { checkedTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from '../kafka-topic';
+import { checkTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from '../kafka-topic';
 import { KafkaUser, KafkaUserOptions } from '../kafka-user';
 import { KafkaVersion } from '../kafka-version';
 
@@ -35,17 +35,17 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   private readonly method: KafkaLoginMethod;
   private readonly users: ClusterUsers<KafkaUser>;
   private readonly login: UserCredentials;
-  private readonly adopted: Set<string>;
+  private readonly adoptedTopics: Set<string>;
 
   constructor(
     scope: Construct,
     id: string,
     private readonly props: ExistingKafkaProps,
   ) {
-    const path = pathOf(scope, id);
-    const { servers, hosts, ports } = addressesOf(scope, path, props?.bootstrapServers);
-    const given = props.loginMethod ?? KafkaLoginMethod.scramSha512();
-    const method = required(path, 'loginMethod', given, '_mechanism', 'KafkaLoginMethod.plain()');
+    const path = futureConstructPath(scope, id);
+    const { servers, hosts, ports } = resolveAddresses(scope, path, props?.bootstrapServers);
+    const loginMethod = props.loginMethod ?? KafkaLoginMethod.scramSha512();
+    const method = checkInstance(path, 'loginMethod', loginMethod, '_mechanism', 'KafkaLoginMethod.plain()');
     checkProps(path, props, method);
     super(scope, id, props, {
       system: 'kafka',
@@ -58,9 +58,9 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
     this.servers = servers;
     this.method = method;
     this.login = props.login ? this.credentialsOfLogin('login', props.login) : this.server.login;
-    this.adopted = new Set(props.adoptTopics);
+    this.adoptedTopics = new Set(props.adoptTopics);
     const clientVersion = props.clientVersion ?? KafkaVersion.V4_3_1;
-    const { version } = required(path, 'clientVersion', clientVersion, 'version', 'KafkaVersion.V4_3_1');
+    const { version } = checkInstance(path, 'clientVersion', clientVersion, 'version', 'KafkaVersion.V4_3_1');
     const image = imageName(IMAGES.kafka, this.imageRegistry, version);
     this.users = this.manageUsers<KafkaUser>({
       reservedUsers: [],
@@ -72,20 +72,20 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
     });
     this._clients = new KafkaClients(this, this.users, {
       version,
-      promise: this.stated,
+      promise: this.statedGuarantees,
       brokerSettings: props.brokerSettings ?? {},
-      copies: wholeNumber(path, 'replicationFactor', props.replicationFactor ?? 3, 1, 3),
+      copies: checkWholeNumber(path, 'replicationFactor', props.replicationFactor ?? 3, 1, 3),
       hasUsers: true,
-      existing: { adopt: (name) => this.adopted.add(name) },
+      existing: { adopt: (name) => this.adoptedTopics.add(name) },
       externalAddresses: () => servers.split(','),
       connectionOf: (user) => this.connectionOf(user?._credentials ?? this.login),
     });
     if (props.admin) this.addSyncTask(props.admin, image);
-    this.node.addValidation({ validate: () => this.undeclaredAdoptions() });
+    this.node.addValidation({ validate: () => this.validateAdoptedTopics() });
   }
 
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
-    checkedTopic(this.node.path, name, options);
+    checkTopic(this.node.path, name, options);
     return this._clients.addTopic(name, options);
   }
 
@@ -94,8 +94,8 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
     const credentials = this.credentialsOfUser(name, options);
     const principal =
       credentials === this.login && options.principal === undefined
-        ? this.principalOf('acls.loginPrincipal', credentials, this.props.acls?.loginPrincipal)
-        : this.principalOf(`addUser('${name}').principal`, credentials, options.principal);
+        ? this.resolvePrincipal('acls.loginPrincipal', credentials, this.props.acls?.loginPrincipal)
+        : this.resolvePrincipal(`addUser('${name}').principal`, credentials, options.principal);
     const authentication =
       credentials.kind === Credentials.PASSWORD ? KafkaAuthentication.scram() : KafkaAuthentication.certificate();
     return this.users.add(name, {
@@ -111,7 +111,7 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   }
 
   public clientProperties(user?: KafkaUser, options: KafkaClientOptions = {}): Record<string, string> {
-    return propertiesWith(this._clients.facts.connectionOf(user), options);
+    return clientPropertiesWithOptions(this._clients.facts.connectionOf(user), options);
   }
 
   public caFile(user: KafkaUser): string {
@@ -120,7 +120,7 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   }
 
   public connect(workload: IConstruct, user: KafkaUser, options: GrantOptions = {}): void {
-    this.users.checkIsOwn(`connect(${workload?.node?.path ?? 'workload'})`, user);
+    this.users.checkBelongsToCluster(`connect(${workload?.node?.path ?? 'workload'})`, user);
     this.users.grant(workload, { ...options, user });
   }
 
@@ -133,7 +133,7 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   }
 
   public share(user: KafkaUser, chart: Chart, options: ShareOptions = {}): void {
-    this.users.checkIsOwn('share(user)', user);
+    this.users.checkBelongsToCluster('share(user)', user);
     this.users.clients.share(user, chart, options);
   }
 
@@ -153,12 +153,12 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   }
 
   /** Returns the principal of a login, or an empty text if it is unknown and no ACL needs it. `what`: the prop that states it. */
-  private principalOf(what: string, { systemName, kind }: UserCredentials, stated?: string): string {
+  private resolvePrincipal(what: string, { systemName, kind }: UserCredentials, declared?: string): string {
     const { path } = this.node;
-    const change = `write ${written(what, "'User:shop'")}, with the name that the cluster's ACLs use for this login`;
-    if (stated !== undefined) {
-      if (typeof stated === 'string' && /^User:[^\t\r\n]*\S$/.test(stated)) return stated;
-      refuse({ path, what, got: shown(stated), expected: 'a principal', change });
+    const change = `write ${formatPropCode(what, "'User:shop'")}, with the name that the cluster's ACLs use for this login`;
+    if (declared !== undefined) {
+      if (typeof declared === 'string' && /^User:[^\t\r\n]*\S$/.test(declared)) return declared;
+      refuse({ path, what, got: formatValue(declared), expected: 'a principal', change });
     }
     const hasName = this.method._mechanism && kind === Credentials.PASSWORD && systemName !== SECRET_USERNAME;
     if (hasName) return `User:${systemName}`;
@@ -187,7 +187,7 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   private addSyncTask(admin: LoginSecret, image: string): void {
     const { acls } = this.props;
     const credentials = this.credentialsOfLogin('admin', admin);
-    const adminPrincipal = this.principalOf('acls.adminPrincipal', credentials, acls?.adminPrincipal);
+    const adminPrincipal = this.resolvePrincipal('acls.adminPrincipal', credentials, acls?.adminPrincipal);
     this.addTask('existing', () =>
       syncTask({
         clusterName: this.clusterName,
@@ -195,30 +195,30 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
         admin: this.connectionOf(credentials),
         access: this.server.accessOfTask('admin', this.users.clients.mountPath, credentials),
         topics: this._clients.allTopics,
-        adopted: [...this.adopted].sort(),
+        adopted: [...this.adoptedTopics].sort(),
         acls: acls && { adminPrincipal, users: this.users.all },
       }),
     );
   }
 
-  /** cdk8s adds the path. */
-  private undeclaredAdoptions(): string[] {
+  /** Returns an error for each adopted topic that is not declared. The errors omit the construct's path, which cdk8s adds. */
+  private validateAdoptedTopics(): string[] {
     const change = 'call addTopic() for it, or remove it';
-    return [...this.adopted]
-      .filter((name) => !this._clients.topic(name))
-      .map((name) => `adoptTopics: ${sentences({ problem: `the topic '${name}' is not declared`, change })}`);
+    return [...this.adoptedTopics]
+      .filter((name) => !this._clients.findTopic(name))
+      .map((name) => `adoptTopics: ${formatProblemAndFix({ problem: `the topic '${name}' is not declared`, change })}`);
   }
 }
 
 /** The hosts and ports of a token are unknown, so egress rules then allow all ports of `addresses`. */
-function addressesOf(scope: Construct, path: string, given: string) {
-  if (acceptsToken(given)) {
-    const servers = withResolvedTokens(scope, given);
+function resolveAddresses(scope: Construct, path: string, bootstrapServers: string) {
+  if (registerIfToken(bootstrapServers)) {
+    const servers = withResolvedTokens(scope, bootstrapServers);
     return { servers, hosts: [servers], ports: [] };
   }
-  const parts = checkedServers(path, given).map((server) => /^(.*):(\d+)$/.exec(server)!);
+  const parts = parseBootstrapServers(path, bootstrapServers).map((server) => /^(.*):(\d+)$/.exec(server)!);
   const ports = new Set(parts.map(([, , port]) => Number(port)));
-  return { servers: given, hosts: parts.map(([, host]) => host), ports: [...ports] };
+  return { servers: bootstrapServers, hosts: parts.map(([, host]) => host), ports: [...ports] };
 }
 
 function checkProps(path: string, props: ExistingKafkaProps, method: KafkaLoginMethod): void {
@@ -230,7 +230,7 @@ function checkProps(path: string, props: ExistingKafkaProps, method: KafkaLoginM
   }
   if (!Array.isArray(adoptTopics)) {
     const change = "write adoptTopics: ['orders']";
-    refuse({ path, what: 'adoptTopics', got: shown(adoptTopics), expected: 'a list of names', change });
+    refuse({ path, what: 'adoptTopics', got: formatValue(adoptTopics), expected: 'a list of names', change });
   }
   const protocol = method._settings?.['security.protocol'];
   const usesTls = protocol === undefined ? method._certificate && true : /SSL$/i.test(protocol);

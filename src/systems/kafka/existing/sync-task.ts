@@ -1,15 +1,15 @@
 import { TaskPlan } from '../../../core/plan';
 import { propertiesFile } from '../../../core/props/properties-file';
-import { OPENSSL_API } from '../../../render/builtin/replace-jobs';
+import { OPENSSL_API_SCRIPT } from '../../../render/builtin/replace-jobs';
 import { ServerAccess } from '../../../workloads/cluster/existing/existing-server';
 import { ClientConnection, clientProperties } from '../client-properties';
 import { KafkaTopic } from '../kafka-topic';
 import { KafkaUser } from '../kafka-user';
 import { script } from '../scripts';
-import { aclLines, lines, toolTask, topicLines } from '../tasks';
+import { aclLines, joinLines, toolTask, topicLines } from '../tasks';
 
 /** The declaration that the Job of an existing cluster applies. */
-interface Managed {
+interface SyncRequest {
   readonly clusterName: string;
   readonly image: string;
   readonly admin: ClientConnection;
@@ -31,24 +31,24 @@ const SCRIPTS = [
 ];
 
 /** Returns the task that creates topics and ACLs on an existing cluster. */
-export function syncTask({ clusterName, image, admin, access, topics, adopted, acls }: Managed): TaskPlan {
-  const record = `${clusterName}-kafka-created`;
+export function syncTask({ clusterName, image, admin, access, topics, adopted, acls }: SyncRequest): TaskPlan {
+  const recordConfigMap = `${clusterName}-kafka-created`;
   const lists = {
     TOPICS: topicLines(topics),
-    ADOPTED_TOPICS: lines(adopted),
+    ADOPTED_TOPICS: joinLines(adopted),
     ...(acls && { ACLS: aclLines(acls.users) }),
   };
   const environment = {
     BOOTSTRAP: admin.bootstrapServers,
     CURRENT_FILE: '/etc/task/current/name',
-    RECORD: record,
+    RECORD: recordConfigMap,
     ...(acls && { ADMIN_PRINCIPAL: acls.adminPrincipal }),
     ...lists,
   };
   const { acks: _, ...properties } = clientProperties(admin);
   const login = { name: 'admin.properties', content: propertiesFile(properties) };
   return {
-    ...toolTask('existing', image, environment, [...SCRIPTS.map(script), OPENSSL_API, login]),
+    ...toolTask('existing', image, environment, [...SCRIPTS.map(script), OPENSSL_API_SCRIPT, login]),
     listVariables: Object.keys(lists),
     exclusive: true,
     // Java trusts the public roots without a file.
@@ -56,7 +56,7 @@ export function syncTask({ clusterName, image, admin, access, topics, adopted, a
     destinations: access.destinations,
     permissions: [
       { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
-      { apiGroup: '', resource: 'configmaps', verbs: ['get', 'patch'], resourceNames: [record] },
+      { apiGroup: '', resource: 'configmaps', verbs: ['get', 'patch'], resourceNames: [recordConfigMap] },
     ],
   };
 }

@@ -13,7 +13,7 @@ export const STRIMZI: CatalogueEntry = {
       since: '1.0.0',
       manifests:
         'https://github.com/strimzi/strimzi-kafka-operator/releases/download/{version}/strimzi-cluster-operator-{version}.yaml',
-      leastKubernetesMinor: 30,
+      minKubernetesMinor: 30,
     },
   ],
   oldestBecause: 'the library needs an operator that uses the API kafka.strimzi.io/v1',

@@ -1,12 +1,12 @@
 import { operations } from './operations';
-import { access, connections } from './render/access';
+import { strimziAccess, podConnections } from './render/access';
 import { strimziCluster } from './render/cluster';
-import { topic, user } from './render/contents';
+import { topicResource, userResource } from './render/contents';
 import { createdSecrets } from './render/names';
 import { Duty } from '../../../core/plan';
 import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
-import { isRunBy } from '../../../operators/install/one-operator';
+import { registerManagingOperator } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 
@@ -21,7 +21,7 @@ const FREE_FIELDS: FreeFields = {
 };
 
 /** The duties that Strimzi fulfills itself, so that the library renders no Jobs for them. */
-const DUTIES: readonly Duty[] = [
+const DUTIES_WITHOUT_JOB: readonly Duty[] = [
   Duty.CONTENTS,
   Duty.PRINCIPALS,
   Duty.PASSWORDS,
@@ -41,28 +41,28 @@ export function strimziRenderer(path: string, operator: IInstalledOperator, drai
     operations: operations(drainCleaner),
     issuesCertificates: true,
     createdSecrets,
-    access: (plan) => access(path, plan),
+    access: (plan) => strimziAccess(path, plan),
     render: (scope, plan) => {
-      isRunBy(scope, operator, plan.namespaceName);
-      let topicCopies = 0;
-      const content: typeof topic = (cluster, declared) => {
-        topicCopies = Math.max(topicCopies, declared.copies ?? 0);
-        return topic(cluster, declared);
+      registerManagingOperator(scope, operator, plan.namespaceName);
+      let maxTopicCopies = 0;
+      const content: typeof topicResource = (cluster, declared) => {
+        maxTopicCopies = Math.max(maxTopicCopies, declared.copies ?? 0);
+        return topicResource(cluster, declared);
       };
-      const operating = {
+      const options = {
         name,
-        duties: DUTIES,
+        duties: DUTIES_WITHOUT_JOB,
         allowsJobs: true,
         content,
-        principal: user,
-        pods: connections(plan),
+        principal: userResource,
+        pods: podConnections(plan),
         freeFields: FREE_FIELDS,
       };
       return new CustomWorkload(
         scope,
         plan,
-        operating,
-        strimziCluster(scope.node.path, version, plan, () => topicCopies),
+        options,
+        strimziCluster(scope.node.path, version, plan, () => maxTopicCopies),
       );
     },
   };

@@ -7,12 +7,17 @@ import { strimziRenderer } from './renderer';
 import { strimziValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
 import { SitePlan } from '../../../core/plan';
-import { existing, ExistingOperator } from '../../../operators/install/existing-operator';
-import { checkKubernetes, checkWatches, InCharge, namesOf } from '../../../operators/install/in-charge';
-import { Installation, objectOf } from '../../../operators/install/installation';
-import { installs } from '../../../operators/install/one-operator';
-import { quantities } from '../../../operators/install/resources';
-import { watchedOf } from '../../../operators/install/watches';
+import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import {
+  checkKubernetes,
+  checkWatches,
+  OperatorInstance,
+  watchedNamespaceNames,
+} from '../../../operators/install/in-charge';
+import { Installation, getInstalledObject } from '../../../operators/install/installation';
+import { registerInstalledOperator } from '../../../operators/install/one-operator';
+import { resourceQuantities } from '../../../operators/install/resources';
+import { resolveWatchedNamespaces } from '../../../operators/install/watches';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
@@ -32,8 +37,11 @@ export class StrimziOperator extends Construct implements IClusterOperator {
   public static existing(options: ExistingStrimziOptions): IClusterOperator {
     const path = 'StrimziOperator.existing';
     const { version, namespaceName = 'strimzi', watches, watchesAll, drainCleaner } = options;
-    const watched = watchedOf(path, watches, watchesAll, namespaceName);
-    return new ExistingStrimzi(existing(path, STRIMZI, version, namespaceName, watched), drainCleaner ?? false);
+    const watched = resolveWatchedNamespaces(path, watches, watchesAll, namespaceName);
+    return new ExistingStrimzi(
+      resolveExistingOperator(path, STRIMZI, version, namespaceName, watched),
+      drainCleaner ?? false,
+    );
   }
 
   public readonly operatorName = STRIMZI.name;
@@ -51,28 +59,32 @@ export class StrimziOperator extends Construct implements IClusterOperator {
    */
   constructor(scope: Construct, id: string, props: StrimziOperatorProps) {
     super(scope, id);
-    this.installation = new Installation(this, STRIMZI, props, (asked) => {
-      const told = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
-      const watched = asked.byHelm && told !== 'all' ? [...new Set([...told, asked.namespaceName])].sort() : told;
-      const elsewhere = watched === 'all' || watched.some((name) => name !== asked.namespaceName);
-      const resources = quantities(asked.path, props.resources);
+    this.installation = new Installation(this, STRIMZI, props, (request) => {
+      const declared = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
+      const watched =
+        request.byHelm && declared !== 'all' ? [...new Set([...declared, request.namespaceName])].sort() : declared;
+      const watchesOtherNamespaces = watched === 'all' || watched.some((name) => name !== request.namespaceName);
+      const resources = resourceQuantities(request.path, props.resources);
       return {
         watched,
         environment: {
           // otherwise Strimzi's network policies allow pods with its label from all namespaces
-          ...(elsewhere && { STRIMZI_OPERATOR_NAMESPACE_LABELS: `kubernetes.io/metadata.name=${asked.namespaceName}` }),
+          ...(watchesOtherNamespaces && {
+            STRIMZI_OPERATOR_NAMESPACE_LABELS: `kubernetes.io/metadata.name=${request.namespaceName}`,
+          }),
           ...(props.pods?.imagePullSecrets?.length && {
             STRIMZI_IMAGE_PULL_SECRETS: props.pods.imagePullSecrets.join(','),
           }),
         },
-        controllers: { 'strimzi-cluster-operator': { replicas: asked.replicas, resources } },
-        values: (inherited) => strimziValues(asked, { ...props, ...inherited }, watched, elsewhere, resources),
+        controllers: { 'strimzi-cluster-operator': { replicas: request.replicas, resources } },
+        values: (inherited) =>
+          strimziValues(request, { ...props, ...inherited }, watched, watchesOtherNamespaces, resources),
       };
     });
-    const { inCharge, definitions } = this.installation;
-    this.version = inCharge.version;
-    this.namespaceName = inCharge.namespaceName;
-    this.watchedNamespaces = namesOf(inCharge);
+    const { instance, definitions } = this.installation;
+    this.version = instance.version;
+    this.namespaceName = instance.namespaceName;
+    this.watchedNamespaces = watchedNamespaceNames(instance);
     this.definitions = definitions;
     const { drainCleanerVersion } = props;
     if (drainCleanerVersion !== undefined && props.drainCleaner) {
@@ -84,26 +96,26 @@ export class StrimziOperator extends Construct implements IClusterOperator {
         change: 'remove one of them',
       });
     }
-    installs(this, this);
-    const besides =
+    registerInstalledOperator(this, this);
+    const addOns =
       drainCleanerVersion === undefined
         ? []
         : [installDrainCleaner(this, drainCleanerVersion, props, props.certManager)];
-    this.installations = [this.installation, ...besides];
+    this.installations = [this.installation, ...addOns];
     this.drainCleaner = this.installations.length > 1 || (props.drainCleaner ?? false);
   }
 
   public checkWatches(path: string, namespaceName: string): void {
-    checkWatches(path, namespaceName, this.installation.inCharge);
+    checkWatches(path, namespaceName, this.installation.instance);
   }
 
   public checkKubernetes(path: string, minor: number): void {
-    checkKubernetes(path, minor, this.installation.inCharge);
+    checkKubernetes(path, minor, this.installation.instance);
   }
 
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site, this.drainCleaner);
+    return resolveRenderer(this, path, namespaceName, site, this.drainCleaner);
   }
 
   /**
@@ -111,24 +123,24 @@ export class StrimziOperator extends Construct implements IClusterOperator {
    * @throws if the object does not exist; the error lists the existing objects
    */
   public object(kind: string, name: string): ApiObject {
-    return objectOf(this.node.path, this.installations, kind, name);
+    return getInstalledObject(this.node.path, this.installations, kind, name);
   }
 }
 
 class ExistingStrimzi extends ExistingOperator implements IClusterOperator {
   constructor(
-    inCharge: InCharge,
+    installation: OperatorInstance,
     private readonly drainCleaner: boolean,
   ) {
-    super(inCharge);
+    super(installation);
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site, this.drainCleaner);
+    return resolveRenderer(this, path, namespaceName, site, this.drainCleaner);
   }
 }
 
-function mechanismOf(
+function resolveRenderer(
   operator: IInstalledOperator,
   path: string,
   namespaceName: string,

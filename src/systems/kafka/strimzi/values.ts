@@ -1,39 +1,42 @@
 import { StrimziOperatorProps } from './props';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
-import { podValues, pullSecrets, variables } from '../../../operators/install/helm';
-import { Asked } from '../../../operators/install/installation';
-import { apart } from '../../../operators/vendor/controller';
+import { podChartValues, pullSecretValues, podEnvVars } from '../../../operators/install/helm';
+import { InstallRequest } from '../../../operators/install/installation';
+import { softSpreadConstraints } from '../../../operators/vendor/controller';
 import { Quantities } from '../../../operators/vendor/controller-choice';
-import { Watched } from '../../../operators/vendor/watched';
+import { WatchedNamespaces } from '../../../operators/vendor/watched';
 
 /** Labels of the chart's pods. Its values can't change them. */
-const SELECTED = { name: 'strimzi-cluster-operator' };
+const OPERATOR_LABELS = { name: 'strimzi-cluster-operator' };
 
 /** Returns the values for Strimzi's chart: helm-charts/helm3/strimzi-kafka-operator/values.yaml at the tag 1.2.0. */
 export function strimziValues(
-  asked: Asked,
+  request: InstallRequest,
   { pods, imageRegistry }: StrimziOperatorProps,
-  watched: Watched,
-  elsewhere: boolean,
+  watched: WatchedNamespaces,
+  watchesOtherNamespaces: boolean,
   resources: Quantities | undefined,
 ): Record<string, any> {
-  const several = asked.replicas !== undefined && asked.replicas > 1;
+  const isReplicated = request.replicas !== undefined && request.replicas > 1;
   const image = {
-    ...pullSecrets(pods),
-    ...(elsewhere && { operatorNamespaceLabels: `kubernetes.io/metadata.name=${asked.namespaceName}` }),
+    ...pullSecretValues(pods),
+    ...(watchesOtherNamespaces && { operatorNamespaceLabels: `kubernetes.io/metadata.name=${request.namespaceName}` }),
   };
   return withoutUndefined({
     ...(watched === 'all'
       ? { watchAnyNamespace: true }
-      : withoutUndefined({ watchNamespaces: orNone(watched.filter((name) => name !== asked.namespaceName)) })),
-    replicas: asked.replicas,
-    ...(several && { podDisruptionBudget: { enabled: true }, topologySpreadConstraints: apart(SELECTED, asked.site) }),
+      : withoutUndefined({ watchNamespaces: orNone(watched.filter((name) => name !== request.namespaceName)) })),
+    replicas: request.replicas,
+    ...(isReplicated && {
+      podDisruptionBudget: { enabled: true },
+      topologySpreadConstraints: softSpreadConstraints(OPERATOR_LABELS, request.site),
+    }),
     defaultImageRegistry: imageRegistry,
     resources,
     image: orNone(image),
-    ...podValues(asked.path, pods),
+    ...podChartValues(request.path, pods),
     labels: orNone(pods?.labels),
     annotations: orNone(pods?.annotations),
-    extraEnvs: orNone(variables(pods)),
+    extraEnvs: orNone(podEnvVars(pods)),
   });
 }

@@ -1,38 +1,35 @@
 import { CAPTURE_PREFIX } from '../../../core/flow/capture';
 import { Rule } from '../../../core/guarantees/rule';
-import { Alert, manualPage, MINUTE, withRunbooks } from '../../../core/metrics/alerts';
-import { failedStarts } from '../../../core/metrics/job-outcomes';
+import { Alert, manualPageUrl, MINUTE, withRunbooks } from '../../../core/metrics/alerts';
+import { failedCronJobCondition } from '../../../core/metrics/job-outcomes';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { partName } from '../../../render/builtin/names';
-import { exported } from '../exporter';
+import { exporterSeries } from '../exporter';
 import { CAPTURES } from '../identity';
 
-const RUNBOOKS = manualPage('kafka/capture.md');
+const RUNBOOKS = manualPageUrl('kafka/capture.md');
 
-/**
- * Returns the alerts on the slots of captures. They read the database, because a connector can report that it runs for half an hour after its slot was lost.
- * `keptBytes`: the most log that a slot keeps.
- */
-export function captureAlerts(plan: WorkloadPlan, keptBytes: number, operated: boolean): AlertPlan[] {
+/** Returns the alerts on the slots of captures. They read the database, because a connector can report that it runs for half an hour after its slot was lost. */
+export function captureAlerts(plan: WorkloadPlan, maxSlotWalBytes: number, operated: boolean): AlertPlan[] {
   const {
     name,
     namespaceName,
     components: [{ replicas }],
     monitoring,
   } = plan;
-  const ours = `slot_name=~"${CAPTURE_PREFIX}.+"`;
-  const slots = (column: string) =>
+  const captureSlotMatcher = `slot_name=~"${CAPTURE_PREFIX}.+"`;
+  const slotSeries = (column: string) =>
     operated
-      ? `cnpg_pg_replication_slots_${column}{namespace="${namespaceName}", pod=~"${name}-[0-9]+", ${ours}}`
-      : exported(plan, `pg_replication_slots_${column}`, ours);
-  const limit = `${Math.floor(keptBytes / MIB)} MiB`;
+      ? `cnpg_pg_replication_slots_${column}{namespace="${namespaceName}", pod=~"${name}-[0-9]+", ${captureSlotMatcher}}`
+      : exporterSeries(plan, `pg_replication_slots_${column}`, captureSlotMatcher);
+  const limit = `${Math.floor(maxSlotWalBytes / MIB)} MiB`;
   const alerts: Alert[] = [
     {
       name: 'PostgresCaptureStopped',
       rule: Rule.AVAILABILITY_PAUSE.id,
       severity: AlertSeverity.WARNING,
-      expression: `max by (slot_name) (${slots('active')}) == 0`,
+      expression: `max by (slot_name) (${slotSeries('active')}) == 0`,
       forSeconds: 15 * MINUTE,
       summary: `No connector reads the slot {{ $labels.slot_name }}. It is lost after ${limit} of WAL.`,
     },
@@ -40,7 +37,7 @@ export function captureAlerts(plan: WorkloadPlan, keptBytes: number, operated: b
       name: 'PostgresCaptureBehind',
       rule: Rule.DELIVERY_END_TO_END.id,
       severity: AlertSeverity.CRITICAL,
-      expression: `max by (slot_name) (${slots('pg_wal_lsn_diff')}) > ${Math.floor(keptBytes / 2)}`,
+      expression: `max by (slot_name) (${slotSeries('pg_wal_lsn_diff')}) > ${Math.floor(maxSlotWalBytes / 2)}`,
       forSeconds: MINUTE,
       summary: `The slot {{ $labels.slot_name }} keeps {{ $value | humanize1024 }}B of WAL, and is lost at ${limit}.`,
     },
@@ -49,7 +46,7 @@ export function captureAlerts(plan: WorkloadPlan, keptBytes: number, operated: b
       rule: Rule.DELIVERY_END_TO_END.id,
       severity: AlertSeverity.CRITICAL,
       // each run is another Job
-      expression: `count(${failedStarts(namespaceName, partName(plan, CAPTURES))})`,
+      expression: `count(${failedCronJobCondition(namespaceName, partName(plan, CAPTURES))})`,
       forSeconds: 12 * MINUTE,
       summary: `A slot is missing or lost, or a table is not published. The log of the CronJob ${partName(plan, CAPTURES)} has the reason.`,
     },
@@ -61,7 +58,7 @@ export function captureAlerts(plan: WorkloadPlan, keptBytes: number, operated: b
             rule: Rule.REPLICATION_COPIES.id,
             severity: AlertSeverity.WARNING,
             // the operator exports no slot that is still temporary
-            expression: `count by (slot_name) (${slots('active')}) < ${replicas}`,
+            expression: `count by (slot_name) (${slotSeries('active')}) < ${replicas}`,
             forSeconds: 10 * MINUTE,
             summary: `Only {{ $value }} of ${replicas} instances have the slot {{ $labels.slot_name }}. Changes wait for a missing standby, and a failover may lose the slot.`,
           },

@@ -4,13 +4,13 @@ import { CaptureConnection, CaptureReader } from '../../../core/flow/capture';
 import { refuse } from '../../../core/guarantees/message';
 import { CA_KEY } from '../../../render/builtin/ca-bundle';
 import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
-import { keyOf, SECRET_USERNAME } from '../../../workloads/cluster/clients/credentials';
+import { secretKeyOfFile, SECRET_USERNAME } from '../../../workloads/cluster/clients/credentials';
 import { userRole } from '../identity';
 import type { PostgresDatabase } from '../postgres-database';
 import { PostgresUser } from '../postgres-user';
 
 /** The parts of a declared or existing cluster that the reader of a capture uses. */
-export interface ReaderHome {
+export interface ReaderContext {
   readonly cluster: Construct;
   readonly users: ClusterUsers<PostgresUser>;
   addUser(name: string): PostgresUser;
@@ -19,25 +19,25 @@ export interface ReaderHome {
 type ReaderLogin = Pick<CaptureConnection, 'database' | 'user' | 'password' | 'ca' | 'slot'>;
 
 /** PostgreSQL cuts longer names. */
-const LONGEST_NAME = 63;
+const MAX_NAME_LENGTH = 63;
 
 /** Returns the name of a reader's slot. @throws if it is too long, or if the slot or the user exists */
-export function checkedSlot(
-  home: ReaderHome,
+export function resolveSlotName(
+  context: ReaderContext,
   others: readonly Capture[],
   reader: CaptureReader,
   prefix: string,
 ): string {
   const { path, what, name, run } = reader;
-  const { users } = home;
-  const cluster = home.cluster.node.path;
+  const { users } = context;
+  const cluster = context.cluster.node.path;
   const slot = prefix + userRole(run === undefined ? name : `${name}-${run}`);
-  if (slot.length > LONGEST_NAME) {
+  if (slot.length > MAX_NAME_LENGTH) {
     refuse({
       path,
       what,
       got: `the slot ${slot} with ${slot.length} characters`,
-      expected: `at most ${LONGEST_NAME}`,
+      expected: `at most ${MAX_NAME_LENGTH}`,
       change: 'shorten the name of the capture',
     });
   }
@@ -62,7 +62,7 @@ export function checkedSlot(
 
 /** Gives a reader a user with read access, its Secrets, and a way through the network policies. */
 export function connectReader(
-  { users, addUser }: ReaderHome,
+  { users, addUser }: ReaderContext,
   database: PostgresDatabase,
   reader: CaptureReader,
   slot: string,
@@ -70,7 +70,7 @@ export function connectReader(
   const { path, name, tables, wholeRows, peer, chart, namespaceName } = reader;
   const user = addUser(name);
   database.allowRead(user);
-  const secrets = users.clients.copies.secretsIn({ what: `connect(${path})`, chart, namespaceName }, user);
+  const secrets = users.clients.copies.provideSecrets({ what: `connect(${path})`, chart, namespaceName }, user);
   users.clients.admitClient({ name, peer, namespaceName }, user);
   const { secretName, trustSecretName, trustKey = CA_KEY } = secrets;
   const { roleName: role } = user;
@@ -78,8 +78,8 @@ export function connectReader(
     capture: { slot, database: database.databaseName, role, tables, wholeRows },
     login: {
       database: database.databaseName,
-      user: role === SECRET_USERNAME ? { secretName, key: keyOf(secrets, 'username') } : role,
-      password: { secretName, key: keyOf(secrets, 'password') },
+      user: role === SECRET_USERNAME ? { secretName, key: secretKeyOfFile(secrets, 'username') } : role,
+      password: { secretName, key: secretKeyOfFile(secrets, 'password') },
       ca: trustSecretName === undefined ? undefined : { secretName: trustSecretName, key: trustKey },
       slot,
     },

@@ -4,7 +4,7 @@ import { CAPTURE_PREFIX } from '../../../core/flow/capture';
  * The SQL that creates publications, and drops and watches slots, for psql. The connector creates its slot itself, because its snapshot must begin there.
  */
 
-/** A reader of the log, as the server's Jobs need it. */
+/** A reader of the WAL, with the fields that the server's Jobs need. */
 export interface Capture {
   /** The name of its slot and of its publication. */
   readonly slot: string;
@@ -106,7 +106,7 @@ export const REPORT_FILE = { name: 'report.sql', parts: REPORT };
  * On a standby, drops the slots that it kept from its time as the primary. They keep PostgreSQL from synchronizing the slots of the same name:
  * https://github.com/cloudnative-pg/cloudnative-pg/issues/9969. A declared slot stays unless it is `usable` on the primary, because it may be the last copy.
  */
-export const DROP_STALE = `
+export const DROP_STALE_SLOTS = `
 SELECT 'dropped the stale slot ' || slot_name || ' of the standby ' || host(inet_server_addr()) || pg_drop_replication_slot(slot_name)
   FROM pg_replication_slots
   WHERE pg_is_in_recovery() AND starts_with(slot_name, '${CAPTURE_PREFIX}') AND NOT synced AND NOT active
@@ -117,7 +117,7 @@ export function captureVariables({ slot, tables, wholeRows }: Capture): string[]
 }
 
 /** Returns the statements of the scheduled task for one capture. It only adds, because a run of an earlier declaration may still be active. */
-export function watchCapture(capture: Capture): string[] {
+export function watchCaptureSql(capture: Capture): string[] {
   return [
     `\\connect ${capture.database}`,
     ...captureVariables(capture),
@@ -126,34 +126,34 @@ export function watchCapture(capture: Capture): string[] {
   ];
 }
 
-/** Returns the statements of the setup Job for one database. `all`: the captures of the whole cluster, because slots of removed databases must go too. */
-export function setUpCaptures(database: string, all: readonly Capture[], operated: boolean): string[] {
-  const own = all.filter((capture) => capture.database === database);
+/** Returns the statements of the setup Job for one database. It needs the captures of the whole cluster, because slots of removed databases must be dropped too. */
+export function setUpCapturesSql(database: string, clusterCaptures: readonly Capture[], operated: boolean): string[] {
+  const databaseCaptures = clusterCaptures.filter((capture) => capture.database === database);
   return [
-    // The server does not start with a slot and a lower level, so the level must outlast the declaration.
-    ...(operated || all.length === 0 ? [] : ['ALTER SYSTEM SET wal_level = logical;']),
-    ...(operated ? [] : own.map(({ role }) => `ALTER ROLE ${role} REPLICATION BYPASSRLS;`)),
-    dropOtherPublications(CAPTURE_PREFIX, own),
-    ...dropOtherSlots(CAPTURE_PREFIX, all),
-    ...(operated || all.length > 0 ? [] : ['ALTER SYSTEM RESET wal_level;']),
-    ...own.flatMap((capture) => [...captureVariables(capture), ...PUBLISH_EXACTLY]),
+    // The server does not start with a logical slot and a lower `wal_level`, so the setting must outlast the declaration.
+    ...(operated || clusterCaptures.length === 0 ? [] : ['ALTER SYSTEM SET wal_level = logical;']),
+    ...(operated ? [] : databaseCaptures.map(({ role }) => `ALTER ROLE ${role} REPLICATION BYPASSRLS;`)),
+    dropOtherPublicationsSql(CAPTURE_PREFIX, databaseCaptures),
+    ...dropOtherSlotsSql(CAPTURE_PREFIX, clusterCaptures),
+    ...(operated || clusterCaptures.length > 0 ? [] : ['ALTER SYSTEM RESET wal_level;']),
+    ...databaseCaptures.flatMap((capture) => [...captureVariables(capture), ...PUBLISH_EXACTLY]),
   ];
 }
 
 /** Leaves only the declared tables in the publication of the capture that the variables describe. */
 export const PUBLISH_EXACTLY = [UNPUBLISH, `\\ir ${PUBLISH_FILE.name}`];
 
-/** Without its publication, a connector that still runs can't create its slot again. `own`: the captures of this database. */
-export function dropOtherPublications(prefix: string, own: readonly Capture[]): string {
+/** Drops the publications that are not declared. Without its publication, a connector that still runs can't create its slot again. */
+export function dropOtherPublicationsSql(prefix: string, databaseCaptures: readonly Capture[]): string {
   return `
 SELECT format('DROP PUBLICATION %I', pubname) FROM pg_publication
-  WHERE starts_with(pubname, '${prefix}') AND pubname <> ALL ('{${own.map(({ slot }) => slot)}}') \\gexec`;
+  WHERE starts_with(pubname, '${prefix}') AND pubname <> ALL ('{${databaseCaptures.map(({ slot }) => slot)}}') \\gexec`;
 }
 
-/** `all`: the captures of all databases. */
-export function dropOtherSlots(prefix: string, all: readonly Capture[]): string[] {
+/** Drops the slots that are not declared, in all databases. */
+export function dropOtherSlotsSql(prefix: string, clusterCaptures: readonly Capture[]): string[] {
   const undeclaredSlots = `pg_replication_slots
-  WHERE starts_with(slot_name, '${prefix}') AND database || '.' || slot_name <> ALL ('{${all.map((one) => `${one.database}.${one.slot}`)}}')`;
+  WHERE starts_with(slot_name, '${prefix}') AND database || '.' || slot_name <> ALL ('{${clusterCaptures.map((one) => `${one.database}.${one.slot}`)}}')`;
   return [
     `SELECT pg_terminate_backend(active_pid, 10000) FROM ${undeclaredSlots};`,
     `SELECT pg_drop_replication_slot(slot_name) FROM ${undeclaredSlots};`,

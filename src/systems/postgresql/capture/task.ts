@@ -1,10 +1,10 @@
-import { Capture, DROP_STALE, PUBLISH_FILE, REPORT_FILE, watchCapture } from './sql';
+import { Capture, DROP_STALE_SLOTS, PUBLISH_FILE, REPORT_FILE, watchCaptureSql } from './sql';
 import { TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { MIB } from '../../../core/props/bytes';
 import { FREQUENT_TASK } from '../../../workloads/cluster/frequent-task';
 import { adminLogin, setupLogin } from '../admin-login';
-import { CAPTURES, hostName, PORT } from '../identity';
+import { CAPTURES, serviceHostName, PORT } from '../identity';
 import { script } from '../scripts';
 import { sqlFile } from '../sql-file';
 
@@ -37,14 +37,17 @@ export function capturesTask(plan: WorkloadPlan, captures: readonly Capture[], o
     user,
     environment: {
       ...login.environment,
-      ...(standbys > 0 && { STANDBYS: String(standbys), STANDBY_HOST: dnsName(plan.site, hostName(plan, 'ro')) }),
+      ...(standbys > 0 && {
+        STANDBYS: String(standbys),
+        STANDBY_HOST: dnsName(plan.site, serviceHostName(plan, 'ro')),
+      }),
     },
     secrets: login.secrets,
     secretVariables: login.secretVariables,
     files: [
       ...CAPTURES_TASK.files,
-      ...(standbys > 0 ? [sqlFile('drop-stale.sql', [DROP_STALE])] : []),
-      ...captures.map((capture) => sqlFile(`${capture.slot}.capture.sql`, watchCapture(capture))),
+      ...(standbys > 0 ? [sqlFile('drop-stale.sql', [DROP_STALE_SLOTS])] : []),
+      ...captures.map((capture) => sqlFile(`${capture.slot}.capture.sql`, watchCaptureSql(capture))),
     ],
     uses: [PORT.name],
   };

@@ -1,15 +1,15 @@
 import { captureChanges } from './captures';
-import { contentChanges } from './contents';
+import { databaseAndUserChanges } from './contents';
 import { existingChanges, keepsOwnership } from './existing';
 import { Effect } from '../../../core/changes/known-kind';
-import { CompareSystems, DeclaredSystem, sameSystem, SystemChange } from '../../../core/changes/system-change';
-import { at, mapsOf } from '../../../core/manifests/value';
+import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../../core/changes/system-change';
+import { at, asMaps } from '../../../core/manifests/value';
 import { POSTGRES_DEBIAN } from '../../../core/props/known-images';
-import { backupChanges, restoreChanges } from '../../../workloads/cluster/backup-changes';
+import { rcloneBackupChanges, rcloneRestoreChanges } from '../../../workloads/cluster/backup-changes';
 import { initializedSecret, SERVER, SETUP } from '../identity';
-import { familyOf, ImageFamily } from '../images';
+import { imageFamily, ImageFamily } from '../images';
 
-type InCluster = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
+type ClusterChange = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 
 /** The effects of a changed declaration on the data, the backups and the clients, with and without an operator. */
 export const postgresChanges: CompareSystems = (previous, next) => [
@@ -19,38 +19,42 @@ export const postgresChanges: CompareSystems = (previous, next) => [
 ];
 
 const clusterChanges: CompareSystems = (previous, next) =>
-  next.flatMap((is) => {
-    const was = sameSystem(is, previous);
-    if (!was) return [];
-    const { name, namespace } = is;
+  next.flatMap((after) => {
+    const before = findSameSystem(after, previous);
+    if (!before) return [];
+    const { name, namespace } = after;
     const place = namespace === undefined ? {} : { namespace };
-    const ofContents = () =>
-      contentChanges(was, is).map((change) => ({ ...place, ...change, name: `${name}/${change.name}` }));
-    if (keepsOwnership(was, is)) return ofContents();
-    if (imageOf(was) === undefined || imageOf(is) === undefined) return [];
+    const resourceChanges = () =>
+      databaseAndUserChanges(before, after).map((change) => ({ ...place, ...change, name: `${name}/${change.name}` }));
+    if (keepsOwnership(before, after)) return resourceChanges();
+    if (findServerImage(before) === undefined || findServerImage(after) === undefined) return [];
     // The backups of an operator are fields of its custom resources, which have their own rules.
-    const backups = is.resources.Cluster ? [] : backupChanges(was, is);
+    const backups = after.resources.Cluster ? [] : rcloneBackupChanges(before, after);
     return [
-      ...[...otherFamily(imageOf(was)!, imageOf(is)!), ...backups, ...emptyVolume(was, is)].map((change) => ({
+      ...[
+        ...imageFamilyChanges(findServerImage(before)!, findServerImage(after)!),
+        ...backups,
+        ...emptyVolumeChanges(before, after),
+      ].map((change) => ({
         ...place,
         kind: 'PostgresCluster',
         name,
         ...change,
       })),
-      ...ofContents(),
+      ...resourceChanges(),
     ];
   });
 
-function imageOf({ workloads, resources }: DeclaredSystem): string | undefined {
+function findServerImage({ workloads, resources }: DeclaredSystem): string | undefined {
   const server = workloads.find(({ component }) => component === SERVER);
-  const containers = mapsOf(at(server && JSON.parse(server.template), 'spec', 'containers'));
+  const containers = asMaps(at(server && JSON.parse(server.template), 'spec', 'containers'));
   const image = server ? containers.find(({ name }) => name === SERVER)?.image : resources.Cluster?.imageName;
   return typeof image === 'string' ? image : undefined;
 }
 
-function otherFamily(was: string, is: string): InCluster[] {
-  const [from, to] = [was, is].map(familyOf);
-  const sameBase = baseOf(from) === baseOf(to);
+function imageFamilyChanges(before: string, after: string): ClusterChange[] {
+  const [from, to] = [before, after].map(imageFamily);
+  const sameBase = baseDistribution(from) === baseDistribution(to);
   // The official image has no extension that an image based on it could lack.
   if (sameBase && (from.name === to.name || from.name === 'postgres')) return [];
   const indexes = 'if its C library sorts text differently, indexes silently miss rows and accept duplicates';
@@ -58,36 +62,36 @@ function otherFamily(was: string, is: string): InCluster[] {
     'restore a backup into a new cluster with this image; or stop the clients, let this rule through, and run REINDEX DATABASE in each database';
   const extensions =
     "tables that use an extension which the new image lacks can't be read: check that it has all of them, then let this rule through";
-  const todo =
-    sameBase && baseOf(to) !== undefined
+  const remedy =
+    sameBase && baseDistribution(to) !== undefined
       ? extensions
       : `${indexes}: ${steps}. It must also contain all extensions that are in use`;
-  return [{ path: ['image'], was, is, effect: Effect.IMAGE_FAMILY, todo }];
+  return [{ path: ['image'], was: before, is: after, effect: Effect.IMAGE_FAMILY_CHANGED, remedy }];
 }
 
-function baseOf({ name, base }: ImageFamily): string | undefined {
+function baseDistribution({ name, base }: ImageFamily): string | undefined {
   return base ?? (name === 'postgres' ? POSTGRES_DEBIAN : undefined);
 }
 
-/** Without an operator, both props are read only by a server with an empty volume. */
-function emptyVolume(previous: DeclaredSystem, next: DeclaredSystem): InCluster[] {
-  const variable = (component: string, name: string) =>
+/** Judges `restore` and `initializeAgain`. Without an operator, only a server with an empty volume reads them. */
+function emptyVolumeChanges(previous: DeclaredSystem, next: DeclaredSystem): ClusterChange[] {
+  const readBeforeAndAfter = (component: string, name: string) =>
     [previous, next].map(({ workloads }) => workloads.find((each) => each.component === component)?.environment[name]);
-  const [, restores] = variable(SERVER, 'BACKUPS');
-  const [recorded, records] = variable(SETUP, 'INITIALIZED');
-  const changes = restoreChanges(previous, next, SERVER);
+  const [, restoreSource] = readBeforeAndAfter(SERVER, 'BACKUPS');
+  const [previousSecret, nextSecret] = readBeforeAndAfter(SETUP, 'INITIALIZED');
+  const changes = rcloneRestoreChanges(previous, next, SERVER);
   if (
-    recorded !== undefined &&
-    records !== undefined &&
-    records !== recorded &&
-    records !== initializedSecret(next.name)
+    previousSecret !== undefined &&
+    nextSecret !== undefined &&
+    nextSecret !== previousSecret &&
+    nextSecret !== initializedSecret(next.name)
   ) {
-    const todo = `if its volume is empty, the server starts ${restores === undefined ? 'without data' : 'from the backup'}, although the cluster had data`;
+    const remedy = `if its volume is empty, the server starts ${restoreSource === undefined ? 'without data' : 'from the backup'}, although the cluster had data`;
     changes.push({
       path: ['initializeAgain'],
-      is: records.slice(initializedSecret(next.name, '').length),
-      effect: Effect.CONTENTS,
-      todo,
+      is: nextSecret.slice(initializedSecret(next.name, '').length),
+      effect: Effect.RESOURCES_CHANGED,
+      remedy,
     });
   }
   return changes;

@@ -4,24 +4,24 @@ import { installBackupPlugin } from './backup-plugin/backup-plugin';
 import { CloudNativePgProps, ExistingCloudNativePgOptions } from './props';
 import { CLOUD_NATIVE_PG } from './release';
 import { cloudNativePgRenderer } from './renderer';
-import { chartVersionOf, cloudNativePgValues } from './values';
+import { resolveChartVersion, cloudNativePgValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
 import { SitePlan } from '../../../core/plan';
-import { shown } from '../../../core/props/values';
-import { existing, ExistingOperator } from '../../../operators/install/existing-operator';
-import { Installation, objectOf } from '../../../operators/install/installation';
+import { formatValue } from '../../../core/props/values';
+import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import { Installation, getInstalledObject } from '../../../operators/install/installation';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { installs } from '../../../operators/install/one-operator';
-import { quantities } from '../../../operators/install/resources';
-import { watchedOf } from '../../../operators/install/watches';
-import { Watched } from '../../../operators/vendor/watched';
-import { addedSecretVariables, mergedEnvironment } from '../../../render/builtin/environment';
+import { registerInstalledOperator } from '../../../operators/install/one-operator';
+import { resourceQuantities } from '../../../operators/install/resources';
+import { resolveWatchedNamespaces } from '../../../operators/install/watches';
+import { WatchedNamespaces } from '../../../operators/vendor/watched';
+import { addedSecretVariables, mergeEnvVars } from '../../../render/builtin/environment';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 
 /** The variable with the watched namespaces: docs/src/operator_conf.md. */
-const WATCH = 'WATCH_NAMESPACE';
+const WATCH_VARIABLE = 'WATCH_NAMESPACE';
 
 /**
  * CloudNativePG, the operator that runs PostgreSQL: https://cloudnative-pg.io. Version 1.30.0 or later, on Kubernetes 1.29 or later.
@@ -40,7 +40,13 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
     const path = 'CloudNativePg.existing';
     const { version, namespaceName = 'cnpg-system', watches } = options;
     return new ExistingCloudNativePg(
-      existing(path, CLOUD_NATIVE_PG, version, namespaceName, watchedBy(path, watches, namespaceName)),
+      resolveExistingOperator(
+        path,
+        CLOUD_NATIVE_PG,
+        version,
+        namespaceName,
+        resolveWatches(path, watches, namespaceName),
+      ),
     );
   }
 
@@ -63,39 +69,39 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
         change: 'remove it, or write backupPluginVersion',
       });
     }
-    if (pods?.environment?.[WATCH] !== undefined) {
+    if (pods?.environment?.[WATCH_VARIABLE] !== undefined) {
       refuse({
         path,
-        what: `pods.environment.${WATCH}`,
-        got: shown(pods.environment[WATCH]),
+        what: `pods.environment.${WATCH_VARIABLE}`,
+        got: formatValue(pods.environment[WATCH_VARIABLE]),
         expected: 'no value, because the library checks which namespaces the operator watches',
         change: 'write watches',
       });
     }
-    this._install(CLOUD_NATIVE_PG, props, (asked) => {
-      const told = watchedBy(path, props.watches, asked.namespaceName);
+    this._install(CLOUD_NATIVE_PG, props, (request) => {
+      const declared = resolveWatches(path, props.watches, request.namespaceName);
       // The operator finds plugins in its own namespace, but only if it watches it.
-      const watched = told === 'all' ? told : [...new Set([...told, asked.namespaceName])].sort();
-      const environment: Record<string, string> = watched === 'all' ? {} : { [WATCH]: watched.join(',') };
-      const resources = quantities(path, props.resources);
+      const watched = declared === 'all' ? declared : [...new Set([...declared, request.namespaceName])].sort();
+      const environment: Record<string, string> = watched === 'all' ? {} : { [WATCH_VARIABLE]: watched.join(',') };
+      const resources = resourceQuantities(path, props.resources);
       return {
         watched,
         environment,
-        controllers: { [CLOUD_NATIVE_PG.controllers[0].name]: { replicas: asked.replicas, resources } },
-        chartVersion: chartVersionOf(asked, 'chartVersion', props.chartVersion, CLOUD_NATIVE_PG, props.version),
+        controllers: { [CLOUD_NATIVE_PG.controllers[0].name]: { replicas: request.replicas, resources } },
+        chartVersion: resolveChartVersion(request, 'chartVersion', props.chartVersion, CLOUD_NATIVE_PG, props.version),
         values: (inherited) =>
           cloudNativePgValues(
-            asked,
+            request,
             { ...props, ...inherited },
             [
-              ...mergedEnvironment(path, id, environment, inherited.pods?.environment),
+              ...mergeEnvVars(path, id, environment, inherited.pods?.environment),
               ...addedSecretVariables(inherited.pods),
             ],
             resources,
           ),
       };
     });
-    installs(this, this);
+    registerInstalledOperator(this, this);
     this.backupPlugin =
       backupPluginVersion === undefined ? undefined : installBackupPlugin(this, backupPluginVersion, props);
   }
@@ -110,12 +116,12 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
    * @throws if the object does not exist; the error lists the existing objects
    */
   public object(kind: string, name: string): ApiObject {
-    return objectOf(this.node.path, this.installations(), kind, name);
+    return getInstalledObject(this.node.path, this.installations(), kind, name);
   }
 
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return rendererOf(this, path, namespaceName, site, this.backupPlugin === undefined);
+    return resolveRenderer(this, path, namespaceName, site, this.backupPlugin === undefined);
   }
 
   private installations(): Installation[] {
@@ -125,11 +131,11 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
 
 class ExistingCloudNativePg extends ExistingOperator implements IClusterOperator {
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return rendererOf(this, path, namespaceName, site, false);
+    return resolveRenderer(this, path, namespaceName, site, false);
   }
 }
 
-function watchedBy(path: string, watches: string[] | undefined, own: string): Watched {
+function resolveWatches(path: string, watches: string[] | undefined, operatorNamespace: string): WatchedNamespaces {
   if (watches?.length === 0) {
     refuse({
       path,
@@ -139,10 +145,10 @@ function watchedBy(path: string, watches: string[] | undefined, own: string): Wa
       change: 'name the namespaces of the clusters, or remove watches for all',
     });
   }
-  return watches === undefined ? 'all' : watchedOf(path, watches, false, own);
+  return watches === undefined ? 'all' : resolveWatchedNamespaces(path, watches, false, operatorNamespace);
 }
 
-function rendererOf(
+function resolveRenderer(
   operator: IInstalledOperator,
   path: string,
   namespaceName: string,

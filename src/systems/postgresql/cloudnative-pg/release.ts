@@ -1,7 +1,7 @@
 import { CatalogueEntry } from '../../../operators/vendor/entry';
 
 /** The repository with the charts of the operator and of its plugin: https://github.com/cloudnative-pg/charts */
-export const CHARTS = 'https://cloudnative-pg.github.io/charts';
+export const CHART_REPOSITORY = 'https://cloudnative-pg.github.io/charts';
 
 /**
  * CloudNativePG 1.30.0 and later. Sources: releases and docs/src/security.md at the tag v1.30.2 of https://github.com/cloudnative-pg/cloudnative-pg,
@@ -15,13 +15,13 @@ export const CLOUD_NATIVE_PG: CatalogueEntry = {
       since: '1.30.0',
       manifests:
         'https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v{version}/releases/cnpg-{version}.yaml',
-      leastKubernetesMinor: 29,
+      minKubernetesMinor: 29,
     },
   ],
   oldestBecause: 'the library uses fields that older versions lack, such as the phase of a Pooler',
   alsoUnlisted: true,
   chart: {
-    repository: CHARTS,
+    repository: CHART_REPOSITORY,
     name: 'cloudnative-pg',
     resources: ['resources'],
     fixedIds: ['containerSecurityContext.runAsGroup', 'containerSecurityContext.runAsUser'],

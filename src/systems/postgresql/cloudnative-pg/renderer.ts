@@ -1,18 +1,18 @@
 import { OPERATIONS } from './operations';
 import { archiveFolder } from '../backups';
 import { backupObjects } from './render/backups';
-import { cluster } from './render/cluster';
+import { clusterResource } from './render/cluster';
 import { queryObjects } from './render/custom-queries';
-import { database } from './render/database';
+import { databaseResource } from './render/database';
 import { monitoringObjects } from './render/monitoring';
 import { clusterLabels, createdSecrets } from './render/names';
-import { connections, networkPolicy } from './render/network-policy';
+import { podConnections, clusterNetworkPolicy } from './render/network-policy';
 import { checkPlan } from './render/plan-check';
 import { poolerObjects } from './render/pooler';
 import { majorOf } from '../../../core/props/version';
-import { CustomWorkload, Operating } from '../../../operators/custom-resources/custom-workload';
+import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
-import { isRunBy } from '../../../operators/install/one-operator';
+import { registerManagingOperator } from '../../../operators/install/one-operator';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 
@@ -36,7 +36,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
   return {
     name,
     operations: OPERATIONS,
-    // The operator's own authority keeps its key in the same Secret as its certificate, which clients in other namespaces must read.
+    // The operator's own CA keeps its key in the same Secret as its certificate, which clients in other namespaces must read.
     issuesCertificates: false,
     createdSecrets,
     access: (plan) => ({ podLabels: () => clusterLabels(plan) }),
@@ -44,12 +44,12 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
     backupFormat: ({ system, version }) => `${system} ${majorOf(version)} on CloudNativePG`,
     render: (scope, plan) => {
       checkPlan(path, plan, lacksPlugin);
-      isRunBy(scope, operator, plan.namespaceName);
+      registerManagingOperator(scope, operator, plan.namespaceName);
       const extensions = new Set<string>();
-      const content: Operating['content'] = (of, declared) => {
+      const content: OperatorBehavior['content'] = (clusterPlan, declared) => {
         for (const extension of declared.extensions ?? []) extensions.add(extension);
         // The operator does not apply a Database at a replica site, so GitOps tools would wait for it.
-        return plan.pair?.isPrimary === false ? undefined : database(of, declared);
+        return plan.pair?.isPrimary === false ? undefined : databaseResource(clusterPlan, declared);
       };
       // The operator neither creates passwords nor grants permissions on tables, so the setup task remains a Job.
       const operating = {
@@ -57,12 +57,12 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         duties: [],
         allowsJobs: true,
         content,
-        pods: connections(plan),
+        pods: podConnections(plan),
         freeFields: FREE_FIELDS,
       };
       const workload: CustomWorkload = new CustomWorkload(scope, plan, operating, [
-        networkPolicy(plan, operator.namespaceName, () => workload),
-        cluster(
+        clusterNetworkPolicy(plan, operator.namespaceName, () => workload),
+        clusterResource(
           path,
           plan,
           () => workload.principals,

@@ -1,14 +1,14 @@
 import { CloudNativePgProps } from './props';
-import { CHARTS } from './release';
+import { CHART_REPOSITORY } from './release';
 import { refuse } from '../../../core/guarantees/message';
 import { Fields } from '../../../core/manifests/value';
 import { PodPlan } from '../../../core/plan';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
-import { shown } from '../../../core/props/values';
-import { withoutPrefix } from '../../../core/props/version';
-import { moved, podValues, pullSecrets } from '../../../operators/install/helm';
-import { Asked } from '../../../operators/install/installation';
-import { apart } from '../../../operators/vendor/controller';
+import { formatValue } from '../../../core/props/values';
+import { withoutVPrefix } from '../../../core/props/version';
+import { imageRepositoryValues, podChartValues, pullSecretValues } from '../../../operators/install/helm';
+import { InstallRequest } from '../../../operators/install/installation';
+import { softSpreadConstraints } from '../../../operators/vendor/controller';
 import { Quantities } from '../../../operators/vendor/controller-choice';
 import { CatalogueEntry, isVersion } from '../../../operators/vendor/entry';
 
@@ -17,56 +17,58 @@ export const OPERATOR_LABELS = { 'app.kubernetes.io/name': 'cloudnative-pg' };
 
 /** Returns the values for the operator's chart: charts/cloudnative-pg/values.yaml 0.29.0. */
 export function cloudNativePgValues(
-  asked: Asked,
+  request: InstallRequest,
   { version, pods, imageRegistry }: CloudNativePgProps,
   additionalEnv: Fields[],
   resources: Quantities | undefined,
 ): Fields {
   return withoutUndefined({
-    image: { ...moved(imageRegistry, 'cloudnative-pg/cloudnative-pg'), tag: version },
-    replicaCount: asked.replicas,
-    ...((asked.replicas ?? 1) > 1 && { topologySpreadConstraints: apart(OPERATOR_LABELS, asked.site) }),
+    image: { ...imageRepositoryValues(imageRegistry, 'cloudnative-pg/cloudnative-pg'), tag: version },
+    replicaCount: request.replicas,
+    ...((request.replicas ?? 1) > 1 && {
+      topologySpreadConstraints: softSpreadConstraints(OPERATOR_LABELS, request.site),
+    }),
     resources,
-    ...podsValues(asked.path, pods),
+    ...sharedPodValues(request.path, pods),
     additionalEnv: orNone(additionalEnv),
   });
 }
 
 /** Returns the values for pods that the charts of the operator and of its plugin share. */
-export function podsValues(path: string, pods: PodPlan | undefined): Fields {
+export function sharedPodValues(path: string, pods: PodPlan | undefined): Fields {
   return withoutUndefined({
-    ...podValues(path, pods),
-    ...pullSecrets(pods),
+    ...podChartValues(path, pods),
+    ...pullSecretValues(pods),
     podLabels: orNone(pods?.labels),
     podAnnotations: orNone(pods?.annotations),
   });
 }
 
 /** Checks the version of a chart. The project numbers its charts independently of the releases that they install. */
-export function chartVersionOf(
-  { path, byHelm }: Asked,
+export function resolveChartVersion(
+  { path, byHelm }: InstallRequest,
   what: string,
-  given: string | undefined,
+  chartVersion: string | undefined,
   { name }: CatalogueEntry,
   appVersion: string,
 ): string | undefined {
-  if (!byHelm && given !== undefined) {
+  if (!byHelm && chartVersion !== undefined) {
     refuse({
       path,
       what,
-      got: shown(given),
+      got: formatValue(chartVersion),
       expected: 'no value, because a vendored release has no chart',
       change: 'remove it, or write install: OperatorInstall.argoCd()',
     });
   }
-  if (byHelm && !isVersion(withoutPrefix(String(given)))) {
+  if (byHelm && !isVersion(withoutVPrefix(String(chartVersion)))) {
     refuse({
       path,
       what,
-      got: given === undefined ? 'none' : shown(given),
+      got: chartVersion === undefined ? 'none' : formatValue(chartVersion),
       expected: `the version of the chart with the app version ${appVersion}, because the project numbers its charts separately`,
-      change: `write the chart version that this lists: helm repo add cnpg ${CHARTS}; helm search repo cnpg/${name} --versions`,
+      change: `write the chart version that this lists: helm repo add cnpg ${CHART_REPOSITORY}; helm search repo cnpg/${name} --versions`,
     });
   }
-  return given && withoutPrefix(given);
+  return chartVersion && withoutVPrefix(chartVersion);
 }

@@ -1,38 +1,38 @@
 import { Size } from 'cdk8s';
 import { ExistingPostgresProps } from './existing-postgres-props';
-import { Watched } from './tasks';
+import { WatchedCaptures } from './tasks';
 import { CaptureConnection, CaptureReader } from '../../../core/flow/capture';
 import { refuse, warn } from '../../../core/guarantees/message';
 import { GIB } from '../../../core/props/bytes';
-import { required } from '../../../core/props/values';
-import { checkedSlot, connectReader, ReaderHome } from '../capture/reader';
+import { checkInstance } from '../../../core/props/values';
+import { resolveSlotName, connectReader, ReaderContext } from '../capture/reader';
 import { Capture } from '../capture/sql';
-import { Address } from '../connection';
+import { ServerAddress } from '../connection';
 import { capturePrefix } from '../identity';
 import { PostgresDatabase } from '../postgres-database';
 
 /** The parts of an existing server that its captures use. */
-interface Home extends ReaderHome {
-  readonly address: Address;
+interface CapturesContext extends ReaderContext {
+  readonly address: ServerAddress;
   readonly programName: string;
   /** Adds the task that watches the slots. */
-  watch(watched: Watched): void;
+  addCapturesTask(watched: WatchedCaptures): void;
 }
 
 const DEFAULT_RETAINED_WAL = Size.gibibytes(10);
 
-/** The readers of an existing server's log. Its settings are unknown, so the Jobs check them. */
+/** The captures that read an existing server's WAL. The server's settings are unknown, so the Jobs check them. */
 export class ExistingCaptures {
   public readonly all: Capture[] = [];
   private readonly retainedBytes: number;
 
   /** @throws if `retainedWal` is no size */
   constructor(
-    private readonly home: Home,
+    private readonly context: CapturesContext,
     private readonly props: ExistingPostgresProps,
   ) {
-    const { path } = home.cluster.node;
-    const size = required(
+    const { path } = context.cluster.node;
+    const size = checkInstance(
       path,
       'retainedWal',
       props.retainedWal ?? DEFAULT_RETAINED_WAL,
@@ -43,17 +43,17 @@ export class ExistingCaptures {
   }
 
   public add(database: PostgresDatabase, reader: CaptureReader): CaptureConnection {
-    const { home, retainedBytes } = this;
+    const { context, retainedBytes } = this;
     const isManaged = this.props.admin !== undefined;
     this.checkLogin(reader);
-    const slot = checkedSlot(home, this.all, reader, capturePrefix(home.programName));
-    const { capture, login } = connectReader(home, database, reader, slot);
+    const slot = resolveSlotName(context, this.all, reader, capturePrefix(context.programName));
+    const { capture, login } = connectReader(context, database, reader, slot);
     this.all.push(capture);
-    if (this.all.length === 1) home.watch({ captures: this.all, retainedBytes, isManaged });
+    if (this.all.length === 1) context.addCapturesTask({ captures: this.all, retainedBytes, isManaged });
     if (this.props.retainedWal === undefined) this.warnOfRetainedWal(reader, slot);
     if (!isManaged) this.warnOfManualSteps(reader, slot);
     return {
-      ...home.address,
+      ...context.address,
       ...login,
       followsPrimary: this.props.synchronizesSlots === true,
       isReplica: false,
@@ -68,7 +68,7 @@ export class ExistingCaptures {
     refuse({
       path,
       what,
-      problem: `${this.home.cluster.node.path} has no login for the connector`,
+      problem: `${this.context.cluster.node.path} has no login for the connector`,
       change: 'write admin or login on that server',
     });
   }
@@ -78,7 +78,7 @@ export class ExistingCaptures {
       path,
       what,
       problem:
-        `while the connector is down, its slot ${slot} retains the write-ahead log (WAL) of all databases of ${this.home.cluster.node.path}, ` +
+        `while the connector is down, its slot ${slot} retains the write-ahead log (WAL) of all databases of ${this.context.cluster.node.path}, ` +
         'which can fill the disk and stop the server',
       change: "set the server's max_slot_wal_keep_size, and state it there as retainedWal: Size.gibibytes(20)",
     });
@@ -90,7 +90,7 @@ export class ExistingCaptures {
     warn({
       path,
       what,
-      problem: `${this.home.cluster.node.path} has no admin, so no Job creates the publication, or drops the slot when the capture is removed`,
+      problem: `${this.context.cluster.node.path} has no admin, so no Job creates the publication, or drops the slot when the capture is removed`,
       change:
         `give the login REPLICATION, set REPLICA IDENTITY FULL on ${needsWholeRows}, and run ` +
         `CREATE PUBLICATION ${slot} FOR TABLE ${quoted.join(', ')} WITH (publish_via_partition_root = true)`,

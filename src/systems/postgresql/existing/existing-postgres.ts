@@ -1,23 +1,23 @@
 import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { checkedAddress, checkedExistingName, taskLogin } from './address';
+import { resolveServerAddress, checkExistingDatabaseName, taskLogin } from './address';
 import { ExistingCaptures } from './captures';
 import { ExistingPostgresProps, PostgresAdmin } from './existing-postgres-props';
-import { existingCapturesTask, existingSetupTask, JOB_USER, JobAccess, Watched } from './tasks';
+import { existingCapturesTask, existingSetupTask, JOB_USER, JobAccess, WatchedCaptures } from './tasks';
 import { refuse, warn } from '../../../core/guarantees/message';
-import { once } from '../../../core/manifests/once';
-import { checkedImage } from '../../../core/props/image';
+import { memoize } from '../../../core/manifests/once';
+import { checkImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
-import { shown } from '../../../core/props/values';
+import { formatValue } from '../../../core/props/values';
 import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../../workloads/cluster/clients/connection-secrets';
-import { passwordOf, UserCredentials } from '../../../workloads/cluster/clients/credentials';
+import { passwordAuthentication, UserCredentials } from '../../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../../workloads/cluster/clients/share-options';
-import { ExistingCluster, pathOf } from '../../../workloads/cluster/existing/existing-cluster';
-import { Address, userUrl } from '../connection';
-import { checkDatabaseOptions, checkIsNew } from '../database-check';
+import { ExistingCluster, futureConstructPath } from '../../../workloads/cluster/existing/existing-cluster';
+import { ServerAddress, userUrl } from '../connection';
+import { checkDatabaseOptions, checkDatabaseIsNew } from '../database-check';
 import { CAPTURES, SETUP, SYSTEM, userRole } from '../identity';
-import { checkDatabaseName, checkNoGroup, checkUserRole } from '../names';
+import { checkDatabaseName, checkUserIsNotGroup, checkUserRole } from '../names';
 import { IPostgresCluster } from '../postgres-cluster-interface';
 import { PostgresDatabase, PostgresDatabaseOptions } from '../postgres-database';
 import { PostgresUser, PostgresUserOptions } from '../postgres-user';
@@ -30,13 +30,13 @@ const NO_PREPARED_TRANSACTIONS = {
 };
 
 /** The paths of an app's constructs with `admin`, by their server and `programName`. */
-const managersOf = once<Map<string, string>, IConstruct>(() => new Map());
+const managingConstructs = memoize<Map<string, string>, IConstruct>(() => new Map());
 
 /** A PostgreSQL server that the program does not declare. With `admin` its setup Job creates the databases and users. */
 export class ExistingPostgres extends ExistingCluster implements IPostgresCluster {
   public readonly host: string;
   public readonly port: number;
-  private readonly address: Address;
+  private readonly address: ServerAddress;
   private readonly programName: string;
   private readonly image: string;
   private readonly users: ClusterUsers<PostgresUser>;
@@ -44,15 +44,15 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
   private readonly databases: PostgresDatabase[] = [];
   private readonly props: ExistingPostgresProps;
   /** The access of the Jobs as the administrator. Undefined without `admin`. */
-  private readonly asAdmin?: JobAccess;
+  private readonly adminAccess?: JobAccess;
 
   /** @throws if the declaration is not valid */
   constructor(scope: Construct, id: string, props: ExistingPostgresProps) {
-    const path = pathOf(scope, id);
-    const address = checkedAddress(scope, path, props);
+    const path = futureConstructPath(scope, id);
+    const address = resolveServerAddress(scope, path, props);
     const { host, port } = address;
     const { admin } = props;
-    checkOneLevel(path, props);
+    checkNotAdminAndLogin(path, props);
     super(scope, id, props, {
       system: SYSTEM,
       address: `${host}:${port}`,
@@ -65,11 +65,11 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
     this.address = address;
     this.host = host;
     this.port = port;
-    this.programName = checkedProgramName(path, props.programName) ?? `${this.namespaceName}/${this.clusterName}`;
+    this.programName = checkProgramName(path, props.programName) ?? `${this.namespaceName}/${this.clusterName}`;
     this.image =
       props.image === undefined
         ? imageName(IMAGES.postgres, this.imageRegistry, PostgresVersion.V17.version)
-        : checkedImage(path, 'image', props.image);
+        : checkImage(path, 'image', props.image);
     this.users = this.manageUsers<PostgresUser>({
       reservedUsers: [],
       createsPasswords: true,
@@ -86,15 +86,15 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
         address,
         programName: this.programName,
         addUser: (name) => this.addUser(name),
-        watch: (watched) => this.addCapturesTask(watched),
+        addCapturesTask: (watched) => this.addCapturesTask(watched),
       },
       props,
     );
     if (admin !== undefined) {
-      const database = checkedExistingName({ path, what: 'admin.database' }, admin?.database ?? 'postgres');
-      this.asAdmin = this.accessAs(this.server.passwordLogin('admin', admin), database);
-      this.addSetupTask(this.asAdmin, admin);
-      this.warnOfRival();
+      const database = checkExistingDatabaseName({ path, what: 'admin.database' }, admin?.database ?? 'postgres');
+      this.adminAccess = this.jobAccess(this.server.passwordLogin('admin', admin), database);
+      this.addSetupTask(this.adminAccess, admin);
+      this.warnOfSharedProgramName();
     }
   }
 
@@ -105,22 +105,22 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
 
   public addDatabase(name: string, options: PostgresDatabaseOptions = {}): PostgresDatabase {
     const { path } = this.node;
-    if (this.asAdmin) {
+    if (this.adminAccess) {
       checkDatabaseName(path, name);
     } else {
-      checkedExistingName({ path, what: 'addDatabase(name)' }, name, (code) => `addDatabase(${code})`);
+      checkExistingDatabaseName({ path, what: 'addDatabase(name)' }, name, (code) => `addDatabase(${code})`);
     }
-    checkIsNew(path, name, this.databases);
+    checkDatabaseIsNew(path, name, this.databases);
     checkDatabaseOptions(path, name, options);
     checkNoImport(path, name, options);
-    if (!this.asAdmin) warnOfUnusedOptions(path, name, options);
+    if (!this.adminAccess) warnOfUnusedOptions(path, name, options);
     const database = PostgresDatabase._of(
       {
         path,
         clusterName: this.clusterName,
         address: this.address,
         checkPlaintext: (grant) => this.checkPlaintextGrant(grant),
-        keepsAcknowledgedWrites: this.stated.keepsAcknowledgedWrites,
+        keepsAcknowledgedWrites: this.statedGuarantees.keepsAcknowledgedWrites,
         withoutTransactions: this.props.preparesTransactions === true ? undefined : NO_PREPARED_TRANSACTIONS,
         users: this.users,
         captures: this.captures,
@@ -134,21 +134,21 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
 
   public addUser(name: string, options: PostgresUserOptions = {}): PostgresUser {
     const { path } = this.node;
-    if (this.asAdmin) {
+    if (this.adminAccess) {
       checkUserRole(path, name);
-      for (const { databaseName, _roles } of this.databases) checkNoGroup(path, name, databaseName, _roles);
+      for (const { databaseName, _roles } of this.databases) checkUserIsNotGroup(path, name, databaseName, _roles);
     }
-    const login = this.asAdmin ? undefined : options.login;
+    const login = this.adminAccess ? undefined : options.login;
     return this.users.add(name, {
-      authentication: passwordOf(path, name, options),
-      credentials: this.credentialsOf(name, { ...options, login }, userRole(name)),
+      authentication: passwordAuthentication(path, name, options),
+      credentials: this.resolveCredentials(name, { ...options, login }, userRole(name)),
       successorOf: options.successorOf,
       create: (credentials) => PostgresUser._of(name, credentials, options, credentials.systemName),
     });
   }
 
   public share(user: PostgresUser, chart: Chart, options: ShareOptions = {}): void {
-    this.users.checkIsOwn('share(user)', user);
+    this.users.checkBelongsToCluster('share(user)', user);
     this.users.clients.share(user, chart, options);
   }
 
@@ -156,29 +156,29 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
     this.users.clients.admit(peer);
   }
 
-  private warnOfRival(): void {
+  private warnOfSharedProgramName(): void {
     const { path, root } = this.node;
     const identity = `${this.host}:${this.port} ${this.programName}`;
-    const rival = managersOf(root).get(identity);
-    managersOf(root).set(identity, path);
-    if (rival === undefined) return;
+    const otherPath = managingConstructs(root).get(identity);
+    managingConstructs(root).set(identity, path);
+    if (otherPath === undefined) return;
     warn({
       path,
       what: 'programName',
-      problem: `${rival} manages the same server as '${this.programName}' too, so each setup Job locks out the users of the other`,
+      problem: `${otherPath} manages the same server as '${this.programName}' too, so each setup Job locks out the users of the other`,
       change: 'give each its own programName before the first apply',
     });
   }
 
-  private accessAs(credentials: UserCredentials, database: string): JobAccess {
+  private jobAccess(credentials: UserCredentials, database: string): JobAccess {
     return { image: this.image, address: this.address, login: taskLogin(this.server, credentials, 'PG'), database };
   }
 
   private addSetupTask(access: JobAccess, { hashesPasswords = true }: PostgresAdmin): void {
     this.addTask(SETUP, () => {
       const { programName, databases } = this;
-      const managed = { programName, databases, users: this.users.all, captures: this.captures.all };
-      return this.users.secrets.addedTo(existingSetupTask(this.base, access, managed, hashesPasswords));
+      const declared = { programName, databases, users: this.users.all, captures: this.captures.all };
+      return this.users.secrets.extendTask(existingSetupTask(this.base, access, declared, hashesPasswords));
     });
   }
 
@@ -187,13 +187,13 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
   }
 
   /** Without an administrator, only the database of a capture is known to admit the login. */
-  private addCapturesTask(watched: Watched): void {
-    const access = this.asAdmin ?? this.accessAs(this.server.login, watched.captures[0].database);
+  private addCapturesTask(watched: WatchedCaptures): void {
+    const access = this.adminAccess ?? this.jobAccess(this.server.login, watched.captures[0].database);
     this.addTask(CAPTURES, () => existingCapturesTask(access, watched));
   }
 }
 
-function checkOneLevel(path: string, { admin, login }: ExistingPostgresProps): void {
+function checkNotAdminAndLogin(path: string, { admin, login }: ExistingPostgresProps): void {
   if (admin === undefined || login === undefined) return;
   refuse({
     path,
@@ -204,13 +204,13 @@ function checkOneLevel(path: string, { admin, login }: ExistingPostgresProps): v
   });
 }
 
-/** It becomes part of a comment in SQL. */
-function checkedProgramName(path: string, name?: string): string | undefined {
+/** Only a few characters are allowed, because the name becomes part of a comment in SQL. */
+function checkProgramName(path: string, name?: string): string | undefined {
   if (name === undefined || (typeof name === 'string' && /^[\w./-]{1,200}$/.test(name))) return name;
   return refuse({
     path,
     what: 'programName',
-    got: shown(name),
+    got: formatValue(name),
     expected: 'letters, digits, underscores, dots, slashes and hyphens',
     change: "write programName: 'staging/shop'",
   });

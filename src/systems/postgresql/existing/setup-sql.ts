@@ -2,25 +2,25 @@ import { FilePlan } from '../../../core/plan';
 import {
   Capture,
   captureVariables,
-  dropOtherPublications,
-  dropOtherSlots,
+  dropOtherPublicationsSql,
+  dropOtherSlotsSql,
   PUBLISH_EXACTLY,
   PUBLISH_FILE,
 } from '../capture/sql';
 import {
-  applyGrants,
-  createDatabase,
-  createExtensions,
+  applyGrantsSql,
+  createDatabaseSql,
+  createExtensionsSql,
   includedFiles,
-  setVariables,
-  warnOfDefinerFunctions,
+  setVariablesSql,
+  definerWarningSql,
 } from '../database-sql';
-import { capturePrefix, roleMark } from '../identity';
+import { capturePrefix, managedRoleComment } from '../identity';
 import { PostgresDatabase } from '../postgres-database';
 import { PostgresUser } from '../postgres-user';
 import { OLDEST_POSTGRES } from '../postgres-version';
 import { grantedGroups } from '../setup-sql';
-import { raise, sqlFile } from '../sql-file';
+import { raiseSql, sqlFile } from '../sql-file';
 
 /*
  * The SQL of the setup Job on an existing server. It needs no superuser, and changes only what the program has created: the roles with its comment, the
@@ -29,17 +29,17 @@ import { raise, sqlFile } from '../sql-file';
  */
 
 /** The declarations of one program on an existing server. */
-export interface Managed {
+export interface ProgramDeclarations {
   readonly programName: string;
   readonly databases: readonly PostgresDatabase[];
   readonly users: readonly PostgresUser[];
   readonly captures: readonly Capture[];
 }
 
-const COMMENT = "shobj_description(oid, 'pg_authid')";
-const OWN_USERS = `(SELECT * FROM pg_roles WHERE ${COMMENT} = :'user_mark')`;
-const OWN_GROUPS = `(SELECT * FROM pg_roles WHERE ${COMMENT} = :'group_mark')`;
-const OWN_ROLES = `(SELECT * FROM pg_roles WHERE ${COMMENT} IN (:'user_mark', :'group_mark'))`;
+const ROLE_COMMENT = "shobj_description(oid, 'pg_authid')";
+const OWN_USERS = `(SELECT * FROM pg_roles WHERE ${ROLE_COMMENT} = :'user_mark')`;
+const OWN_GROUPS = `(SELECT * FROM pg_roles WHERE ${ROLE_COMMENT} = :'group_mark')`;
+const OWN_ROLES = `(SELECT * FROM pg_roles WHERE ${ROLE_COMMENT} IN (:'user_mark', :'group_mark'))`;
 const DECLARED_ROLES = `(SELECT unnest(:'groups'::text[]) AS name, :'group_mark' AS mark
     UNION ALL SELECT unnest(:'users'::text[]), :'user_mark') AS declared`;
 const ADMIN = '(SELECT * FROM pg_roles WHERE rolname = session_user) AS administrator';
@@ -47,43 +47,43 @@ const ADMIN = '(SELECT * FROM pg_roles WHERE rolname = session_user) AS administ
 const HAS_GRANTORS = "current_setting('server_version_num')::int >= 160000";
 
 /** Returns the files that setup.sh and existing-server.sh run, and those that they include. */
-export function setupFiles(managed: Managed): FilePlan[] {
-  const { databases, captures } = managed;
+export function existingSetupFiles(declared: ProgramDeclarations): FilePlan[] {
+  const { databases, captures } = declared;
   const included = includedFiles(databases, { usersAmong, hasImports: false }, [OPEN_PUBLIC_SCHEMA]);
   const withVariables = (name: string, parts: string[]) => sqlFile(name, ['\\ir declared.sql', ...parts]);
   return [
-    sqlFile('declared.sql', variables(managed)),
+    sqlFile('declared.sql', variablesSql(declared)),
     withVariables('conflicts.sql', CONFLICTS),
     withVariables('roles.sql', ROLES),
     withVariables('revoked.sql', [FAIL_IF_NOT_REVOKED]),
-    withVariables('slots.sql', slots(managed)),
+    withVariables('slots.sql', slotCleanupSql(declared)),
     ...databases.map((database) =>
-      withVariables(`${database.databaseName}.database.sql`, inDatabase(database, managed)),
+      withVariables(`${database.databaseName}.database.sql`, databaseSql(database, declared)),
     ),
     ...Object.values(included).flat(),
     ...(captures.length > 0 ? [sqlFile(PUBLISH_FILE.name, PUBLISH_FILE.parts)] : []),
   ];
 }
 
-function variables({ programName, databases, users, captures }: Managed): string[] {
-  const list = (name: string, values: string[]) => `\\set ${name} '{${values}}'`;
-  const rolesOf = (some: readonly PostgresUser[]) => some.map(({ roleName }) => roleName);
+function variablesSql({ programName, databases, users, captures }: ProgramDeclarations): string[] {
+  const setList = (name: string, values: string[]) => `\\set ${name} '{${values}}'`;
+  const roleNames = (selectedUsers: readonly PostgresUser[]) => selectedUsers.map(({ roleName }) => roleName);
   const grants = users.flatMap((user) => grantedGroups(user, databases).map((group) => `${user.roleName}:${group}`));
   return [
-    `\\set user_mark '${roleMark('user', programName)}'`,
-    `\\set group_mark '${roleMark('group', programName)}'`,
-    list(
+    `\\set user_mark '${managedRoleComment('user', programName)}'`,
+    `\\set group_mark '${managedRoleComment('group', programName)}'`,
+    setList(
       'databases',
       databases.map(({ databaseName }) => databaseName),
     ),
-    list(
+    setList(
       'groups',
       databases.flatMap(({ _roles }) => _roles),
     ),
-    list('users', rolesOf(users)),
-    list('grants', grants),
-    list('creators', rolesOf(users.filter(({ _createsDatabases }) => _createsDatabases))),
-    list(
+    setList('users', roleNames(users)),
+    setList('grants', grants),
+    setList('creators', roleNames(users.filter(({ _createsDatabases }) => _createsDatabases))),
+    setList(
       'replicators',
       captures.map(({ role }) => role),
     ),
@@ -95,7 +95,7 @@ function usersAmong(query: string): string {
   WHERE member = ANY (ARRAY(${query}))`;
 }
 
-/** Prints a line for each reason to change nothing. */
+/** Prints a line for each conflict. If there is one, the Job changes nothing. */
 const CONFLICTS = [
   `
 SELECT format('the server runs PostgreSQL %s, in which all users can create tables. Upgrade it to ${OLDEST_POSTGRES} or later, or write login instead of admin.', current_setting('server_version'))
@@ -105,9 +105,9 @@ SELECT format('the server runs PostgreSQL %s, in which all users can create tabl
 SELECT format('the administrator lacks an attribute. Run ALTER ROLE %I CREATEROLE CREATEDB INHERIT, or use another one.', rolname)
   FROM ${ADMIN} WHERE NOT (rolsuper OR rolcreaterole AND rolcreatedb AND rolinherit);`,
   `
-SELECT format('the role %s exists, but this program did not create it (%s). Give the user or the database another name.', name, coalesce(${COMMENT}, 'it has no comment'))
+SELECT format('the role %s exists, but this program did not create it (%s). Give the user or the database another name.', name, coalesce(${ROLE_COMMENT}, 'it has no comment'))
   FROM ${DECLARED_ROLES} JOIN pg_roles ON rolname = name
-  WHERE ${COMMENT} IS DISTINCT FROM mark;`,
+  WHERE ${ROLE_COMMENT} IS DISTINCT FROM mark;`,
   `
 SELECT format('the database %s exists, but this program did not create it. Give it another name, or connect to it with login instead of admin.', datname)
   FROM pg_database
@@ -129,7 +129,7 @@ const UNDECLARED_MEMBERSHIPS = `${MEMBERSHIPS}
 const ROLES = [
   'BEGIN;',
   `
-SELECT ${raise('WARNING', 'the removed user %s is declared again: unless its Secret is new, its former clients can log in', 'rolname')}
+SELECT ${raiseSql('WARNING', 'the removed user %s is declared again: unless its Secret is new, its former clients can log in', 'rolname')}
   FROM ${OWN_USERS} AS users WHERE rolname = ANY (:'users') AND NOT rolcanlogin \\gexec`,
   `
 SELECT format('CREATE ROLE %s', name), format('COMMENT ON ROLE %s IS %L', name, mark)
@@ -160,7 +160,7 @@ SELECT pg_terminate_backend(pid) FROM pg_stat_activity
 ];
 
 const FAIL_IF_NOT_REVOKED = `
-SELECT ${raise('EXCEPTION', 'users keep groups that another role has granted. %s', "string_agg(format('As %s, run REVOKE %s FROM %s.', grantor::regrole, group_name, user_name), ' ')")}
+SELECT ${raiseSql('EXCEPTION', 'users keep groups that another role has granted. %s', "string_agg(format('As %s, run REVOKE %s FROM %s.', grantor::regrole, group_name, user_name), ' ')")}
   FROM ${UNDECLARED_MEMBERSHIPS} HAVING count(*) > 0 \\gexec`;
 
 /** On Azure the schema belongs to a group of the administrator, instead of the owner of the database. */
@@ -168,46 +168,46 @@ const OPEN_PUBLIC_SCHEMA = `
 SELECT format('GRANT ALL ON SCHEMA public TO %s', :'owner') FROM pg_namespace
   WHERE nspname = 'public' AND NOT has_schema_privilege(:'owner', oid, 'CREATE') \\gexec`;
 
-/** The initial snapshot would lack the rows that a policy hides, although the log has them. `role`: an expression with the name of the reader. */
-export function failIfRowsAreHidden(role: string): string {
+/** The initial snapshot would lack the rows that a policy hides, although the WAL has them. `role`: an expression with the name of the reader. */
+export function failIfRowsAreHiddenSql(role: string): string {
   return `
-SELECT ${raise('EXCEPTION', 'row-level security of %s hides rows from the capture: run ALTER ROLE %I BYPASSRLS', 'class.oid::regclass, rolname')}
+SELECT ${raiseSql('EXCEPTION', 'row-level security of %s hides rows from the capture: run ALTER ROLE %I BYPASSRLS', 'class.oid::regclass, rolname')}
   FROM pg_class AS class JOIN pg_namespace AS schema ON schema.oid = relnamespace, pg_roles
   WHERE nspname || '.' || relname = ANY (string_to_array(:'tables', ',')) AND relrowsecurity
     AND rolname = ${role} AND NOT (rolbypassrls OR rolsuper) AND (relforcerowsecurity OR NOT pg_has_role(pg_roles.oid, relowner, 'USAGE')) \\gexec`;
 }
 
-function inDatabase(database: PostgresDatabase, { programName, users, captures }: Managed): string[] {
+function databaseSql(database: PostgresDatabase, { programName, users, captures }: ProgramDeclarations): string[] {
   const { databaseName: name, ownerRole } = database;
-  const own = captures.filter((capture) => capture.database === name);
+  const databaseCaptures = captures.filter((capture) => capture.database === name);
   return [
-    createDatabase(database, OLDEST_POSTGRES, ` OWNER ${ownerRole}`),
+    createDatabaseSql(database, OLDEST_POSTGRES, ` OWNER ${ownerRole}`),
     // Another application may have created it since the check for conflicts.
     `
-SELECT ${raise('EXCEPTION', 'the database %s has another owner', 'datname')}
+SELECT ${raiseSql('EXCEPTION', 'the database %s has another owner', 'datname')}
   FROM pg_database WHERE datname = '${name}' AND datdba <> '${ownerRole}'::regrole \\gexec`,
     `\\connect ${name}`,
-    ...createExtensions(database),
-    ...setVariables(database, users),
-    ...applyGrants(database, false),
-    ...warnOfDefinerFunctions(database),
-    dropOtherPublications(capturePrefix(programName), own),
-    ...own.flatMap((capture) => [
-      ...allowReplication(capture),
+    ...createExtensionsSql(database),
+    ...setVariablesSql(database, users),
+    ...applyGrantsSql(database, false),
+    ...definerWarningSql(database),
+    dropOtherPublicationsSql(capturePrefix(programName), databaseCaptures),
+    ...databaseCaptures.flatMap((capture) => [
+      ...allowReplicationSql(capture),
       ...captureVariables(capture),
-      failIfRowsAreHidden(`'${capture.role}'`),
+      failIfRowsAreHiddenSql(`'${capture.role}'`),
       ...PUBLISH_EXACTLY,
     ]),
   ];
 }
 
-/** RDS has a group in place of the attribute. */
+/** RDS has a group in place of the attribute REPLICATION. */
 const IN_RDS_GROUP = "oid IN (SELECT member FROM pg_auth_members WHERE roleid = to_regrole('rds_replication'))";
 
-function allowReplication({ role }: Capture): string[] {
+function allowReplicationSql({ role }: Capture): string[] {
   return [
     `
-SELECT ${raise('EXCEPTION', 'a capture needs wal_level = logical, but the server has %s', 'level')}
+SELECT ${raiseSql('EXCEPTION', 'a capture needs wal_level = logical, but the server has %s', 'level')}
   FROM current_setting('wal_level') AS level WHERE level <> 'logical' \\gexec`,
     `
 SELECT CASE WHEN to_regrole('rds_replication') IS NULL THEN 'ALTER ROLE ${role} REPLICATION' ELSE 'GRANT rds_replication TO ${role}' END
@@ -219,15 +219,15 @@ SELECT 'ALTER ROLE ${role} BYPASSRLS' FROM ${ADMIN}
 }
 
 /** Drops the slots of removed captures. Their users lose the attributes, because a later user may have the same name. */
-function slots({ programName, captures }: Managed): string[] {
+function slotCleanupSql({ programName, captures }: ProgramDeclarations): string[] {
   const removedUsers = `${OWN_USERS} AS users WHERE NOT rolcanlogin`;
   return [
-    ...dropOtherSlots(capturePrefix(programName), captures),
+    ...dropOtherSlotsSql(capturePrefix(programName), captures),
     `SELECT format('ALTER ROLE %s NOREPLICATION', rolname) FROM ${removedUsers} AND rolreplication \\gexec`,
     `SELECT format('ALTER ROLE %s NOBYPASSRLS', rolname) FROM ${removedUsers} AND rolbypassrls \\gexec`,
     `SELECT format('REVOKE rds_replication FROM %s', rolname) FROM ${removedUsers} AND ${IN_RDS_GROUP} \\gexec`,
     `
-SELECT ${raise('WARNING', 'the slots of %s retain write-ahead log without a limit while their connectors are away: set max_slot_wal_keep_size', ":'replicators'")}
+SELECT ${raiseSql('WARNING', 'the slots of %s retain write-ahead log without a limit while their connectors are away: set max_slot_wal_keep_size', ":'replicators'")}
   WHERE cardinality(:'replicators'::text[]) > 0 AND current_setting('max_slot_wal_keep_size') = '-1' \\gexec`,
   ];
 }

@@ -1,16 +1,16 @@
 import { CA_FILE, TaskLogin } from './address';
-import { failIfRowsAreHidden, Managed, setupFiles } from './setup-sql';
+import { failIfRowsAreHiddenSql, ProgramDeclarations, existingSetupFiles } from './setup-sql';
 import { FilePlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { Capture, captureVariables, PUBLISH_FILE, REPORT_FILE } from '../capture/sql';
 import { CAPTURES_TASK } from '../capture/task';
-import { Address } from '../connection';
+import { ServerAddress } from '../connection';
 import { setupScriptTask } from '../setup-task';
 import { sqlFile } from '../sql-file';
 
 /** How a Job reaches an existing server. */
 export interface JobAccess {
   readonly image: string;
-  readonly address: Address;
+  readonly address: ServerAddress;
   readonly login: TaskLogin;
   /** The database of its first connection. */
   readonly database: string;
@@ -34,7 +34,7 @@ function serviceFile({ address: { host, port, sslMode }, database }: JobAccess):
   return { name: SERVICE_FILE, content: `[${SERVICE}]\n${settings.join('\n')}\n` };
 }
 
-function connecting({ image, login }: JobAccess): TaskLogin & Pick<TaskPlan, 'image' | 'user'> {
+function connectionFields({ image, login }: JobAccess): TaskLogin & Pick<TaskPlan, 'image' | 'user'> {
   const environment = { ...login.environment, PGSERVICE: SERVICE, PGSERVICEFILE: `/etc/task/files/${SERVICE_FILE}` };
   return { ...login, image, user: JOB_USER, environment };
 }
@@ -48,21 +48,21 @@ const PLAIN_PASSWORD = sqlFile('plain-password.sql', [
 export function existingSetupTask(
   plan: WorkloadPlan,
   access: JobAccess,
-  managed: Managed,
+  managed: ProgramDeclarations,
   hashesPasswords: boolean,
 ): TaskPlan {
-  const { borrowed, destinations, environment, ...login } = connecting(access);
+  const { borrowed, destinations, environment, ...login } = connectionFields(access);
   const server = {
     ...login,
     environment: { ...environment, ...(!hashesPasswords && { PLAIN_PASSWORDS: 'true' }) },
     setsPasswords: true,
     opening: 'existing-server.sh',
-    sql: [serviceFile(access), ...setupFiles(managed), ...(hashesPasswords ? [] : [PLAIN_PASSWORD])],
+    sql: [serviceFile(access), ...existingSetupFiles(managed), ...(hashesPasswords ? [] : [PLAIN_PASSWORD])],
   };
   return { ...setupScriptTask(plan, server, managed.databases, managed.users), borrowed, destinations };
 }
 
-/** The limit applies also if the server has none. */
+/** The limit `retainedWal` applies even if the server has no `max_slot_wal_keep_size`. */
 const REPORT_RETAINED_WAL = `
 SELECT slot_name || ' retains ' || pg_size_pretty(bytes) || ' of write-ahead log, which is more than half of retainedWal: start its connector, or remove the capture'
   FROM pg_replication_slots, pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn) AS bytes
@@ -73,34 +73,34 @@ SELECT :'slot' || ' has no publication: run CREATE PUBLICATION ' || :'slot' || '
   WHERE :'slot' NOT IN (SELECT pubname FROM pg_publication);`;
 
 /** The captures of an existing server. */
-export interface Watched {
+export interface WatchedCaptures {
   readonly captures: readonly Capture[];
   readonly retainedBytes: number;
   /** Whether the task logs in as the administrator. Otherwise it has the login of the captures, and changes nothing. */
   readonly isManaged: boolean;
 }
 
-/** Returns the task that fails if a slot is in danger or endangers the server, and that publishes late tables. */
-export function existingCapturesTask(access: JobAccess, watched: Watched): TaskPlan {
+/** Returns the task that fails if a slot is in danger or endangers the server, and that publishes tables which were created after the setup. */
+export function existingCapturesTask(access: JobAccess, watched: WatchedCaptures): TaskPlan {
   return {
     ...CAPTURES_TASK,
-    ...connecting(access),
+    ...connectionFields(access),
     files: [
       ...CAPTURES_TASK.files,
       serviceFile(access),
-      ...watched.captures.map((capture) => sqlFile(`${capture.slot}.capture.sql`, watch(capture, watched))),
+      ...watched.captures.map((capture) => sqlFile(`${capture.slot}.capture.sql`, watchCaptureSql(capture, watched))),
     ],
   };
 }
 
-function watch(capture: Capture, { retainedBytes, isManaged }: Watched): string[] {
+function watchCaptureSql(capture: Capture, { retainedBytes, isManaged }: WatchedCaptures): string[] {
   return [
     `\\connect ${capture.database}`,
     ...captureVariables(capture),
     `\\set retained_bytes ${retainedBytes}`,
     `\\ir ${REPORT_FILE.name}`,
     REPORT_RETAINED_WAL,
-    failIfRowsAreHidden(isManaged ? `'${capture.role}'` : 'session_user'),
+    failIfRowsAreHiddenSql(isManaged ? `'${capture.role}'` : 'session_user'),
     isManaged ? `\\ir ${PUBLISH_FILE.name}` : REPORT_MISSING_PUBLICATION,
   ];
 }

@@ -1,4 +1,4 @@
-import { isOfUser, RELATIONS } from './sql';
+import { createdByUserCondition, RELATIONS } from './sql';
 import { FilePlan } from '../../../core/plan';
 import { sqlFile } from '../sql-file';
 
@@ -28,29 +28,29 @@ SELECT json_build_object(
 const TARGET = "(SELECT :'target'::jsonb AS target) AS described";
 const COPIED_EXTENSIONS = "pg_extension WHERE extname <> ALL (string_to_array(:'omitted', ','))";
 
-const VERSION = `
+const VERSION_CHECK = `
 SELECT format('obstacle: the source runs PostgreSQL %1$s, which is newer than this cluster. Declare a cluster with version %1$s.', major)
   FROM ${TARGET}, div(current_setting('server_version_num')::int, 10000) AS major
   WHERE major > (target ->> 'major')::int;`;
 
-/** The import would be used up by a wrong name, such as `postgres`. */
-const EMPTY = `
+/** A database is imported only once, so an import from a wrong, empty one, such as `postgres`, must not succeed. */
+const EMPTY_SOURCE_CHECK = `
 SELECT format('obstacle: the database %s of the source has no tables. Correct importFrom.database, or remove importFrom.', current_database())
   WHERE NOT EXISTS (SELECT FROM ${RELATIONS});`;
 
-const SIZE = `
+const SIZE_CHECK = `
 SELECT CASE WHEN bytes > free_bytes
     THEN format('obstacle: the source has %s, but the volume has room for %s. Declare a larger storage.', pg_size_pretty(bytes), pg_size_pretty(free_bytes))
     ELSE format('the source has %s', pg_size_pretty(bytes)) END
   FROM pg_database_size(current_database()) AS bytes, (SELECT (:'target'::jsonb ->> 'free_bytes')::numeric AS free_bytes) AS volume;`;
 
-const LOCKS = `
+const LOCKS_CHECK = `
 SELECT format('obstacle: one transaction must lock %s tables and indexes, but this cluster has %s locks. Raise max_locks_per_transaction in its config.', needed, target ->> 'locks')
   FROM ${TARGET}, (SELECT count(*) AS needed FROM pg_class WHERE oid >= 16384) AS relations
   WHERE needed > (target ->> 'locks')::int;`;
 
 /** The dump creates the trusted extensions itself. */
-const EXTENSIONS = `
+const EXTENSIONS_CHECK = `
 SELECT format('obstacle: the extension %s %s, or add it to importFrom.omittedExtensions.', extname, problem) FROM (
   SELECT extname, CASE
       WHEN NOT target -> 'available' ? extname THEN 'is not in the image of this cluster. Declare an image with it'
@@ -61,17 +61,17 @@ SELECT format('obstacle: the extension %s %s, or add it to importFrom.omittedExt
     FROM ${TARGET}, ${COPIED_EXTENSIONS}
 ) AS extensions WHERE problem IS NOT NULL ORDER BY 1;`;
 
-const COLLATIONS = `
+const COLLATIONS_CHECK = `
 SELECT DISTINCT format('obstacle: the image of this cluster lacks the collation %I. Declare an image with it.', collname)
   FROM ${TARGET}, pg_depend JOIN pg_collation ON refclassid = 'pg_collation'::regclass AND refobjid = pg_collation.oid
   WHERE deptype = 'n' AND collnamespace = 'pg_catalog'::regnamespace AND NOT target -> 'collations' ? collname;`;
 
-const POLICIES = `
+const POLICIES_CHECK = `
 SELECT format('obstacle: the policy %I on %s names the role %I, which this cluster lacks. Declare it with addUser().', polname, polrelid::regclass, rolname)
   FROM ${TARGET}, pg_policy JOIN pg_roles ON pg_roles.oid = ANY (polroles)
   WHERE NOT target -> 'roles' ? rolname ORDER BY 1;`;
 
-const UNREADABLE = `
+const READ_ACCESS_CHECK = `
 SELECT format('obstacle: %s %s: %s. Use a login that can read all data.', current_user, problem, string_agg(name, ', ' ORDER BY name)) FROM (
   SELECT name, CASE
       WHEN NOT has_schema_privilege(relnamespace, 'USAGE') OR NOT has_table_privilege(oid, 'SELECT') THEN 'may not read'
@@ -85,23 +85,23 @@ SELECT format('obstacle: %s %s: %s. Use a login that can read all data.', curren
 ) AS objects WHERE problem IS NOT NULL GROUP BY problem ORDER BY 1;`;
 
 /** Returns a query for the objects of users in a catalog. */
-function objectsOf(catalog: string, condition = 'true'): string {
+function userObjectsQuery(catalog: string, condition = 'true'): string {
   return `SELECT pg_describe_object('${catalog}'::regclass, oid, 0) FROM ${catalog}
-    WHERE ${condition} AND ${isOfUser(catalog)}`;
+    WHERE ${condition} AND ${createdByUserCondition(catalog)}`;
 }
 
 /** The constructors of range types are part of their type. */
 const UNTRUSTED_FUNCTION = `(proleakproof OR prolang IN (SELECT oid FROM pg_language WHERE NOT lanpltrusted)) AND prokind <> 'a'
       AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_proc'::regclass AND objid = pg_proc.oid AND deptype = 'i')`;
 
-const SUPERUSER_OBJECTS = `
+const SUPERUSER_OBJECTS_CHECK = `
 SELECT format('obstacle: only a superuser can create the %s. Drop it in the source, or copy the database with pg_dump.', object) FROM (
   ${[
-    objectsOf('pg_event_trigger'),
-    objectsOf('pg_foreign_data_wrapper'),
-    objectsOf('pg_foreign_server'),
-    objectsOf('pg_opclass'),
-    objectsOf('pg_proc', UNTRUSTED_FUNCTION),
+    userObjectsQuery('pg_event_trigger'),
+    userObjectsQuery('pg_foreign_data_wrapper'),
+    userObjectsQuery('pg_foreign_server'),
+    userObjectsQuery('pg_opclass'),
+    userObjectsQuery('pg_proc', UNTRUSTED_FUNCTION),
   ].join('\n  UNION ALL ')}
 ) AS objects (object) ORDER BY 1;`;
 
@@ -126,7 +126,7 @@ SELECT 'warning: only users with grantReadWrite() can use the large objects.' WH
 ];
 
 /** The number of rows that were ever changed. A session reports its changes within seconds, and when it ends. */
-const CHANGES = `(SELECT coalesce(sum(n_tup_ins + n_tup_upd + n_tup_del), 0) FROM pg_stat_all_tables
+const CHANGED_ROW_COUNT = `(SELECT coalesce(sum(n_tup_ins + n_tup_upd + n_tup_del), 0) FROM pg_stat_all_tables
     WHERE relid = 'pg_largeobject'::regclass OR relid IN (SELECT oid FROM ${RELATIONS}))`;
 
 /** The roles with which RDS, Cloud SQL, Azure and Neon monitor each database. */
@@ -134,7 +134,7 @@ const PROVIDER_ROLES = ['rdsadmin', 'cloudsqladmin', 'azuresu', 'cloud_admin'];
 const STOP_WRITERS = 'Stop its clients, or write importFrom.acceptsWriters: true to lose their later changes.';
 
 /** An idle session counts too, because it may write after the snapshot. */
-const WRITERS = [
+const WRITER_CHECKS = [
   `
 SELECT format('obstacle: %s may write to the source, and is connected from %s. ${STOP_WRITERS}', usename,
     string_agg(DISTINCT coalesce(host(client_addr), nullif(application_name, ''), 'a hidden address'), ', '))
@@ -145,7 +145,7 @@ SELECT format('obstacle: %s may write to the source, and is connected from %s. $
   GROUP BY usename ORDER BY 1;`,
   `
 SELECT 'obstacle: rows of the source have changed since this Job began. ${STOP_WRITERS}'
-  WHERE ${CHANGES} <> :changes;`,
+  WHERE ${CHANGED_ROW_COUNT} <> :changes;`,
   `
 SELECT 'obstacle: the source is a standby, which does not show the writers of its primary. Import from the primary, or write importFrom.acceptsWriters: true.'
   WHERE pg_is_in_recovery();`,
@@ -171,19 +171,19 @@ const EXTENSION_TABLES = "SELECT '--exclude-table-data=' || unnest(extconfig)::r
 export const SOURCE_FILES: readonly FilePlan[] = [
   sqlFile('describe-target.sql', [DESCRIBE_TARGET]),
   sqlFile('obstacles.sql', [
-    SIZE,
-    EMPTY,
-    VERSION,
-    LOCKS,
-    EXTENSIONS,
-    COLLATIONS,
-    POLICIES,
-    UNREADABLE,
-    SUPERUSER_OBJECTS,
+    SIZE_CHECK,
+    EMPTY_SOURCE_CHECK,
+    VERSION_CHECK,
+    LOCKS_CHECK,
+    EXTENSIONS_CHECK,
+    COLLATIONS_CHECK,
+    POLICIES_CHECK,
+    READ_ACCESS_CHECK,
+    SUPERUSER_OBJECTS_CHECK,
     ...WARNINGS,
   ]),
-  sqlFile('changes.sql', [`SELECT ${CHANGES};`]),
-  sqlFile('writers.sql', WRITERS),
+  sqlFile('changes.sql', [`SELECT ${CHANGED_ROW_COUNT};`]),
+  sqlFile('writers.sql', WRITER_CHECKS),
   sqlFile('snapshot.sql', SNAPSHOT),
   sqlFile('extension-tables.sql', [EXTENSION_TABLES]),
 ];

@@ -1,17 +1,17 @@
 import { Construct } from 'constructs';
 import { PostgresImport } from './postgres-import';
 import { refuse, warn } from '../../../core/guarantees/message';
-import { replaced } from '../../../core/manifests/image-fields';
+import { replaceImage } from '../../../core/manifests/image-fields';
 import { WorkloadPlan } from '../../../core/plan';
 import { imageName, IMAGES } from '../../../core/props/known-images';
-import { shown, written } from '../../../core/props/values';
+import { formatValue, formatPropCode } from '../../../core/props/values';
 import { ExistingServer } from '../../../workloads/cluster/existing/existing-server';
-import { CA_FILE, checkedAddress, checkedExistingName, TaskLogin, taskLogin } from '../existing/address';
-import { importRecord } from '../identity';
+import { CA_FILE, resolveServerAddress, checkExistingDatabaseName, TaskLogin, taskLogin } from '../existing/address';
+import { importRecordName } from '../identity';
 import { PostgresDatabaseOptions } from '../postgres-database';
 
 /** Checks `importFrom`, and returns the variables, mounts and egress rules with which import.sh reads the source. */
-export function importSource(
+export function resolveImportSource(
   cluster: Construct,
   plan: WorkloadPlan,
   imageRegistry: string | undefined,
@@ -21,22 +21,22 @@ export function importSource(
   const { path } = cluster.node;
   const what = `addDatabase('${database}').importFrom`;
   const source = options.importFrom!;
-  const { host, port, sslMode } = checkedAddress(cluster, path, source, `${what}.`);
+  const { host, port, sslMode } = resolveServerAddress(cluster, path, source, `${what}.`);
   const server = new ExistingServer(
     cluster,
     {
       what,
-      caSecretName: `${importRecord(plan.name, database)}-ca`,
+      caSecretName: `${importRecordName(plan.name, database)}-ca`,
       hosts: [host],
       ports: [port],
-      scriptImage: replaced(plan.site.images ?? {}, imageName(IMAGES.bash, imageRegistry)),
+      scriptImage: replaceImage(plan.site.images ?? {}, imageName(IMAGES.bash, imageRegistry)),
     },
     source,
   );
   checkLogin(path, what, source);
   checkTarget(path, database, options);
   const login = taskLogin(server, server.login, 'SOURCE_');
-  const omitted = checkedExtensions(path, `${what}.omittedExtensions`, source.omittedExtensions);
+  const omitted = checkExtensionNames(path, `${what}.omittedExtensions`, source.omittedExtensions);
   return {
     ...login,
     destinations: login.destinations.map((destination) => ({ ...destination, plaintext: server.plaintext })),
@@ -44,7 +44,7 @@ export function importSource(
       ...login.environment,
       SOURCE_HOST: host,
       SOURCE_PORT: String(port),
-      SOURCE_DATABASE: checkedExistingName({ path, what: `${what}.database` }, source.database ?? database),
+      SOURCE_DATABASE: checkExistingDatabaseName({ path, what: `${what}.database` }, source.database ?? database),
       SOURCE_SSLMODE: sslMode,
       ...(sslMode !== 'disable' && { SOURCE_SSLROOTCERT: CA_FILE }),
       ...(omitted.length > 0 && { OMITTED_EXTENSIONS: omitted.join(',') }),
@@ -85,13 +85,13 @@ function checkTarget(path: string, database: string, { initSql = [], locale }: P
   }
 }
 
-function checkedExtensions(path: string, what: string, names: string[] = []): string[] {
+function checkExtensionNames(path: string, what: string, names: string[] = []): string[] {
   if (Array.isArray(names) && names.every((name) => typeof name === 'string' && /^[\w-]+$/.test(name))) return names;
   return refuse({
     path,
     what,
-    got: shown(names),
+    got: formatValue(names),
     expected: 'a list of the names of extensions',
-    change: `write ${written(what, "['aws_commons']")}`,
+    change: `write ${formatPropCode(what, "['aws_commons']")}`,
   });
 }

@@ -1,6 +1,6 @@
 import { FilePlan } from '../../../core/plan';
 import { GRANT_EXISTING_DATA } from '../database-sql';
-import { raise, sqlFile } from '../sql-file';
+import { raiseSql, sqlFile } from '../sql-file';
 
 /*
  * The SQL with which the setup Job closes a database until its import, and with which import.sh fills and opens it. While a database is closed, it belongs
@@ -8,28 +8,29 @@ import { raise, sqlFile } from '../sql-file';
  */
 
 /** The key of the advisory lock that the transaction of an import holds in its database. Jobs of all releases must use the same. */
-const LOCK = 4344836;
+const ADVISORY_LOCK_KEY = 4344836;
 /** The comments on the database. A backup contains them too. */
-const AWAITING = 'cdk8s-data keeps this database closed until its import';
-const IMPORTED = 'cdk8s-data has imported this database';
-const COMMENT = "(SELECT shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = current_database())";
+const AWAITING_COMMENT = 'cdk8s-data keeps this database closed until its import';
+const IMPORTED_COMMENT = 'cdk8s-data has imported this database';
+const DATABASE_COMMENT =
+  "(SELECT shobj_description(oid, 'pg_database') FROM pg_database WHERE datname = current_database())";
 
 /** Returns the condition that a row of a catalog was created by a user, and not by initdb or an extension. */
-export function isOfUser(catalog: string): string {
+export function createdByUserCondition(catalog: string): string {
   return `${catalog}.oid >= 16384
       AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = '${catalog}'::regclass AND objid = ${catalog}.oid AND deptype = 'e')`;
 }
 
 /** The tables, views and sequences of users. */
 export const RELATIONS = `(SELECT pg_class.oid, pg_class.oid::regclass::text AS name, relkind, relnamespace, relowner FROM pg_class
-    WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relpersistence <> 't' AND ${isOfUser('pg_class')}) AS relations`;
+    WHERE relkind IN ('r', 'p', 'v', 'm', 'f', 'S') AND relpersistence <> 't' AND ${createdByUserCondition('pg_class')}) AS relations`;
 
 const HAS_DATA = `(EXISTS (SELECT FROM ${RELATIONS}) OR EXISTS (SELECT FROM pg_largeobject_metadata))`;
-const FIND_IF_OPEN = `SELECT ${COMMENT} IS NOT DISTINCT FROM '${IMPORTED}' OR ${HAS_DATA} AS is_open \\gset`;
+const SET_IS_OPEN = `SELECT ${DATABASE_COMMENT} IS NOT DISTINCT FROM '${IMPORTED_COMMENT}' OR ${HAS_DATA} AS is_open \\gset`;
 
 /** The operator would take the privileges of the group away when it changes the owner. */
 const FAIL_UNLESS_OWNER = `
-SELECT ${raise('EXCEPTION', 'the operator has not changed the owner of %s yet', 'datname')}
+SELECT ${raiseSql('EXCEPTION', 'the operator has not changed the owner of %s yet', 'datname')}
   FROM pg_database WHERE datname = :'DBNAME' AND pg_get_userbyid(datdba) <> session_user \\gexec`;
 
 /**
@@ -37,12 +38,12 @@ SELECT ${raise('EXCEPTION', 'the operator has not changed the owner of %s yet', 
  * database, because the operator would change the owner back.
  * @param connectedUsers the end of a query whose column `member` has the declared users with a session in the database
  */
-export function closeUntilImported(operated: boolean, connectedUsers: string): string[] {
+export function closeUntilImportedSql(operated: boolean, connectedUsers: string): string[] {
   return [
     ...(operated ? [FAIL_UNLESS_OWNER] : []),
     // A running import may commit at any time.
-    `SELECT pg_try_advisory_lock(${LOCK}) AS is_idle \\gset`,
-    FIND_IF_OPEN,
+    `SELECT pg_try_advisory_lock(${ADVISORY_LOCK_KEY}) AS is_idle \\gset`,
+    SET_IS_OPEN,
     "SELECT :'is_idle' AND NOT :'is_open' AS closes \\gset",
     '\\if :closes',
     'BEGIN;',
@@ -57,7 +58,7 @@ SELECT format('REVOKE ALL ON DATABASE %s FROM PUBLIC, %s', :'DBNAME', rolname)
 SELECT format('SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE usesysid = %s AND datname = %L', member, :'DBNAME')
   FROM ${connectedUsers} \\gexec`,
     // One of these sessions may have created a table.
-    FIND_IF_OPEN,
+    SET_IS_OPEN,
     '\\endif',
     '\\if :is_open',
     ...(operated
@@ -70,33 +71,33 @@ SELECT format('SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHE
 }
 
 /** The last statements of the setup Job for such a database. The import begins after them. */
-export const ALLOW_IMPORT = ['\\if :closes', `COMMENT ON DATABASE :DBNAME IS '${AWAITING}';`, '\\endif'];
+export const ALLOW_IMPORT = ['\\if :closes', `COMMENT ON DATABASE :DBNAME IS '${AWAITING_COMMENT}';`, '\\endif'];
 
 const IS_CLOSED = "NOT has_database_privilege(:'owner', current_database(), 'CONNECT')";
 
-/** It waits for the transaction of an earlier pod. An operator creates the extensions some time after the database. */
-const STATE = `
-SELECT FROM pg_advisory_lock(${LOCK}) \\gset
+/** Prints the state of the import, after waiting for the transaction of an earlier pod. It also checks the extensions, because an operator creates them some time after the database. */
+const IMPORT_STATE = `
+SELECT FROM pg_advisory_lock(${ADVISORY_LOCK_KEY}) \\gset
 SELECT CASE
-    WHEN ${COMMENT} = '${IMPORTED}' THEN 'imported'
+    WHEN ${DATABASE_COMMENT} = '${IMPORTED_COMMENT}' THEN 'imported'
     WHEN ${HAS_DATA} THEN 'occupied'
-    WHEN ${COMMENT} = '${AWAITING}' AND ${IS_CLOSED}
+    WHEN ${DATABASE_COMMENT} = '${AWAITING_COMMENT}' AND ${IS_CLOSED}
       AND string_to_array(:'extensions', ',') <@ ARRAY(SELECT extname::text FROM pg_extension) THEN 'awaiting'
     ELSE 'unprepared'
   END;`;
 
-/** Differs for a database that was created again. */
+/** Prints an ID that changes when the database is created again. */
 const IDENTIFIER = `
 SELECT system_identifier || '-' || oid FROM pg_control_system(), pg_database WHERE datname = current_database();`;
 
 const FAIL_UNLESS_CLOSED = `
-SELECT ${raise('EXCEPTION', 'the database %s is open to its clients', 'current_database()')}
+SELECT ${raiseSql('EXCEPTION', 'the database %s is open to its clients', 'current_database()')}
   WHERE NOT (${IS_CLOSED}) \\gexec`;
 
 /** The dump empties the search path, and turns off the timeouts. */
 const BEGIN = [
   'BEGIN;',
-  `SELECT pg_advisory_xact_lock(${LOCK});`,
+  `SELECT pg_advisory_xact_lock(${ADVISORY_LOCK_KEY});`,
   FAIL_UNLESS_CLOSED,
   `
 CREATE PROCEDURE pg_temp.compare_rows(name text, expected bigint) LANGUAGE plpgsql AS $body$
@@ -111,8 +112,8 @@ END $body$;`,
   'SET ROLE :owner;',
 ];
 
-/** Returns the statements that open the database. A group for data may have been declared during the import. */
-function finish(operated: boolean): string[] {
+/** Returns the statements that open the database. The group `:writer` may have been declared during the import. */
+function finishImportSql(operated: boolean): string[] {
   return [
     "SET client_min_messages = 'error';",
     'ANALYZE;',
@@ -125,7 +126,7 @@ function finish(operated: boolean): string[] {
     'GRANT CONNECT, TEMPORARY ON DATABASE :DBNAME TO :writer;',
     ...GRANT_EXISTING_DATA,
     '\\endif',
-    `COMMENT ON DATABASE :DBNAME IS '${IMPORTED}';`,
+    `COMMENT ON DATABASE :DBNAME IS '${IMPORTED_COMMENT}';`,
   ];
 }
 
@@ -137,7 +138,7 @@ SELECT '^[0-9; ]+ ' || entry || ' ' FROM (
   UNION ALL SELECT '(SCHEMA -|COMMENT - SCHEMA) ' || nspname FROM pg_namespace WHERE nspname ~ '^\\w+$'
 ) AS entries (entry);`;
 
-/** The statement of a table begins with its name, and contains no rows. */
+/** Prints the size so far and the beginning of the current statement, which names its table and contains no rows. */
 const PROGRESS = `
 SELECT format('the database has %s so far; after %s: %s', pg_size_pretty(pg_database_size(datid)), date_trunc('second', now() - xact_start),
     coalesce(substring(query FROM '(?n)^(?:COPY|CREATE|ALTER|REFRESH|CALL|ANALYZE)[^(;]{0,120}'), 'working'))
@@ -147,11 +148,11 @@ SELECT format('the database has %s so far; after %s: %s', pg_size_pretty(pg_data
 /** Returns the files that import.sh runs on the target. */
 export function targetFiles(operated: boolean): FilePlan[] {
   return [
-    sqlFile('state.sql', [STATE]),
+    sqlFile('state.sql', [IMPORT_STATE]),
     sqlFile('identifier.sql', [IDENTIFIER]),
     sqlFile('omitted-entries.sql', [OMITTED_ENTRIES]),
     sqlFile('begin.sql', BEGIN),
     sqlFile('progress.sql', [PROGRESS]),
-    sqlFile('finish.sql', finish(operated)),
+    sqlFile('finish.sql', finishImportSql(operated)),
   ];
 }

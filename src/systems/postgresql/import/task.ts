@@ -3,20 +3,20 @@ import { targetFiles } from './sql';
 import { TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { contentHash } from '../../../render/builtin/content-hash';
-import { currentName, partName, TASK_HASH_LENGTH } from '../../../render/builtin/names';
-import { OPENSSL_API } from '../../../render/builtin/replace-jobs';
+import { currentJobConfigMapName, partName, TASK_HASH_LENGTH } from '../../../render/builtin/names';
+import { OPENSSL_API_SCRIPT } from '../../../render/builtin/replace-jobs';
 import { adminLogin, setupLogin } from '../admin-login';
 import { TaskLogin } from '../existing/address';
-import { IMPORT, importRecord, PORT } from '../identity';
+import { IMPORT, importRecordName, PORT } from '../identity';
 import { PostgresDatabaseOptions } from '../postgres-database';
 import { script } from '../scripts';
 import { restoreVariable } from '../setup-task';
 
-/** import.sh ends with it if a person must act. */
-const REFUSED = 70;
-const LONGEST_JOB_NAME = 63;
+/** The exit code of import.sh if a person must act. */
+const EXIT_REFUSED = 70;
+const MAX_JOB_NAME_LENGTH = 63;
 
-interface Import {
+interface ImportRequest {
   readonly database: string;
   readonly options: PostgresDatabaseOptions;
   readonly source: TaskLogin;
@@ -27,14 +27,14 @@ interface Import {
 /** Returns the task that imports one database. It does not depend on users and grants, so that a change of these does not interrupt it. */
 export function importTask(
   plan: WorkloadPlan,
-  { database, options, source, operated, initializeAgain }: Import,
+  { database, options, source, operated, initializeAgain }: ImportRequest,
 ): TaskPlan {
   const [{ image, user, volumes }] = plan.components;
   const { extensions = [] } = options;
   const name = taskName(plan, database);
   const target = operated ? setupLogin(plan) : adminLogin(plan);
-  const record = importRecord(plan.name, database);
-  const current = currentName(plan, name);
+  const record = importRecordName(plan.name, database);
+  const current = currentJobConfigMapName(plan, name);
   return {
     name,
     when: TaskWhen.ONCE,
@@ -62,14 +62,14 @@ export function importTask(
     secretVariables: [...target.secretVariables, ...source.secretVariables],
     borrowed: source.borrowed,
     destinations: source.destinations,
-    files: [script('import.sh'), OPENSSL_API, ...targetFiles(operated), ...SOURCE_FILES],
+    files: [script('import.sh'), OPENSSL_API_SCRIPT, ...targetFiles(operated), ...SOURCE_FILES],
     permissions: [
       // `create` can't be limited to names
       { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
       { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [current, record] },
       { apiGroup: '', resource: 'configmaps', verbs: ['patch'], resourceNames: [record] },
     ],
-    fatalExitCodes: [REFUSED],
+    fatalExitCodes: [EXIT_REFUSED],
     exclusive: true,
     closed: true,
     uses: [PORT.name],
@@ -79,6 +79,6 @@ export function importTask(
 /** A database whose name would make that of the Job too long is named by a hash. */
 function taskName(plan: WorkloadPlan, database: string): string {
   const name = `${IMPORT}-${database.replace(/_/g, '-')}`;
-  const fits = partName(plan, name).length + 1 + TASK_HASH_LENGTH <= LONGEST_JOB_NAME;
+  const fits = partName(plan, name).length + 1 + TASK_HASH_LENGTH <= MAX_JOB_NAME_LENGTH;
   return fits ? name : `${IMPORT}-${contentHash(database, 6)}`;
 }

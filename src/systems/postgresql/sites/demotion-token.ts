@@ -11,7 +11,7 @@ const FIELDS = [
 type DemotionToken = Record<(typeof FIELDS)[number], string>;
 
 /** Returns the content of a `status.demotionToken`, or undefined if the value is no such token. */
-export function readDemotionToken(token: unknown): DemotionToken | undefined {
+export function parseDemotionToken(token: unknown): DemotionToken | undefined {
   if (typeof token !== 'string') return undefined;
   const bytes = Buffer.from(token, 'base64');
   // Node.js skips the characters that the operator refuses.

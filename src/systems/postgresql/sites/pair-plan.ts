@@ -1,18 +1,22 @@
 import { PostgresSite } from './postgres-sites';
-import { checkOwnStore, otherStoreOf } from './stores';
+import { checkIsSiteStore, resolveOtherSiteStore } from './stores';
 import { refuse } from '../../../core/guarantees/message';
 import { SitePairPlan } from '../../../core/plan';
-import { required } from '../../../core/props/values';
+import { checkInstance } from '../../../core/props/values';
 import { PlanRequest } from '../../../workloads/cluster/engine';
-import { archiveSeconds } from '../backups';
+import { archiveTimeoutSeconds } from '../backups';
 import { PostgresOptions } from '../postgres-options';
-import { fixes } from '../replication';
+import { remedies } from '../replication';
 
 /** Returns the options of the cluster at a site. It always has backups, and a replica starts from those of the primary instead of `restore`. */
-export function atSite<Options extends PostgresOptions>(path: string, options: Options, site?: PostgresSite): Options {
+export function resolveSiteOptions<Options extends PostgresOptions>(
+  path: string,
+  options: Options,
+  site?: PostgresSite,
+): Options {
   if (site === undefined) return options;
-  required(path, 'site', site, '_clusters', "new PostgresSites({ ... }).site('aws')");
-  if (options.backup !== undefined) checkOwnStore(path, site, options.backup.store);
+  checkInstance(path, 'site', site, '_clusters', "new PostgresSites({ ... }).site('aws')");
+  if (options.backup !== undefined) checkIsSiteStore(path, site, options.backup.store);
   return {
     ...options,
     backup: options.backup ?? { store: site.store },
@@ -25,7 +29,7 @@ export function atSite<Options extends PostgresOptions>(path: string, options: O
  * restarts its primary. With several instances the operator promotes a standby instead, which wakes the checkpointer.
  */
 export function siteSettings({ replicas, promise }: PlanRequest): Record<string, string> {
-  return replicas === 1 ? { checkpoint_timeout: `${archiveSeconds(promise)}s` } : {};
+  return replicas === 1 ? { checkpoint_timeout: `${archiveTimeoutSeconds(promise)}s` } : {};
 }
 
 /** Returns the role of a site. @throws without an operator */
@@ -36,14 +40,14 @@ export function pairPlan(request: PlanRequest, site: PostgresSite): SitePairPlan
       path,
       what: 'site',
       problem: 'only CloudNativePG archives and replays the write-ahead log (WAL)',
-      change: fixes(request).operator,
+      change: remedies(request).operator,
     });
   }
   const { name, isPrimary, _other: other, _primary: primary } = site;
   return {
     ownName: name,
     otherName: other.name,
-    otherStore: otherStoreOf(path, site, request.site),
+    otherStore: resolveOtherSiteStore(path, site, request.site),
     isPrimary,
     state: primary._state,
     ...(isPrimary && primary._token !== undefined && { promotionToken: primary._token }),

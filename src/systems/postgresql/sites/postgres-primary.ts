@@ -1,7 +1,7 @@
-import { readDemotionToken } from './demotion-token';
+import { parseDemotionToken } from './demotion-token';
 import { refuse } from '../../../core/guarantees/message';
 import { PairState } from '../../../core/plan';
-import { shown } from '../../../core/props/values';
+import { formatValue } from '../../../core/props/values';
 
 /**
  * Options of a failover to the other site.
@@ -36,11 +36,11 @@ export class PostgresPrimary {
    * @throws if it is not such a token
    */
   public static promoted(site: string, token: string): PostgresPrimary {
-    if (!readDemotionToken(token)) {
+    if (!parseDemotionToken(token)) {
       refuse({
         path: 'PostgresPrimary.promoted',
         what: 'token',
-        got: shown(token),
+        got: formatValue(token),
         expected: 'the token of the demoted site',
         change:
           "apply PostgresPrimary.demoted() first, and copy the output of kubectl get clusters.postgresql.cnpg.io <name> -o jsonpath='{.status.demotionToken}' there",

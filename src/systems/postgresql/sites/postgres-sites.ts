@@ -1,10 +1,10 @@
 import { PostgresPrimary } from './postgres-primary';
 import { SiteClusters } from './site-clusters';
-import { checkStores } from './stores';
+import { checkSiteStores } from './stores';
 import { refuse } from '../../../core/guarantees/message';
 import { PairState } from '../../../core/plan';
-import { respelled } from '../../../core/props/typed-values';
-import { required, shown } from '../../../core/props/values';
+import { suggestValidSpelling } from '../../../core/props/typed-values';
+import { checkInstance, formatValue } from '../../../core/props/values';
 import { ObjectStore } from '../../../workloads/store/object-store';
 
 const SITE_NAME = /^(?!restore$)[a-z]([-a-z0-9]{0,38}[a-z0-9])?$/;
@@ -49,11 +49,11 @@ export class PostgresSites {
   constructor(props: PostgresSitesProps) {
     const { sites } = props;
     checkNames(sites);
-    checkStores(PATH, sites);
-    const primary = required(PATH, 'primary', props.primary, '_state', `PostgresPrimary.at('${sites[0].name}')`);
+    checkSiteStores(PATH, sites);
+    const primary = checkInstance(PATH, 'primary', props.primary, '_state', `PostgresPrimary.at('${sites[0].name}')`);
     if (primary._state !== PairState.DEMOTED) checkIsSite('primary', primary._site, sites);
     const clusters = new SiteClusters();
-    this.sites = sites.map((own, at) => PostgresSite._of(own, sites[1 - at], primary, clusters));
+    this.sites = sites.map((own, index) => PostgresSite._of(own, sites[1 - index], primary, clusters));
   }
 
   /**
@@ -98,7 +98,7 @@ export class PostgresSite {
 
 function checkNames(sites: PostgresSiteOptions[]): void {
   if (!Array.isArray(sites) || sites.length !== 2) {
-    const got = Array.isArray(sites) ? `a list of ${sites.length}` : shown(sites);
+    const got = Array.isArray(sites) ? `a list of ${sites.length}` : formatValue(sites);
     refuse({
       path: PATH,
       what: 'sites',
@@ -114,9 +114,9 @@ function checkNames(sites: PostgresSiteOptions[]): void {
       refuse({
         path: PATH,
         what: 'name of a site',
-        got: shown(name),
+        got: formatValue(name),
         expected,
-        change: `write name: ${respelled(name, SITE_NAME, 'aws')}`,
+        change: `write name: ${suggestValidSpelling(name, SITE_NAME, 'aws')}`,
       });
     }
   }
@@ -135,7 +135,7 @@ function checkIsSite(what: string, name: string | undefined, sites: { readonly n
   refuse({
     path: PATH,
     what,
-    got: shown(name),
+    got: formatValue(name),
     expected: sites.map((site) => `'${site.name}'`).join(' or '),
     change: 'name one of the sites',
   });

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 import type { PostgresSite } from './postgres-sites';
-import { refuse, sentences } from '../../../core/guarantees/message';
+import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../core/plan';
 import { majorOf } from '../../../core/props/version';
 
@@ -10,7 +10,7 @@ interface SiteCluster {
   readonly site: PostgresSite;
   readonly plan: WorkloadPlan;
   /** Its databases, users and grants so far, each in words: `the database orders`. */
-  declared(): string[];
+  describeDeclarations(): string[];
 }
 
 /** A replica stops replaying if one of them is lower than on the primary: https://www.postgresql.org/docs/17/hot-standby.html#HOT-STANDBY-ADMIN */
@@ -38,28 +38,28 @@ export class SiteClusters {
       });
     }
     const other = this.bySite.get(site._other.name);
-    if (other) checkSameServers(cluster, other);
+    if (other) checkCompatibleServers(cluster, other);
     this.bySite.set(site.name, cluster);
-    scope.node.addValidation({ validate: () => this.problemsOf(cluster) });
+    scope.node.addValidation({ validate: () => this.validateAgainstOtherSite(cluster) });
   }
 
-  private problemsOf({ site, declared }: SiteCluster): string[] {
+  private validateAgainstOtherSite({ site, describeDeclarations }: SiteCluster): string[] {
     const { name } = site._other;
     const other = this.bySite.get(name);
     if (!other) {
       return [
-        `site: ${sentences({
+        `site: ${formatProblemAndFix({
           problem: `no cluster has the site ${name} of the same PostgresSites, so the program could have two primaries or none`,
           change: 'create PostgresSites once, and declare the clusters of both sites before you synthesize either app',
         })}`,
       ];
     }
-    const there = new Set(other.declared());
-    const missing = declared().filter((each) => !there.has(each));
+    const otherDeclarations = new Set(other.describeDeclarations());
+    const missing = describeDeclarations().filter((each) => !otherDeclarations.has(each));
     return missing.length === 0
       ? []
       : [
-          `site: ${sentences({
+          `site: ${formatProblemAndFix({
             problem: `${name} lacks ${missing.join(', ')}, so clients would fail after a promotion`,
             change:
               'declare databases, users and grants in one function for both sites; use addUser() and allowRead() or allowReadWrite() for a client that runs at only one',
@@ -68,15 +68,15 @@ export class SiteClusters {
   }
 }
 
-function checkSameServers(own: SiteCluster, other: SiteCluster): void {
-  const compare = (what: string, valueOf: (plan: WorkloadPlan) => string, because: string) => {
-    const [got, there] = [valueOf(own.plan), valueOf(other.plan)];
-    if (got === there) return;
+function checkCompatibleServers(cluster: SiteCluster, other: SiteCluster): void {
+  const compare = (what: string, readValue: (plan: WorkloadPlan) => string, because: string) => {
+    const [got, otherValue] = [readValue(cluster.plan), readValue(other.plan)];
+    if (got === otherValue) return;
     refuse({
-      path: own.scope.node.path,
+      path: cluster.scope.node.path,
       what,
       got,
-      expected: `${there} as at the site ${other.site.name}, because ${because}`,
+      expected: `${otherValue} as at the site ${other.site.name}, because ${because}`,
       change: 'write the same at both sites',
     });
   };

@@ -1,52 +1,53 @@
 import type { PostgresSite, PostgresSiteOptions } from './postgres-sites';
 import { refuse, warn } from '../../../core/guarantees/message';
 import { ObjectStoreRequest, SitePlan } from '../../../core/plan';
-import { storeOf } from '../../../workloads/cluster/backups';
+import { resolveObjectStore } from '../../../workloads/cluster/backups';
 import { ObjectStore } from '../../../workloads/store/object-store';
 
 /** The folder of a store, without the address and the credentials with which it is reached. */
-function folderOf({ kind, account, bucket, path }: ObjectStoreRequest): string {
+function formatStoreFolder({ kind, account, bucket, path }: ObjectStoreRequest): string {
   return `${kind}://${[account, bucket, path].filter(Boolean).join('/')}`;
 }
 
-/** Amazon S3 can also be declared as a compatible store, for access with keys. */
-function serverOf({ endpoint }: ObjectStoreRequest): string | undefined {
+/** Returns the host of a compatible store, or undefined for Amazon S3, which can also be declared as a compatible store for access with keys. */
+function findCustomHost({ endpoint }: ObjectStoreRequest): string | undefined {
   const host = endpoint?.replace(/^https?:\/\//, '').toLowerCase();
   return host?.endsWith('.amazonaws.com') ? undefined : host;
 }
 
-function isSamePlace(one: ObjectStoreRequest, other: ObjectStoreRequest): boolean {
-  return folderOf(one) === folderOf(other) && serverOf(one) === serverOf(other);
+function isSameLocation(one: ObjectStoreRequest, other: ObjectStoreRequest): boolean {
+  return formatStoreFolder(one) === formatStoreFolder(other) && findCustomHost(one) === findCustomHost(other);
 }
 
 /** @throws if the sites would write into one folder, or a site would read another folder than the other site writes */
-export function checkStores(path: string, sites: PostgresSiteOptions[]): void {
-  const stores = sites.map(({ store }) => storeOf(path, 'store', store));
-  if (isSamePlace(stores[0], stores[1])) {
+export function checkSiteStores(path: string, sites: PostgresSiteOptions[]): void {
+  const stores = sites.map(({ store }) => resolveObjectStore(path, 'store', store));
+  if (isSameLocation(stores[0], stores[1])) {
     refuse({
       path,
       what: 'store',
-      problem: `both sites would write their backups into ${folderOf(stores[0])}, and overwrite each other's WAL`,
+      problem: `both sites would write their backups into ${formatStoreFolder(stores[0])}, and overwrite each other's WAL`,
       change: 'give each site a bucket that survives the loss of the other, or at least another path',
     });
   }
-  for (const [at, { name, remoteAccess }] of sites.entries()) {
-    const read = remoteAccess === undefined ? stores[at] : storeOf(path, 'remoteAccess', remoteAccess);
-    if (folderOf(read) === folderOf(stores[at])) continue;
+  for (const [index, { name, remoteAccess }] of sites.entries()) {
+    const remoteStore =
+      remoteAccess === undefined ? stores[index] : resolveObjectStore(path, 'remoteAccess', remoteAccess);
+    if (formatStoreFolder(remoteStore) === formatStoreFolder(stores[index])) continue;
     refuse({
       path,
       what: `remoteAccess of ${name}`,
-      got: folderOf(read),
-      expected: `${folderOf(stores[at])}, where that site writes`,
+      got: formatStoreFolder(remoteStore),
+      expected: `${formatStoreFolder(stores[index])}, where that site writes`,
       change: 'write the same bucket and path as in its store',
     });
   }
 }
 
 /** @throws if the cluster would write its backups where the other site does not read them */
-export function checkOwnStore(path: string, site: PostgresSite, declared: ObjectStore): void {
-  const [is, expected] = [declared, site.store].map((store) => storeOf(path, 'backup.store', store));
-  if (isSamePlace(is, expected)) return;
+export function checkIsSiteStore(path: string, site: PostgresSite, declared: ObjectStore): void {
+  const [actual, expected] = [declared, site.store].map((store) => resolveObjectStore(path, 'backup.store', store));
+  if (isSameLocation(actual, expected)) return;
   refuse({
     path,
     what: 'backup.store',
@@ -56,32 +57,34 @@ export function checkOwnStore(path: string, site: PostgresSite, declared: Object
 }
 
 /** Returns the store of the other site, as this site reads it. @throws if its platform can't have that cloud identity */
-export function otherStoreOf(
+export function resolveOtherSiteStore(
   path: string,
   site: PostgresSite,
   { platform, identityAnnotations }: SitePlan,
 ): ObjectStoreRequest {
   const { name, store, _other: other } = site;
-  const [own, read] = [store, other.remoteAccess ?? other.store].map((each) => storeOf(path, 'site', each));
+  const [ownStore, remoteStore] = [store, other.remoteAccess ?? other.store].map((each) =>
+    resolveObjectStore(path, 'site', each),
+  );
   // With remoteAccess the user states that it works, for example through the other provider's webhook.
-  const foreign = Object.keys(read.identity?.annotations ?? {}).find(
+  const unsupportedAnnotation = Object.keys(remoteStore.identity?.annotations ?? {}).find(
     (key) => identityAnnotations && !identityAnnotations.includes(key),
   );
-  if (foreign !== undefined && other.remoteAccess === undefined) {
+  if (unsupportedAnnotation !== undefined && other.remoteAccess === undefined) {
     refuse({
       path,
       what: 'site',
-      problem: `${name} must read the store of ${other.name}, but ${platform} does not provide the identity in ${foreign}`,
+      problem: `${name} must read the store of ${other.name}, but ${platform} does not provide the identity in ${unsupportedAnnotation}`,
       change: `give the site ${other.name} a remoteAccess with credentials that work on ${platform}`,
     });
   }
-  if (own.endpoint !== undefined && read.endpoint !== undefined && own.region !== read.region) {
+  if (ownStore.endpoint !== undefined && remoteStore.endpoint !== undefined && ownStore.region !== remoteStore.region) {
     warn({
       path,
       what: 'site',
-      problem: `the stores of ${name} and ${other.name} have different regions, but the backup plugin signs the requests to both for ${own.region ?? read.region}`,
+      problem: `the stores of ${name} and ${other.name} have different regions, but the backup plugin signs the requests to both for ${ownStore.region ?? remoteStore.region}`,
       change: 'configure both stores to accept one region, and write it in both',
     });
   }
-  return read;
+  return remoteStore;
 }

@@ -4,10 +4,10 @@ import { at } from '../../../core/manifests/value';
 import { starterName } from '../../../render/builtin/starter';
 import { DRIVER } from '../identity';
 
-type OfJob = Pick<SystemChange, 'effect' | 'is' | 'path' | 'todo' | 'was'>;
+type JobChange = Pick<SystemChange, 'effect' | 'is' | 'path' | 'remedy' | 'was'>;
 
 /** A batch job, as its manifests describe it. */
-interface Job {
+interface DeclaredJob {
   /** The kind of the object that starts it. */
   readonly kind: string;
   readonly scheduled: boolean;
@@ -21,17 +21,19 @@ interface Job {
 
 /** Returns the changes of a job that keeps its name. */
 export function batchChanges(before: DeclaredSystem, after: DeclaredSystem): SystemChange[] {
-  const [was, is] = [before, after].map(jobOf);
+  const [previous, next] = [before, after].map(readJob);
   const changes =
-    was.scheduled && is.scheduled ? [...rescheduled(was, is), ...scheduleMoved(was, is)] : runChanged(was, is);
-  return changes.map((change) => ofJob(before, change));
+    previous.scheduled && next.scheduled
+      ? [...scheduleChanges(previous, next), ...scheduleKindChanges(previous, next)]
+      : singleRunChanges(previous, next);
+  return changes.map((change) => toSystemChange(before, change));
 }
 
-function ofJob({ namespace, name }: DeclaredSystem, change: OfJob): SystemChange {
+function toSystemChange({ namespace, name }: DeclaredSystem, change: JobChange): SystemChange {
   return { namespace, kind: 'BatchJob', name, ...change };
 }
 
-function jobOf(system: DeclaredSystem): Job {
+function readJob(system: DeclaredSystem): DeclaredJob {
   const {
     workloads,
     resources: { ScheduledSparkApplication: schedule },
@@ -55,75 +57,77 @@ function jobOf(system: DeclaredSystem): Job {
 }
 
 /** A CronJob looks for missed times since its last run, with the new schedule: https://github.com/kubernetes/kubernetes/issues/65457 */
-function rescheduled({ schedule: was }: Job, { schedule: is }: Job): OfJob[] {
-  if (was === undefined || is === undefined || was === is) return [];
-  const todo =
+function scheduleChanges({ schedule: previous }: DeclaredJob, { schedule: next }: DeclaredJob): JobChange[] {
+  if (previous === undefined || next === undefined || previous === next) return [];
+  const remedy =
     'if one of the new times lies between the last run and now, a run starts immediately, and may repeat the last one: apply the change before that time';
-  return [{ effect: Effect.CONTENTS, path: ['schedule'], was, is, todo }];
+  return [{ effect: Effect.RESOURCES_CHANGED, path: ['schedule'], was: previous, is: next, remedy }];
 }
 
-/** Neither kind sees the runs of the other. */
-function scheduleMoved(was: Job, is: Job): OfJob[] {
-  if (was.kind === is.kind) return [];
-  const change = { path: ['operator'], was: was.kind, is: is.kind };
-  if (was.suspended) {
+/** Judges a move between a CronJob and a ScheduledSparkApplication. Neither takes the runs of the other into account. */
+function scheduleKindChanges(previous: DeclaredJob, next: DeclaredJob): JobChange[] {
+  if (previous.kind === next.kind) return [];
+  const change = { path: ['operator'], was: previous.kind, is: next.kind };
+  if (previous.suspended) {
     return [
       {
         ...change,
-        effect: Effect.CONTENTS,
-        todo: `apply it when the last run of the ${was.kind} has ended, and delete that object`,
+        effect: Effect.RESOURCES_CHANGED,
+        remedy: `apply it when the last run of the ${previous.kind} has ended, and delete that object`,
       },
     ];
   }
-  const todo = `both would start each run until the ${was.kind} is deleted, and deleting it ends an active run: write suspended: true in an earlier change`;
-  return [{ ...change, effect: Effect.UNPREPARED, todo }];
+  const remedy = `both would start each run until the ${previous.kind} is deleted, and deleting it ends an active run: write suspended: true in an earlier change`;
+  return [{ ...change, effect: Effect.PREREQUISITE_MISSING, remedy }];
 }
 
 /** The API server refuses a changed Job. It accepts the same run as another kind of object, and a changed template of a run that waits. */
-function runChanged(was: Job, is: Job): OfJob[] {
-  if (was.scheduled || is.scheduled) return [];
-  const again = 'even if it has already succeeded: write a new name in run';
-  if (was.kind !== is.kind) {
+function singleRunChanges(previous: DeclaredJob, next: DeclaredJob): JobChange[] {
+  if (previous.scheduled || next.scheduled) return [];
+  const rerunAdvice = 'even if it has already succeeded: write a new name in run';
+  if (previous.kind !== next.kind) {
     return [
       {
         effect: Effect.RUN_AGAIN,
         path: ['operator'],
-        was: was.kind,
-        is: is.kind,
-        todo: `the ${is.kind} starts the run from its beginning, ${again}`,
+        was: previous.kind,
+        is: next.kind,
+        remedy: `the ${next.kind} starts the run from its beginning, ${rerunAdvice}`,
       },
     ];
   }
-  if (was.waits !== is.waits) {
-    const todo = `the run gets another Job, and starts again ${again}, or remove the run together with the one that it follows`;
-    return [{ effect: Effect.RUN_AGAIN, path: ['after'], was: was.waits, is: is.waits, todo }];
+  if (previous.waits !== next.waits) {
+    const remedy = `the run gets another Job, and starts again ${rerunAdvice}, or remove the run together with the one that it follows`;
+    return [{ effect: Effect.RUN_AGAIN, path: ['after'], was: previous.waits, is: next.waits, remedy }];
   }
-  if (!is.waits || was.template === is.template) return [];
-  const todo =
+  if (!next.waits || previous.template === next.template) return [];
+  const remedy =
     'a run that has started keeps its former program: write a new name in run. If it still waits, let this rule through';
-  return [{ effect: Effect.IGNORED, path: ['application'], was: 'a template', is: 'another template', todo }];
+  return [{ effect: Effect.IGNORED, path: ['application'], was: 'a template', is: 'another template', remedy }];
 }
 
 /**
  * Returns the effects of the runs that replace a removed one. Only runs such as `r3` have a known order. The Job of an earlier run was deleted with the
  * next release, so a reverted commit creates it again.
  */
-export function successors(gone: DeclaredSystem, added: DeclaredSystem[]): SystemChange[] {
-  const was = runOf(gone);
+export function replacedRunChanges(removed: DeclaredSystem, added: DeclaredSystem[]): SystemChange[] {
+  const previous = findNumberedRun(removed);
   return added.flatMap((system) => {
-    const is = runOf(system);
-    if (!was || is?.series !== was.series) return [];
-    const change = { path: ['run'], was: was.run, is: is.run };
-    const overlap = `apply it when ${was.run} has ended: a tool that prunes deletes that run while it writes, and otherwise both run at the same time`;
-    const revert = `a run with a lower number runs again, and overwrites the output of ${was.run}: to go back to the old program, write it with a new run`;
+    const next = findNumberedRun(system);
+    if (!previous || next?.series !== previous.series) return [];
+    const change = { path: ['run'], was: previous.run, is: next.run };
+    const overlap = `apply it when ${previous.run} has ended: a tool that prunes deletes that run while it writes, and otherwise both run at the same time`;
+    const revert = `a run with a lower number runs again, and overwrites the output of ${previous.run}: to go back to the old program, write it with a new run`;
     const effect =
-      is.number < was.number ? { effect: Effect.RUN_AGAIN, todo: revert } : { effect: Effect.CONTENTS, todo: overlap };
-    return [ofJob(system, { ...change, ...effect })];
+      next.number < previous.number
+        ? { effect: Effect.RUN_AGAIN, remedy: revert }
+        : { effect: Effect.RESOURCES_CHANGED, remedy: overlap };
+    return [toSystemChange(system, { ...change, ...effect })];
   });
 }
 
 /** Returns the run of a batch job if it is a letter and a number. `series` is the same for all such runs of the job. */
-function runOf({
+function findNumberedRun({
   namespace,
   name,
   workloads,
@@ -135,9 +139,9 @@ function runOf({
   const account = driver
     ? at(JSON.parse(driver.template), 'spec', 'serviceAccountName')
     : at(resources.SparkApplication, DRIVER, 'serviceAccount');
-  const [, named] = new RegExp(`^(.+)-${DRIVER}$`).exec(account) ?? [];
-  const isUsersAccount = named === undefined || !`${name}-`.startsWith(`${named}-`);
-  return job !== undefined && (named === job || isUsersAccount)
+  const [, accountJobName] = new RegExp(`^(.+)-${DRIVER}$`).exec(account) ?? [];
+  const isUsersAccount = accountJobName === undefined || !`${name}-`.startsWith(`${accountJobName}-`);
+  return job !== undefined && (accountJobName === job || isUsersAccount)
     ? { series: `${namespace}/${job}-${letter}`, run: `${letter}${number}`, number: Number(number) }
     : undefined;
 }

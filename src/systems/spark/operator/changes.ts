@@ -1,5 +1,5 @@
 import { Effect, KnownKind } from '../../../core/changes/known-kind';
-import { keysOf, mapOf } from '../../../core/manifests/value';
+import { unionOfKeys, asMap } from '../../../core/manifests/value';
 import { SpecChange } from '../../../operators/custom-resources/spec-change';
 
 /*
@@ -8,30 +8,30 @@ import { SpecChange } from '../../../operators/custom-resources/spec-change';
  */
 
 /** The operator submits the application again for each change of another field, even if it has ended. */
-const LIVE_FIELDS = ['suspend', 'timeToLiveSeconds'];
+const NO_RESUBMIT_FIELDS = ['suspend', 'timeToLiveSeconds'];
 
-function fieldsOf({ before, after }: SpecChange): string[] {
-  return keysOf(mapOf(before.spec), mapOf(after.spec));
+function specFieldNames({ before, after }: SpecChange): string[] {
+  return unionOfKeys(asMap(before.spec), asMap(after.spec));
 }
 
 const APPLICATION: KnownKind = {
-  gone: 'its driver and its executors are deleted',
+  deletionEffect: 'its driver and its executors are deleted',
   consequences: SpecChange.consequences((change) => {
-    const fields = fieldsOf(change).filter((field) => !LIVE_FIELDS.includes(field));
-    const [restarts] = change.values('restartPolicy.type');
+    const fields = specFieldNames(change).filter((field) => !NO_RESUBMIT_FIELDS.includes(field));
+    const [previousRestartPolicy] = change.values('restartPolicy.type');
     return [
-      ...change.has(
+      ...change.effectIfChanged(
         Effect.RESTARTED,
         'suspend',
         'the operator deletes the driver of a suspended application, and submits it again when it is resumed',
       ),
-      ...(restarts === 'Always'
-        ? change.has(
+      ...(previousRestartPolicy === 'Always'
+        ? change.effectIfChanged(
             Effect.RESTARTED,
             fields,
             'the operator deletes the driver and submits the program again; a stream continues from its checkpoint',
           )
-        : change.has(
+        : change.effectIfChanged(
             Effect.RUN_AGAIN,
             fields,
             'the operator stops the run and starts it from its beginning, even if it has already succeeded: to do that on purpose, declare another run',
@@ -41,21 +41,21 @@ const APPLICATION: KnownKind = {
 };
 
 const SCHEDULE: KnownKind = {
-  gone: 'its runs are deleted with it, including an active one',
+  deletionEffect: 'its runs are deleted with it, including an active one',
   consequences: SpecChange.consequences((change) => [
-    ...change.has(
-      Effect.CONTENTS,
+    ...change.effectIfChanged(
+      Effect.RESOURCES_CHANGED,
       ['schedule', 'timeZone'],
       'the operator starts the next run at the time that it has already planned, and uses the new schedule after that',
     ),
-    ...change.has(
-      Effect.CONTENTS,
+    ...change.effectIfChanged(
+      Effect.RESOURCES_CHANGED,
       'suspend',
       'a schedule that is resumed starts a run immediately if it has missed one',
     ),
-    ...change.has(
-      Effect.CONTENTS,
-      fieldsOf(change).filter((field) => !['schedule', 'suspend', 'timeZone'].includes(field)),
+    ...change.effectIfChanged(
+      Effect.RESOURCES_CHANGED,
+      specFieldNames(change).filter((field) => !['schedule', 'suspend', 'timeZone'].includes(field)),
       'it applies from the next run on',
     ),
   ]),

@@ -8,7 +8,7 @@ import { CatalogueEntry } from '../../../operators/vendor/entry';
 export const SPARK_OPERATOR: CatalogueEntry = {
   name: 'spark-operator',
   construct: 'SparkOperator',
-  sources: [{ since: '2.5.0', leastKubernetesMinor: 27 }],
+  sources: [{ since: '2.5.0', minKubernetesMinor: 27 }],
   alsoUnlisted: true,
   chart: {
     repository: 'https://kubeflow.github.io/spark-operator',

@@ -1,13 +1,13 @@
 import { BATCH_OPERATIONS, STREAM_OPERATIONS } from './operations';
 import { sparkObjects } from './render/objects';
-import { customJob } from '../../../operators/custom-resources/custom-workload';
+import { customJobWorkload } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
 import { Renderer } from '../../../render/renderer';
 
-const FREE = ['batchScheduler', 'batchSchedulerOptions', 'deps'];
+const FREE_SPEC_FIELDS = ['batchScheduler', 'batchSchedulerOptions', 'deps'];
 const FREE_FIELDS: FreeFields = {
-  SparkApplication: FREE,
-  ScheduledSparkApplication: FREE.map((field) => `template.${field}`),
+  SparkApplication: FREE_SPEC_FIELDS,
+  ScheduledSparkApplication: FREE_SPEC_FIELDS.map((field) => `template.${field}`),
 };
 
 /** Returns the renderer for a version of the Spark operator. `volcano`: whether the operator creates PodGroups. */
@@ -18,7 +18,7 @@ export function sparkRenderer(version: string, volcano: boolean): Renderer {
     issuesCertificates: false,
     operationsOf: ({ components }) => (components.some(({ finish }) => finish) ? BATCH_OPERATIONS : STREAM_OPERATIONS),
     render: (scope, plan) =>
-      customJob(scope, plan, name, (current) => sparkObjects(scope.node.path, current, volcano), {
+      customJobWorkload(scope, plan, name, (current) => sparkObjects(scope.node.path, current, volcano), {
         freeFields: FREE_FIELDS,
       }),
   };

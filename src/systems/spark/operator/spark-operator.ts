@@ -4,12 +4,12 @@ import { SPARK_OPERATOR } from './release';
 import { sparkRenderer } from './renderer';
 import { sparkOperatorValues } from './values';
 import { SitePlan } from '../../../core/plan';
-import { checkSees } from '../../../operators/custom-resources/custom-renderer';
-import { existing, ExistingOperator } from '../../../operators/install/existing-operator';
-import { InCharge } from '../../../operators/install/in-charge';
+import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
+import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import { OperatorInstance } from '../../../operators/install/in-charge';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { quantities } from '../../../operators/install/resources';
-import { watchedOf } from '../../../operators/install/watches';
+import { resourceQuantities } from '../../../operators/install/resources';
+import { resolveWatchedNamespaces } from '../../../operators/install/watches';
 import { IBatchOperator } from '../../../render/operator/batch-operator';
 import { IStreamOperator } from '../../../render/operator/stream-operator';
 import { Renderer } from '../../../render/renderer';
@@ -32,8 +32,11 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
   public static existing(options: ExistingSparkOperatorOptions): ISparkOperator {
     const path = 'SparkOperator.existing';
     const { version, namespaceName = 'spark-operator', watches, watchesAll, volcano = false } = options;
-    const watched = watchedOf(path, watches, watchesAll, namespaceName);
-    return new ExistingSparkOperator(existing(path, SPARK_OPERATOR, version, namespaceName, watched), volcano);
+    const watched = resolveWatchedNamespaces(path, watches, watchesAll, namespaceName);
+    return new ExistingSparkOperator(
+      resolveExistingOperator(path, SPARK_OPERATOR, version, namespaceName, watched),
+      volcano,
+    );
   }
 
   private readonly volcano: boolean;
@@ -46,37 +49,37 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
     const { path } = this.node;
     this.volcano = props.volcano ?? false;
     const resources = {
-      controller: quantities(path, props.resources),
-      webhook: quantities(path, props.webhookResources),
+      controller: resourceQuantities(path, props.resources),
+      webhook: resourceQuantities(path, props.webhookResources),
     };
-    this._install(SPARK_OPERATOR, props, (asked) => {
-      const watched = watchedOf(asked.path, props.watches, props.watchesAll, asked.namespaceName);
+    this._install(SPARK_OPERATOR, props, (request) => {
+      const watched = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
       return {
         watched,
         environment: {},
         controllers: {},
-        values: (inherited) => sparkOperatorValues(asked, { ...props, ...inherited }, watched, resources),
+        values: (inherited) => sparkOperatorValues(request, { ...props, ...inherited }, watched, resources),
       };
     });
   }
 
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    checkSees(this, path, namespaceName, site);
+    checkOperatorUsable(this, path, namespaceName, site);
     return sparkRenderer(this.version, this.volcano);
   }
 }
 
 class ExistingSparkOperator extends ExistingOperator implements ISparkOperator {
   constructor(
-    inCharge: InCharge,
+    instance: OperatorInstance,
     private readonly volcano: boolean,
   ) {
-    super(inCharge);
+    super(instance);
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    checkSees(this, path, namespaceName, site);
+    checkOperatorUsable(this, path, namespaceName, site);
     return sparkRenderer(this.version, this.volcano);
   }
 }

@@ -1,32 +1,32 @@
 import { SparkOperatorProps } from './props';
 import { orNone, withoutUndefined } from '../../../core/plan/absent';
-import { podValues, pullSecrets, variables } from '../../../operators/install/helm';
-import { Asked } from '../../../operators/install/installation';
-import { apart } from '../../../operators/vendor/controller';
+import { podChartValues, pullSecretValues, podEnvVars } from '../../../operators/install/helm';
+import { InstallRequest } from '../../../operators/install/installation';
+import { softSpreadConstraints } from '../../../operators/vendor/controller';
 import { Quantities } from '../../../operators/vendor/controller-choice';
-import { Watched } from '../../../operators/vendor/watched';
+import { WatchedNamespaces } from '../../../operators/vendor/watched';
 
 /** Returns the values for the chart: charts/spark-operator-chart/values.yaml at the tag v2.5.2. */
 export function sparkOperatorValues(
-  asked: Asked,
+  request: InstallRequest,
   { imageRegistry, pods, volcano }: SparkOperatorProps,
-  watched: Watched,
+  watched: WatchedNamespaces,
   resources: Record<'controller' | 'webhook', Quantities | undefined>,
 ): Record<string, unknown> {
-  const several = asked.replicas !== undefined && asked.replicas > 1;
+  const hasSeveralPods = request.replicas !== undefined && request.replicas > 1;
   const deployment = (component: 'controller' | 'webhook') =>
     withoutUndefined({
-      replicas: asked.replicas,
+      replicas: request.replicas,
       // the chart adds the other labels of the selector
-      ...(several && {
+      ...(hasSeveralPods && {
         podDisruptionBudget: { enable: true },
-        topologySpreadConstraints: apart({ 'app.kubernetes.io/component': component }, asked.site),
+        topologySpreadConstraints: softSpreadConstraints({ 'app.kubernetes.io/component': component }, request.site),
       }),
       resources: orNone(resources[component]),
-      ...podValues(asked.path, pods),
+      ...podChartValues(request.path, pods),
       labels: orNone(pods?.labels),
       annotations: orNone(pods?.annotations),
-      env: orNone(variables(pods)),
+      env: orNone(podEnvVars(pods)),
     });
   return withoutUndefined({
     controller: orNone({
@@ -36,7 +36,7 @@ export function sparkOperatorValues(
     webhook: orNone(deployment('webhook')),
     image: orNone({
       registry: imageRegistry,
-      pullSecrets: orNone(pullSecrets(pods).imagePullSecrets),
+      pullSecrets: orNone(pullSecretValues(pods).imagePullSecrets),
     }),
     // each application has its own ServiceAccounts, with fewer permissions than the one of the chart
     spark: {

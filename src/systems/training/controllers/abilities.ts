@@ -6,81 +6,81 @@ import { Ability } from '../../../workloads/training/needs';
 import { SINGLE_PROCESS } from '../../../workloads/training/single-process';
 
 /** Whether the feature is supported, and how. */
-interface Means {
-  readonly can: boolean;
+interface FeatureSupport {
+  readonly isSupported: boolean;
   readonly how: string;
 }
 
 /** A controller for training jobs. */
-export interface Runner {
+export interface ControllerProfile {
   /** The kind of its custom resource. */
   readonly kind: string;
   /** The name of the kind in queues. */
-  readonly work: string;
+  readonly queueKind: string;
   /** How it is declared in a program. */
   readonly construct: string;
   /** The supported frameworks, or all. */
   readonly systems: string[];
-  readonly abilities: Record<Ability, Means>;
+  readonly abilities: Record<Ability, FeatureSupport>;
   /** The sources of this information. */
   readonly sources: string[];
 }
 
-const can = (how: string): Means => ({ can: true, how });
-const not = (how: string): Means => ({ can: false, how });
+const supported = (how: string): FeatureSupport => ({ isSupported: true, how });
+const unsupported = (how: string): FeatureSupport => ({ isSupported: false, how });
 
 const TRAINER_1 = 'https://github.com/kubeflow/trainer/blob/v1.9.4';
 const TRAINER_2 = 'https://github.com/kubeflow/trainer/blob/v2.3.0';
 const JOBSET_SOURCE = 'https://github.com/kubernetes-sigs/jobset/blob/v0.12.0';
 const VOLCANO_SOURCE = 'https://github.com/volcano-sh/volcano/blob/v1.15.1';
 
-const RESTARTS_EACH = not('restarts each failed pod separately');
-const ANY_CODE = not('can only make all codes below 128 fatal');
-const REPLACES_FREELY = not('replaces a deleted pod without counting it');
-const ONLY_ONCE = {
-  [Ability.SWEEP]: not('treats its pods as one training'),
-  [Ability.AFTER]: not('starts when it is created'),
-  [Ability.SCHEDULE]: not('is not created by a CronJob'),
+const RESTARTS_EACH = unsupported('restarts each failed pod separately');
+const NO_SELECTED_EXIT_CODES = unsupported('can only make all codes below 128 fatal');
+const EVICTIONS_NOT_COUNTED = unsupported('replaces a deleted pod without counting it');
+const SINGLE_RUN_ONLY = {
+  [Ability.SWEEP]: unsupported('treats its pods as one training'),
+  [Ability.AFTER]: unsupported('starts when it is created'),
+  [Ability.SCHEDULE]: unsupported('is not created by a CronJob'),
 };
 
-export const BUILT_IN: Runner = {
+export const BUILT_IN: ControllerProfile = {
   kind: 'Job',
-  work: 'batch/job',
+  queueKind: 'batch/job',
   construct: 'no controller',
   systems: ['jax', 'pytorch', 'tensorflow', SINGLE_PROCESS],
   abilities: {
     [Ability.RESTART_ALL]: RESTARTS_EACH,
-    [Ability.ELASTIC]: can('by torchrun'),
-    [Ability.GANG]: not('needs a queue'),
-    [Ability.FATAL_EXIT_CODES]: can('podFailurePolicy'),
-    [Ability.COUNT_EVICTIONS]: can('podFailurePolicy'),
-    [Ability.DEADLINE]: can('activeDeadlineSeconds'),
-    [Ability.SUSPEND]: can('suspend'),
-    [Ability.CHIEF]: can('successPolicy, with Kubernetes 1.31 or later'),
-    [Ability.ROLES]: not('has one template for all pods'),
-    [Ability.SWEEP]: can('backoffLimitPerIndex, with Kubernetes 1.29 or later'),
-    [Ability.AFTER]: can('a small Job waits, and creates it'),
-    [Ability.SCHEDULE]: can('CronJob'),
+    [Ability.ELASTIC]: supported('by torchrun'),
+    [Ability.GANG]: unsupported('needs a queue'),
+    [Ability.FATAL_EXIT_CODES]: supported('podFailurePolicy'),
+    [Ability.COUNT_EVICTIONS]: supported('podFailurePolicy'),
+    [Ability.DEADLINE]: supported('activeDeadlineSeconds'),
+    [Ability.SUSPEND]: supported('suspend'),
+    [Ability.CHIEF]: supported('successPolicy, with Kubernetes 1.31 or later'),
+    [Ability.ROLES]: unsupported('has one template for all pods'),
+    [Ability.SWEEP]: supported('backoffLimitPerIndex, with Kubernetes 1.29 or later'),
+    [Ability.AFTER]: supported('a small Job waits, and creates it'),
+    [Ability.SCHEDULE]: supported('CronJob'),
   },
   sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/job/'],
 };
 
-export const TF_JOB: Runner = {
+export const TF_JOB: ControllerProfile = {
   kind: 'TFJob',
-  work: 'kubeflow.org/tfjob',
+  queueKind: 'kubeflow.org/tfjob',
   construct: 'TrainingOperator',
   systems: ['tensorflow'],
   abilities: {
     [Ability.RESTART_ALL]: RESTARTS_EACH,
-    [Ability.ELASTIC]: not('needs a fixed number of pods'),
-    [Ability.GANG]: can('with Volcano: --gang-scheduler-name'),
-    [Ability.FATAL_EXIT_CODES]: ANY_CODE,
-    [Ability.COUNT_EVICTIONS]: REPLACES_FREELY,
-    [Ability.DEADLINE]: can('runPolicy.activeDeadlineSeconds'),
-    [Ability.SUSPEND]: can('runPolicy.suspend'),
-    [Ability.CHIEF]: can('by default'),
-    [Ability.ROLES]: can('tfReplicaSpecs'),
-    ...ONLY_ONCE,
+    [Ability.ELASTIC]: unsupported('needs a fixed number of pods'),
+    [Ability.GANG]: supported('with Volcano: --gang-scheduler-name'),
+    [Ability.FATAL_EXIT_CODES]: NO_SELECTED_EXIT_CODES,
+    [Ability.COUNT_EVICTIONS]: EVICTIONS_NOT_COUNTED,
+    [Ability.DEADLINE]: supported('runPolicy.activeDeadlineSeconds'),
+    [Ability.SUSPEND]: supported('runPolicy.suspend'),
+    [Ability.CHIEF]: supported('by default'),
+    [Ability.ROLES]: supported('tfReplicaSpecs'),
+    ...SINGLE_RUN_ONLY,
   },
   sources: [
     `${TRAINER_1}/pkg/controller.v1/tensorflow/tfjob_controller.go`,
@@ -90,22 +90,22 @@ export const TF_JOB: Runner = {
   ],
 };
 
-export const PYTORCH_JOB: Runner = {
+export const PYTORCH_JOB: ControllerProfile = {
   kind: 'PyTorchJob',
-  work: 'kubeflow.org/pytorchjob',
+  queueKind: 'kubeflow.org/pytorchjob',
   construct: 'TrainingOperator',
   systems: ['pytorch', SINGLE_PROCESS],
   abilities: {
     [Ability.RESTART_ALL]: RESTARTS_EACH,
-    [Ability.ELASTIC]: can('elasticPolicy'),
-    [Ability.GANG]: can('with Volcano: --gang-scheduler-name'),
-    [Ability.FATAL_EXIT_CODES]: ANY_CODE,
-    [Ability.COUNT_EVICTIONS]: REPLACES_FREELY,
-    [Ability.DEADLINE]: can('runPolicy.activeDeadlineSeconds'),
-    [Ability.SUSPEND]: can('runPolicy.suspend'),
-    [Ability.CHIEF]: can('the first node, or any elastic one'),
-    [Ability.ROLES]: not('has no roles'),
-    ...ONLY_ONCE,
+    [Ability.ELASTIC]: supported('elasticPolicy'),
+    [Ability.GANG]: supported('with Volcano: --gang-scheduler-name'),
+    [Ability.FATAL_EXIT_CODES]: NO_SELECTED_EXIT_CODES,
+    [Ability.COUNT_EVICTIONS]: EVICTIONS_NOT_COUNTED,
+    [Ability.DEADLINE]: supported('runPolicy.activeDeadlineSeconds'),
+    [Ability.SUSPEND]: supported('runPolicy.suspend'),
+    [Ability.CHIEF]: supported('the first node, or any elastic one'),
+    [Ability.ROLES]: unsupported('has no roles'),
+    ...SINGLE_RUN_ONLY,
   },
   sources: [
     `${TRAINER_1}/pkg/controller.v1/pytorch/pytorchjob_controller.go`,
@@ -114,22 +114,22 @@ export const PYTORCH_JOB: Runner = {
   ],
 };
 
-export const TRAIN_JOB: Runner = {
+export const TRAIN_JOB: ControllerProfile = {
   kind: 'TrainJob',
-  work: 'trainer.kubeflow.org/trainjob',
+  queueKind: 'trainer.kubeflow.org/trainjob',
   construct: 'KubeflowTrainer',
   systems: ['pytorch', SINGLE_PROCESS],
   abilities: {
-    [Ability.RESTART_ALL]: can('failurePolicy'),
-    [Ability.ELASTIC]: not('has no field for it'),
-    [Ability.GANG]: not('needs a queue'),
-    [Ability.FATAL_EXIT_CODES]: can('podFailurePolicy'),
-    [Ability.COUNT_EVICTIONS]: can('podFailurePolicy'),
-    [Ability.DEADLINE]: can('activeDeadlineSeconds'),
-    [Ability.SUSPEND]: can('suspend'),
-    [Ability.CHIEF]: not('has no roles'),
-    [Ability.ROLES]: not('has no roles'),
-    ...ONLY_ONCE,
+    [Ability.RESTART_ALL]: supported('failurePolicy'),
+    [Ability.ELASTIC]: unsupported('has no field for it'),
+    [Ability.GANG]: unsupported('needs a queue'),
+    [Ability.FATAL_EXIT_CODES]: supported('podFailurePolicy'),
+    [Ability.COUNT_EVICTIONS]: supported('podFailurePolicy'),
+    [Ability.DEADLINE]: supported('activeDeadlineSeconds'),
+    [Ability.SUSPEND]: supported('suspend'),
+    [Ability.CHIEF]: unsupported('has no roles'),
+    [Ability.ROLES]: unsupported('has no roles'),
+    ...SINGLE_RUN_ONLY,
   },
   sources: [
     `${TRAINER_2}/pkg/runtime/framework/plugins/torch/torch.go`,
@@ -138,22 +138,22 @@ export const TRAIN_JOB: Runner = {
   ],
 };
 
-export const JOB_SET: Runner = {
+export const JOB_SET: ControllerProfile = {
   kind: 'JobSet',
-  work: 'jobset.x-k8s.io/jobset',
+  queueKind: 'jobset.x-k8s.io/jobset',
   construct: 'JobSetController',
   systems: ['jax', 'pytorch', 'tensorflow', SINGLE_PROCESS],
   abilities: {
-    [Ability.RESTART_ALL]: can('failurePolicy.maxRestarts'),
-    [Ability.ELASTIC]: not('restarts all pods when one is lost'),
-    [Ability.GANG]: not('needs a queue'),
-    [Ability.FATAL_EXIT_CODES]: can('podFailurePolicy'),
-    [Ability.COUNT_EVICTIONS]: can('podFailurePolicy'),
-    [Ability.DEADLINE]: can('activeDeadlineSeconds, for each attempt'),
-    [Ability.SUSPEND]: can('suspend'),
-    [Ability.CHIEF]: can('successPolicy.targetReplicatedJobs'),
-    [Ability.ROLES]: can('replicatedJobs'),
-    ...ONLY_ONCE,
+    [Ability.RESTART_ALL]: supported('failurePolicy.maxRestarts'),
+    [Ability.ELASTIC]: unsupported('restarts all pods when one is lost'),
+    [Ability.GANG]: unsupported('needs a queue'),
+    [Ability.FATAL_EXIT_CODES]: supported('podFailurePolicy'),
+    [Ability.COUNT_EVICTIONS]: supported('podFailurePolicy'),
+    [Ability.DEADLINE]: supported('activeDeadlineSeconds, for each attempt'),
+    [Ability.SUSPEND]: supported('suspend'),
+    [Ability.CHIEF]: supported('successPolicy.targetReplicatedJobs'),
+    [Ability.ROLES]: supported('replicatedJobs'),
+    ...SINGLE_RUN_ONLY,
   },
   sources: [
     `${JOBSET_SOURCE}/api/jobset/v1alpha2/jobset_types.go`,
@@ -161,22 +161,22 @@ export const JOB_SET: Runner = {
   ],
 };
 
-export const VOLCANO_JOB: Runner = {
+export const VOLCANO_JOB: ControllerProfile = {
   kind: 'Volcano Job',
-  work: 'batch.volcano.sh/job',
+  queueKind: 'batch.volcano.sh/job',
   construct: 'Volcano',
   systems: ['jax', 'pytorch', 'tensorflow', SINGLE_PROCESS],
   abilities: {
-    [Ability.RESTART_ALL]: can('RestartJob'),
-    [Ability.ELASTIC]: not('restarts all pods when one is lost'),
-    [Ability.GANG]: can('minAvailable'),
-    [Ability.FATAL_EXIT_CODES]: can('TerminateJob'),
-    [Ability.COUNT_EVICTIONS]: can('always'),
-    [Ability.DEADLINE]: not('has no field for it'),
-    [Ability.SUSPEND]: not('has no field for it'),
-    [Ability.CHIEF]: can('CompleteJob'),
-    [Ability.ROLES]: can('tasks'),
-    ...ONLY_ONCE,
+    [Ability.RESTART_ALL]: supported('RestartJob'),
+    [Ability.ELASTIC]: unsupported('restarts all pods when one is lost'),
+    [Ability.GANG]: supported('minAvailable'),
+    [Ability.FATAL_EXIT_CODES]: supported('TerminateJob'),
+    [Ability.COUNT_EVICTIONS]: supported('always'),
+    [Ability.DEADLINE]: unsupported('has no field for it'),
+    [Ability.SUSPEND]: unsupported('has no field for it'),
+    [Ability.CHIEF]: supported('CompleteJob'),
+    [Ability.ROLES]: supported('tasks'),
+    ...SINGLE_RUN_ONLY,
   },
   sources: [
     `${VOLCANO_SOURCE}/pkg/controllers/job/job_controller_util.go`,
@@ -185,4 +185,11 @@ export const VOLCANO_JOB: Runner = {
   ],
 };
 
-export const RUNNERS: Runner[] = [BUILT_IN, TF_JOB, PYTORCH_JOB, TRAIN_JOB, JOB_SET, VOLCANO_JOB];
+export const CONTROLLER_PROFILES: ControllerProfile[] = [
+  BUILT_IN,
+  TF_JOB,
+  PYTORCH_JOB,
+  TRAIN_JOB,
+  JOB_SET,
+  VOLCANO_JOB,
+];

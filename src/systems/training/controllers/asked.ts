@@ -1,4 +1,4 @@
-import { Runner, RUNNERS } from './abilities';
+import { ControllerProfile, CONTROLLER_PROFILES } from './abilities';
 import { refuse } from '../../../core/guarantees/message';
 import { ComponentPlan, RanksPlan, WorkloadPlan } from '../../../core/plan';
 import { neededAbilities } from '../../../workloads/training/needs';
@@ -8,11 +8,16 @@ export interface Training {
   readonly component: ComponentPlan;
   readonly ranks: RanksPlan;
   /** How often all pods may restart. */
-  readonly startOvers: number;
+  readonly maxRestarts: number;
 }
 
 /** Checks a training job. @throws if the controller does not support its framework or one of its features; the error names the controllers that do */
-export function trainingOf(path: string, runner: Runner, name: string, plan: WorkloadPlan): Training {
+export function resolveTraining(
+  path: string,
+  controller: ControllerProfile,
+  operatorName: string,
+  plan: WorkloadPlan,
+): Training {
   const [component, ...others] = plan.components;
   // a sweep has no ranks, and is refused below with the reason
   const ranks = component?.sweep ? { strategy: 'sweep', roles: [], port: '' } : component?.ranks;
@@ -20,50 +25,53 @@ export function trainingOf(path: string, runner: Runner, name: string, plan: Wor
     refuse({
       path,
       what: 'operator',
-      got: `${name} for ${plan.system}`,
+      got: `${operatorName} for ${plan.system}`,
       expected: 'a training job',
       change: 'remove operator',
     });
   }
-  const training = { component, ranks: ranks!, startOvers: startOversOf(plan, component) };
-  const all = neededAbilities(component);
-  const able = RUNNERS.filter(
-    (one) => one.systems.includes(plan.system) && all.every(([ability]) => one.abilities[ability].can),
-  ).map(named);
-  const instead = able.length > 0 ? `: ${able.join(', ')}` : ', but no controller supports all options of this job';
-  if (!runner.systems.includes(plan.system)) {
+  const training = { component, ranks: ranks!, maxRestarts: maxRestartsOf(plan, component) };
+  const needed = neededAbilities(component);
+  const capableControllers = CONTROLLER_PROFILES.filter(
+    (one) => one.systems.includes(plan.system) && needed.every(([ability]) => one.abilities[ability].isSupported),
+  ).map(describeController);
+  const alternatives =
+    capableControllers.length > 0
+      ? `: ${capableControllers.join(', ')}`
+      : ', but no controller supports all options of this job';
+  if (!controller.systems.includes(plan.system)) {
     refuse({
       path,
       what: 'operator',
-      got: `${runner.kind} for ${plan.system}`,
-      expected: `a controller that supports ${plan.system}${instead}`,
-      change: changeTo(able),
+      got: `${controller.kind} for ${plan.system}`,
+      expected: `a controller that supports ${plan.system}${alternatives}`,
+      change: suggestController(capableControllers),
     });
   }
-  const missing = all.find(([ability]) => !runner.abilities[ability].can);
+  const missing = needed.find(([ability]) => !controller.abilities[ability].isSupported);
   if (missing) {
     const [ability, what, got] = missing;
     refuse({
       path,
       what,
-      got: `${got} for a ${runner.kind}`,
-      expected: `a controller that supports ${ability}${instead}; a ${runner.kind} ${runner.abilities[ability].how}`,
-      change: `remove ${what}${able.length > 0 ? `, or ${changeTo(able)}` : ''}`,
+      got: `${got} for a ${controller.kind}`,
+      expected: `a controller that supports ${ability}${alternatives}; a ${controller.kind} ${controller.abilities[ability].how}`,
+      change: `remove ${what}${capableControllers.length > 0 ? `, or ${suggestController(capableControllers)}` : ''}`,
     });
   }
   return training;
 }
 
-function startOversOf({ groups }: WorkloadPlan, { name, finish }: ComponentPlan): number {
+function maxRestartsOf({ groups }: WorkloadPlan, { name, finish }: ComponentPlan): number {
   return groups.find(({ components }) => components.includes(name))?.startOvers ?? finish?.attempts ?? 0;
 }
 
-function named({ construct, kind }: Runner): string {
+function describeController({ construct, kind }: ControllerProfile): string {
   return construct.includes(' ') ? construct : `${construct} (${kind})`;
 }
 
-function changeTo(able: string[]): string {
-  const [first] = able.filter((one) => !one.includes('no controller'));
+function suggestController(capableControllers: string[]): string {
+  const [first] = capableControllers.filter((one) => !one.includes('no controller'));
   if (first === undefined) return 'remove operator';
-  return `write operator: ${first.split(' ')[0]}.existing({ ... })${able.length > 0 && able[0] === 'no controller' ? ', or no operator' : ''}`;
+  return `write operator: ${first.split(' ')[0]}.existing({ ... })${capableControllers.length > 0 && capableControllers[0] === 'no controller' ? ', or no operator' : ''}`;
 }

@@ -4,17 +4,17 @@ import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, RolePlan, WorkloadPlan } from '../../../core/plan';
 import { admittedVolumeBytes } from '../../../core/platform/limits';
 import { sharedClaims } from '../../../render/builtin/claim';
-import { literal } from '../../../render/builtin/command';
+import { escapeDollars } from '../../../render/builtin/command';
 import { Manifest } from '../../../render/builtin/manifest';
 import { monitoringObjects } from '../../../render/builtin/monitoring';
-import { shorten } from '../../../render/builtin/names';
+import { shortenNameRemedy } from '../../../render/builtin/names';
 import { networkPolicy } from '../../../render/builtin/network-policy';
 import { podTemplate } from '../../../render/builtin/pod';
-import { startVariables, supervisedCommand, waitsForPods } from '../../../render/builtin/run-script';
-import { componentAccounts } from '../../../render/builtin/service-account';
+import { waitForPodsVariables, commandWithRunScript, waitsForPods } from '../../../render/builtin/run-script';
+import { componentServiceAccounts } from '../../../render/builtin/service-account';
 
 /** The requirements of a controller for its pods. */
-interface Wanted {
+interface RoleTemplateOptions {
   /** The name of the training container. */
   readonly container: string;
   /**
@@ -23,7 +23,7 @@ interface Wanted {
    */
   readonly port?: string;
   /** The environment variables, with `{index}` for the node's number in its role. */
-  readonly told: Record<string, string>;
+  readonly environment: Record<string, string>;
   /**
    * The pod field that contains the node's number in its role.
    * @default - the field of an indexed Job
@@ -37,7 +37,7 @@ interface Wanted {
 }
 
 /** Returns a role as a separate component, with its own resources and additions. Only workers need the folders of drivers, and a TPU slice. */
-function ofRole({ site }: WorkloadPlan, { component }: Training, role: RolePlan): ComponentPlan {
+function roleAsComponent({ site }: WorkloadPlan, { component }: Training, role: RolePlan): ComponentPlan {
   const { ranks: _, nodeFolders, exclusiveBy, temporaryBytes, ...rest } = component;
   const inherited =
     role.resources && !role.resources.devices && temporaryBytes
@@ -53,38 +53,40 @@ function ofRole({ site }: WorkloadPlan, { component }: Training, role: RolePlan)
 }
 
 /** Returns the pod template of a role. */
-export function rankTemplate(
+export function rolePodTemplate(
   path: string,
   plan: WorkloadPlan,
   training: Training,
   role: RolePlan,
-  wanted: Wanted,
+  options: RoleTemplateOptions,
 ): k8s.PodTemplateSpec {
-  const { container, port, indexField, addresses } = wanted;
+  const { container, port, indexField, addresses } = options;
   const waits = addresses !== undefined && waitsForPods(training.component);
   const start = waits
-    ? startVariables(training.component, addresses.firstHost, addresses.service, role === training.ranks.roles[0])
+    ? waitForPodsVariables(training.component, addresses.firstHost, addresses.service, role === training.ranks.roles[0])
     : {};
-  const told = { ...wanted.told, ...start };
-  const indexed = Object.fromEntries(Object.entries(told).filter(([, value]) => value.includes('{index}')));
-  const plain = Object.fromEntries(Object.entries(told).filter(([name]) => indexed[name] === undefined));
-  const component = ofRole(plan, training, role);
+  const variables = { ...options.environment, ...start };
+  const indexed = Object.fromEntries(Object.entries(variables).filter(([, value]) => value.includes('{index}')));
+  const plain = Object.fromEntries(Object.entries(variables).filter(([name]) => indexed[name] === undefined));
+  const component = roleAsComponent(plan, training, role);
   const template = podTemplate(path, plan, {
     ...component,
     environment: { ...component.environment, ...plain },
     indexedEnvironment: indexed,
   });
   const [first, ...sidecars] = template.spec.containers;
-  const meeting = training.ranks.port;
+  const rendezvousPort = training.ranks.port;
   const main: k8s.Container = {
     ...first,
     name: container,
-    command: waits ? supervisedCommand(training.component)?.map(literal) : first.command,
-    ports: first.ports?.map((one) => (one.name === meeting && port !== undefined ? { ...one, name: port } : one)),
-    env: first.env?.map((one) =>
-      indexField !== undefined && one.name === 'JOB_COMPLETION_INDEX'
-        ? { name: one.name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: indexField } } }
-        : one,
+    command: waits ? commandWithRunScript(training.component)?.map(escapeDollars) : first.command,
+    ports: first.ports?.map((one) =>
+      one.name === rendezvousPort && port !== undefined ? { ...one, name: port } : one,
+    ),
+    env: first.env?.map((variable) =>
+      indexField !== undefined && variable.name === 'JOB_COMPLETION_INDEX'
+        ? { name: variable.name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: indexField } } }
+        : variable,
     ),
   };
   return { ...template, spec: { ...template.spec, containers: [main, ...sidecars] } };
@@ -94,41 +96,48 @@ export function rankTemplate(
  * Returns the environment variables of the nodes, with the host names that the controller assigns. Variables that the controller sets itself are
  * omitted.
  */
-export function toldTo(
+export function roleEnvironment(
   { ranks }: Training,
   role: RolePlan,
   host: (role: RolePlan, index: number) => string,
-  itself: (name: string) => boolean = () => false,
+  isSetByController: (name: string) => boolean = () => false,
 ): Record<string, string> {
   const hosts = ranks.roles.flatMap((each) => Array.from({ length: each.replicas }, (_, index) => host(each, index)));
-  const all = Object.entries({ ...ranks.environment, ...role.environment }).filter(([name]) => !itself(name));
+  const variables = Object.entries({ ...ranks.environment, ...role.environment }).filter(
+    ([name]) => !isSetByController(name),
+  );
   return Object.fromEntries(
-    all.map(([name, value]) => [name, value.replace(/\{host:(\d+)\}/g, (_, index) => hosts[Number(index)])]),
+    variables.map(([name, value]) => [name, value.replace(/\{host:(\d+)\}/g, (_, index) => hosts[Number(index)])]),
   );
 }
 
-/** Renders the claims, the ServiceAccount, the network policies and the monitoring of a training job. */
-export function around(path: string, plan: WorkloadPlan, { component }: Training): Manifest[] {
+/** Renders the PVCs, the ServiceAccount, the network policies and the monitoring of a training job. */
+export function supportingObjects(path: string, plan: WorkloadPlan, { component }: Training): Manifest[] {
   return [
     ...sharedClaims(plan),
-    ...componentAccounts(plan, component),
+    ...componentServiceAccounts(plan, component),
     ...(component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : []),
     ...monitoringObjects(plan),
   ];
 }
 
 /** The longest label value, host name or Service name. */
-const LENGTH = 63;
+const MAX_NAME_LENGTH = 63;
 
-/** @throws if the controller would derive a pod or Service name that is too long. `of`: returns the longest name for a plan's name */
-export function checkLength(path: string, plan: WorkloadPlan, what: string, of: (name: string) => string): void {
-  const longest = of(plan.name);
-  if (longest.length <= LENGTH) return;
+/** @throws if the controller would derive a pod or Service name that is too long. `longestNameFor` returns the longest such name for a plan's name */
+export function checkDerivedNameLength(
+  path: string,
+  plan: WorkloadPlan,
+  what: string,
+  longestNameFor: (name: string) => string,
+): void {
+  const longest = longestNameFor(plan.name);
+  if (longest.length <= MAX_NAME_LENGTH) return;
   refuse({
     path,
     what: 'name',
     got: `the ${what} ${longest} with ${longest.length} characters`,
-    expected: `at most ${LENGTH}`,
-    change: shorten(plan, longest.length - LENGTH),
+    expected: `at most ${MAX_NAME_LENGTH}`,
+    change: shortenNameRemedy(plan, longest.length - MAX_NAME_LENGTH),
   });
 }

@@ -1,6 +1,6 @@
 import { refuse } from '../../../core/guarantees/message';
 import { DoneWhen, WorkloadPlan } from '../../../core/plan';
-import { wholeNumber } from '../../../core/props/values';
+import { checkWholeNumber } from '../../../core/props/values';
 import { ITrainingFramework, TrainingRequest } from '../../../workloads/training/framework';
 import { gangPlan } from '../../../workloads/training/gang';
 
@@ -25,7 +25,7 @@ export class Jax {
    * @throws if `nodes` is less than 1
    */
   public static distributed(options: JaxOptions): ITrainingFramework {
-    return new JaxFramework(wholeNumber('Jax.distributed', 'nodes', options.nodes, 1));
+    return new JaxFramework(checkWholeNumber('Jax.distributed', 'nodes', options.nodes, 1));
   }
 
   private constructor() {}

@@ -1,4 +1,4 @@
-import { launcherOf, Start, startOf, written } from './command';
+import { guessLauncher, Launcher, parseLauncher, formatCommandCode } from './command';
 import { Wrapper } from './wrappers';
 import { Problem, warn } from '../../../core/guarantees/message';
 import { TrainingRequest } from '../../../workloads/training/framework';
@@ -23,17 +23,19 @@ const THROUGH_SHELL = 'pass $PET_NODE_RANK through a shell as in docs/training/l
 export function warnOfLauncher({ path, command, args }: TrainingRequest, topology: Topology): void {
   const what = args ? 'args' : 'command';
   const words = args ?? command;
-  const launcher = launcherOf(words);
+  const launcher = guessLauncher(words);
   const wrapper = launcher?.by === 'accelerate' ? launcher.wrapper : undefined;
-  if (wrapper?.takesRank && keepsRank(topology)) {
+  if (wrapper?.takesRank && inheritsPodRank(topology)) {
     const problem = `${wrapper.name} reads the RANK of the pod and opens the port of the first node itself, so the trainer that it starts fails with EADDRINUSE`;
-    warn({ path, what, problem, change: replace(wrapper, hasAccelerateOptions(words)) });
+    warn({ path, what, problem, change: suggestReplacement(wrapper, hasAccelerateOptions(words)) });
     return;
   }
   // A shell or Kubernetes inserts the value.
-  const insertsVariables = args !== undefined || startOf(command).by === 'other';
+  const insertsVariables = args !== undefined || parseLauncher(command).by === 'other';
   if (insertsVariables && words.some((word) => NODE_NUMBER.test(word))) return;
-  const finding = launcher ? findSeparateNodes(what, launcher, words, topology) : findSingleProcess(args, topology);
+  const finding = launcher
+    ? findSeparateNodesProblem(what, launcher, words, topology)
+    : findSingleProcessProblem(args, topology);
   if (finding) warn({ path, what, ...finding });
 }
 
@@ -41,14 +43,19 @@ function hasAccelerateOptions(words: string[]): boolean {
   return words.some((word) => ACCELERATE_OPTION.test(word));
 }
 
-function findSeparateNodes(what: string, launcher: Start, words: string[], topology: Topology): Finding | undefined {
+function findSeparateNodesProblem(
+  what: string,
+  launcher: Launcher,
+  words: string[],
+  topology: Topology,
+): Finding | undefined {
   const { nodes } = topology;
   if (nodes === 1) return undefined;
   switch (launcher.by) {
     case 'deepspeed':
       return {
         problem: `the deepspeed launcher starts a separate training on each of the ${nodes} nodes, because it needs ssh to connect them`,
-        change: `write ${what}: ${written(['torchrun', ...launcher.program])}, which DeepSpeed supports too`,
+        change: `write ${what}: ${formatCommandCode(['torchrun', ...launcher.program])}, which DeepSpeed supports too`,
       };
     case 'mpi':
       return {
@@ -57,14 +64,14 @@ function findSeparateNodes(what: string, launcher: Start, words: string[], topol
       };
     case 'accelerate': {
       const hasOptions = hasAccelerateOptions(words);
-      if (!hasOptions && keepsRank(topology, launcher.wrapper)) return undefined;
+      if (!hasOptions && inheritsPodRank(topology, launcher.wrapper)) return undefined;
       return accelerateFinding(nodes, hasOptions, launcher.wrapper);
     }
     case 'own-torchrun':
-      if (keepsRank(topology, launcher.wrapper)) return undefined;
+      if (inheritsPodRank(topology, launcher.wrapper)) return undefined;
       return {
         problem: `${launcher.wrapper.name} starts torchrun for a single node, so each of the ${nodes} nodes trains separately`,
-        change: replace(launcher.wrapper),
+        change: suggestReplacement(launcher.wrapper),
       };
     default:
       return undefined;
@@ -72,7 +79,7 @@ function findSeparateNodes(what: string, launcher: Start, words: string[], topol
 }
 
 /** A single process in each node inherits RANK and WORLD_SIZE from its pod, which an elastic job does not set. */
-function keepsRank({ processes, isElastic }: Topology, wrapper?: Wrapper): boolean {
+function inheritsPodRank({ processes, isElastic }: Topology, wrapper?: Wrapper): boolean {
   return processes === 1 && !isElastic && !wrapper?.alwaysLaunches;
 }
 
@@ -83,19 +90,22 @@ function accelerateFinding(nodes: number, hasOptions: boolean, wrapper?: Wrapper
   if (wrapper.replacement === undefined) {
     return { problem, change: 'write nodes: 1, or start the trainer with torchrun' };
   }
-  return { problem, change: hasOptions ? `${replace(wrapper, true)}, or ${THROUGH_SHELL}` : replace(wrapper) };
+  return {
+    problem,
+    change: hasOptions ? `${suggestReplacement(wrapper, true)}, or ${THROUGH_SHELL}` : suggestReplacement(wrapper),
+  };
 }
 
-function replace({ name, replacement }: Wrapper, hasOptions = false): string {
+function suggestReplacement({ name, replacement }: Wrapper, hasOptions = false): string {
   return `replace "${name}" with "${replacement}"${hasOptions ? ' and remove the options of Accelerate' : ''}`;
 }
 
-/** Many entry points only run their arguments. That is not certain, so it is no error as for a command. */
-function findSingleProcess(args: string[] | undefined, { processes, isElastic }: Topology): Finding | undefined {
-  const start = startOf(args ?? []);
-  if (start.by !== 'python' || (processes === 1 && !isElastic)) return undefined;
+/** Reports `args` that start Python directly although the job needs torchrun. Many entry points only run their arguments, but that is not certain, so this is a warning and not an error as for `command`. */
+function findSingleProcessProblem(args: string[] | undefined, { processes, isElastic }: Topology): Finding | undefined {
+  const launcher = parseLauncher(args ?? []);
+  if (launcher.by !== 'python' || (processes === 1 && !isElastic)) return undefined;
   return {
-    problem: `${written(args!)} starts a single process on each node, unless the entry point of the image starts torchrun`,
-    change: `write args: ${written(['torchrun', ...start.program])}`,
+    problem: `${formatCommandCode(args!)} starts a single process on each node, unless the entry point of the image starts torchrun`,
+    change: `write args: ${formatCommandCode(['torchrun', ...launcher.program])}`,
   };
 }

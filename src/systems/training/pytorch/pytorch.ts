@@ -1,10 +1,16 @@
-import { checkOptions, Derived, launcherOf, startOf, written } from './command';
+import {
+  checkTorchrunOptions,
+  AllowedTorchrunOptions,
+  guessLauncher,
+  parseLauncher,
+  formatCommandCode,
+} from './command';
 import { warnOfLauncher } from './launchers';
 import { refuse, warn } from '../../../core/guarantees/message';
 import { DoneWhen, ElasticPlan, FarewellPlan, WorkloadPlan } from '../../../core/plan';
-import { shown, wholeNumber } from '../../../core/props/values';
-import { completedVersion } from '../../../core/props/version';
-import { withoutOverridden } from '../../../workloads/training/defaults';
+import { formatValue, checkWholeNumber } from '../../../core/props/values';
+import { completeVersion } from '../../../core/props/version';
+import { withoutOverriddenDefaults } from '../../../workloads/training/defaults';
 import { ITrainingFramework, TrainingRequest } from '../../../workloads/training/framework';
 import { gangPlan } from '../../../workloads/training/gang';
 
@@ -60,9 +66,9 @@ const JOIN_SECONDS = 1800;
 const SHUTDOWN_SECONDS = 30;
 const MINOR_WITH_SHUTDOWN_TIMEOUT = 12;
 /** Additional seconds for torchrun itself. The grace period of the pod is 30 seconds longer than a checkpoint. */
-const SHUTDOWN_SLACK = 15;
+const SHUTDOWN_SLACK_SECONDS = 15;
 /** The default is high, because each node that joins again causes a restart. */
-const MAX_RESTARTS = 100;
+const DEFAULT_MAX_RESTARTS = 100;
 /**
  * A device with several cores, each of which takes a process. AWS starts 32 processes on the 16 devices of trn1.32xlarge: dp_bert_hf_pretrain of
  * https://github.com/aws-neuron/aws-neuron-eks-samples
@@ -82,13 +88,13 @@ export class PyTorch {
   public static distributed(options: DistributedOptions): ITrainingFramework {
     const path = 'PyTorch.distributed';
     const { processesPerNode, elastic } = options;
-    const nodes = wholeNumber(path, 'nodes', options.nodes, 1);
-    if (processesPerNode !== undefined) wholeNumber(path, 'processesPerNode', processesPerNode, 1);
+    const nodes = checkWholeNumber(path, 'nodes', options.nodes, 1);
+    if (processesPerNode !== undefined) checkWholeNumber(path, 'processesPerNode', processesPerNode, 1);
     return new PyTorchFramework(
       nodes,
       processesPerNode,
-      elastic && bounds(path, nodes, elastic),
-      canWaitLonger(path, options.torchVersion),
+      elastic && resolveElastic(path, nodes, elastic),
+      supportsShutdownTimeout(path, options.torchVersion),
     );
   }
 
@@ -96,22 +102,26 @@ export class PyTorch {
 }
 
 /** Returns whether torchrun can be configured to wait longer than 30 seconds. Undefined if the version is unknown. */
-function canWaitLonger(path: string, version?: string): boolean | undefined {
+function supportsShutdownTimeout(path: string, version?: string): boolean | undefined {
   if (version === undefined) return undefined;
   const [, major, minor] =
     /^v?(\d+)\.(\d+)([.+a-z][\w.+-]*)?$/.exec(version) ??
     refuse({
       path,
       what: 'torchVersion',
-      got: shown(version),
+      got: formatValue(version),
       expected: 'a version of PyTorch',
-      change: `write torchVersion: '${completedVersion(version, [], 2) ?? '2.12'}'`,
+      change: `write torchVersion: '${completeVersion(version, [], 2) ?? '2.12'}'`,
     });
   return Number(major) > 2 || (Number(major) === 2 && Number(minor) >= MINOR_WITH_SHUTDOWN_TIMEOUT);
 }
 
-function bounds(path: string, nodes: number, { minNodes, maxRestarts = MAX_RESTARTS }: ElasticOptions): ElasticPlan {
-  wholeNumber(path, 'elastic.minNodes', minNodes, 1);
+function resolveElastic(
+  path: string,
+  nodes: number,
+  { minNodes, maxRestarts = DEFAULT_MAX_RESTARTS }: ElasticOptions,
+): ElasticPlan {
+  checkWholeNumber(path, 'elastic.minNodes', minNodes, 1);
   if (minNodes > nodes) {
     refuse({
       path,
@@ -121,7 +131,7 @@ function bounds(path: string, nodes: number, { minNodes, maxRestarts = MAX_RESTA
       change: `write nodes: ${minNodes}, or minNodes: ${nodes}`,
     });
   }
-  return { fewest: minNodes, most: nodes, restarts: wholeNumber(path, 'elastic.maxRestarts', maxRestarts, 0) };
+  return { fewest: minNodes, most: nodes, restarts: checkWholeNumber(path, 'elastic.maxRestarts', maxRestarts, 0) };
 }
 
 /** Nodes that are connected by torchrun. */
@@ -130,15 +140,15 @@ class PyTorchFramework implements ITrainingFramework {
     private readonly nodes: number,
     private readonly processesPerNode?: number,
     private readonly elastic?: ElasticPlan,
-    private readonly waitsLonger?: boolean,
+    private readonly hasShutdownTimeout?: boolean,
   ) {}
 
   public plan(request: TrainingRequest): WorkloadPlan {
     const { nodes, elastic } = this;
     const devices = Object.values(request.resources.devices ?? {}).reduce((sum, count) => sum + Number(count), 0);
     const processes = this.processesPerNode ?? Math.max(1, devices);
-    this.check(request, processes, devices);
-    const environment = withoutOverridden(request, {
+    this.checkRequest(request, processes, devices);
+    const environment = withoutOverriddenDefaults(request, {
       PET_NPROC_PER_NODE: String(processes),
       ...(elastic ? elasticEnvironment(request.name, elastic) : staticEnvironment(nodes)),
       ...(!elastic && processes === 1 && processEnvironment(nodes)),
@@ -147,7 +157,7 @@ class PyTorchFramework implements ITrainingFramework {
       ...this.shutdownEnvironment(request),
     });
     return gangPlan(
-      { ...request, farewell: this.farewell(request) },
+      { ...request, farewell: this.resolveShutdown(request) },
       {
         system: 'pytorch',
         component: 'node',
@@ -162,21 +172,22 @@ class PyTorchFramework implements ITrainingFramework {
         },
         // Elastic nodes connect through the first node. When that one is done, a node that joins late would wait for it until the timeout.
         doneWhen: elastic ? DoneWhen.FIRST : DoneWhen.ALL,
-        ...(!elastic && processes === 1 && { copiedVariables: LIGHTNING }),
+        ...(!elastic && processes === 1 && { copiedVariables: LIGHTNING_VARIABLES }),
       },
     );
   }
 
   /** Returns the variable that makes torchrun wait for a last checkpoint, if its default is too short. */
   private shutdownEnvironment({ farewell: { stopSeconds } }: TrainingRequest): Record<string, string> {
-    if (stopSeconds <= SHUTDOWN_SECONDS || this.waitsLonger === false) return {};
-    return { TORCH_ELASTIC_SHUTDOWN_TIMEOUT: String(stopSeconds + SHUTDOWN_SLACK) };
+    if (stopSeconds <= SHUTDOWN_SECONDS || this.hasShutdownTimeout === false) return {};
+    return { TORCH_ELASTIC_SHUTDOWN_TIMEOUT: String(stopSeconds + SHUTDOWN_SLACK_SECONDS) };
   }
 
-  private farewell({ path, command, args, farewell }: TrainingRequest): FarewellPlan {
-    const by = launcherOf(args ?? command)?.by;
-    // It has no handler for the signal: deepspeed/launcher/runner.py of DeepSpeed 0.20.
-    if (by === 'deepspeed' && farewell.stopSeconds > 0) {
+  /** Returns the shutdown plan with torchrun's time limit, if that is certain. Warns if the launcher may prevent the last checkpoint. */
+  private resolveShutdown({ path, command, args, farewell }: TrainingRequest): FarewellPlan {
+    const launcher = guessLauncher(args ?? command)?.by;
+    // The deepspeed launcher has no handler for SIGTERM: deepspeed/launcher/runner.py of DeepSpeed 0.20.
+    if (launcher === 'deepspeed' && farewell.stopSeconds > 0) {
       warn({
         path,
         what: args ? 'args' : 'command',
@@ -185,28 +196,32 @@ class PyTorchFramework implements ITrainingFramework {
         change: 'start the trainer with torchrun, which DeepSpeed supports too',
       });
     }
-    if ((by !== 'torchrun' && by !== 'accelerate') || this.waitsLonger || farewell.stopSeconds <= SHUTDOWN_SECONDS) {
+    if (
+      (launcher !== 'torchrun' && launcher !== 'accelerate') ||
+      this.hasShutdownTimeout ||
+      farewell.stopSeconds <= SHUTDOWN_SECONDS
+    ) {
       return farewell;
     }
     // The rule can refuse the job, so it only gets a limit that is certain.
-    if (this.waitsLonger === false && startOf(command).by === 'torchrun') {
+    if (this.hasShutdownTimeout === false && parseLauncher(command).by === 'torchrun') {
       return { ...farewell, killedAfterSeconds: SHUTDOWN_SECONDS };
     }
     warn({
       path,
       what: 'checkpoints.takes',
       problem:
-        `${by === 'accelerate' ? 'accelerate launch uses torchrun, and ' : ''}torchrun of PyTorch before 2.12 kills its processes after ` +
+        `${launcher === 'accelerate' ? 'accelerate launch uses torchrun, and ' : ''}torchrun of PyTorch before 2.12 kills its processes after ` +
         `${SHUTDOWN_SECONDS} s, so a last checkpoint of ${farewell.stopSeconds} s is lost`,
       change:
-        this.waitsLonger === false
+        this.hasShutdownTimeout === false
           ? 'use PyTorch 2.12 or later and write its version in torchVersion, or make checkpoints faster'
           : "write torchVersion: '2.12' in PyTorch.distributed if the image has that version or a later one",
     });
     return farewell;
   }
 
-  private check(request: TrainingRequest, processes: number, devices: number): void {
+  private checkRequest(request: TrainingRequest, processes: number, devices: number): void {
     const { path, command, fatalExitCodes, resources } = request;
     if (devices > 0 && processes > devices && resources.devices?.[NEURON] === undefined) {
       refuse({
@@ -216,16 +231,16 @@ class PyTorchFramework implements ITrainingFramework {
         change: `write processesPerNode: ${devices}, or remove it`,
       });
     }
-    const start = startOf(command);
-    if (start.by === 'python' && (processes > 1 || this.elastic)) {
+    const launcher = parseLauncher(command);
+    if (launcher.by === 'python' && (processes > 1 || this.elastic)) {
       refuse({
         path,
         what: 'command',
-        problem: `${written(command)} starts a single process on each node, but ${this.elastic ? 'elastic nodes' : `${processes} processes per node`} need torchrun`,
-        change: `write command: ${written(['torchrun', ...start.program])}, or ${this.withoutTorchrun}`,
+        problem: `${formatCommandCode(command)} starts a single process on each node, but ${this.elastic ? 'elastic nodes' : `${processes} processes per node`} need torchrun`,
+        change: `write command: ${formatCommandCode(['torchrun', ...launcher.program])}, or ${this.hintToAvoidTorchrun}`,
       });
     }
-    if (start.by === 'python' && this.nodes === 1 && devices > 1) {
+    if (launcher.by === 'python' && this.nodes === 1 && devices > 1) {
       warn({
         path,
         what: 'framework',
@@ -234,30 +249,30 @@ class PyTorchFramework implements ITrainingFramework {
       });
     }
     warnOfLauncher(request, { nodes: this.nodes, processes, isElastic: this.elastic !== undefined });
-    if (start.by !== 'torchrun') return;
-    checkOptions(path, start.options, this.derived(processes, devices));
-    const hidden = fatalExitCodes.find((code) => !ITS_OWN(code));
-    if (hidden !== undefined) {
+    if (launcher.by !== 'torchrun') return;
+    checkTorchrunOptions(path, launcher.options, this.allowedTorchrunOptions(processes, devices));
+    const hiddenExitCode = fatalExitCodes.find((code) => !isLauncherExitCode(code));
+    if (hiddenExitCode !== undefined) {
       refuse({
         path,
         what: 'fatalExitCodes',
-        problem: `exit code ${hidden} can't identify a fatal error, because torchrun exits with 1 for every error of the trainer`,
-        change: `remove ${hidden} from fatalExitCodes${this.elastic || processes > 1 ? '' : ', or start the trainer with python instead of torchrun'}`,
+        problem: `exit code ${hiddenExitCode} can't identify a fatal error, because torchrun exits with 1 for every error of the trainer`,
+        change: `remove ${hiddenExitCode} from fatalExitCodes${this.elastic || processes > 1 ? '' : ', or start the trainer with python instead of torchrun'}`,
       });
     }
   }
 
   /** The declaration with which Python can start the trainer directly. */
-  private get withoutTorchrun(): string {
+  private get hintToAvoidTorchrun(): string {
     if (this.elastic) return 'remove elastic';
     return this.nodes === 1 ? 'remove framework, so that one process has all accelerators' : 'processesPerNode: 1';
   }
 
   /** Returns the valid values for the arguments of torchrun. */
-  private derived(processes: number, devices: number): Derived {
+  private allowedTorchrunOptions(processes: number, devices: number): AllowedTorchrunOptions {
     const { nodes, elastic } = this;
-    const none = { right: [], change: '' };
-    const common: Derived = {
+    const forbidden = { right: [], change: '' };
+    const common: AllowedTorchrunOptions = {
       'nnodes': elastic
         ? {
             right: [`${elastic.fewest}:${elastic.most}`],
@@ -277,19 +292,19 @@ class PyTorchFramework implements ITrainingFramework {
           change: 'set elastic.maxRestarts in PyTorch.distributed()',
         },
         'rdzv-backend': { right: ['c10d'], change: '' },
-        'rdzv-endpoint': none,
-        'rdzv-id': none,
-        'standalone': none,
+        'rdzv-endpoint': forbidden,
+        'rdzv-id': forbidden,
+        'standalone': forbidden,
       };
     }
     return {
       ...common,
       'node-rank': { right: nodes === 1 ? ['0'] : [], change: '' },
-      'master-addr': none,
+      'master-addr': forbidden,
       'master-port': { right: [String(STATIC_PORT)], change: '' },
       'rdzv-backend': { right: ['static'], change: 'write elastic if nodes can join and leave' },
-      'rdzv-endpoint': none,
-      ...(nodes !== 1 && { standalone: none }),
+      'rdzv-endpoint': forbidden,
+      ...(nodes !== 1 && { standalone: forbidden }),
     };
   }
 }
@@ -297,13 +312,13 @@ class PyTorchFramework implements ITrainingFramework {
 /**
  * Exit codes that don't come from the trainer: wrong arguments of torchrun, errors of the shell, and signals. Torchrun exits with 1 for all errors.
  */
-const ITS_OWN = (code: number) => [2, 126, 127].includes(code) || code > 128;
+const isLauncherExitCode = (code: number) => [2, 126, 127].includes(code) || code > 128;
 
 /**
  * Lightning reads the number of the node from NODE_RANK if torchrun does not start it: src/lightning/fabric/plugins/environments/lightning.py of
  * https://github.com/Lightning-AI/pytorch-lightning. Each renderer sets PET_NODE_RANK, and the user may have set NODE_RANK.
  */
-const LIGHTNING = { NODE_RANK: 'PET_NODE_RANK' };
+const LIGHTNING_VARIABLES = { NODE_RANK: 'PET_NODE_RANK' };
 
 /** Returns the variables from which torchrun reads its options. */
 function staticEnvironment(nodes: number): Record<string, string> {

@@ -26,7 +26,7 @@ export interface Wrapper {
 const TRL_TRAINERS = ['distillation', 'dpo', 'grpo', 'kto', 'reward', 'rloo', 'sft'];
 
 /** Returns the wrapper that a command starts, if it is a known one. */
-export function wrapperOf([file, subcommand, ...rest]: string[]): Wrapper | undefined {
+export function findWrapper([file, subcommand, ...rest]: string[]): Wrapper | undefined {
   const program = posix.basename(file);
   const name = `${program} ${subcommand}`;
   // trl/cli/commands/training.py. Since TRL 1.20, it starts torchrun unless it gets an option of Accelerate.

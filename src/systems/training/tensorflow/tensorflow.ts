@@ -1,13 +1,13 @@
 import { ContainerResources } from 'cdk8s-plus-27';
-import { EVALUATOR, rolesOf, TASK_PORT, Tasks } from './tf-config';
+import { EVALUATOR, rolesWithTfConfig, TASK_PORT, Tasks } from './tf-config';
 import { refuse } from '../../../core/guarantees/message';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../core/plan';
 import { withoutUndefined } from '../../../core/plan/absent';
-import { wholeNumber } from '../../../core/props/values';
+import { checkWholeNumber } from '../../../core/props/values';
 import { sortedJson } from '../../../render/builtin/content-hash';
 import { ITrainingFramework, TrainingRequest } from '../../../workloads/training/framework';
 import { gangPlan } from '../../../workloads/training/gang';
-import { PodResources, podResourcesOf } from '../../../workloads/training/scratch';
+import { PodResources, resolvePodResources } from '../../../workloads/training/scratch';
 
 /**
  * Options of synchronous training.
@@ -58,7 +58,7 @@ export class TensorFlow {
    * @throws if there are no workers
    */
   public static multiWorker(options: MultiWorkerOptions): ITrainingFramework {
-    const workers = wholeNumber('TensorFlow.multiWorker', 'workers', options.workers, 1);
+    const workers = checkWholeNumber('TensorFlow.multiWorker', 'workers', options.workers, 1);
     return new TensorFlowFramework('multi-worker', [{ name: 'worker', replicas: workers }], DoneWhen.ALL, {});
   }
 
@@ -71,20 +71,21 @@ export class TensorFlow {
     const path = 'TensorFlow.parameterServer';
     const tasks = [
       { name: 'chief', replicas: 1 },
-      { name: 'worker', replicas: wholeNumber(path, 'workers', options.workers, 1) },
-      { name: 'ps', replicas: wholeNumber(path, 'parameterServers', options.parameterServers, 1) },
+      { name: 'worker', replicas: checkWholeNumber(path, 'workers', options.workers, 1) },
+      { name: 'ps', replicas: checkWholeNumber(path, 'parameterServers', options.parameterServers, 1) },
       ...(options.evaluator ? [{ name: 'evaluator', replicas: 1 }] : []),
     ];
     const { alike = false, chiefResources, parameterServerResources } = options;
-    const others: Record<string, PodResources> = alike
+    const resourcesByRole: Record<string, PodResources> = alike
       ? {}
       : {
-          chief: podResourcesOf(path, chiefResources, 'chiefResources'),
-          ps: podResourcesOf(path, parameterServerResources, 'parameterServerResources'),
+          chief: resolvePodResources(path, chiefResources, 'chiefResources'),
+          ps: resolvePodResources(path, parameterServerResources, 'parameterServerResources'),
           evaluator: {},
         };
-    const own = alike && [chiefResources, parameterServerResources].find((resources) => resources !== undefined);
-    if (own) {
+    const conflictingResources =
+      alike && [chiefResources, parameterServerResources].find((resources) => resources !== undefined);
+    if (conflictingResources) {
       refuse({
         path,
         what: 'alike',
@@ -93,7 +94,7 @@ export class TensorFlow {
         change: 'remove alike, or the resources of the roles',
       });
     }
-    return new TensorFlowFramework('parameter-server', tasks, DoneWhen.FIRST, others);
+    return new TensorFlowFramework('parameter-server', tasks, DoneWhen.FIRST, resourcesByRole);
   }
 
   private constructor() {}
@@ -106,31 +107,33 @@ class TensorFlowFramework implements ITrainingFramework {
     private readonly tasks: Tasks[],
     private readonly doneWhen: DoneWhen,
     /** The resources of the roles that differ from those of the workers. */
-    private readonly others: Record<string, PodResources>,
+    private readonly resourcesByRole: Record<string, PodResources>,
   ) {}
 
   public plan(request: TrainingRequest): WorkloadPlan {
-    const { devices, ...bare } = request.resources;
-    const other = (resources: PodResources): Pick<RolePlan, 'resources' | 'pod'> => ({
-      resources: { ...bare, ...withoutUndefined(resources) },
+    const { devices, ...withoutDevices } = request.resources;
+    const roleOverrides = (resources: PodResources): Pick<RolePlan, 'resources' | 'pod'> => ({
+      resources: { ...withoutDevices, ...withoutUndefined(resources) },
       ...(devices && { pod: request.podsWithoutDevices }),
     });
-    const ranks = rolesOf(this.tasks).map((role) =>
-      this.others[role.name] ? { ...role, ...other(this.others[role.name]) } : role,
+    const ranks = rolesWithTfConfig(this.tasks).map((role) =>
+      this.resourcesByRole[role.name] ? { ...role, ...roleOverrides(this.resourcesByRole[role.name]) } : role,
     );
-    const apart = ranks.find((role) => role.resources && sortedJson(role.resources) !== sortedJson(request.resources));
-    if (apart && request.oneTemplate) {
+    const differingRole = ranks.find(
+      (role) => role.resources && sortedJson(role.resources) !== sortedJson(request.resources),
+    );
+    if (differingRole && request.oneTemplate) {
       refuse({
         path: request.path,
         what: 'framework',
-        got: `different resources for the role ${apart.name}${devices ? ', which has no accelerators' : ''}`,
+        got: `different resources for the role ${differingRole.name}${devices ? ', which has no accelerators' : ''}`,
         expected: 'the same resources for all roles, because all pods of a Kubernetes Job have the same template',
         change:
           'write alike: true in TensorFlow.parameterServer({ ... }), without resources of the roles, or operator: JobSetController.existing({ ... })',
       });
     }
     // The training can start without the evaluator.
-    const training = this.tasks.filter(({ name }) => name !== EVALUATOR);
+    const trainingTasks = this.tasks.filter(({ name }) => name !== EVALUATOR);
     return gangPlan(request, {
       system: 'tensorflow',
       component: 'task',
@@ -139,7 +142,7 @@ class TensorFlowFramework implements ITrainingFramework {
         strategy: this.strategy,
         roles: ranks,
         port: 'grpc',
-        startPods: training.reduce((sum, { replicas }) => sum + replicas, 0),
+        startPods: trainingTasks.reduce((sum, { replicas }) => sum + replicas, 0),
       },
       doneWhen: this.doneWhen,
     });

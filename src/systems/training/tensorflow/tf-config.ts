@@ -16,7 +16,7 @@ export const EVALUATOR = 'evaluator';
  * Returns the roles. The variable TF_CONFIG contains the addresses of all tasks, and the role and index of the task itself, in the format of
  * TensorFlow's TFConfigClusterResolver: https://www.tensorflow.org/guide/distributed_training
  */
-export function rolesOf(tasks: Tasks[]): RolePlan[] {
+export function rolesWithTfConfig(tasks: Tasks[]): RolePlan[] {
   let next = 0;
   const cluster: Record<string, string[]> = {};
   for (const { name, replicas } of tasks) {

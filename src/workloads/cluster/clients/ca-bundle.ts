@@ -3,23 +3,23 @@ import { checkVariableName, setNamedVariable } from './client-variables';
 import { ClientSecrets } from './credentials';
 import { CaBundleOptions } from './grant-options';
 import type * as k8s from '../../../core/manifests/k8s';
-import { once } from '../../../core/manifests/once';
-import { itemsOf } from '../../../core/manifests/value';
+import { memoize } from '../../../core/manifests/once';
+import { asItems } from '../../../core/manifests/value';
 import { BorrowedFilePlan, CaBundlePlan, SecretKeyPlan, SitePlan } from '../../../core/plan';
 import { Platform } from '../../../core/platform/platform';
-import { checkedImage } from '../../../core/props/image';
-import { addBundleToPod, addRootsToPod, CA_BUNDLE_FILE, CA_KEY } from '../../../render/builtin/ca-bundle';
-import { hasDiskLimit, limited, withCpuLimit } from '../../../render/builtin/limits';
-import { withoutIds } from '../../../render/builtin/pod-security';
+import { checkImage } from '../../../core/props/image';
+import { addCaBundleToPod, addPublicRootsToPod, CA_BUNDLE_FILE, CA_KEY } from '../../../render/builtin/ca-bundle';
+import { hasDiskLimit, withContainerLimits, withCpuLimit } from '../../../render/builtin/limits';
+import { withoutAssignedIds } from '../../../render/builtin/pod-security';
 import { Grantee, GranteeContainer } from '../../grantees/grantee';
-import { Call } from '../../grantees/grantees';
+import { CallSite } from '../../grantees/grantees';
 import { changePodTemplates } from '../../grantees/pod-templates';
 
-/** The user `nobody`. The files of the authorities are readable for all users. */
-const USER = 65534;
+/** The user ID of the init containers. The CA files are readable for all users. */
+const NOBODY_UID = 65534;
 
 interface Bundle {
-  /** The authorities of earlier and later grants, by `<Secret>/<key>`. */
+  /** The CA certificates of all grants of the workload, by `<Secret>/<key>`. */
   readonly authorities: Map<string, SecretKeyPlan>;
   publicRoots?: boolean;
   /** The containers that mount the bundle. */
@@ -28,13 +28,13 @@ interface Bundle {
   image?: string;
 }
 
-const bundleOf = once<Bundle, Grantee>(() => ({ authorities: new Map(), containers: new Set() }));
+const bundleOf = memoize<Bundle, Grantee>(() => ({ authorities: new Map(), containers: new Set() }));
 
 /** For each workload, the names of the init containers that copy the public roots. */
-const rootsContainersOf = once<Set<string>, Grantee>(() => new Set());
+const rootsContainersOf = memoize<Set<string>, Grantee>(() => new Set());
 
-/** Records the authority of a grant, in case the workload gets a bundle. */
-export function addAuthority(grantee: Grantee, secrets: ClientSecrets): void {
+/** Records the CA of a grant, in case the workload gets a bundle. */
+export function recordGrantCa(grantee: Grantee, secrets: ClientSecrets): void {
   const bundle = bundleOf(grantee);
   const { trustSecretName: secretName, trustKey: key = CA_KEY, rootsImage } = secrets;
   if (rootsImage !== undefined) bundle.publicRoots = true;
@@ -43,20 +43,20 @@ export function addAuthority(grantee: Grantee, secrets: ClientSecrets): void {
 }
 
 /** Adds the init container that fills a volume with the public roots. A job of this library has it in its plan. */
-export function addRootsContainer(grantee: Grantee, roots: BorrowedFilePlan): void {
+export function addPublicRootsContainer(grantee: Grantee, roots: BorrowedFilePlan): void {
   const added = rootsContainersOf(grantee);
   if (grantee.object === undefined || added.has(roots.name)) return;
   added.add(roots.name);
   addInitContainer(grantee.object, (spec, security) => {
-    const mountsRoots = itemsOf(spec.volumes).some(({ name }) => name === roots.name);
-    if (mountsRoots) addRootsToPod(spec, roots, security);
+    const mountsRoots = asItems(spec.volumes).some(({ name }) => name === roots.name);
+    if (mountsRoots) addPublicRootsToPod(spec, roots, security);
     return mountsRoots;
   });
 }
 
-/** Gives containers one file with the authorities of all grants of their workload. */
+/** Gives containers one file with the CA certificates of all grants of their workload. */
 export function addCaBundle(
-  call: Call,
+  call: CallSite,
   grantee: Grantee,
   containers: GranteeContainer[],
   options: CaBundleOptions,
@@ -66,9 +66,9 @@ export function addCaBundle(
   const image =
     options.scriptImage === undefined
       ? defaultImage
-      : checkedImage(call.path, 'caBundle.scriptImage', options.scriptImage);
+      : checkImage(call.path, 'caBundle.scriptImage', options.scriptImage);
   const bundle = bundleOf(grantee);
-  if (bundle.image === undefined && grantee.object) addWhenWritten(grantee.object, bundle);
+  if (bundle.image === undefined && grantee.object) addBundleAtSynthesis(grantee.object, bundle);
   bundle.image ??= image;
   bundle.publicRoots ||= options.publicRoots;
   for (const container of containers) {
@@ -79,30 +79,30 @@ export function addCaBundle(
 }
 
 /** A workload whose servers have no TLS gets the public roots, because runtimes refuse an empty file. */
-function planOf({ authorities, publicRoots, image }: Bundle): CaBundlePlan {
-  const all = [...authorities.keys()].sort().map((id) => authorities.get(id)!);
-  const secretNames = all.filter(({ key }) => key === CA_KEY).map(({ secretName }) => secretName);
-  const otherKeys = all.filter(({ key }) => key !== CA_KEY);
+function caBundlePlan({ authorities, publicRoots, image }: Bundle): CaBundlePlan {
+  const caKeys = [...authorities.keys()].sort().map((id) => authorities.get(id)!);
+  const secretNames = caKeys.filter(({ key }) => key === CA_KEY).map(({ secretName }) => secretName);
+  const otherKeys = caKeys.filter(({ key }) => key !== CA_KEY);
   return {
     secretNames: secretNames.sort(),
     ...(otherKeys.length > 0 && { otherKeys }),
-    ...((publicRoots || all.length === 0) && { publicRoots: true }),
+    ...((publicRoots || caKeys.length === 0) && { publicRoots: true }),
     image: image!,
   };
 }
 
 function updatePlans(bundle: Bundle): void {
-  for (const container of bundle.containers) container.planCaBundle?.(planOf(bundle));
+  for (const container of bundle.containers) container.planCaBundle?.(caBundlePlan(bundle));
 }
 
 /** Adds the bundle to the pods of an object that has no plan. */
-function addWhenWritten(object: ApiObject, bundle: Bundle): void {
+function addBundleAtSynthesis(object: ApiObject, bundle: Bundle): void {
   addInitContainer(object, (spec, security) => {
     const names = [...bundle.containers].map(({ name }) => name);
-    const readers = [...itemsOf(spec.initContainers), ...itemsOf(spec.containers)].filter(({ name }) =>
+    const readers = [...asItems(spec.initContainers), ...asItems(spec.containers)].filter(({ name }) =>
       names.includes(name),
     );
-    if (readers.length > 0) addBundleToPod(spec, readers, planOf(bundle), security);
+    if (readers.length > 0) addCaBundleToPod(spec, readers, caBundlePlan(bundle), security);
     return readers.length > 0;
   });
 }
@@ -111,26 +111,26 @@ function addWhenWritten(object: ApiObject, bundle: Bundle): void {
 function addInitContainer(object: ApiObject, add: (spec: k8s.PodSpec, security: k8s.SecurityContext) => boolean): void {
   const site = Platform.of(object).toSite();
   const pullSecrets = site.pods?.imagePullSecrets ?? [];
-  const security = withoutIds(site, {
+  const security = withoutAssignedIds(site, {
     runAsNonRoot: true,
-    runAsUser: USER,
+    runAsUser: NOBODY_UID,
     seccompProfile: { type: 'RuntimeDefault' },
   });
   changePodTemplates(object, ({ spec }) => {
     if (!add(spec, security)) return;
-    limitFirstContainer(site, spec);
+    limitAddedInitContainer(site, spec);
     const missing = pullSecrets.filter(
-      (name) => !itemsOf(spec.imagePullSecrets).some((secret) => secret.name === name),
+      (name) => !asItems(spec.imagePullSecrets).some((secret) => secret.name === name),
     );
     if (missing.length > 0) {
-      spec.imagePullSecrets = [...itemsOf(spec.imagePullSecrets), ...missing.map((name) => ({ name }))];
+      spec.imagePullSecrets = [...asItems(spec.imagePullSecrets), ...missing.map((name) => ({ name }))];
     }
   });
 }
 
 /** In a pod without a limit of ephemeral storage, that of the init container would become the limit of the whole pod. */
-function limitFirstContainer(site: SitePlan, { initContainers: [added] = [], containers }: k8s.PodSpec): void {
-  added.resources = itemsOf(containers).some(hasDiskLimit)
-    ? limited(site, added.resources)
+function limitAddedInitContainer(site: SitePlan, { initContainers: [added] = [], containers }: k8s.PodSpec): void {
+  added.resources = asItems(containers).some(hasDiskLimit)
+    ? withContainerLimits(site, added.resources)
     : withCpuLimit(site, added.resources);
 }

@@ -1,23 +1,23 @@
 import { Chart } from 'cdk8s';
 import { ConfigMap, INetworkPolicyPeer, Namespaces, NetworkPolicy, NetworkPolicyPort, Pods } from 'cdk8s-plus-27';
 import { Construct, IConstruct } from 'constructs';
-import { addAuthority } from './ca-bundle';
-import { ClientEgress, ClientPods, isDeclared, Reachable } from './client-egress';
+import { recordGrantCa } from './ca-bundle';
+import { ClientEgress, ClientPods, isDeclaredCluster, ReachableCluster } from './client-egress';
 import { ClientFiles, ClientMounts } from './client-mounts';
 import { ClientSecrets } from './credentials';
 import { GrantRecorder } from './grant-recorder';
 import { GrantRecord } from './missing-grants';
 import { ClientProtocol, ClientUser } from './protocol';
-import { ClientPlace, copyName, SecretCopies } from './secret-copies';
+import { ClientLocation, crossNamespaceName, SecretCopies } from './secret-copies';
 import { ShareOptions } from './share-options';
-import { Complaint, refuse } from '../../../core/guarantees/message';
-import { peerOf } from '../../../core/props/cdk8s-plus';
+import { InvalidValue, refuse } from '../../../core/guarantees/message';
+import { checkNetworkPolicyPeer } from '../../../core/props/cdk8s-plus';
 import { chartNamespace } from '../../../core/props/construct';
-import { shown } from '../../../core/props/values';
+import { formatValue } from '../../../core/props/values';
 import { Grantee, GranteeContainer } from '../../grantees/grantee';
 
 /** The cluster that clients connect to. */
-export type ClientTarget = Construct & Reachable;
+export type ClientTarget = Construct & ReachableCluster;
 
 /** The policies of one user's peers, or of all admitted peers. */
 interface PolicyGroup {
@@ -33,16 +33,16 @@ interface PolicyGroup {
 export class ClientAccess<User extends ClientUser> {
   public readonly mounts: ClientMounts;
   public readonly record: GrantRecorder;
-  private readonly configsElsewhere = new Set<string>();
+  private readonly otherNamespaceConfigMaps = new Set<string>();
   private readonly policies = new Map<string, PolicyGroup>();
   private readonly openPorts = new Set<number>();
-  private readonly configs = new Set<string>();
+  private readonly configMapIds = new Set<string>();
   /** For each user, the number of its cdk8s-plus workloads. */
   private readonly plusWorkloads = new Map<User, number>();
   /** For each workload, its users in the order of the grants. The files are undefined if the flows of a job have mounted them. */
   private readonly workloads = new Map<Grantee, Map<User, ClientFiles | undefined>>();
   private readonly containers = new Map<GranteeContainer, User>();
-  private shares = 0;
+  private shareCount = 0;
 
   constructor(
     private readonly cluster: ClientTarget,
@@ -66,7 +66,7 @@ export class ClientAccess<User extends ClientUser> {
   }
 
   /** The user of earlier grants to these containers, or to others of their workload. */
-  public userOf(grantee: Grantee, containers: GranteeContainer[]): User | undefined {
+  public findUserOfEarlierGrant(grantee: Grantee, containers: GranteeContainer[]): User | undefined {
     const connected = containers.find((container) => this.containers.has(container));
     if (connected) return this.containers.get(connected);
     const [user] = this.workloads.get(grantee)?.keys() ?? [];
@@ -74,19 +74,19 @@ export class ClientAccess<User extends ClientUser> {
   }
 
   /** The path of the workload that is connected as the user of this name. */
-  public holderOf(userName: string): string | undefined {
+  public findWorkloadOfUser(userName: string): string | undefined {
     return [...this.workloads].find(([, users]) => [...users.keys()].some((user) => user.userName === userName))?.[0]
       .construct.node.path;
   }
 
   /** Whether any client may use the port that accepts the credentials of the user. */
-  public isOpenFor(user: User): boolean {
+  public isPortOpenFor(user: User): boolean {
     return this.openPorts.has(this.protocol.port(user));
   }
 
   /** Returns the chart and the namespace of a workload. @throws if it has no namespace */
-  public placeOfWorkload({ construct, chart, namespaceName }: Grantee): ClientPlace {
-    return this.placeOf(`connect(${construct.node.path})`, chart, namespaceName);
+  public locateWorkload({ construct, chart, namespaceName }: Grantee): ClientLocation {
+    return this.resolveLocation(`connect(${construct.node.path})`, chart, namespaceName);
   }
 
   /**
@@ -115,17 +115,17 @@ export class ClientAccess<User extends ClientUser> {
     }
   }
 
-  /** Records the user of a job whose `reads` or `writes` have mounted the files and admitted its pods. Its grants then only add rights. */
-  public connectedByFlows(grantee: Grantee, user: User): void {
+  /** Records the user of a job whose `reads` or `writes` have mounted the files and admitted its pods. Its grants then only add permissions. */
+  public recordFlowUser(grantee: Grantee, user: User): void {
     this.workloads.set(grantee, new Map([[user, undefined]]));
-    this.recordAuthority(grantee, this.copies.secretsIn(this.placeOfWorkload(grantee), user));
+    this.recordCa(grantee, this.copies.provideSecrets(this.locateWorkload(grantee), user));
   }
 
   /** Provides the credentials and files of a user in the namespace of a chart, and admits pods of that namespace. */
   public share(user: User, chart: Chart, { podLabels }: ShareOptions): void {
     const what = `share('${user.userName}')`;
     if (!Chart.isChart(chart)) {
-      const got = Construct.isConstruct(chart) ? 'another construct' : shown(chart);
+      const got = Construct.isConstruct(chart) ? 'another construct' : formatValue(chart);
       this.refuse({
         what,
         got,
@@ -133,35 +133,35 @@ export class ClientAccess<User extends ClientUser> {
         change: "write new Chart(app, 'for-finance', { namespace: 'finance' })",
       });
     }
-    const place = this.placeOf(what, chart);
-    if (place.namespaceName === this.cluster.namespaceName) {
+    const location = this.resolveLocation(what, chart);
+    if (location.namespaceName === this.cluster.namespaceName) {
       this.refuse({
         what,
-        got: `a chart for ${place.namespaceName}, the namespace of the cluster`,
+        got: `a chart for ${location.namespaceName}, the namespace of the cluster`,
         expected: 'another namespace',
         change: `call admit() for the pods, which can mount the Secret ${user._credentials.secretName}`,
       });
     }
-    this.copies.secretsIn(place, user);
-    this.configMapElsewhere(place, user);
+    this.copies.provideSecrets(location, user);
+    this.configMapInOtherNamespace(location, user);
     const group = `client-${user.userName}`;
-    const scope = new Construct(this.cluster, `shared-${user.userName}.${this.shares++}`);
-    const namespaces = Namespaces.select(scope, 'namespace', { names: [place.namespaceName] });
+    const scope = new Construct(this.cluster, `shared-${user.userName}.${this.shareCount++}`);
+    const namespaces = Namespaces.select(scope, 'namespace', { names: [location.namespaceName] });
     const pods = Pods.select(scope, 'pods', { labels: podLabels, namespaces });
     this.record.addPeer(pods);
-    this.admitAs(group, pods, user);
+    this.admitInGroup(group, pods, user);
   }
 
   /** Admits a peer that is no workload of this program. */
   public admit(peer: IConstruct, user?: User): void {
-    const checked = peerOf(this.cluster.node.path, 'admit(peer)', peer);
+    const checked = checkNetworkPolicyPeer(this.cluster.node.path, 'admit(peer)', peer);
     this.record.addPeer(checked);
-    this.admitAs('admitted', checked, user);
+    this.admitInGroup('admitted', checked, user);
   }
 
   /** Admits the pods of a workload of this program, and allows them to connect if their namespace denies that by default. */
   public admitClient(pods: ClientPods, user?: User, numbered = true): void {
-    this.admitAs(`client-${pods.name}`, pods.peer, user, numbered);
+    this.admitInGroup(`client-${pods.name}`, pods.peer, user, numbered);
     this.egress.allow(pods, this.portsOf(user));
   }
 
@@ -176,13 +176,13 @@ export class ClientAccess<User extends ClientUser> {
    * policy, unless `numbered` is false. It is redundant, but existing clusters have policies with these names, and a tool that deletes objects before
    * it applies new ones would disconnect their peers.
    */
-  private admitAs(name: string, peer: INetworkPolicyPeer, user?: User, numbered = true): void {
+  private admitInGroup(name: string, peer: INetworkPolicyPeer, user?: User, numbered = true): void {
     const { cluster } = this;
     this.openPorts.add(this.protocol.port(user));
     // A policy for the pods of an existing server would refuse its other clients.
-    if (!isDeclared(cluster)) return;
+    if (!isDeclaredCluster(cluster)) return;
     const ports = this.portsOf(user).map((number) => NetworkPolicyPort.tcp(number));
-    const policy = (number: number) =>
+    const createPolicy = (number: number) =>
       new NetworkPolicy(this.cluster, `policy-${name}-${number}`, {
         metadata: {
           name: `${this.cluster.clusterName}-${name === 'admitted' || number > 1 ? `${name}-${number}` : name}`,
@@ -194,8 +194,8 @@ export class ClientAccess<User extends ClientUser> {
     const group = this.policies.get(name);
     const peers = (group?.peers ?? 0) + (numbered ? 1 : 0);
     group?.first.addIngressRule(peer, ports);
-    if (numbered && peers > 1) policy(peers);
-    this.policies.set(name, { first: group?.first ?? policy(1), peers });
+    if (numbered && peers > 1) createPolicy(peers);
+    this.policies.set(name, { first: group?.first ?? createPolicy(1), peers });
   }
 
   /** The flows of a job connect all its containers. */
@@ -206,30 +206,32 @@ export class ClientAccess<User extends ClientUser> {
 
   /** Provides the files of a user in the namespace of a workload, and admits its pods. */
   private admitWorkload(grantee: Grantee, user: User): ClientFiles {
-    const place = this.placeOfWorkload(grantee);
-    const secrets = this.copies.secretsIn(place, user);
-    const isBeside = place.namespaceName === this.cluster.namespaceName;
-    const configMapName = isBeside ? this.configMapBeside(grantee, user) : this.configMapElsewhere(place, user);
-    this.recordAuthority(grantee, secrets);
-    const { namespaceName } = place;
+    const location = this.locateWorkload(grantee);
+    const secrets = this.copies.provideSecrets(location, user);
+    const inClusterNamespace = location.namespaceName === this.cluster.namespaceName;
+    const configMapName = inClusterNamespace
+      ? this.configMapInClusterNamespace(grantee, user)
+      : this.configMapInOtherNamespace(location, user);
+    this.recordCa(grantee, secrets);
+    const { namespaceName } = location;
     const { inForeignNamespace } = grantee;
     const pods = { peer: grantee.peer(), namespaceName, name: user.userName, inForeignNamespace };
     this.admitClient(pods, user, grantee.plusKind !== undefined);
     this.record.namespaces.add(namespaceName);
     if (grantee.isSelection) this.record.addPeer(pods.peer);
-    if (isDeclared(this.cluster)) {
+    if (isDeclaredCluster(this.cluster)) {
       this.record.addSecretKey(namespaceName, secrets.secretName, user._credentials.password);
     }
     return { ...secrets, configMapName };
   }
 
-  /** A certificate of a declared cluster has the authority in its own Secret. */
-  private recordAuthority(grantee: Grantee, secrets: ClientSecrets): void {
+  /** Records the CA for the workload's bundle. A client certificate of a declared cluster has the CA in its own Secret. */
+  private recordCa(grantee: Grantee, secrets: ClientSecrets): void {
     const { secretName, trustSecretName = secretName } = secrets;
-    addAuthority(grantee, isDeclared(this.cluster) ? { secretName, trustSecretName } : secrets);
+    recordGrantCa(grantee, isDeclaredCluster(this.cluster) ? { secretName, trustSecretName } : secrets);
   }
 
-  private placeOf(what: string, chart: Chart, namespaceName = chartNamespace(chart)): ClientPlace {
+  private resolveLocation(what: string, chart: Chart, namespaceName = chartNamespace(chart)): ClientLocation {
     if (namespaceName !== undefined) return { what, chart, namespaceName };
     return this.refuse({
       what,
@@ -240,13 +242,13 @@ export class ClientAccess<User extends ClientUser> {
   }
 
   /** Returns the name of the ConfigMap with a user's files in another namespace. All clients of the user there share it. */
-  private configMapElsewhere({ chart, namespaceName }: ClientPlace, user: User): string {
-    const name = copyName(this.cluster, user.userName);
+  private configMapInOtherNamespace({ chart, namespaceName }: ClientLocation, user: User): string {
+    const name = crossNamespaceName(this.cluster, user.userName);
     const id = `ConfigMap-${name}-in-${namespaceName}`;
-    if (!this.configsElsewhere.has(id)) {
+    if (!this.otherNamespaceConfigMaps.has(id)) {
       new ConfigMap(chart, id, { metadata: { name, namespace: namespaceName }, data: this.protocol.files(user) });
     }
-    this.configsElsewhere.add(id);
+    this.otherNamespaceConfigMaps.add(id);
     return name;
   }
 
@@ -255,30 +257,30 @@ export class ClientAccess<User extends ClientUser> {
    * changes no other. Each further workload of cdk8s-plus also has a numbered copy, because running pods may mount it: clusters have ConfigMaps of these
    * names. Its Job and its Pod keep mounting their copy, because Kubernetes refuses to change their volumes.
    */
-  private configMapBeside({ plusKind }: Grantee, user: User): string {
-    const first = this.configMap(user, 1);
+  private configMapInClusterNamespace({ plusKind }: Grantee, user: User): string {
+    const first = this.ensureConfigMap(user, 1);
     if (plusKind === undefined) return first;
     const number = (this.plusWorkloads.get(user) ?? 0) + 1;
     this.plusWorkloads.set(user, number);
-    const copy = this.configMap(user, number);
+    const copy = this.ensureConfigMap(user, number);
     return ['Job', 'Pod'].includes(plusKind) ? copy : first;
   }
 
-  private configMap(user: User, number: number): string {
+  private ensureConfigMap(user: User, number: number): string {
     const { clusterName, namespaceName } = this.cluster;
     const name = `${clusterName}-${user.userName}-client${number > 1 ? `-${number}` : ''}`;
     const id = `config-${user.userName}.${number}`;
-    if (!this.configs.has(id)) {
+    if (!this.configMapIds.has(id)) {
       new ConfigMap(this.cluster, id, {
         metadata: { name, namespace: namespaceName },
         data: this.protocol.files(user),
       });
     }
-    this.configs.add(id);
+    this.configMapIds.add(id);
     return name;
   }
 
-  private refuse(problem: Omit<Complaint, 'path'>): never {
+  private refuse(problem: Omit<InvalidValue, 'path'>): never {
     return refuse({ path: this.cluster.node.path, ...problem });
   }
 }

@@ -7,15 +7,15 @@ import { DestinationPlan, SitePlan } from '../../../core/plan';
 import { Platform } from '../../../core/platform/platform';
 import { withResolvedTokens } from '../../../core/props/tokens';
 import { contentHash } from '../../../render/builtin/content-hash';
-import { tcp, toDestinations, toDns } from '../../../render/builtin/egress/rules';
-import { MANAGED_BY_LABEL, MANAGER } from '../../../render/builtin/names';
+import { tcpPorts, egressToDestinations, egressToDns } from '../../../render/builtin/egress/rules';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../../render/builtin/names';
 import { namespacePeer } from '../../../render/builtin/network-policy';
-import { labelSelectorOf } from '../../grantees/label-selector';
+import { toKubeLabelSelector } from '../../grantees/label-selector';
 
 /** A declared cluster, which has pods, or an existing one, which has only addresses. */
-export type Reachable = ClusterName & (IPodSelector | { readonly destinations: DestinationPlan[] });
+export type ReachableCluster = ClusterName & (IPodSelector | { readonly destinations: DestinationPlan[] });
 
-export function isDeclared(cluster: Reachable): cluster is ClusterName & IPodSelector {
+export function isDeclaredCluster(cluster: ReachableCluster): cluster is ClusterName & IPodSelector {
   return !('destinations' in cluster);
 }
 
@@ -25,7 +25,7 @@ export interface ClientPods {
   readonly namespaceName: string;
   /** The name of their user, or of the job. */
   readonly name: string;
-  /** Whether their namespace belongs to no chart of theirs, so that its platform is unknown. */
+  /** Whether the pods are in another namespace than the chart that selects them, so that their platform is unknown. */
   readonly inForeignNamespace?: boolean;
 }
 
@@ -34,7 +34,7 @@ export class ClientEgress {
   private readonly policies = new Set<string>();
 
   constructor(
-    private readonly cluster: Reachable,
+    private readonly cluster: ReachableCluster,
     private readonly site: SitePlan,
   ) {}
 
@@ -44,11 +44,11 @@ export class ClientEgress {
    */
   public allow({ peer, namespaceName, name, inForeignNamespace }: ClientPods, ports: number[]): void {
     const { cluster } = this;
-    const isBeside = namespaceName === cluster.namespaceName;
-    const ofChart = inForeignNamespace ? undefined : Platform._appliedTo(peer)?.toSite().egress;
-    const egress = ofChart ?? (isBeside ? this.site.egress : undefined);
+    const inClusterNamespace = namespaceName === cluster.namespaceName;
+    const clientPlatformEgress = inForeignNamespace ? undefined : Platform._appliedTo(peer)?.toSite().egress;
+    const egress = clientPlatformEgress ?? (inClusterNamespace ? this.site.egress : undefined);
     if (!egress) return;
-    const podSelector = labelSelectorOf(peer.toPodSelector()!.toPodSelectorConfig());
+    const podSelector = toKubeLabelSelector(peer.toPodSelector()!.toPodSelectorConfig());
     // Several workloads can share a user, and one workload can have users for different ports.
     const policyName = `${cluster.clusterName}-egress-of-${name}-${contentHash([cluster.namespaceName, podSelector, ports], 8)}`;
     const id = `NetworkPolicy-${policyName}-in-${namespaceName}`;
@@ -57,22 +57,22 @@ export class ClientEgress {
     new PlainObject(Chart.of(peer), id, {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',
-      metadata: { name: policyName, namespace: namespaceName, labels: { [MANAGED_BY_LABEL]: MANAGER } },
+      metadata: { name: policyName, namespace: namespaceName, labels: { [MANAGED_BY_LABEL]: MANAGED_BY_VALUE } },
       spec: {
-        egress: [toDns(withResolvedTokens(peer, egress)), ...this.toCluster(isBeside, ports)],
+        egress: [egressToDns(withResolvedTokens(peer, egress)), ...this.egressToCluster(inClusterNamespace, ports)],
         podSelector,
         policyTypes: ['Egress'],
       },
     } satisfies k8s.NetworkPolicy);
   }
 
-  private toCluster(isBeside: boolean, ports: number[]): k8s.NetworkPolicyEgressRule[] {
+  private egressToCluster(inClusterNamespace: boolean, ports: number[]): k8s.NetworkPolicyEgressRule[] {
     const { cluster } = this;
-    if (!isDeclared(cluster)) return toDestinations(cluster.namespaceName, cluster.destinations);
+    if (!isDeclaredCluster(cluster)) return egressToDestinations(cluster.namespaceName, cluster.destinations);
     const members: k8s.NetworkPolicyPeer = {
-      ...(!isBeside && namespacePeer(cluster.namespaceName)),
-      podSelector: labelSelectorOf(cluster.toPodSelectorConfig()),
+      ...(!inClusterNamespace && namespacePeer(cluster.namespaceName)),
+      podSelector: toKubeLabelSelector(cluster.toPodSelectorConfig()),
     };
-    return [{ to: [members], ports: tcp(ports) }];
+    return [{ to: [members], ports: tcpPorts(ports) }];
   }
 }

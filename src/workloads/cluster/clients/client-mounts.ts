@@ -1,8 +1,8 @@
 import { Construct } from 'constructs';
-import { addRootsContainer } from './ca-bundle';
+import { addPublicRootsContainer } from './ca-bundle';
 import { ClientSecrets } from './credentials';
-import { refuse, sentences } from '../../../core/guarantees/message';
-import { once } from '../../../core/manifests/once';
+import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
+import { memoize } from '../../../core/manifests/once';
 import { BorrowedFilePlan, SecretMountPlan } from '../../../core/plan';
 import { CA_KEY, publicRootsFile } from '../../../render/builtin/ca-bundle';
 import { chooseContainers } from '../../grantees/containers';
@@ -34,7 +34,10 @@ export function credentialFolders(name: string, path: string, secrets: ClientSec
 }
 
 /** Returns the folders of `credentialFolders()` as parts of a component or a task. */
-export function plannedMounts(folders: GrantedFolder[]): { secrets: SecretMountPlan[]; borrowed: BorrowedFilePlan[] } {
+export function foldersToMountPlans(folders: GrantedFolder[]): {
+  secrets: SecretMountPlan[];
+  borrowed: BorrowedFilePlan[];
+} {
   return {
     secrets: folders.flatMap(({ volumeName: name, path, source }) =>
       'secretName' in source ? { name, path, ...source } : [],
@@ -46,7 +49,7 @@ export function plannedMounts(folders: GrantedFolder[]): { secrets: SecretMountP
 }
 
 /** For each container, the construct that has mounted its files in a folder. */
-const ownersOfPaths = once<Map<string, Construct>, GranteeContainer>(() => new Map());
+const ownersOfPaths = memoize<Map<string, Construct>, GranteeContainer>(() => new Map());
 
 /** Mounts the files of one cluster into the containers of its clients. */
 export class ClientMounts {
@@ -67,11 +70,11 @@ export class ClientMounts {
     this.path = `/etc/${system}/${clusterName}`;
     this.caFile = `${this.path}/trust/${CA_KEY}`;
     this.volumeName = `${system}-${clusterName}`;
-    scope.node.addValidation({ validate: () => this.lateContainers() });
+    scope.node.addValidation({ validate: () => this.lateContainerErrors() });
   }
 
   /** Returns the containers of a grant for each workload, as `chooseContainers()` does. Selected pods have none. */
-  public containersOf(grantees: Grantee[], names?: string[]): Map<Grantee, GranteeContainer[]> {
+  public containersForGrant(grantees: Grantee[], names?: string[]): Map<Grantee, GranteeContainer[]> {
     if (grantees[0].isSelection) return new Map([[grantees[0], []]]);
     const chosen = chooseContainers(this.scope.node.path, grantees, names);
     if (names === undefined) for (const grantee of grantees) this.grantedAsWhole.add(grantee);
@@ -85,7 +88,7 @@ export class ClientMounts {
     this.mounted.add(container);
     const folders = this.folders(files);
     container.mount(folders);
-    for (const roots of plannedMounts(folders).borrowed) addRootsContainer(grantee, roots);
+    for (const roots of foldersToMountPlans(folders).borrowed) addPublicRootsContainer(grantee, roots);
   }
 
   private checkPathIsFree({ construct }: Grantee, container: GranteeContainer): void {
@@ -112,14 +115,14 @@ export class ClientMounts {
   }
 
   /** Errors for containers that were added after the grant: they have no credentials. cdk8s adds the path. */
-  private lateContainers(): string[] {
+  private lateContainerErrors(): string[] {
     return [...this.grantedAsWhole].flatMap((grantee) => {
       const containers = grantee.containers().filter(({ longRunning }) => longRunning);
       const granted = containers.filter((container) => this.mounted.has(container));
       return granted.length === 0 || granted.length === containers.length
         ? []
         : [
-            `grant(${grantee.construct.node.path}): ${sentences({
+            `grant(${grantee.construct.node.path}): ${formatProblemAndFix({
               got: `${containers.length} containers, but only ${granted.length} at the time of the grant`,
               expected: 'all containers before the grant, which mounts the credentials into existing containers',
               change: 'call addContainer() first',

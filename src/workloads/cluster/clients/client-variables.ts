@@ -1,41 +1,41 @@
 import { IConstruct } from 'constructs';
-import { ClientSecrets, keyOf, SECRET_USERNAME } from './credentials';
+import { ClientSecrets, secretKeyOfFile, SECRET_USERNAME } from './credentials';
 import { refuse } from '../../../core/guarantees/message';
-import { once } from '../../../core/manifests/once';
-import { respelled } from '../../../core/props/typed-values';
-import { shown } from '../../../core/props/values';
+import { memoize } from '../../../core/manifests/once';
+import { suggestValidSpelling } from '../../../core/props/typed-values';
+import { formatValue } from '../../../core/props/values';
 import { GrantedValue, GranteeContainer } from '../../grantees/grantee';
-import { Call } from '../../grantees/grantees';
+import { CallSite } from '../../grantees/grantees';
 
 /** Environment variables by name: a text, or the value of a file in `user/`, from the Secret with the user's credentials. */
 export type ClientVariables = Record<string, string | { readonly secretKey: string }>;
 
 /** A grant that sets variables. */
-interface SettingGrant extends Call {
+interface VariableGrant extends CallSite {
   readonly cluster: IConstruct;
   /** How to give the grant a prefix. */
   prefixFix(prefix: string): string;
 }
 
-const NAME = /^[A-Za-z_]\w*$/;
+const VARIABLE_NAME = /^[A-Za-z_]\w*$/;
 
 /** For each variable of a container, the cluster that set it with a grant. */
-const setBy = once<Map<string, IConstruct>, GranteeContainer>(() => new Map());
+const variableOwners = memoize<Map<string, IConstruct>, GranteeContainer>(() => new Map());
 
 /** Returns the variables with the prefix, and with the Secret that has the credentials. Those of credentials that the user lacks are omitted. */
-export function prefixed(
-  { path, what }: Call,
+export function resolveGrantVariables(
+  { path, what }: CallSite,
   variables: ClientVariables,
   secrets: ClientSecrets,
   prefix = '',
 ): Record<string, GrantedValue> {
-  if (typeof prefix !== 'string' || (prefix !== '' && !NAME.test(prefix))) {
+  if (typeof prefix !== 'string' || (prefix !== '' && !VARIABLE_NAME.test(prefix))) {
     refuse({
       path,
       what,
-      got: `the variablePrefix ${shown(prefix)}`,
+      got: `the variablePrefix ${formatValue(prefix)}`,
       expected: 'letters, digits and underscores that begin with no digit',
-      change: `write variablePrefix: ${respelled(prefix, NAME, 'ORDERS_', String(prefix).replace(/\W/g, '_'))}`,
+      change: `write variablePrefix: ${suggestValidSpelling(prefix, VARIABLE_NAME, 'ORDERS_', String(prefix).replace(/\W/g, '_'))}`,
     });
   }
   const { secretName } = secrets;
@@ -43,7 +43,7 @@ export function prefixed(
   for (const [name, declared] of Object.entries(variables)) {
     const value = declared === SECRET_USERNAME ? { secretKey: 'username' } : declared;
     if (typeof value === 'string') granted[prefix + name] = value;
-    else if (secretName !== '') granted[prefix + name] = { secretName, key: keyOf(secrets, value.secretKey) };
+    else if (secretName !== '') granted[prefix + name] = { secretName, key: secretKeyOfFile(secrets, value.secretKey) };
   }
   return granted;
 }
@@ -52,20 +52,20 @@ export function prefixed(
  * Sets the usual variables of a grant. A variable that the program or an earlier grant of the same cluster has set is kept.
  * @throws if a grant of another cluster has set one of the variables
  */
-export function setVariables(
-  grant: SettingGrant,
+export function setGrantVariables(
+  grant: VariableGrant,
   container: GranteeContainer,
   variables: Record<string, GrantedValue>,
 ): void {
   const { path, what, cluster } = grant;
-  const owners = setBy(container);
-  const taken = Object.keys(variables).find((name) => (owners.get(name) ?? cluster) !== cluster);
-  if (taken !== undefined) {
+  const owners = variableOwners(container);
+  const conflictingName = Object.keys(variables).find((name) => (owners.get(name) ?? cluster) !== cluster);
+  if (conflictingName !== undefined) {
     const prefix = `${cluster.node.id.toUpperCase().replace(/\W/g, '_')}_`;
     refuse({
       path,
       what,
-      problem: `a grant of ${owners.get(taken)!.node.path} has already set the variable ${taken}`,
+      problem: `a grant of ${owners.get(conflictingName)!.node.path} has already set the variable ${conflictingName}`,
       change: grant.prefixFix(prefix),
     });
   }
@@ -74,21 +74,21 @@ export function setVariables(
   if (missing.length > 0) container.setVariables(Object.fromEntries(missing));
 }
 
-/** For each container, the variables that grants were told to set, with their values as JSON. */
-const named = once<Map<string, string>, GranteeContainer>(() => new Map());
+/** For each container, the variables that options of grants have named, with their values as JSON. */
+const namedVariables = memoize<Map<string, string>, GranteeContainer>(() => new Map());
 
 /**
  * Sets a variable that an option of the grant names. It replaces a value of the program, because charts have defaults for such variables.
  * @throws if another grant has set it to another value
  */
 export function setNamedVariable(
-  { path, what }: Call,
+  { path, what }: CallSite,
   container: GranteeContainer,
   name: string,
   value: GrantedValue,
 ): void {
   const text = JSON.stringify(value);
-  if (setBy(container).has(name) || (named(container).get(name) ?? text) !== text) {
+  if (variableOwners(container).has(name) || (namedVariables(container).get(name) ?? text) !== text) {
     refuse({
       path,
       what,
@@ -96,17 +96,17 @@ export function setNamedVariable(
       change: `use another name than '${name}' in this grant`,
     });
   }
-  named(container).set(name, text);
+  namedVariables(container).set(name, text);
   container.setVariables({ [name]: value });
 }
 
 /** Checks an option that names a variable. */
-export function checkVariableName({ path, what }: Call, option: string, name: string, example: string): void {
-  if (typeof name === 'string' && NAME.test(name)) return;
+export function checkVariableName({ path, what }: CallSite, option: string, name: string, example: string): void {
+  if (typeof name === 'string' && VARIABLE_NAME.test(name)) return;
   refuse({
     path,
     what,
-    got: `the ${option} ${shown(name)}`,
+    got: `the ${option} ${formatValue(name)}`,
     expected: 'the name of an environment variable',
     change: `write ${example}`,
   });

@@ -2,18 +2,18 @@ import { IConstruct } from 'constructs';
 import { ClientAccess, ClientTarget } from './client-access';
 import { ClientEgress } from './client-egress';
 import { ConnectionSecrets } from './connection-secrets';
-import { credentialsOf, Owner, userCertificate, UserCredentials } from './credentials';
+import { userCredentials, CertificateOwner, userCertificate, UserCredentials } from './credentials';
 import { ClusterGrant, GrantValues } from './grant-values';
 import { ClientProtocol, ClientUser, NewUser } from './protocol';
 import { SecretCopies } from './secret-copies';
 import { SecretSync } from './secret-sync';
 import { FlowClient } from '../../../core/flow/flow-client';
-import { Complaint, refuse } from '../../../core/guarantees/message';
+import { InvalidValue, refuse } from '../../../core/guarantees/message';
 import { CertificatePlan, PrincipalPlan, SitePlan, TaskPlan } from '../../../core/plan';
 import { Access } from '../../../render/access';
 import { secretRegister } from '../../../render/secret-register';
 import { Grantee } from '../../grantees/grantee';
-import { granteesOf } from '../../grantees/grantees';
+import { resolveGrantees } from '../../grantees/grantees';
 
 interface CredentialIssuer {
   addCertificate(plan: CertificatePlan): void;
@@ -21,7 +21,7 @@ interface CredentialIssuer {
 }
 
 /** The parts of a declared or existing cluster that its users need. */
-export interface UsersHome extends Owner {
+export interface UsersContext extends CertificateOwner {
   readonly system: string;
   readonly site: SitePlan;
   readonly access?: Access;
@@ -44,18 +44,18 @@ export class ClusterUsers<User extends ClientUser> {
   private readonly users = new Map<string, User>();
   /** The users that several workloads share without naming them, by `sharesUserWith`. */
   private readonly sharedUsers = new Map<string, User>();
-  private readonly ownTrust = new Set<User>();
+  private readonly usersWithCaSecret = new Set<User>();
   private hasTask = false;
 
   constructor(
     private readonly cluster: ClientTarget,
-    private readonly home: UsersHome,
+    private readonly context: UsersContext,
     private readonly protocol: ClientProtocol<User>,
   ) {
-    const copies = new SecretCopies<User>(cluster, home.secretSync, (user) => this.readableTrust(user));
-    this.clients = new ClientAccess(cluster, home.system, protocol, copies, new ClientEgress(cluster, home.site));
+    const copies = new SecretCopies<User>(cluster, context.secretSync, (user) => this.shareableCaSecret(user));
+    this.clients = new ClientAccess(cluster, context.system, protocol, copies, new ClientEgress(cluster, context.site));
     this.secrets = new ConnectionSecrets(protocol.addSecretsTask);
-    this.values = new GrantValues(cluster, this.clients, this.secrets, home.scriptImage);
+    this.values = new GrantValues(cluster, this.clients, this.secrets, context.scriptImage);
   }
 
   /** All users, in the order of their declaration. */
@@ -65,9 +65,9 @@ export class ClusterUsers<User extends ClientUser> {
 
   /** Declares a user, with its certificate or password. */
   public add(name: string, { authentication, successorOf, create, ...existing }: NewUser<User>): User {
-    const { home, protocol } = this;
-    if (successorOf !== undefined) this.checkIsOwn(`addUser('${name}').successorOf`, successorOf);
-    checkedUser(this.cluster.node.path, name, protocol.reservedUsers);
+    const { context, protocol } = this;
+    if (successorOf !== undefined) this.checkBelongsToCluster(`addUser('${name}').successorOf`, successorOf);
+    checkUserName(this.cluster.node.path, name, protocol.reservedUsers);
     if (this.users.has(name)) {
       this.refuse({
         what: `addUser('${name}')`,
@@ -77,31 +77,32 @@ export class ClusterUsers<User extends ClientUser> {
       });
     }
     const credentials =
-      existing.credentials ?? credentialsOf(home, name, authentication, protocol.serverCertificate!, home.access);
+      existing.credentials ??
+      userCredentials(context, name, authentication, protocol.serverCertificate!, context.access);
     const user = create(credentials);
     this.addTask();
     this.users.set(name, user);
-    if (credentials.issued) home.issuer?.addCertificate(credentials.issued);
+    if (credentials.issued) context.issuer?.addCertificate(credentials.issued);
     const { password, secretName: passwordSecret } = authentication;
     if (password && passwordSecret === undefined && !protocol.createsPasswords) {
-      home.issuer?.addPassword(credentials.secretName);
+      context.issuer?.addPassword(credentials.secretName);
     }
     if (passwordSecret !== undefined) {
       secretRegister(this.cluster).add({
         origin: 'supplied',
         owner: this.cluster,
         source: `addUser('${name}') of ${this.cluster.node.path}`,
-        namespaceName: home.namespaceName,
+        namespaceName: context.namespaceName,
         name: passwordSecret,
         key: credentials.password,
       });
     }
     this.registerLogin(name, credentials);
-    const given = passwordSecret === undefined ? {} : { passwordSecret };
-    home.addPrincipal(() => ({
+    const suppliedSecret = passwordSecret === undefined ? {} : { passwordSecret };
+    context.addPrincipal(() => ({
       name,
       credentials: credentials.kind,
-      ...given,
+      ...suppliedSecret,
       rights: protocol.rights(user),
       ...protocol.principal?.(user),
     }));
@@ -110,17 +111,19 @@ export class ClusterUsers<User extends ClientUser> {
 
   /** Adds the task that creates users, unless it exists. */
   public addTask(): void {
-    if (!this.hasTask && this.protocol.task) this.home.addTask('users', () => this.protocol.task!(this.all));
+    if (!this.hasTask && this.protocol.task) this.context.addTask('users', () => this.protocol.task!(this.all));
     this.hasTask = true;
   }
 
   /** Connects a workload for a grant, and returns its user: the given one, that of an earlier grant, or a new one with the workload's ID. */
   public grant(workload: IConstruct, grant: ClusterGrant<User> = {}): User {
     const call = { path: this.cluster.node.path, what: 'grant(workload)' };
-    const chosen = [...this.clients.mounts.containersOf(granteesOf(call, workload, grant.workloads), grant.containers)];
-    const user = grant.user ?? this.clients.userOf(...chosen[0]) ?? this.defaultUser(chosen[0][0]);
-    this.checkIsOwn(`connect(${workload.node.path})`, user);
-    for (const [grantee, containers] of chosen) {
+    const targets = [
+      ...this.clients.mounts.containersForGrant(resolveGrantees(call, workload, grant.workloads), grant.containers),
+    ];
+    const user = grant.user ?? this.clients.findUserOfEarlierGrant(...targets[0]) ?? this.defaultUser(targets[0][0]);
+    this.checkBelongsToCluster(`connect(${workload.node.path})`, user);
+    for (const [grantee, containers] of targets) {
       this.clients.connect(grantee, containers, user);
       this.values.add(grantee, containers, user, grant);
     }
@@ -138,18 +141,18 @@ export class ClusterUsers<User extends ClientUser> {
         change: `write ${nameProp}: '${name}-2', or rename the other user`,
       });
     }
-    checkedUser(this.cluster.node.path, name, this.protocol.reservedUsers, {
+    checkUserName(this.cluster.node.path, name, this.protocol.reservedUsers, {
       what,
       got: 'a processor whose name is used as the user name ',
-      written: (other) => `${nameProp}: '${other}'`,
+      formatDeclaration: (other) => `${nameProp}: '${other}'`,
     });
     const user = this.protocol.addUser(name);
-    this.clients.connectedByFlows(granteesOf({ path, what }, peer)[0], user);
+    this.clients.recordFlowUser(resolveGrantees({ path, what }, peer)[0], user);
     return user;
   }
 
   /** @throws if the user belongs to another cluster */
-  public checkIsOwn(what: string, user: User): void {
+  public checkBelongsToCluster(what: string, user: User): void {
     if (typeof user?.userName !== 'string') {
       this.refuse({
         what,
@@ -184,7 +187,7 @@ export class ClusterUsers<User extends ClientUser> {
         origin: 'supplied',
         owner: this.cluster,
         source: `the login of the user '${userName}' of ${this.cluster.node.path}`,
-        namespaceName: this.home.namespaceName,
+        namespaceName: this.context.namespaceName,
         name: secretName,
         key,
       });
@@ -203,45 +206,41 @@ export class ClusterUsers<User extends ClientUser> {
     if (this.users.has(name)) {
       this.refuse({
         what,
-        got: `the user '${name}' for it, which ${this.clients.holderOf(name) ?? 'addUser()'} already uses`,
+        got: `the user '${name}' for it, which ${this.clients.findWorkloadOfUser(name) ?? 'addUser()'} already uses`,
         expected: 'a separate user for each workload, unless one is shared explicitly',
         change: `write { user: cluster.addUser('${name}-2') }, or the one that grants returned before`,
       });
     }
-    checkedUser(this.cluster.node.path, name, this.protocol.reservedUsers, {
+    checkUserName(this.cluster.node.path, name, this.protocol.reservedUsers, {
       what,
       got: 'a workload whose ID is used as the user name ',
-      written: (other) => `{ user: cluster.addUser('${other}') }`,
+      formatDeclaration: (other) => `{ user: cluster.addUser('${other}') }`,
     });
     return this.protocol.addUser(name);
   }
 
-  /**
-   * Returns a Secret with the certificate authority that another namespace may read. On built-in objects, users with a password find the authority
-   * in the members' Secret. That Secret also contains the members' key, and a Role can't be limited to one key of a Secret. So such a user gets a
-   * certificate too, of which only `ca.crt` is copied.
-   */
-  private readableTrust(user: User): string | undefined {
+  /** Returns a Secret with the certificate authority (CA) that another namespace may read. On built-in objects, users with a password find the CA in the members' Secret. That Secret also contains the members' key, and a Role can't be limited to one key of a Secret. So such a user gets a certificate too, of which only `ca.crt` is copied. */
+  private shareableCaSecret(user: User): string | undefined {
     const {
       userName,
       _credentials: { trustSecretName },
     } = user;
-    const { issuer, access } = this.home;
+    const { issuer, access } = this.context;
     if (!issuer || access?.credentials || trustSecretName === undefined) return trustSecretName;
-    const certificate = userCertificate(this.home, userName);
-    if (!this.ownTrust.has(user)) {
+    const certificate = userCertificate(this.context, userName);
+    if (!this.usersWithCaSecret.has(user)) {
       this.checkSecretIsGiven(
         userName,
         `also a Secret for '${userName}' with only ca.crt, because other namespaces must not read the Secret of the members`,
       );
       issuer.addCertificate(certificate);
-      this.ownTrust.add(user);
+      this.usersWithCaSecret.add(user);
     }
     return certificate.secretName;
   }
 
   private checkSecretIsGiven(name: string, expected: string): void {
-    const given = this.home.secretNames;
+    const given = this.context.secretNames;
     if (!given || Object.hasOwn(given, name)) return;
     this.refuse({
       what: `addUser('${name}')`,
@@ -251,7 +250,7 @@ export class ClusterUsers<User extends ClientUser> {
     });
   }
 
-  private refuse(problem: Omit<Complaint, 'path'>): never {
+  private refuse(problem: Omit<InvalidValue, 'path'>): never {
     return refuse({ path: this.cluster.node.path, ...problem });
   }
 }
@@ -262,29 +261,29 @@ interface UserNameOrigin {
   readonly what?: string;
   /** The text before the name. */
   readonly got: string;
-  /** Returns how another name is declared. */
-  readonly written: (name: string) => string;
+  /** Returns the code that declares another name. */
+  readonly formatDeclaration: (name: string) => string;
 }
 
-const CALLED: UserNameOrigin = { got: 'the name ', written: (name) => `addUser('${name}')` };
+const ADD_USER_ORIGIN: UserNameOrigin = { got: 'the name ', formatDeclaration: (name) => `addUser('${name}')` };
 
 /** Checks a user's name, which becomes part of a Secret's name and of the certificate's subject. */
-function checkedUser(path: string, name: string, reserved: string[], origin: UserNameOrigin = CALLED): void {
+function checkUserName(path: string, name: string, reserved: string[], origin: UserNameOrigin = ADD_USER_ORIGIN): void {
   const what = origin.what ?? `addUser('${name}')`;
   const got = `${origin.got}'${name}'`;
   if (!/^[a-z0-9]([a-z0-9-]*[a-z0-9])?$/.test(name) || name.length > 63) {
-    const valid = name
+    const validName = name
       .toLowerCase()
       .replace(/[^a-z0-9]+/g, '-')
       .slice(0, 40)
       .replace(/^-|-$/g, '');
-    const free = reserved.includes(valid) ? `${valid}-app` : valid;
+    const suggestion = reserved.includes(validName) ? `${validName}-app` : validName;
     refuse({
       path,
       what,
       got,
       expected: 'lower-case letters, digits and hyphens, at most 63',
-      change: `write ${origin.written(free || 'shop')}`,
+      change: `write ${origin.formatDeclaration(suggestion || 'shop')}`,
     });
   }
   if (reserved.includes(name)) {
@@ -293,7 +292,7 @@ function checkedUser(path: string, name: string, reserved: string[], origin: Use
       what,
       got,
       expected: `a name other than ${reserved.join(', ')}, which the cluster uses itself`,
-      change: `write ${origin.written(`${name}-app`)}`,
+      change: `write ${origin.formatDeclaration(`${name}-app`)}`,
     });
   }
 }

@@ -6,17 +6,17 @@ import { isMap } from '../../../core/manifests/value';
 import { Credentials, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { isObjectName, isSecretKey } from '../../../core/props/object-name';
-import { shown } from '../../../core/props/values';
-import { OPENSSL_API, replacingJobs } from '../../../render/builtin/replace-jobs';
-import { Call } from '../../grantees/grantees';
-import { memberScript } from '../scripts';
+import { formatValue } from '../../../core/props/values';
+import { OPENSSL_API_SCRIPT, jobReplacement } from '../../../render/builtin/replace-jobs';
+import { CallSite } from '../../grantees/grantees';
+import { sharedScriptText } from '../scripts';
 
 /** The values of a connection that are known at synthesis, by their placeholders. */
 export type ConnectionValues = Record<string, string>;
 
 /** The placeholders that the Job replaces. */
-export const PASSWORD = '{password}';
-export const ENCODED_PASSWORD = '{encodedPassword}';
+export const PASSWORD_PLACEHOLDER = '{password}';
+export const ENCODED_PASSWORD_PLACEHOLDER = '{encodedPassword}';
 const ENCODED_SECRET_USERNAME = '{encodedSecretUsername}';
 
 /** Returns a user name for a URL. The Job encodes a name that is only in a Secret. */
@@ -30,7 +30,7 @@ export const SECRETS_TASK = 'secrets';
 const SCRIPT = 'connection-secrets.sh';
 const KEYS_FILE = 'connection-secrets';
 
-interface Key {
+interface SecretKeyEntry {
   readonly secretName: string;
   readonly key: string;
   /** Empty for a user without credentials. */
@@ -43,23 +43,32 @@ interface Key {
 
 /** The Secrets of a cluster that contain a password in another form, such as in a URL. A Job writes them. */
 export class ConnectionSecrets {
-  private readonly keys = new Map<string, Key>();
+  private readonly keys = new Map<string, SecretKeyEntry>();
 
   /** @param onFirst is called before the first key is added */
   constructor(private readonly onFirst?: () => void) {}
 
   /** @throws if another grant gives the key another value */
-  public add(call: Call, secretName: string, key: string, user: ClientUser, text: string): void {
+  public add(call: CallSite, secretName: string, key: string, user: ClientUser, text: string): void {
     if (this.keys.size === 0) this.onFirst?.();
     const { _credentials: credentials } = user;
-    if (credentials.kind === Credentials.NONE && [PASSWORD, ENCODED_PASSWORD].some((part) => text.includes(part))) {
+    if (
+      credentials.kind === Credentials.NONE &&
+      [PASSWORD_PLACEHOLDER, ENCODED_PASSWORD_PLACEHOLDER].some((part) => text.includes(part))
+    ) {
       refuse({
         ...call,
         problem: `the key ${key} of the Secret ${secretName} needs a password, but the user '${user.userName}' has no login`,
         change: 'give the cluster or the user a login, or remove the key',
       });
     }
-    const added = { secretName, key, passwordSecret: credentials.secretName, login: loginField(credentials), text };
+    const added = {
+      secretName,
+      key,
+      passwordSecret: credentials.secretName,
+      login: formatLoginField(credentials),
+      text,
+    };
     const earlier = this.keys.get(`${secretName} ${key}`) ?? added;
     if (earlier.text !== text || earlier.login !== added.login) {
       refuse({
@@ -76,8 +85,8 @@ export class ConnectionSecrets {
    * @param passwordCheck the awk program with which another Job skips malformed passwords; see connection-secrets.sh
    */
   public asTask(plan: WorkloadPlan, image: string, user: number, passwordCheck?: FilePlan): TaskPlan {
-    const { environment, files, permissions } = replacingJobs(plan, SECRETS_TASK);
-    return this.addedTo({
+    const { environment, files, permissions } = jobReplacement(plan, SECRETS_TASK);
+    return this.extendTask({
       environment: { ...environment, ...(passwordCheck && { PASSWORD_CHECK: passwordCheck.name }) },
       files: passwordCheck ? [...files, passwordCheck] : files,
       permissions,
@@ -95,14 +104,13 @@ export class ConnectionSecrets {
   }
 
   /**
-   * Returns a task that also writes the Secrets, after its own command. The task must be one of `replacingJobs()`, and its image needs bash,
-   * base64 and openssl. Without Secrets the task is unchanged.
+   * Returns a task that also writes the Secrets, after its own command. The task must have the additions of `jobReplacement()`, and its image needs bash, base64 and openssl. Without Secrets the task is unchanged.
    * @param insteadOfOpenssl the script api-connect.sh, for an image without openssl
    */
-  public addedTo(task: TaskPlan, insteadOfOpenssl?: FilePlan): TaskPlan {
+  public extendTask(task: TaskPlan, insteadOfOpenssl?: FilePlan): TaskPlan {
     if (this.keys.size === 0) return task;
     const keys = [...this.keys.keys()].sort().map((name) => this.keys.get(name)!);
-    const secrets = (verb: string, names: string[]) => ({
+    const secretPermission = (verb: string, names: string[]) => ({
       apiGroup: '',
       resource: 'secrets',
       verbs: [verb],
@@ -110,23 +118,25 @@ export class ConnectionSecrets {
     });
     const passwordSecrets = keys.flatMap(({ passwordSecret }) => passwordSecret || []);
     const permissions = task.permissions ?? [];
-    const creates = permissions.some(({ resource, verbs }) => resource === 'secrets' && verbs.includes('create'));
+    const canCreateSecrets = permissions.some(
+      ({ resource, verbs }) => resource === 'secrets' && verbs.includes('create'),
+    );
     return {
       ...task,
       command: ['bash', `/etc/task/files/${SCRIPT}`, ...task.command],
       files: [
-        ...task.files.filter(({ name }) => name !== OPENSSL_API.name),
-        OPENSSL_API,
+        ...task.files.filter(({ name }) => name !== OPENSSL_API_SCRIPT.name),
+        OPENSSL_API_SCRIPT,
         ...(insteadOfOpenssl ? [insteadOfOpenssl] : []),
-        { name: SCRIPT, content: memberScript(SCRIPT) },
-        { name: KEYS_FILE, content: keys.map(line).join('') },
+        { name: SCRIPT, content: sharedScriptText(SCRIPT) },
+        { name: KEYS_FILE, content: keys.map(formatKeyLine).join('') },
       ],
       permissions: [
         ...permissions,
-        ...(creates ? [] : [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }]),
+        ...(canCreateSecrets ? [] : [{ apiGroup: '', resource: 'secrets', verbs: ['create'] }]),
         // a rule without names would allow all Secrets
-        ...(passwordSecrets.length > 0 ? [secrets('get', passwordSecrets)] : []),
-        secrets(
+        ...(passwordSecrets.length > 0 ? [secretPermission('get', passwordSecrets)] : []),
+        secretPermission(
           'patch',
           keys.map(({ secretName }) => secretName),
         ),
@@ -135,19 +145,19 @@ export class ConnectionSecrets {
   }
 }
 
-function loginField({ kind, secretName, keys }: UserCredentials): string {
+function formatLoginField({ kind, secretName, keys }: UserCredentials): string {
   if (kind === Credentials.NONE) return '-';
   return [secretName, keys?.password, keys?.username].filter((part) => part !== undefined).join(':');
 }
 
 /** The script reads the text with `printf %b`. The `=` before it keeps spaces at its beginning, and the `;` those at its end. */
-function line({ secretName, key, login, text }: Key): string {
+function formatKeyLine({ secretName, key, login, text }: SecretKeyEntry): string {
   return `${secretName} ${key} ${login} =${text.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')};\n`;
 }
 
 /** Checks the option `secret`, and returns its keys with all values but the password filled in. */
-export function filledKeys(
-  call: Call,
+export function resolveSecretKeys(
+  call: CallSite,
   secret: GrantSecretOptions,
   values: ConnectionValues,
 ): [key: string, text: string][] {
@@ -160,7 +170,7 @@ export function filledKeys(
   ) {
     refuse({
       ...call,
-      got: `the secret ${shown(secret)}`,
+      got: `the secret ${formatValue(secret)}`,
       expected: 'the name of a Secret in lower case, and at least one key',
       change,
     });
@@ -169,7 +179,7 @@ export function filledKeys(
     if (!isSecretKey(key) || typeof text !== 'string') {
       refuse({
         ...call,
-        got: `the key '${key}' with ${shown(text)}`,
+        got: `the key '${key}' with ${formatValue(text)}`,
         expected: 'letters, digits, dots, hyphens and underscores, with a text',
         change,
       });
@@ -177,14 +187,16 @@ export function filledKeys(
     warnOfDollarPassword(call, key, text);
     return [
       key,
-      text.replace(/(?<!\$)\{([a-zA-Z]+)\}/g, (placeholder, name) => valueOf(call, placeholder, name, values)),
+      text.replace(/(?<!\$)\{([a-zA-Z]+)\}/g, (placeholder, name) =>
+        resolvePlaceholder(call, placeholder, name, values),
+      ),
     ];
   });
 }
 
 /** The Job replaces these placeholders also after a dollar sign, on which texts like `$plain${password}` rely. */
-function warnOfDollarPassword(call: Call, key: string, text: string): void {
-  const placeholder = [PASSWORD, ENCODED_PASSWORD].find((each) => text.includes(`$${each}`));
+function warnOfDollarPassword(call: CallSite, key: string, text: string): void {
+  const placeholder = [PASSWORD_PLACEHOLDER, ENCODED_PASSWORD_PLACEHOLDER].find((each) => text.includes(`$${each}`));
   if (placeholder === undefined) return;
   warn({
     ...call,
@@ -193,15 +205,20 @@ function warnOfDollarPassword(call: Call, key: string, text: string): void {
   });
 }
 
-function valueOf(call: Call, placeholder: string, name: string, values: ConnectionValues): string {
-  if ([PASSWORD, ENCODED_PASSWORD].includes(placeholder)) return placeholder;
+function resolvePlaceholder(call: CallSite, placeholder: string, name: string, values: ConnectionValues): string {
+  if ([PASSWORD_PLACEHOLDER, ENCODED_PASSWORD_PLACEHOLDER].includes(placeholder)) return placeholder;
   if (Object.hasOwn(values, name)) return values[name];
   if (name === 'encodedUsername') return encodedUsername(values.username);
-  const known = [...Object.keys(values).map((other) => `{${other}}`), PASSWORD, ENCODED_PASSWORD, '{encodedUsername}'];
+  const placeholders = [
+    ...Object.keys(values).map((other) => `{${other}}`),
+    PASSWORD_PLACEHOLDER,
+    ENCODED_PASSWORD_PLACEHOLDER,
+    '{encodedUsername}',
+  ];
   return refuse({
     ...call,
     got: `the placeholder ${placeholder} in secret.keys`,
-    expected: `one of ${known.join(', ')}`,
+    expected: `one of ${placeholders.join(', ')}`,
     change: 'use one of them',
   });
 }

@@ -3,10 +3,10 @@ import { CertificatePlan, Credentials } from '../../../core/plan';
 import { Access, CredentialFiles } from '../../../render/access';
 
 /** The name of the certificate whose Secret only provides the certificate authority. */
-export const PUBLIC = 'public';
+export const PUBLIC_CERTIFICATE = 'public';
 
 /** The cluster to which certificates belong. */
-export interface Owner {
+export interface CertificateOwner {
   readonly name: string;
   readonly namespaceName: string;
   /** The Secrets of `Certificates.secrets()`, by the certificate's short name. */
@@ -48,7 +48,7 @@ export interface ClientSecrets extends Trust {
 }
 
 /** Returns the key of the Secret that has the value of a file in `user/`, such as `password`. */
-export function keyOf({ keys }: ClientSecrets, file: string): string {
+export function secretKeyOfFile({ keys }: ClientSecrets, file: string): string {
   return keys?.[file] ?? file;
 }
 
@@ -65,7 +65,7 @@ export interface UserCredentials extends CredentialFiles, ClientSecrets {
 }
 
 /** Returns the authentication of a user with a random password, or with one from an existing Secret. */
-export function passwordOf(
+export function passwordAuthentication(
   path: string,
   user: string,
   options: { readonly passwordSecret?: { readonly name: string } },
@@ -83,15 +83,15 @@ export function passwordOf(
 }
 
 /** Returns the Secret of a certificate: the declared one, or the one that the cluster creates. */
-export function tlsSecret(owner: Owner, holder: string): string {
+export function tlsSecretName(owner: CertificateOwner, holder: string): string {
   return owner.secretNames?.[holder] ?? `${owner.name}-${holder}-tls`;
 }
 
 /** Returns the certificate of a component, or of the administrator. */
-export function ownCertificate(owner: Owner, holder: string, dnsNames: string[]): CertificatePlan {
+export function clusterCertificate(owner: CertificateOwner, holder: string, dnsNames: string[]): CertificatePlan {
   return {
     name: holder,
-    secretName: tlsSecret(owner, holder),
+    secretName: tlsSecretName(owner, holder),
     commonName: `${owner.name}-${holder}`,
     organization: owner.namespaceName,
     dnsNames,
@@ -99,10 +99,10 @@ export function ownCertificate(owner: Owner, holder: string, dnsNames: string[])
 }
 
 /** Returns the certificate of a user. Its organizational unit is the cluster, so that several clusters can share an issuer. */
-export function userCertificate(owner: Owner, user: string): CertificatePlan {
+export function userCertificate(owner: CertificateOwner, user: string): CertificatePlan {
   return {
     name: user,
-    secretName: tlsSecret(owner, user),
+    secretName: tlsSecretName(owner, user),
     commonName: user,
     organization: owner.namespaceName,
     unit: owner.name,
@@ -115,8 +115,8 @@ export function userCertificate(owner: Owner, user: string): CertificatePlan {
  * @param server the short name of the certificate that the members show to clients
  * @param access the names that an operator defines
  */
-export function credentialsOf(
-  owner: Owner,
+export function userCredentials(
+  owner: CertificateOwner,
   user: string,
   authentication: Authentication,
   server: string,
@@ -130,7 +130,7 @@ export function credentialsOf(
     return {
       ...files,
       secretName: secretName ?? passwordSecretName(owner.name, user),
-      trustSecretName: tlsSecret(owner, server),
+      trustSecretName: tlsSecretName(owner, server),
     };
   }
   const issued = userCertificate(owner, user);

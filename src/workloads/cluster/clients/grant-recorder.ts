@@ -1,6 +1,6 @@
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 
-/** Takes what the grants of a cluster give out, for missing-grants.ts. That file has types of Kubernetes objects, which public declarations must not reach. */
+/** Records the Secrets, variables and network access that a cluster grants. missing-grants.ts implements it. The interface is separate because that file uses types of Kubernetes objects, which public declarations must not import. */
 export interface GrantRecorder {
   /** The namespaces with granted workloads. */
   readonly namespaces: Set<string>;

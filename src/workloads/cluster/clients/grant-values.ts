@@ -1,19 +1,25 @@
 import { addCaBundle } from './ca-bundle';
 import { ClientAccess, ClientTarget } from './client-access';
-import { isDeclared } from './client-egress';
-import { checkVariableName, ClientVariables, prefixed, setNamedVariable, setVariables } from './client-variables';
-import { ConnectionSecrets, ConnectionValues, filledKeys, PASSWORD } from './connection-secrets';
-import { keyOf } from './credentials';
+import { isDeclaredCluster } from './client-egress';
+import {
+  checkVariableName,
+  ClientVariables,
+  resolveGrantVariables,
+  setNamedVariable,
+  setGrantVariables,
+} from './client-variables';
+import { ConnectionSecrets, ConnectionValues, resolveSecretKeys, PASSWORD_PLACEHOLDER } from './connection-secrets';
+import { secretKeyOfFile } from './credentials';
 import { GrantSecretOptions, UrlGrantOptions } from './grant-options';
 import { ClientUser } from './protocol';
 import { checkSecretWriter } from './secret-writers';
 import { refuse } from '../../../core/guarantees/message';
 import { Credentials } from '../../../core/plan';
-import { shown } from '../../../core/props/values';
+import { formatValue } from '../../../core/props/values';
 import { contentHash } from '../../../render/builtin/content-hash';
 import { secretRegister } from '../../../render/secret-register';
 import { GrantedValue, Grantee, GranteeContainer } from '../../grantees/grantee';
-import { Call } from '../../grantees/grantees';
+import { CallSite } from '../../grantees/grantees';
 
 /** How the client of one grant connects. */
 export interface Connection {
@@ -52,16 +58,16 @@ export class GrantValues<User extends ClientUser> {
     if (grant.caBundle !== undefined) addCaBundle(call, grantee, containers, grant.caBundle, this.scriptImage);
     const connection = grant.connection?.(user, this.clients.caFile);
     if (!connection) return;
-    const place = this.clients.placeOfWorkload(grantee);
-    const secrets = this.clients.copies.secretsIn(place, user);
-    const variables = prefixed(call, connection.variables, secrets, grant.variablePrefix);
+    const location = this.clients.locateWorkload(grantee);
+    const secrets = this.clients.copies.provideSecrets(location, user);
+    const variables = resolveGrantVariables(call, connection.variables, secrets, grant.variablePrefix);
     this.clients.record.addVariables(Object.keys(variables));
     const prefixFix = (prefix: string) =>
       grant.ofFlow
         ? `write .withOptions({ variablePrefix: '${prefix}' }) after this entry of reads or writes`
         : `write { variablePrefix: '${prefix}' } in this grant`;
     for (const container of containers) {
-      setVariables({ ...call, cluster: this.cluster, prefixFix }, container, variables);
+      setGrantVariables({ ...call, cluster: this.cluster, prefixFix }, container, variables);
     }
     if (grant.url !== undefined && connection.urlKey !== undefined) {
       checkVariableName(call, 'url', grant.url, "url: 'DATABASE_URL'");
@@ -69,10 +75,10 @@ export class GrantValues<User extends ClientUser> {
       for (const container of containers) setNamedVariable(call, container, grant.url, url);
     }
     if (grant.secret !== undefined) {
-      const caFile = checkedCaFile(call, grant.secret);
+      const caFile = resolveCaFile(call, grant.secret);
       const { values } = caFile === undefined ? connection : grant.connection!(user, caFile);
-      const keys = filledKeys(call, grant.secret, values);
-      checkSecretWriter(call, this.cluster, { name: grant.secret.name, namespaceName: place.namespaceName });
+      const keys = resolveSecretKeys(call, grant.secret, values);
+      checkSecretWriter(call, this.cluster, { name: grant.secret.name, namespaceName: location.namespaceName });
       for (const [key, text] of keys) this.addKey(call, grantee, user, grant.secret.name, key, text);
     }
   }
@@ -81,11 +87,11 @@ export class GrantValues<User extends ClientUser> {
    * A URL without credentials needs no Secret. On an existing server, another address or login gets another key. New pods then wait for the Job,
    * instead of starting with the former URL.
    */
-  private urlValue(call: Call, grantee: Grantee, user: User, urlKey: string, url: string): GrantedValue {
+  private urlValue(call: CallSite, grantee: Grantee, user: User, urlKey: string, url: string): GrantedValue {
     const { kind, secretName: login, keys } = user._credentials;
     if (kind === Credentials.NONE) return url;
     const secretName = this.urlSecretName(grantee, user);
-    const key = isDeclared(this.cluster) ? urlKey : `${urlKey}.${contentHash([url, login, keys], 8)}`;
+    const key = isDeclaredCluster(this.cluster) ? urlKey : `${urlKey}.${contentHash([url, login, keys], 8)}`;
     this.addKey(call, grantee, user, secretName, key, url);
     return { secretName, key };
   }
@@ -96,21 +102,21 @@ export class GrantValues<User extends ClientUser> {
     return namespaceName === this.cluster.namespaceName ? name : `${name}.${this.cluster.namespaceName}`;
   }
 
-  private addKey(call: Call, grantee: Grantee, user: User, secretName: string, key: string, text: string): void {
-    const place = this.clients.placeOfWorkload(grantee);
-    const original = this.clients.copies.originalOf(place, secretName);
-    this.secrets.add(call, original, key, user, text);
-    this.clients.record.addSecretKey(place.namespaceName, secretName, key);
+  private addKey(call: CallSite, grantee: Grantee, user: User, secretName: string, key: string, text: string): void {
+    const location = this.clients.locateWorkload(grantee);
+    const sourceSecretName = this.clients.copies.sourceSecretFor(location, secretName);
+    this.secrets.add(call, sourceSecretName, key, user, text);
+    this.clients.record.addSecretKey(location.namespaceName, secretName, key);
 
-    const isOwnSecret = original === user._credentials.secretName;
-    const isPasswordKey = key === keyOf(user._credentials, user._credentials.password);
-    const changesNothing = isOwnSecret && isPasswordKey && text === PASSWORD;
+    const isOwnSecret = sourceSecretName === user._credentials.secretName;
+    const isPasswordKey = key === secretKeyOfFile(user._credentials, user._credentials.password);
+    const changesNothing = isOwnSecret && isPasswordKey && text === PASSWORD_PLACEHOLDER;
     if (changesNothing) return;
     secretRegister(this.cluster).add({
       origin: 'granted',
       owner: this.cluster,
       source: `${call.what} of ${call.path}`,
-      namespaceName: place.namespaceName,
+      namespaceName: location.namespaceName,
       name: secretName,
       key,
       besideOwnPassword: isOwnSecret && !isPasswordKey,
@@ -119,7 +125,7 @@ export class GrantValues<User extends ClientUser> {
 }
 
 /** @throws if a grant to `Pods.select()` has an option that changes containers */
-function checkOptionsOfSelection<User>(call: Call, grant: ClusterGrant<User>): void {
+function checkOptionsOfSelection<User>(call: CallSite, grant: ClusterGrant<User>): void {
   const option = (['url', 'containers', 'caBundle', 'variablePrefix', 'variables'] as const).find(
     (name) => grant[name] !== undefined,
   );
@@ -135,12 +141,12 @@ function checkOptionsOfSelection<User>(call: Call, grant: ClusterGrant<User>): v
 }
 
 /** The path becomes a part of URLs without being encoded. */
-function checkedCaFile(call: Call, secret: GrantSecretOptions): string | undefined {
+function resolveCaFile(call: CallSite, secret: GrantSecretOptions): string | undefined {
   const caFile = secret?.caFile;
   if (caFile === undefined || (typeof caFile === 'string' && /^(\/[\w.-]+)+$/.test(caFile))) return caFile;
   return refuse({
     ...call,
-    got: `the secret.caFile ${shown(caFile)}`,
+    got: `the secret.caFile ${formatValue(caFile)}`,
     expected: 'an absolute path of letters, digits, dots, hyphens and underscores',
     change: "write caFile: '/etc/db/ca.crt'",
   });

@@ -2,14 +2,14 @@ import { ApiObject } from 'cdk8s';
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { IConstruct } from 'constructs';
 import type { GrantRecorder } from './grant-recorder';
-import { message, Problem, warningOnce } from '../../../core/guarantees/message';
+import { formatMessage, Problem, createWarnOnce } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
-import { indexed, once } from '../../../core/manifests/once';
-import { itemsOf, mapOf } from '../../../core/manifests/value';
+import { groupByKeys, memoize } from '../../../core/manifests/once';
+import { asItems, asMap } from '../../../core/manifests/value';
 import { chartNamespace } from '../../../core/props/construct';
-import { selects } from '../../../render/builtin/read-back';
+import { selectsLabels } from '../../../render/builtin/read-back';
 import { belongsToLibrary, isHelmTest } from '../../grantees/grantees';
-import { labelSelectorOf } from '../../grantees/label-selector';
+import { toKubeLabelSelector } from '../../grantees/label-selector';
 import { podTemplatesIn } from '../../grantees/pod-templates';
 
 /*
@@ -18,10 +18,10 @@ import { podTemplatesIn } from '../../grantees/pod-templates';
  */
 
 /** Kinds that have no pods, and that are large or slow to write. */
-const WITHOUT_PODS = ['ConfigMap', 'CustomResourceDefinition', 'NetworkPolicy', 'Secret', 'Service'];
+const KINDS_WITHOUT_PODS = ['ConfigMap', 'CustomResourceDefinition', 'NetworkPolicy', 'Secret', 'Service'];
 
 /** The pods of one template. */
-interface Pods {
+interface TemplatePods {
   readonly object: ApiObject;
   readonly namespaceName: string;
   readonly template: k8s.PodTemplateSpec;
@@ -47,7 +47,7 @@ export class GrantRecord implements GrantRecorder {
     private readonly cluster: IConstruct & { readonly namespaceName: string },
     private readonly mountPath: string,
   ) {
-    recordsOf(cluster.node.root).push(this);
+    grantRecordsOfApp(cluster.node.root).push(this);
   }
 
   public addSecretKey(namespaceName: string, name: string, key: string): void {
@@ -64,28 +64,28 @@ export class GrantRecord implements GrantRecorder {
   }
 
   /** Returns a warning if containers of these pods, which are in one of `namespaces`, lack a grant that they use. */
-  public findMissingGrant(pods: Pods): Problem | undefined {
+  public findMissingGrant(pods: TemplatePods): Problem | undefined {
     const { spec } = pods.template;
-    const containers = [...itemsOf(spec.initContainers), ...itemsOf(spec.containers)];
+    const containers = [...asItems(spec.initContainers), ...asItems(spec.containers)];
     const ungranted = containers.filter((container) => !this.hasFiles(container));
     const isGranted = ungranted.length < containers.length;
     const uses = ungranted.flatMap((container) => {
-      const use = this.findUse(pods, container, isGranted);
+      const use = this.describeGrantUse(pods, container, isGranted);
       return use === undefined ? [] : [{ name: container.name, use }];
     });
     if (uses.length === 0) return undefined;
     const { kind, name } = pods.object;
-    const place = { path: this.cluster.node.path, what: `${kind} ${name}` };
+    const location = { path: this.cluster.node.path, what: `${kind} ${name}` };
     const problem = `its container ${uses[0].name} ${uses[0].use}`;
     if (isGranted) {
       return {
-        ...place,
+        ...location,
         problem: `${problem}, but the grant does not reach that container, so it lacks the files and variables`,
         change: `repeat the grant with containers: [${uses.map((use) => `'${use.name}'`).join(', ')}]`,
       };
     }
     return {
-      ...place,
+      ...location,
       problem: `${problem}, but the workload has no grant, so it lacks the files and the network policies`,
       change: `give it the grant too. In a chart, add '${name}' to workloads, or write workloads: ['*']`,
     };
@@ -93,47 +93,47 @@ export class GrantRecord implements GrantRecorder {
 
   /** The program may have mounted the files itself. */
   private hasFiles({ volumeMounts }: k8s.Container): boolean {
-    return itemsOf(volumeMounts).some(({ mountPath }) => `${mountPath}/`.startsWith(`${this.mountPath}/`));
+    return asItems(volumeMounts).some(({ mountPath }) => `${mountPath}/`.startsWith(`${this.mountPath}/`));
   }
 
-  /** Returns the first thing of a grant that a container uses, as a clause. */
-  private findUse(pods: Pods, container: k8s.Container, isGranted: boolean): string | undefined {
-    const texts = textsOf(pods, container);
+  /** Describes the first granted file, Secret or variable that a container uses, as a clause for the warning. */
+  private describeGrantUse(pods: TemplatePods, container: k8s.Container, isGranted: boolean): string | undefined {
+    const texts = readCommandAndEnvValues(pods, container);
     if (texts.some((text) => text.includes(`${this.mountPath}/`))) return `names a file in ${this.mountPath}`;
-    const secret = secretsOf(pods.template.spec, container).find((use) => this.isGrantedSecret(pods, use));
+    const secret = readSecretUses(pods.template.spec, container).find((use) => this.isGrantedSecret(pods, use));
     if (secret && (isGranted || !this.isAdmitted(pods))) return `reads the Secret ${secret.name}`;
-    if (!isGranted || itemsOf(container.envFrom).length > 0) return undefined;
-    const defined = itemsOf(container.env).map(({ name }) => name);
+    if (!isGranted || asItems(container.envFrom).length > 0) return undefined;
+    const defined = asItems(container.env).map(({ name }) => name);
     const variable = [...this.variables].find(
       (name) => !defined.includes(name) && texts.some((text) => text.includes(`$(${name})`)),
     );
     return variable && `refers to $(${variable})`;
   }
 
-  private isGrantedSecret({ namespaceName }: Pods, { name, key }: SecretUse): boolean {
+  private isGrantedSecret({ namespaceName }: TemplatePods, { name, key }: SecretUse): boolean {
     const keys = this.secrets.get(`${namespaceName}/${name}`);
     return keys !== undefined && (key === undefined || keys.has(key));
   }
 
   /** The labels of namespaces and the addresses of pods are unknown, so peers with these count as a match. */
-  private isAdmitted({ namespaceName, template }: Pods): boolean {
+  private isAdmitted({ namespaceName, template }: TemplatePods): boolean {
     return this.peers.some((peer) => {
       const { podSelector } = peer.toNetworkPolicyPeerConfig();
       if (podSelector === undefined) return true;
       const { names } = podSelector.namespaces ?? { names: [this.cluster.namespaceName] };
-      const labels = mapOf(template.metadata?.labels);
-      return (names?.includes(namespaceName) ?? true) && selects(labelSelectorOf(podSelector), labels);
+      const labels = asMap(template.metadata?.labels);
+      return (names?.includes(namespaceName) ?? true) && selectsLabels(toKubeLabelSelector(podSelector), labels);
     });
   }
 }
 
 /** The records of an app's clusters. One validation checks them all, so that each object is written once for it. */
-const recordsOf = once<GrantRecord[], IConstruct>((root) => {
+const grantRecordsOfApp = memoize<GrantRecord[], IConstruct>((root) => {
   const records: GrantRecord[] = [];
-  const warnOnce = warningOnce();
+  const warnOnce = createWarnOnce();
   root.node.addValidation({
     validate: () => {
-      for (const problem of findMissingGrants(root, records)) warnOnce(message(problem));
+      for (const problem of findMissingGrants(root, records)) warnOnce(formatMessage(problem));
       return [];
     },
   });
@@ -142,58 +142,63 @@ const recordsOf = once<GrantRecord[], IConstruct>((root) => {
 
 /** Compares pods only with the grants and ConfigMaps of their namespace, so that the time is proportional to the number of stacks. */
 function findMissingGrants(root: IConstruct, records: GrantRecord[]): Problem[] {
-  const recordsIn = indexed(records, (record) => [...record.namespaces]);
-  if (recordsIn.size === 0) return [];
+  const recordsByNamespace = groupByKeys(records, (record) => [...record.namespaces]);
+  if (recordsByNamespace.size === 0) return [];
   const objects = root.node
     .findAll()
     .filter(ApiObject.isApiObject)
-    .filter((object) => recordsIn.has(namespaceOf(object)) && !belongsToLibrary(object));
-  const configMapsIn = indexed(
+    .filter((object) => recordsByNamespace.has(objectNamespace(object)) && !belongsToLibrary(object));
+  const configMapsByNamespace = groupByKeys(
     objects.filter(({ kind }) => kind === 'ConfigMap'),
-    (object) => [namespaceOf(object)],
+    (object) => [objectNamespace(object)],
   );
   return objects
-    .filter(({ kind }) => !WITHOUT_PODS.includes(kind))
-    .flatMap((object) => podsOf(object, configMapsIn.get(namespaceOf(object)) ?? []))
-    .flatMap((pods) => recordsIn.get(pods.namespaceName)!.flatMap((record) => record.findMissingGrant(pods) ?? []));
+    .filter(({ kind }) => !KINDS_WITHOUT_PODS.includes(kind))
+    .flatMap((object) => readTemplatePods(object, configMapsByNamespace.get(objectNamespace(object)) ?? []))
+    .flatMap((pods) =>
+      recordsByNamespace.get(pods.namespaceName)!.flatMap((record) => record.findMissingGrant(pods) ?? []),
+    );
 }
 
-function namespaceOf({ metadata, chart }: ApiObject): string {
+function objectNamespace({ metadata, chart }: ApiObject): string {
   return metadata.namespace ?? chartNamespace(chart) ?? '';
 }
 
 /** `configMaps`: those of the object's namespace. */
-function podsOf(object: ApiObject, configMaps: ApiObject[]): Pods[] {
+function readTemplatePods(object: ApiObject, configMaps: ApiObject[]): TemplatePods[] {
   const manifest = object.toJson();
   if (isHelmTest(manifest)) return [];
-  const namespaceName = namespaceOf(object);
-  const configMap = (name: string) => mapOf(configMaps.find((each) => each.name === name)?.toJson().data);
+  const namespaceName = objectNamespace(object);
+  const configMap = (name: string) => asMap(configMaps.find((each) => each.name === name)?.toJson().data);
   return podTemplatesIn(manifest).map(({ pod }) => ({ object, namespaceName, template: pod, configMap }));
 }
 
 /** Returns the command of a container and the values of its variables, also those from ConfigMaps. */
-function textsOf(pods: Pods, { command = [], args = [], env, envFrom }: k8s.Container): string[] {
-  const values = itemsOf(env).map(({ value, valueFrom }) => {
+function readCommandAndEnvValues(
+  pods: TemplatePods,
+  { command = [], args = [], env, envFrom }: k8s.Container,
+): string[] {
+  const values = asItems(env).map(({ value, valueFrom }) => {
     const reference = valueFrom?.configMapKeyRef;
     return reference ? pods.configMap(reference.name!)[reference.key] : value;
   });
-  const imported = itemsOf(envFrom).flatMap(({ configMapRef }) =>
+  const imported = asItems(envFrom).flatMap(({ configMapRef }) =>
     configMapRef ? Object.values(pods.configMap(configMapRef.name!)) : [],
   );
   return [command, args, values, imported].flat().filter((text): text is string => typeof text === 'string');
 }
 
-function secretsOf({ volumes }: k8s.PodSpec, { env, envFrom, volumeMounts }: k8s.Container): SecretUse[] {
+function readSecretUses({ volumes }: k8s.PodSpec, { env, envFrom, volumeMounts }: k8s.Container): SecretUse[] {
   const uses: SecretUse[] = [];
-  for (const { valueFrom } of itemsOf(env)) {
+  for (const { valueFrom } of asItems(env)) {
     if (valueFrom?.secretKeyRef) uses.push({ name: valueFrom.secretKeyRef.name!, key: valueFrom.secretKeyRef.key });
   }
-  for (const { secretRef } of itemsOf(envFrom)) {
+  for (const { secretRef } of asItems(envFrom)) {
     if (secretRef) uses.push({ name: secretRef.name! });
   }
-  for (const { name, secret } of itemsOf(volumes)) {
-    if (!secret || !itemsOf(volumeMounts).some((mount) => mount.name === name)) continue;
-    const keys = secret.items === undefined ? [undefined] : itemsOf(secret.items).map(({ key }) => key);
+  for (const { name, secret } of asItems(volumes)) {
+    if (!secret || !asItems(volumeMounts).some((mount) => mount.name === name)) continue;
+    const keys = secret.items === undefined ? [undefined] : asItems(secret.items).map(({ key }) => key);
     uses.push(...keys.map((key) => ({ name: secret.secretName!, key })));
   }
   return uses;

@@ -1,19 +1,19 @@
 import { IConstruct } from 'constructs';
 import { ClientTarget } from './client-access';
-import { prefixed, setVariables } from './client-variables';
+import { resolveGrantVariables, setGrantVariables } from './client-variables';
 import { ClusterUsers } from './cluster-users';
-import { PUBLIC } from './credentials';
+import { PUBLIC_CERTIFICATE } from './credentials';
 import { AdmitClientOptions, AdmitPodsOptions } from './grant-options';
 import { ClientProtocol, ClientUser } from './protocol';
 import { refuse } from '../../../core/guarantees/message';
 import { Credentials, EndpointPlan, EndpointRole, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
-import { endpointName } from '../../../render/builtin/names';
-import { granteesOf } from '../../grantees/grantees';
+import { endpointServiceName } from '../../../render/builtin/names';
+import { resolveGrantees } from '../../grantees/grantees';
 
 type ManageUsers = (protocol: ClientProtocol<ClientUser>) => ClusterUsers<ClientUser>;
 
-/** The clients of an engine that a user has written. They get network access, the address and a certificate. Users inside the system are the engine's task. */
+/** The clients of an engine that a user has written. They get network access, the address and a certificate. The engine must create the users inside the system itself. */
 export class OwnEngineClients {
   private readonly users: ClusterUsers<ClientUser>;
   private readonly address: { readonly host: string; readonly port: string };
@@ -35,15 +35,15 @@ export class OwnEngineClients {
     const reachable = plan.endpoints.filter(({ component, exposure }) => component === first.component && !exposure);
     const port = this.portOf(first);
     this.address = {
-      host: dnsName(plan.site, `${endpointName(plan, first)}.${plan.namespaceName}.svc`),
+      host: dnsName(plan.site, `${endpointServiceName(plan, first)}.${plan.namespaceName}.svc`),
       port: String(first.servicePort ?? port),
     };
     this.users = manageUsers({
       serverCertificate: plan.certificates[0]?.name,
-      reservedUsers: [...plan.certificates.map(({ name }) => name), 'ca', PUBLIC],
+      reservedUsers: [...plan.certificates.map(({ name }) => name), 'ca', PUBLIC_CERTIFICATE],
       morePorts: [...new Set(reachable.map((endpoint) => this.portOf(endpoint)))].filter((other) => other !== port),
       logsInByCertificate: first.credentials === Credentials.CERTIFICATE,
-      addUser: (name) => this.user(name),
+      addUser: (name) => this.findOrAddUser(name),
       port: () => port,
       files: () => this.address,
       rights: () => [],
@@ -59,14 +59,14 @@ export class OwnEngineClients {
     const files = { CA_FILE: `${folder}/ca.crt`, CERT_FILE: `${folder}/tls.crt`, KEY_FILE: `${folder}/tls.key` };
     this.users.grant(workload, {
       ...options,
-      user: userName === undefined ? undefined : this.user(userName),
+      user: userName === undefined ? undefined : this.findOrAddUser(userName),
       connection: () => ({ variables: this.variables(files), values: {} }),
     });
   }
 
   public admitPods(pods: IConstruct, { userName }: AdmitPodsOptions): void {
     if (!this.hasTls) this.refuseTlsOptions({ userName });
-    this.users.clients.admit(pods, userName === undefined ? undefined : this.user(userName));
+    this.users.clients.admit(pods, userName === undefined ? undefined : this.findOrAddUser(userName));
   }
 
   private get hasTls(): boolean {
@@ -79,11 +79,11 @@ export class OwnEngineClients {
     const { cluster } = this;
     const { clients } = this.users;
     const call = { path: cluster.node.path, what: 'admitClient(workload)' };
-    const variables = prefixed(call, this.variables({}), { secretName: '' }, options.variablePrefix);
+    const variables = resolveGrantVariables(call, this.variables({}), { secretName: '' }, options.variablePrefix);
     const prefixFix = (prefix: string) => `write { variablePrefix: '${prefix}' }`;
-    const grantees = granteesOf(call, workload, options.workloads);
-    for (const [grantee, containers] of clients.mounts.containersOf(grantees, options.containers)) {
-      const { namespaceName } = clients.placeOfWorkload(grantee);
+    const grantees = resolveGrantees(call, workload, options.workloads);
+    for (const [grantee, containers] of clients.mounts.containersForGrant(grantees, options.containers)) {
+      const { namespaceName } = clients.locateWorkload(grantee);
       clients.admitClient(
         {
           peer: grantee.peer(),
@@ -94,7 +94,7 @@ export class OwnEngineClients {
         undefined,
         false,
       );
-      for (const container of containers) setVariables({ ...call, cluster, prefixFix }, container, variables);
+      for (const container of containers) setGrantVariables({ ...call, cluster, prefixFix }, container, variables);
     }
   }
 
@@ -116,7 +116,7 @@ export class OwnEngineClients {
     return Object.fromEntries(Object.entries(values).map(([name, value]) => [`${prefix}_${name}`, value]));
   }
 
-  private user(userName: string): ClientUser {
+  private findOrAddUser(userName: string): ClientUser {
     return (
       this.users.all.find((user) => user.userName === userName) ??
       this.users.add(userName, {

@@ -4,7 +4,7 @@ import { ClientSecrets } from './credentials';
 import { ClientUser } from './protocol';
 import { SecretSync } from './secret-sync';
 import { refuse } from '../../../core/guarantees/message';
-import { once } from '../../../core/manifests/once';
+import { memoize } from '../../../core/manifests/once';
 import { SecretCopy, secretCopy } from '../../../render/builtin/secret-copy';
 
 /** The name and namespace of a cluster. */
@@ -14,7 +14,7 @@ export interface ClusterName {
 }
 
 /** The chart that gets the objects of a client, and their namespace. */
-export interface ClientPlace {
+export interface ClientLocation {
   /** The call that connects the client, for messages. */
   readonly what: string;
   readonly chart: Chart;
@@ -22,39 +22,39 @@ export interface ClientPlace {
 }
 
 /** Returns the name of a user's objects in other namespaces. No part can contain a dot, so two users never get the same name. */
-export function copyName({ clusterName, namespaceName }: ClusterName, userName: string): string {
+export function crossNamespaceName({ clusterName, namespaceName }: ClusterName, userName: string): string {
   return `${userName}.${clusterName}.${namespaceName}`;
 }
 
-const SYNC =
+const SECRET_SYNC_REMEDY =
   'write secretSync: SecretSync.externalSecrets() on the cluster, so that the External Secrets Operator copies the credentials';
 
 /** The copies of each app. */
-const copiesOf = once<Set<string>, IConstruct>(() => new Set());
+const copyIdsOfApp = memoize<Set<string>, IConstruct>(() => new Set());
 
 /** Provides the credentials of users in the namespaces of their clients. */
 export class SecretCopies<User extends ClientUser> {
-  /** `trust` returns a Secret with the certificate authority that other namespaces may read. */
+  /** `findCaSecret` returns a Secret with the certificate authority that other namespaces may read. */
   constructor(
     private readonly cluster: Construct & ClusterName,
     private readonly sync: SecretSync | undefined,
-    private readonly trust: (user: User) => string | undefined,
+    private readonly findCaSecret: (user: User) => string | undefined,
   ) {}
 
   /**
    * Returns the Secrets of a user in a namespace. Another namespace than that of the cluster gets a copy, whose keys have the names of the files.
    * @throws if a copy is needed, and the cluster has no `secretSync`
    */
-  public secretsIn(place: ClientPlace, user: User): ClientSecrets {
+  public provideSecrets(location: ClientLocation, user: User): ClientSecrets {
     const { cluster } = this;
     const { secretName, keys, trustKey, rootsImage } = user._credentials;
     const hasSecrets = secretName !== '' || user._credentials.trustSecretName !== undefined;
-    if (place.namespaceName === cluster.namespaceName || !hasSecrets) return user._credentials;
-    const refreshMinutes = this.refreshMinutes(place);
-    const name = copyName(cluster, user.userName);
-    const trustSecretName = this.trust(user);
-    const roleName = `${user.userName}.${cluster.clusterName}.for-${place.namespaceName}`;
-    this.copy(place, { name, roleName, secretName, keys, trustSecretName, trustKey, refreshMinutes });
+    if (location.namespaceName === cluster.namespaceName || !hasSecrets) return user._credentials;
+    const refreshMinutes = this.refreshMinutes(location);
+    const name = crossNamespaceName(cluster, user.userName);
+    const trustSecretName = this.findCaSecret(user);
+    const roleName = `${user.userName}.${cluster.clusterName}.for-${location.namespaceName}`;
+    this.addCopy(location, { name, roleName, secretName, keys, trustSecretName, trustKey, refreshMinutes });
     return { secretName: secretName && name, trustSecretName: trustSecretName && name, rootsImage };
   }
 
@@ -62,12 +62,12 @@ export class SecretCopies<User extends ClientUser> {
    * Returns the name of the Secret that the cluster's Job must write, so that a namespace has it under the given name.
    * @throws if a copy is needed, and the cluster has no `secretSync`
    */
-  public originalOf(place: ClientPlace, targetName: string): string {
+  public sourceSecretFor(location: ClientLocation, targetName: string): string {
     const { cluster } = this;
-    if (place.namespaceName === cluster.namespaceName) return targetName;
-    const original = `${targetName}.for-${place.namespaceName}`;
-    const refreshMinutes = this.refreshMinutes(place);
-    this.copy(place, {
+    if (location.namespaceName === cluster.namespaceName) return targetName;
+    const original = `${targetName}.for-${location.namespaceName}`;
+    const refreshMinutes = this.refreshMinutes(location);
+    this.addCopy(location, {
       name: `${targetName}.from-${cluster.namespaceName}`,
       targetName,
       roleName: original,
@@ -77,7 +77,7 @@ export class SecretCopies<User extends ClientUser> {
     return original;
   }
 
-  private refreshMinutes({ what, chart, namespaceName }: ClientPlace): number {
+  private refreshMinutes({ what, chart, namespaceName }: ClientLocation): number {
     // Helm renders `.Release.Namespace` as `default`, whatever the namespace of the cdk8s chart is.
     const mayBeFromHelm = namespaceName === 'default' && chart.namespace === this.cluster.namespaceName;
     return (
@@ -88,18 +88,18 @@ export class SecretCopies<User extends ClientUser> {
         got: `a workload in the namespace ${namespaceName}`,
         expected: `${this.cluster.namespaceName}, because a pod can't mount a Secret of another namespace`,
         change: mayBeFromHelm
-          ? `write namespace: '${chart.namespace}' in the props of its Helm, or in its metadata. If it must stay there, ${SYNC}`
-          : SYNC,
+          ? `write namespace: '${chart.namespace}' in the props of its Helm, or in its metadata. If it must stay there, ${SECRET_SYNC_REMEDY}`
+          : SECRET_SYNC_REMEDY,
       })
     );
   }
 
   /** Clusters of one namespace may write keys of the same Secret, which is copied once. */
-  private copy({ chart, namespaceName }: ClientPlace, copy: Omit<SecretCopy, 'from' | 'to'>): void {
+  private addCopy({ chart, namespaceName }: ClientLocation, copy: Omit<SecretCopy, 'from' | 'to'>): void {
     const id = `${copy.name}-in-${namespaceName}`;
-    const made = copiesOf(this.cluster.node.root);
-    if (made.has(id)) return;
-    made.add(id);
+    const copyIds = copyIdsOfApp(this.cluster.node.root);
+    if (copyIds.has(id)) return;
+    copyIds.add(id);
     const { source, target } = secretCopy({ ...copy, from: this.cluster.namespaceName, to: namespaceName });
     for (const manifest of source) new ApiObject(this.cluster, `${manifest.kind}-${id}`, manifest);
     for (const manifest of target) new ApiObject(chart, `${manifest.kind}-${id}`, manifest);

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../../../core/guarantees/message';
-import { required } from '../../../core/props/values';
+import { checkInstance } from '../../../core/props/values';
 
 /**
  * Options of the External Secrets Operator.
@@ -25,16 +25,16 @@ export class SecretSync {
    */
   public static externalSecrets(options: ExternalSecretsOptions = {}): SecretSync {
     const path = 'SecretSync.externalSecrets';
-    const every = required(
+    const interval = checkInstance(
       path,
       'refreshEvery',
       options.refreshEvery ?? Duration.minutes(5),
       'toMinutes',
       'Duration.minutes(5)',
     );
-    const minutes = every.toMinutes({ integral: false });
+    const minutes = interval.toMinutes({ integral: false });
     if (!Number.isInteger(minutes) || minutes < 1) {
-      const got = `${every.toSeconds({ integral: false })} s`;
+      const got = `${interval.toSeconds({ integral: false })} s`;
       refuse({
         path,
         what: 'refreshEvery',

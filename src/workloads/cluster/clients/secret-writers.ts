@@ -1,10 +1,10 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { ClusterName } from './secret-copies';
-import { refuse, sentences } from '../../../core/guarantees/message';
-import { namespaceOf } from '../../../core/props/construct';
+import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
+import { requireChartNamespace } from '../../../core/props/construct';
 import { secretRegister } from '../../../render/secret-register';
-import { Call } from '../../grantees/grantees';
+import { CallSite } from '../../grantees/grantees';
 
 /* The External Secrets Operator removes all other keys from a Secret that it writes. So a Secret that is a copy can't have another writer. */
 
@@ -14,32 +14,36 @@ interface NamedSecret {
   readonly namespaceName: string;
 }
 
-const REPLACES = 'a copy from another namespace replaces all keys of a Secret';
+const COPY_REPLACES_KEYS = 'a copy from another namespace replaces all keys of a Secret';
 
 /** Checks a Secret before a cluster adds keys to it. @throws if a cluster in another namespace writes to it too */
-export function checkSecretWriter(call: Call, cluster: IConstruct & ClusterName, secret: NamedSecret): void {
+export function checkSecretWriter(call: CallSite, cluster: IConstruct & ClusterName, secret: NamedSecret): void {
   const id = `${secret.namespaceName}/${secret.name}`;
-  const first = secretRegister(cluster).firstGrantor(secret);
-  if (first === undefined) {
+  const firstWriter = secretRegister(cluster).firstGrantor(secret);
+  if (firstWriter === undefined) {
     if (cluster.namespaceName !== secret.namespaceName) {
-      cluster.node.addValidation({ validate: () => declaredToo(call, cluster.node.root, secret) });
+      cluster.node.addValidation({ validate: () => validateSecretIsUndeclared(call, cluster.node.root, secret) });
     }
-  } else if (namespaceOf(first) !== cluster.namespaceName) {
+  } else if (requireChartNamespace(firstWriter) !== cluster.namespaceName) {
     refuse({
       ...call,
-      problem: `${first.node.path} writes the Secret ${id} too, and ${REPLACES}`,
+      problem: `${firstWriter.node.path} writes the Secret ${id} too, and ${COPY_REPLACES_KEYS}`,
       change: 'use another secret.name in this grant',
     });
   }
 }
 
-function declaredToo({ what }: Call, app: IConstruct, { name, namespaceName }: NamedSecret): string[] {
+function validateSecretIsUndeclared(
+  { what }: CallSite,
+  app: IConstruct,
+  { name, namespaceName }: NamedSecret,
+): string[] {
   return app.node
     .findAll()
     .filter(ApiObject.isApiObject)
     .filter((object) => object.kind === 'Secret' && object.name === name && object.metadata.namespace === namespaceName)
     .map(
       ({ node }) =>
-        `${what}: ${sentences({ problem: `${node.path} declares the Secret ${name} too, and ${REPLACES}`, change: 'use another secret.name in this grant' })}`,
+        `${what}: ${formatProblemAndFix({ problem: `${node.path} declares the Secret ${name} too, and ${COPY_REPLACES_KEYS}`, change: 'use another secret.name in this grant' })}`,
     );
 }

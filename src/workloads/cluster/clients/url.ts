@@ -1,26 +1,26 @@
-import { ENCODED_PASSWORD, encodedUsername } from './connection-secrets';
+import { ENCODED_PASSWORD_PLACEHOLDER, encodedUsername } from './connection-secrets';
 import { UrlDialect, UrlGrantOptions } from './grant-options';
 import { refuse } from '../../../core/guarantees/message';
-import { constant } from '../../../core/guarantees/words';
-import { shown } from '../../../core/props/values';
+import { formatEnumConstant } from '../../../core/guarantees/words';
+import { formatValue } from '../../../core/props/values';
 
 /** Returns the part of a URL between the scheme and the path, with a placeholder for the password. `userName` may be empty, or SECRET_USERNAME. */
-export function authority(userName: string, host: string, port: number): string {
-  return `${encodedUsername(userName)}:${ENCODED_PASSWORD}@${host}:${port}`;
+export function urlAuthority(userName: string, host: string, port: number): string {
+  return `${encodedUsername(userName)}:${ENCODED_PASSWORD_PLACEHOLDER}@${host}:${port}`;
 }
 
 /** Returns the dialect of a grant. @throws if the system does not have it */
-export function dialectOf(
+export function resolveUrlDialect(
   path: string,
   { urlDialect = UrlDialect.STANDARD }: UrlGrantOptions,
   dialects: UrlDialect[],
 ): UrlDialect {
   if (dialects.includes(urlDialect)) return urlDialect;
-  const expected = `one of ${dialects.map((dialect) => constant('UrlDialect', dialect)).join(', ')}`;
+  const expected = `one of ${dialects.map((dialect) => formatEnumConstant('UrlDialect', dialect)).join(', ')}`;
   return refuse({
     path,
     what: 'urlDialect',
-    got: shown(urlDialect),
+    got: formatValue(urlDialect),
     expected,
     change: 'use one of them, or remove urlDialect',
   });

@@ -5,7 +5,7 @@ import { ExistingServer, ServerDescription } from './existing-server';
 import { resolveGuarantees } from '../../../core/guarantees/guarantees';
 import { refuse } from '../../../core/guarantees/message';
 import { EXISTING_LABEL, ExistingLevel, ExistingMarker, existingMarkerName } from '../../../core/manifests/existing';
-import { replaced } from '../../../core/manifests/image-fields';
+import { replaceImage } from '../../../core/manifests/image-fields';
 import type * as k8s from '../../../core/manifests/k8s';
 import { PlainObject } from '../../../core/manifests/write/plain-object';
 import {
@@ -18,19 +18,19 @@ import {
   WorkloadPlan,
 } from '../../../core/plan';
 import { resolveSite } from '../../../core/platform/construct-site';
-import { withDefaults } from '../../../core/platform/defaults';
-import { acceptedRisks, namespaceOf } from '../../../core/props/construct';
-import { checkedImage, registryOf } from '../../../core/props/image';
+import { withPlatformDefaults } from '../../../core/platform/defaults';
+import { resolveAcceptedRisks, requireChartNamespace } from '../../../core/props/construct';
+import { checkImage, checkImageRegistry } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
-import { checkedPods, IDENTITY_FIELDS, refusePodFields } from '../../../core/props/pod';
+import { checkPodsProp, IDENTITY_FIELDS, refusePodFields } from '../../../core/props/pod';
 import { withResolvedTokens } from '../../../core/props/tokens';
-import { required } from '../../../core/props/values';
-import { acceptedRisks as riskAnnotations } from '../../../render/builtin/accepted-risks';
-import { BUILTIN } from '../../../render/builtin/builtin-renderer';
+import { checkInstance } from '../../../core/props/values';
+import { riskAnnotations } from '../../../render/builtin/accepted-risks';
+import { BUILTIN_RENDERER } from '../../../render/builtin/builtin-renderer';
 import { workloadLabels } from '../../../render/builtin/names';
 import { PlannedWorkload } from '../../../render/planned-workload';
 import { ClusterUsers } from '../clients/cluster-users';
-import { passwordOf, passwordSecretName, UserCredentials } from '../clients/credentials';
+import { passwordAuthentication, passwordSecretName, UserCredentials } from '../clients/credentials';
 import { UrlGrantOptions } from '../clients/grant-options';
 import { ClientProtocol, ClientUser } from '../clients/protocol';
 import { SecretSync } from '../clients/secret-sync';
@@ -63,7 +63,7 @@ export class ExistingCluster extends Construct {
   public readonly namespaceName: string;
   public readonly server: ExistingServer;
   /** The guarantees that the program states. */
-  public readonly stated: PromisePlan;
+  public readonly statedGuarantees: PromisePlan;
   /** The plan without later tasks. It has no components. */
   public readonly base: WorkloadPlan;
   /** The registry of default images, from the props or the platform. */
@@ -83,24 +83,27 @@ export class ExistingCluster extends Construct {
     const { path } = this.node;
     const { system } = existing;
     this.clusterName = props.clusterName ?? id;
-    this.namespaceName = namespaceOf(this);
+    this.namespaceName = requireChartNamespace(this);
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
-    const { pods, imageRegistry } = withDefaults(path, site, props);
+    const { pods, imageRegistry } = withPlatformDefaults(path, site, props);
     refusePodFields(path, pods, IDENTITY_FIELDS, {
       problem: 'each Job has a ServiceAccount with its own permissions',
       change: 'remove it',
     });
-    this.imageRegistry = registryOf(path, imageRegistry);
+    this.imageRegistry = checkImageRegistry(path, imageRegistry);
     this.secretSync =
       props.secretSync &&
-      required(path, 'secretSync', props.secretSync, '_refreshMinutes', 'SecretSync.externalSecrets()');
+      checkInstance(path, 'secretSync', props.secretSync, '_refreshMinutes', 'SecretSync.externalSecrets()');
     this.scriptImage =
       props.scriptImage === undefined
-        ? replaced(site.images ?? {}, imageName(IMAGES.bash, this.imageRegistry))
-        : checkedImage(path, 'scriptImage', props.scriptImage);
+        ? replaceImage(site.images ?? {}, imageName(IMAGES.bash, this.imageRegistry))
+        : checkImage(path, 'scriptImage', props.scriptImage);
     const { survives = Failure.NONE, keepsAcknowledgedWrites = false } = props.guarantees ?? {};
-    this.stated = resolveGuarantees({ survives, keepsAcknowledgedWrites, servesDuringMaintenance: false }, path);
+    this.statedGuarantees = resolveGuarantees(
+      { survives, keepsAcknowledgedWrites, servesDuringMaintenance: false },
+      path,
+    );
     const description = {
       ...existing,
       caSecretName: `${this.clusterName}-${system}-ca`,
@@ -112,7 +115,7 @@ export class ExistingCluster extends Construct {
       namespaceName: this.namespaceName,
       system,
       version: 'unknown',
-      // The rules can prove nothing of the server's members.
+      // no guarantees, because the rules can't check the members of an existing server
       promise: { survives: Failure.NONE, keepsAcknowledgedWrites: false, servesDuringMaintenance: false },
       site: withResolvedTokens(this, site),
       existing: { encrypted: !this.server.plaintext, hasOtherLogins: existing.hasOtherLogins },
@@ -123,14 +126,14 @@ export class ExistingCluster extends Construct {
       endpoints: [],
       certificates: [],
       tasks: [],
-      acceptedRisks: acceptedRisks(path, props.acceptedRisks),
+      acceptedRisks: resolveAcceptedRisks(path, props.acceptedRisks),
       conflicts: [],
     };
     const naming = {
       prop: `clusterName '${this.clusterName}'`,
       change: 'give one of them another clusterName, or its chart another namespace',
     };
-    this.workload = new PlannedWorkload(this, this.base, BUILTIN, naming, checkedPods(path, pods));
+    this.workload = new PlannedWorkload(this, this.base, BUILTIN_RENDERER, naming, checkPodsProp(path, pods));
     this.addMarker();
   }
 
@@ -152,7 +155,7 @@ export class ExistingCluster extends Construct {
     this.workload.addConflicts(conflicts);
   }
 
-  /** Gives the system users and grants. A subclass calls it once, and passes the result of `credentialsOf()` with each user. */
+  /** Gives the system users and grants. A subclass calls it once, and passes the result of `resolveCredentials()` with each user. */
   protected manageUsers<User extends ClientUser>(protocol: ClientProtocol<User>): ClusterUsers<User> {
     return new ClusterUsers(
       this,
@@ -174,10 +177,10 @@ export class ExistingCluster extends Construct {
    * Returns the credentials of a user: its own `login`, its name with its `passwordSecret`, those that a task creates, or the system's `login`.
    * @param systemName its name on the server, if that differs
    */
-  protected credentialsOf(name: string, options: LoginOptions, systemName = name): UserCredentials {
+  protected resolveCredentials(name: string, options: LoginOptions, systemName = name): UserCredentials {
     const { path } = this.node;
     const what = `addUser('${name}')`;
-    const { secretName } = passwordOf(path, name, options);
+    const { secretName } = passwordAuthentication(path, name, options);
     if (options.login !== undefined && secretName !== undefined) {
       refuse({ path, what, problem: 'login and passwordSecret both name its password', change: 'remove one of them' });
     }
@@ -209,6 +212,7 @@ export class ExistingCluster extends Construct {
     });
   }
 
+  /** Adds the ConfigMap by which the commands recognize an existing system. */
   private addMarker(): void {
     const { system, address, level } = this.existing;
     const data: ExistingMarker = { system, name: this.clusterName, address, level };
@@ -227,6 +231,6 @@ export class ExistingCluster extends Construct {
 }
 
 /** Returns the path of a construct that does not exist yet, for the checks before `super()`. */
-export function pathOf(scope: Construct, id: string): string {
+export function futureConstructPath(scope: Construct, id: string): string {
   return [scope.node.path, id].filter(Boolean).join('/');
 }

@@ -1,24 +1,24 @@
 import { isIP } from 'net';
 import { Construct } from 'constructs';
 import { ExistingServerProps, LoginSecret } from './existing-props';
-import { checkedKey, checkedSecret } from './secret-reference';
+import { checkSecretKey, resolveSecretName } from './secret-reference';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { PlainObject } from '../../../core/manifests/write/plain-object';
 import { Credentials, DestinationPlan, TaskPlan } from '../../../core/plan';
-import { isAddressRange, rangesCode } from '../../../core/props/address-range';
-import { namespaceOf } from '../../../core/props/construct';
+import { isAddressRange, addressRangesCode } from '../../../core/props/address-range';
+import { requireChartNamespace } from '../../../core/props/construct';
 import { isObjectName } from '../../../core/props/object-name';
-import { acceptsToken, withResolvedTokens } from '../../../core/props/tokens';
-import { nearestWhole, respelled } from '../../../core/props/typed-values';
-import { required, shown, written } from '../../../core/props/values';
+import { registerIfToken, withResolvedTokens } from '../../../core/props/tokens';
+import { nearestWholeNumber, suggestValidSpelling } from '../../../core/props/typed-values';
+import { checkInstance, formatValue, formatPropCode } from '../../../core/props/values';
 import { CA_KEY } from '../../../render/builtin/ca-bundle';
-import { MANAGED_BY_LABEL, MANAGER } from '../../../render/builtin/names';
-import { Call } from '../../grantees/grantees';
-import { credentialFolders, plannedMounts } from '../clients/client-mounts';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../../render/builtin/names';
+import { CallSite } from '../../grantees/grantees';
+import { credentialFolders, foldersToMountPlans } from '../clients/client-mounts';
 import { SECRET_USERNAME, STANDARD_KEYS, Trust, UserCredentials } from '../clients/credentials';
 
-const LAST_PORT = 65535;
+const MAX_PORT = 65535;
 
 /** The values of a server that its system or its caller provides. */
 export interface ServerDescription {
@@ -63,13 +63,13 @@ export class ExistingServer {
     const { hosts, ports } = description;
     this.path = scope.node.path;
     this.plaintext = props.plaintext === true;
-    this.trust = this.trustOf(props);
-    const addresses = this.checkedAddresses(props.addresses);
+    this.trust = this.resolveTrust(props);
+    const addresses = this.resolveAddresses(props.addresses);
     this.destinations = hosts.map((host) => ({ host, ports, addresses }));
     this.login =
       props.login === undefined
         ? { ...STANDARD_KEYS, ...this.trust, kind: Credentials.NONE, systemName: '', secretName: '' }
-        : this.passwordLogin(this.prop('login'), props.login);
+        : this.passwordLogin(this.propPath('login'), props.login);
   }
 
   /**
@@ -77,17 +77,17 @@ export class ExistingServer {
    * @param what the prop, for messages
    */
   public passwordLogin(what: string, login: LoginSecret): UserCredentials {
-    const call = (field: string): Call => ({ path: this.path, what: `${what}.${field}` });
+    const call = (field: string): CallSite => ({ path: this.path, what: `${what}.${field}` });
     if (typeof login === 'object' && login !== null && 'password' in login) {
       refuse({
         ...call('password'),
         problem: 'a password must be in a Secret, because a text would be readable in the manifests',
-        change: `write ${written(what, "{ secret: Secret.fromSecretName(chart, 'login', 'login') }")}`,
+        change: `write ${formatPropCode(what, "{ secret: Secret.fromSecretName(chart, 'login', 'login') }")}`,
       });
     }
-    const secretName = checkedSecret(call('secret'), login?.secret, 'login');
+    const secretName = resolveSecretName(call('secret'), login?.secret, 'login');
     const keys: Record<string, string> = {
-      password: checkedKey(call('passwordKey'), login.passwordKey ?? 'password', 'password'),
+      password: checkSecretKey(call('passwordKey'), login.passwordKey ?? 'password', 'password'),
     };
     const credentials = { ...STANDARD_KEYS, ...this.trust, kind: Credentials.PASSWORD, secretName };
     if (login.username !== undefined) {
@@ -97,18 +97,18 @@ export class ExistingServer {
     if (login.usernameKey === undefined && this.description.hasNamelessLogins) {
       return { ...credentials, systemName: '', keys };
     }
-    const username = checkedKey(call('usernameKey'), login.usernameKey ?? 'username', 'username');
+    const username = checkSecretKey(call('usernameKey'), login.usernameKey ?? 'username', 'username');
     return { ...credentials, systemName: SECRET_USERNAME, keys: { ...keys, username } };
   }
 
   /** Returns the credentials of a login with a client certificate. Clients find it as `user/tls.crt` and `user/tls.key`. */
   public certificateLogin(what: string, login: CertificateLogin): UserCredentials {
-    const call = (field: string): Call => ({ path: this.path, what: `${what}.${field}` });
+    const call = (field: string): CallSite => ({ path: this.path, what: `${what}.${field}` });
     const { certificate, key } = STANDARD_KEYS;
-    const secretName = checkedSecret(call('secret'), login?.secret, 'client-tls');
+    const secretName = resolveSecretName(call('secret'), login?.secret, 'client-tls');
     const keys = {
-      [certificate]: checkedKey(call('certificateKey'), login.certificateKey ?? certificate, certificate),
-      [key]: checkedKey(call('privateKeyKey'), login.privateKeyKey ?? key, key),
+      [certificate]: checkSecretKey(call('certificateKey'), login.certificateKey ?? certificate, certificate),
+      [key]: checkSecretKey(call('privateKeyKey'), login.privateKeyKey ?? key, key),
     };
     return { ...STANDARD_KEYS, ...this.trust, kind: Credentials.CERTIFICATE, systemName: '', secretName, keys };
   }
@@ -124,12 +124,12 @@ export class ExistingServer {
    * @param name the prefix of the volumes' names
    */
   public accessOfTask(name: string, folder: string, credentials: UserCredentials): ServerAccess {
-    return { ...plannedMounts(credentialFolders(name, folder, credentials)), destinations: this.destinations };
+    return { ...foldersToMountPlans(credentialFolders(name, folder, credentials)), destinations: this.destinations };
   }
 
-  private trustOf({ ca, plaintext }: ExistingServerProps): Trust {
+  private resolveTrust({ ca, plaintext }: ExistingServerProps): Trust {
     const { path } = this;
-    const what = this.prop('ca');
+    const what = this.propPath('ca');
     if (plaintext === true) {
       if (ca === undefined) return {};
       refuse({ path, what, problem: 'with plaintext: true no client reads it', change: 'remove ca or plaintext' });
@@ -140,11 +140,11 @@ export class ExistingServer {
         what,
         problem: 'clients need the certificate authority (CA) of the server to verify it',
         change:
-          `write ${written(what, 'ServerCa.publicRoots()')}, or use ServerCa.fromSecret() or ServerCa.fromPem() for a private CA. ` +
+          `write ${formatPropCode(what, 'ServerCa.publicRoots()')}, or use ServerCa.fromSecret() or ServerCa.fromPem() for a private CA. ` +
           'For a server without TLS, write plaintext: true',
       });
     }
-    const { secret, pem } = required(path, what, ca, '_source', 'ServerCa.publicRoots()')._source;
+    const { secret, pem } = checkInstance(path, what, ca, '_source', 'ServerCa.publicRoots()')._source;
     if (secret) return { trustSecretName: secret.name, trustKey: secret.key };
     if (pem === undefined) return { rootsImage: this.description.scriptImage };
     return { trustSecretName: this.addCaSecret(pem), trustKey: CA_KEY };
@@ -156,75 +156,79 @@ export class ExistingServer {
     new PlainObject(this.scope, `Secret-${name}`, {
       apiVersion: 'v1',
       kind: 'Secret',
-      metadata: { name, namespace: namespaceOf(this.scope), labels: { [MANAGED_BY_LABEL]: MANAGER } },
+      metadata: {
+        name,
+        namespace: requireChartNamespace(this.scope),
+        labels: { [MANAGED_BY_LABEL]: MANAGED_BY_VALUE },
+      },
       data: { [CA_KEY]: Buffer.from(pem).toString('base64') },
       type: 'Opaque',
     } satisfies k8s.Secret);
     return name;
   }
 
-  private checkedAddresses(addresses?: string[]): string[] | undefined {
+  private resolveAddresses(addresses?: string[]): string[] | undefined {
     if (addresses === undefined) return undefined;
-    const isRange = (range: string) => acceptsToken(range) || isAddressRange(range);
+    const isRange = (range: string) => registerIfToken(range) || isAddressRange(range);
     if (Array.isArray(addresses) && addresses.length > 0 && addresses.every(isRange)) {
       return withResolvedTokens(this.scope, addresses);
     }
-    const what = this.prop('addresses');
+    const what = this.propPath('addresses');
     return refuse({
       path: this.path,
       what,
-      got: shown(addresses),
+      got: formatValue(addresses),
       expected: 'at least one address range (CIDR)',
-      change: `write ${written(what, rangesCode(addresses, "['10.0.8.0/22']"))}`,
+      change: `write ${formatPropCode(what, addressRangesCode(addresses, "['10.0.8.0/22']"))}`,
     });
   }
 
-  private prop(name: string): string {
+  private propPath(name: string): string {
     const { what } = this.description;
     return what === undefined ? name : `${what}.${name}`;
   }
 }
 
 /** Quotes, backslashes and braces would need an escape of their own in each kind of configuration file. */
-function checkUsername(call: Call, { username, usernameKey }: LoginSecret): void {
+function checkUsername(call: CallSite, { username, usernameKey }: LoginSecret): void {
   if (usernameKey !== undefined) {
     refuse({ ...call, problem: 'usernameKey names the user too', change: 'remove one of them' });
   }
   if (typeof username === 'string' && /^[^\s"'\\{}]+$/.test(username)) return;
   refuse({
     ...call,
-    got: shown(username),
+    got: formatValue(username),
     expected: 'a name without spaces, quotes, backslashes and braces',
     change: "put the name into the Secret, and write usernameKey: 'username' instead",
   });
 }
 
 /** Checks a host name or an IPv4 address. It may be a token of the AWS CDK or of CDKTF, and is returned with its value. */
-export function checkedHost(scope: Construct, call: Call, host: string): string {
-  if (acceptsToken(host)) return withResolvedTokens(scope, host);
+export function resolveHost(scope: Construct, call: CallSite, host: string): string {
+  if (registerIfToken(host)) return withResolvedTokens(scope, host);
   const isHost = (text: string) => isIP(text) === 4 || isObjectName(text.toLowerCase().replace(/\.$/, ''));
   if (typeof host === 'string' && isHost(host)) return host;
   // A URL may contain a password, so the message repeats only its host.
   const isUrl = typeof host === 'string' && /[/@]/.test(host);
-  const meant = String(host ?? '')
+  const bareHost = String(host ?? '')
     .replace(/^.*@|^\w+:\/\//, '')
     .replace(/[:/].*$/, '');
   return refuse({
     ...call,
-    got: isUrl ? 'a URL' : shown(host),
+    got: isUrl ? 'a URL' : formatValue(host),
     expected: 'a host name or an IPv4 address, without a scheme and a port',
-    change: `write ${written(call.what, respelled(meant, isHost, 'db.example.com', meant))}`,
+    change: `write ${formatPropCode(call.what, suggestValidSpelling(bareHost, isHost, 'db.example.com', bareHost))}`,
   });
 }
 
-/** Checks a port. `usual`: the system's default. */
-export function checkedPort(call: Call, port: number | undefined, usual: number): number {
-  if (port === undefined) return usual;
-  if (Number.isInteger(port) && port >= 1 && port <= LAST_PORT) return port;
+/** Returns the port, or the system's default. @throws if it is not valid */
+export function resolvePort(call: CallSite, port: number | undefined, defaultPort: number): number {
+  if (port === undefined) return defaultPort;
+  if (Number.isInteger(port) && port >= 1 && port <= MAX_PORT) return port;
   return refuse({
     ...call,
-    got: shown(port),
-    expected: `a whole number from 1 to ${LAST_PORT}`,
-    change: `write ${written(call.what, String(nearestWhole(port, usual, 1, LAST_PORT)))}`,
+    got: formatValue(port),
+    expected: `a whole number from 1 to ${MAX_PORT}`,
+    change: `write ${formatPropCode(call.what, String(nearestWholeNumber(port, defaultPort, 1, MAX_PORT)))}`,
   });
 }

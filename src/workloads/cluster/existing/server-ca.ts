@@ -1,9 +1,9 @@
 import { ISecret } from 'cdk8s-plus-27';
-import { checkedKey, checkedSecret } from './secret-reference';
+import { checkSecretKey, resolveSecretName } from './secret-reference';
 import { refuse } from '../../../core/guarantees/message';
 import { CA_KEY } from '../../../render/builtin/ca-bundle';
 
-/** The source of a CA, as plain data. It has no field for the public roots. */
+/** The source of a CA, as plain data. Without any field it means the public roots. */
 export interface CaSource {
   readonly secret?: { readonly name: string; readonly key: string };
   readonly pem?: string;
@@ -28,8 +28,8 @@ export class ServerCa {
    */
   public static fromSecret(secret: ISecret, key?: string): ServerCa {
     const path = 'ServerCa.fromSecret';
-    const name = checkedSecret({ path, what: 'secret' }, secret, 'server-ca');
-    return new ServerCa({ secret: { name, key: checkedKey({ path, what: 'key' }, key ?? CA_KEY, CA_KEY) } });
+    const name = resolveSecretName({ path, what: 'secret' }, secret, 'server-ca');
+    return new ServerCa({ secret: { name, key: checkSecretKey({ path, what: 'key' }, key ?? CA_KEY, CA_KEY) } });
   }
 
   /**

@@ -1,5 +1,5 @@
 import { refuse } from '../../../core/guarantees/message';
-import { shown } from '../../../core/props/values';
+import { formatValue } from '../../../core/props/values';
 
 /**
  * Returns the ordinals of draining members in ascending order.
@@ -20,7 +20,7 @@ export function drainingOrdinals(
   return refuse({
     path,
     what: prop,
-    problem: `only the highest ordinals of the ${replicas} ${members} can be drained, not [${given.map(shown).join(', ')}], because Kubernetes removes pods from the end`,
+    problem: `only the highest ordinals of the ${replicas} ${members} can be drained, not [${given.map(formatValue).join(', ')}], because Kubernetes removes pods from the end`,
     change: `write ${prop}: [${highest.filter((ordinal) => ordinal >= 0).join(', ')}]`,
   });
 }

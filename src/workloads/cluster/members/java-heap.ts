@@ -1,9 +1,9 @@
 import { ResourcePlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 
-/** Half of a container's memory, rounded down to a mebibyte, and at most `mostBytes`. */
-export function halfOf(memoryBytes: number, mostBytes: number): number {
-  return Math.min(mostBytes, Math.floor(memoryBytes / 2 / MIB) * MIB);
+/** Half of a container's memory, rounded down to a mebibyte, and at most `maxBytes`. */
+export function halfOfMemory(memoryBytes: number, maxBytes: number): number {
+  return Math.min(maxBytes, Math.floor(memoryBytes / 2 / MIB) * MIB);
 }
 
 /**

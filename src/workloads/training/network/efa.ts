@@ -1,9 +1,9 @@
 import { Fabric, FabricRequest } from './fabric';
 import { EfaOptions } from './options';
 import { refuse } from '../../../core/guarantees/message';
-import { respelled } from '../../../core/props/typed-values';
-import { required, shown, wholeNumber } from '../../../core/props/values';
-import { bytes } from '../../../render/builtin/quantity';
+import { suggestValidSpelling } from '../../../core/props/typed-values';
+import { checkInstance, formatValue, checkWholeNumber } from '../../../core/props/values';
+import { byteQuantity } from '../../../render/builtin/quantity';
 
 const INSTANCE_TYPE = /^(?:ml\.)?([a-z][-a-z0-9]*)\.([-a-z0-9]+)$/;
 
@@ -40,18 +40,18 @@ const FAMILIES: Record<string, Record<string, [accelerators: number, interfaces:
 };
 
 /** The families with Trainium or Inferentia. The others have GPUs. */
-const NEURON = /^(ml\.)?(inf|trn)/;
+const NEURON_FAMILY = /^(ml\.)?(inf|trn)/;
 
 /** The huge pages that AWS's manifests request for a whole node: https://docs.aws.amazon.com/eks/latest/userguide/node-efa.html */
-const PAGES = 2560;
+const HUGE_PAGES_PER_NODE = 2560;
 const PAGE_KIB = 2048;
 
 /** Checks the options, and returns the function that configures a job. */
-export function efa({ instanceType, interfaces, hugePages }: EfaOptions): (request: FabricRequest) => Fabric {
-  const known = instanceOf(instanceType, interfaces);
+export function efaFabric({ instanceType, interfaces, hugePages }: EfaOptions): (request: FabricRequest) => Fabric {
+  const instance = findInstanceDevices(instanceType, interfaces);
   const pages =
     hugePages &&
-    Math.ceil(required(PATH, 'hugePages', hugePages, 'toKibibytes', 'Size.gibibytes(5)').toKibibytes() / PAGE_KIB);
+    Math.ceil(checkInstance(PATH, 'hugePages', hugePages, 'toKibibytes', 'Size.gibibytes(5)').toKibibytes() / PAGE_KIB);
   return ({ path, site, accelerators, gpus, nccl }) => {
     if (['aks', 'gke'].includes(site.platform)) {
       refuse({
@@ -61,7 +61,7 @@ export function efa({ instanceType, interfaces, hugePages }: EfaOptions): (reque
         change: `write network: Network.${site.platform === 'aks' ? 'rdma' : 'gpuDirect'}({ ... })`,
       });
     }
-    if (known && accelerators > 0 && gpus === NEURON.test(instanceType)) {
+    if (instance && accelerators > 0 && gpus === NEURON_FAMILY.test(instanceType)) {
       refuse({
         path,
         what: 'network',
@@ -69,24 +69,24 @@ export function efa({ instanceType, interfaces, hugePages }: EfaOptions): (reque
         change: 'write another instanceType, or other accelerators',
       });
     }
-    if (known && accelerators > known.accelerators) {
+    if (instance && accelerators > instance.accelerators) {
       refuse({
         path,
         what: 'network',
-        problem: `a worker needs ${accelerators} accelerators, but ${instanceType} has ${known.accelerators}`,
-        change: `write perWorker: ${known.accelerators}, or another instanceType`,
+        problem: `a worker needs ${accelerators} accelerators, but ${instanceType} has ${instance.accelerators}`,
+        change: `write perWorker: ${instance.accelerators}, or another instanceType`,
       });
     }
-    const share = known && accelerators > 0 ? accelerators / known.accelerators : 1;
-    const requested = pages ?? Math.floor(PAGES * share);
+    const share = instance && accelerators > 0 ? accelerators / instance.accelerators : 1;
+    const requestedPages = pages ?? Math.floor(HUGE_PAGES_PER_NODE * share);
     return {
       resources: {
-        'vpc.amazonaws.com/efa': String(interfaces ?? Math.max(1, Math.floor(known!.interfaces * share))),
-        ...(requested > 0 && { 'hugepages-2Mi': bytes(requested * PAGE_KIB * 1024) }),
+        'vpc.amazonaws.com/efa': String(interfaces ?? Math.max(1, Math.floor(instance!.interfaces * share))),
+        ...(requestedPages > 0 && { 'hugepages-2Mi': byteQuantity(requestedPages * PAGE_KIB * 1024) }),
       },
       environment: {
         FI_PROVIDER: 'efa',
-        ...(!(requested > 0) && { FI_EFA_USE_HUGE_PAGE: '0' }),
+        ...(!(requestedPages > 0) && { FI_EFA_USE_HUGE_PAGE: '0' }),
         // With the name of a network, NCCL fails instead of falling back to TCP. All versions of the plugin accept this name:
         // src/nccl_ofi_interface_nvidia.cpp of https://github.com/aws/aws-ofi-nccl
         ...(nccl && { NCCL_NET: 'AWS Libfabric' }),
@@ -99,22 +99,25 @@ export function efa({ instanceType, interfaces, hugePages }: EfaOptions): (reque
 }
 
 /** Returns the devices of an instance type. Undefined for a type that is not listed, which needs `interfaces`. */
-function instanceOf(instanceType: string, given?: number): { accelerators: number; interfaces: number } | undefined {
-  const complaint = { path: PATH, what: 'instanceType' };
+function findInstanceDevices(
+  instanceType: string,
+  declaredInterfaces?: number,
+): { accelerators: number; interfaces: number } | undefined {
+  const location = { path: PATH, what: 'instanceType' };
   // nodes of SageMaker HyperPod have the prefix ml
   const [, family, size] =
     INSTANCE_TYPE.exec(String(instanceType)) ??
     refuse({
-      ...complaint,
-      got: shown(instanceType),
+      ...location,
+      got: formatValue(instanceType),
       expected: 'an instance type of EC2',
-      change: `write instanceType: ${respelled(instanceType, INSTANCE_TYPE, 'p5.48xlarge')}`,
+      change: `write instanceType: ${suggestValidSpelling(instanceType, INSTANCE_TYPE, 'p5.48xlarge')}`,
     });
-  if (given !== undefined) wholeNumber(PATH, 'interfaces', given, 1);
+  if (declaredInterfaces !== undefined) checkWholeNumber(PATH, 'interfaces', declaredInterfaces, 1);
   if (!Object.hasOwn(FAMILIES, family)) {
-    if (given !== undefined) return undefined;
+    if (declaredInterfaces !== undefined) return undefined;
     refuse({
-      ...complaint,
+      ...location,
       problem: `the library does not know whether ${instanceType} has EFA`,
       change: `write the number that \`aws ec2 describe-instance-types --instance-types ${family}.${size}\` shows as MaximumEfaInterfaces in interfaces`,
     });
@@ -125,17 +128,17 @@ function instanceOf(instanceType: string, given?: number): { accelerators: numbe
       .map((each) => `${family}.${each}`)
       .join(', ');
     refuse({
-      ...complaint,
+      ...location,
       problem: `${instanceType} has no EFA`,
       change: `${others === '' ? '' : `use one of ${others}, or `}write network: Network.tcp()`,
     });
   }
   const [accelerators, interfaces] = sizes[size];
-  if (given !== undefined && given > interfaces) {
+  if (declaredInterfaces !== undefined && declaredInterfaces > interfaces) {
     refuse({
       path: PATH,
       what: 'interfaces',
-      got: String(given),
+      got: String(declaredInterfaces),
       expected: `at most the ${interfaces} of ${instanceType}`,
       change: 'remove interfaces',
     });

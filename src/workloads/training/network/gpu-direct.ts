@@ -1,7 +1,7 @@
 import { Fabric, FabricRequest } from './fabric';
 import { GpuDirectOptions } from './options';
 import { refuse } from '../../../core/guarantees/message';
-import { shown } from '../../../core/props/values';
+import { formatValue } from '../../../core/props/values';
 
 /*
  * GPUDirect RDMA on GKE. Sources: gpudirect-rdma/nccl-test-a4.yaml and nccl-rdma-installer.yaml of
@@ -17,9 +17,9 @@ const MACHINES: Record<string, { readonly model: string; readonly tuner: string 
 };
 /** Each of these machines has eight GPUs, and an adapter for each. */
 const ADAPTERS = 8;
-const NETWORKS = Array.from({ length: ADAPTERS }, (_, at) => `rdma-${at}`);
-const PLUGIN = '/usr/local/gib',
-  DRIVER = '/usr/local/nvidia';
+const DEFAULT_NETWORKS = Array.from({ length: ADAPTERS }, (_, at) => `rdma-${at}`);
+const PLUGIN_PATH = '/usr/local/gib',
+  DRIVER_PATH = '/usr/local/nvidia';
 
 /** The values of Google's examples that don't run its script set_nccl_env.sh. */
 const TUNING = {
@@ -34,13 +34,16 @@ const TUNING = {
 };
 
 /** Checks the options, and returns the function that configures a job. */
-export function gpuDirect({ machineType, networks = NETWORKS }: GpuDirectOptions): (request: FabricRequest) => Fabric {
+export function gpuDirectFabric({
+  machineType,
+  networks = DEFAULT_NETWORKS,
+}: GpuDirectOptions): (request: FabricRequest) => Fabric {
   if (!Object.hasOwn(MACHINES, machineType)) {
     const expected = Object.keys(MACHINES).join(' or ');
     refuse({
       path: PATH,
       what: 'machineType',
-      got: shown(machineType),
+      got: formatValue(machineType),
       expected,
       change: 'write network: Network.tcp() if your nodes have another type',
     });
@@ -55,7 +58,7 @@ export function gpuDirect({ machineType, networks = NETWORKS }: GpuDirectOptions
     refuse({
       path: PATH,
       what: 'networks',
-      got: shown(networks),
+      got: formatValue(networks),
       expected: `the names of ${ADAPTERS} networks, one for each GPU`,
       change: 'write those that `kubectl get networks` shows for RDMA',
     });
@@ -82,11 +85,11 @@ export function gpuDirect({ machineType, networks = NETWORKS }: GpuDirectOptions
         change: `write accelerators: Accelerator.nvidia({ perWorker: ${ADAPTERS} })`,
       });
     }
-    const tuned = {
+    const ncclVariables = {
       ...TUNING,
       NCCL_NET: 'gIB',
       NCCL_SOCKET_IFNAME: 'eth0',
-      NCCL_TUNER_CONFIG_PATH: `${PLUGIN}/configs/tuner_config_${tuner}.txtpb`,
+      NCCL_TUNER_CONFIG_PATH: `${PLUGIN_PATH}/configs/tuner_config_${tuner}.txtpb`,
     };
     return {
       // Google's manifests request the adapters only through the annotations.
@@ -96,10 +99,10 @@ export function gpuDirect({ machineType, networks = NETWORKS }: GpuDirectOptions
         'networking.gke.io/interfaces': JSON.stringify(interfaces),
       },
       nodeFolders: [
-        { name: 'nvidia', source: '/home/kubernetes/bin/nvidia', path: DRIVER },
-        { name: 'gib', source: '/home/kubernetes/bin/gib', path: PLUGIN },
+        { name: 'nvidia', source: '/home/kubernetes/bin/nvidia', path: DRIVER_PATH },
+        { name: 'gib', source: '/home/kubernetes/bin/gib', path: PLUGIN_PATH },
       ],
-      environment: { LD_LIBRARY_PATH: `${DRIVER}/lib64`, ...(nccl && tuned) },
+      environment: { LD_LIBRARY_PATH: `${DRIVER_PATH}/lib64`, ...(nccl && ncclVariables) },
       nodeSelector: { 'cloud.google.com/gke-accelerator': model, 'node.kubernetes.io/instance-type': machineType },
       // a network for RDMA belongs to one zone
       togetherBy: site.zoneLabel,

@@ -1,8 +1,8 @@
-import { efa } from './efa';
+import { efaFabric } from './efa';
 import { Fabric, FabricRequest } from './fabric';
-import { gpuDirect } from './gpu-direct';
+import { gpuDirectFabric } from './gpu-direct';
 import { EfaOptions, GpuDirectOptions, RdmaOptions } from './options';
-import { rdma } from './rdma';
+import { rdmaFabric } from './rdma';
 
 /**
  * The network over which the workers of a training job exchange gradients. The nodes need its drivers and its device plugin.
@@ -14,7 +14,7 @@ export class Network {
    * @throws if the instance type has no EFA, or is not listed and `interfaces` is missing
    */
   public static efa(options: EfaOptions): Network {
-    return new Network(efa({ ...options }));
+    return new Network(efaFabric({ ...options }));
   }
 
   /**
@@ -23,7 +23,7 @@ export class Network {
    * @throws if the machine type is not A3 Ultra or A4, or `networks` has not eight names
    */
   public static gpuDirect(options: GpuDirectOptions): Network {
-    return new Network(gpuDirect({ ...options }));
+    return new Network(gpuDirectFabric({ ...options }));
   }
 
   /**
@@ -32,7 +32,7 @@ export class Network {
    * @throws if a name is not valid, or `perWorker` is less than 1
    */
   public static rdma(options: RdmaOptions): Network {
-    return new Network(rdma({ ...options }));
+    return new Network(rdmaFabric({ ...options }));
   }
 
   /** The ordinary network of the pods. It changes no manifest, and turns off the warning about a missing network. */

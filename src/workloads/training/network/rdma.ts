@@ -1,7 +1,7 @@
 import { Fabric, FabricRequest } from './fabric';
 import { RdmaOptions } from './options';
 import { refuse } from '../../../core/guarantees/message';
-import { shown, wholeNumber } from '../../../core/props/values';
+import { formatValue, checkWholeNumber } from '../../../core/props/values';
 
 const PATH = 'Network.rdma';
 const NAME = '[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?',
@@ -20,34 +20,46 @@ const UNSUPPORTED: Record<string, { readonly problem: string; readonly change: s
 };
 
 /** On AKS, InfiniBand connects the nodes of one node pool: https://azure.github.io/aks-rdma-infiniband/getting-started/prerequisites */
-const AKS_POOL = 'kubernetes.azure.com/agentpool';
+const AKS_POOL_LABEL = 'kubernetes.azure.com/agentpool';
 
-function checked(what: string, got: string, pattern: string, expected: string, example: string): void {
+function checkOptionSyntax(what: string, got: string, pattern: string, expected: string, example: string): void {
   if (typeof got !== 'string' || !new RegExp(`^${pattern}$`).test(got)) {
-    refuse({ path: PATH, what, got: shown(got), expected, change: `write ${what}: ${example}` });
+    refuse({ path: PATH, what, got: formatValue(got), expected, change: `write ${what}: ${example}` });
   }
 }
 
 /** Checks the options, and returns the function that configures a job. */
-export function rdma({
+export function rdmaFabric({
   resource,
   perWorker,
   networks = [],
   fabricLabel,
 }: RdmaOptions): (request: FabricRequest) => Fabric {
-  checked(
+  checkOptionSyntax(
     'resource',
     resource,
     `${DOMAIN}/${NAME}`,
     'an extended resource, as `kubectl describe node` shows it',
     "'rdma/ib'",
   );
-  wholeNumber(PATH, 'perWorker', perWorker, 1);
+  checkWholeNumber(PATH, 'perWorker', perWorker, 1);
   if (fabricLabel !== undefined) {
-    checked('fabricLabel', fabricLabel, `(${DOMAIN}/)?${NAME}`, 'the key of a node label', "'example.com/fabric'");
+    checkOptionSyntax(
+      'fabricLabel',
+      fabricLabel,
+      `(${DOMAIN}/)?${NAME}`,
+      'the key of a node label',
+      "'example.com/fabric'",
+    );
   }
   for (const network of Array.isArray(networks) ? networks : [undefined!]) {
-    checked('networks', network, `(${DOMAIN}/)?${DOMAIN}`, 'names of NetworkAttachmentDefinitions', "['roce']");
+    checkOptionSyntax(
+      'networks',
+      network,
+      `(${DOMAIN}/)?${DOMAIN}`,
+      'names of NetworkAttachmentDefinitions',
+      "['roce']",
+    );
   }
   return ({ path, site: { platform }, nccl }) => {
     if (Object.hasOwn(UNSUPPORTED, platform)) refuse({ path, what: 'network', ...UNSUPPORTED[platform] });
@@ -56,7 +68,7 @@ export function rdma({
       // With the name of a network, NCCL fails instead of falling back to TCP: https://docs.nvidia.com/deeplearning/nccl/user-guide/docs/env.html
       environment: nccl ? { NCCL_NET: 'IB' } : undefined,
       annotations: networks.length > 0 ? { 'k8s.v1.cni.cncf.io/networks': networks.join(',') } : undefined,
-      togetherBy: fabricLabel ?? (platform === 'aks' ? AKS_POOL : undefined),
+      togetherBy: fabricLabel ?? (platform === 'aks' ? AKS_POOL_LABEL : undefined),
     };
   };
 }

@@ -3,22 +3,28 @@ import { refuse, warn } from '../../../core/guarantees/message';
 import { ComponentPlan, SitePlan } from '../../../core/plan';
 import { withoutUndefined } from '../../../core/plan/absent';
 import { variableNames } from '../../../core/props/pod';
-import { required } from '../../../core/props/values';
-import { acceleratorsOf, hasGpus, workersOf } from '../workers';
+import { checkInstance } from '../../../core/props/values';
+import { acceleratorsPerWorker, hasGpus, countWorkers } from '../workers';
 
 /** Returns the component with the devices, variables and placement of its network. */
 export function withNetwork(path: string, site: SitePlan, component: ComponentPlan, network?: Network): ComponentPlan {
   if (network === undefined) {
-    warnAboutTcp(path, site, component);
+    warnOfTcp(path, site, component);
     return component;
   }
   const { resources, pod, secretVariables = [] } = component;
-  const fabric = required(path, 'network', network, '_fabric', "Network.efa({ instanceType: 'p5.48xlarge' })")._fabric({
+  const fabric = checkInstance(
+    path,
+    'network',
+    network,
+    '_fabric',
+    "Network.efa({ instanceType: 'p5.48xlarge' })",
+  )._fabric({
     path,
     site,
-    accelerators: acceleratorsOf(component),
+    accelerators: acceleratorsPerWorker(component),
     gpus: hasGpus(component),
-    nccl: hasGpus(component) && workersOf(component) > 1,
+    nccl: hasGpus(component) && countWorkers(component) > 1,
   });
   if (!fabric.resources) return component;
   for (const [label, value] of Object.entries(fabric.nodeSelector ?? {})) {
@@ -41,13 +47,15 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
       change: 'remove it, or write network: Network.tcp()',
     });
   }
-  const set = [...variableNames(pod), ...secretVariables.map(({ name }) => name)];
+  const overriddenNames = [...variableNames(pod), ...secretVariables.map(({ name }) => name)];
   return {
     ...component,
     resources: { ...resources, devices: { ...resources.devices, ...fabric.resources } },
     environment: {
       ...component.environment,
-      ...Object.fromEntries(Object.entries(fabric.environment ?? {}).filter(([name]) => !set.includes(name))),
+      ...Object.fromEntries(
+        Object.entries(fabric.environment ?? {}).filter(([name]) => !overriddenNames.includes(name)),
+      ),
     },
     pod: {
       ...pod,
@@ -55,26 +63,28 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
       nodeSelector: { ...pod?.nodeSelector, ...fabric.nodeSelector },
     },
     ...withoutUndefined({ nodeFolders: fabric.nodeFolders }),
-    ...(fabric.togetherBy !== undefined && workersOf(component) > 1 && { togetherBy: fabric.togetherBy }),
+    ...(fabric.togetherBy !== undefined && countWorkers(component) > 1 && { togetherBy: fabric.togetherBy }),
   };
 }
 
-const FAST: Record<string, string> = {
+const FAST_NETWORK_EXAMPLES: Record<string, string> = {
   eks: "Network.efa({ instanceType: '...' })",
   gke: "Network.gpuDirect({ machineType: '...' })",
 };
 
 /** In a ring all-reduce, each node sends the gradients up to twice: 2 x 2 GB for a billion parameters of 16 bits, which is 32 Gbit. */
-function warnAboutTcp(path: string, { platform }: SitePlan, component: ComponentPlan): void {
-  const workers = workersOf(component);
+function warnOfTcp(path: string, { platform }: SitePlan, component: ComponentPlan): void {
+  const workers = countWorkers(component);
   if (workers < 2 || !hasGpus(component)) return;
-  const fast = Object.hasOwn(FAST, platform) ? FAST[platform] : 'Network.rdma({ ... })';
+  const example = Object.hasOwn(FAST_NETWORK_EXAMPLES, platform)
+    ? FAST_NETWORK_EXAMPLES[platform]
+    : 'Network.rdma({ ... })';
   warn({
     path,
     what: 'network',
     problem:
-      `the ${workers} workers exchange gradients over TCP. For each billion parameters of 16 bits, their ${workers * acceleratorsOf(component)} GPUs ` +
+      `the ${workers} workers exchange gradients over TCP. For each billion parameters of 16 bits, their ${workers * acceleratorsPerWorker(component)} GPUs ` +
       'wait for up to 1.3 s in each step at 25 Gbit/s, and 0.08 s at 400 Gbit/s',
-    change: `write network: ${fast}, or Network.tcp() to accept this`,
+    change: `write network: ${example}, or Network.tcp() to accept this`,
   });
 }

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../../../core/guarantees/message';
-import { shown, wholeNumber, wholeSeconds } from '../../../core/props/values';
+import { formatValue, checkWholeNumber, checkWholeSeconds } from '../../../core/props/values';
 
 /**
  * Which score of a trial is the best.
@@ -47,9 +47,9 @@ interface SweepRequest extends Omit<SweepOptions, 'trialDeadline'> {
 }
 
 /** With more indexes, Kubernetes requires a limit for the failed ones: https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/job-v1/ */
-const MOST_TRIALS = 100_000;
+const MAX_TRIALS = 100_000;
 /** The variables that the library sets in each trial. */
-const RESERVED = ['index', 'score_file'];
+const RESERVED_PARAMETERS = ['index', 'score_file'];
 
 /**
  * Independent trials of one trainer, as one Job with an index for each trial. A parameter `lr` is the variable `TRIAL_LR`, and replaces `{lr}` in
@@ -73,7 +73,7 @@ export class Sweep {
         change: `write { ${empty?.[0] ?? 'lr'}: ['0.1', '0.01'] }`,
       });
     }
-    checkCount(
+    checkTrialCount(
       path,
       lists.reduce((product, [, values]) => product * values.length, 1),
     );
@@ -98,7 +98,7 @@ export class Sweep {
         change: "write [{ lr: '0.1' }, { lr: '0.01' }]",
       });
     }
-    checkCount(path, trials.length);
+    checkTrialCount(path, trials.length);
     return new Sweep(path, trials, options);
   }
 
@@ -108,7 +108,7 @@ export class Sweep {
    */
   public static numbered(trials: number, options: SweepOptions = {}): Sweep {
     const path = 'Sweep.numbered';
-    checkCount(path, wholeNumber(path, 'trials', trials, 1));
+    checkTrialCount(path, checkWholeNumber(path, 'trials', trials, 1));
     return new Sweep(
       path,
       Array.from({ length: trials }, () => ({})),
@@ -124,8 +124,8 @@ export class Sweep {
     { atOnce, maxFailed, best, trialDeadline }: SweepOptions,
   ) {
     checkParameters(path, trials);
-    if (atOnce !== undefined) wholeNumber(path, 'atOnce', atOnce, 1);
-    if (maxFailed !== undefined && wholeNumber(path, 'maxFailed', maxFailed, 0) >= trials.length) {
+    if (atOnce !== undefined) checkWholeNumber(path, 'atOnce', atOnce, 1);
+    if (maxFailed !== undefined && checkWholeNumber(path, 'maxFailed', maxFailed, 0) >= trials.length) {
       refuse({
         path,
         what: 'maxFailed',
@@ -138,12 +138,12 @@ export class Sweep {
       refuse({
         path,
         what: 'best',
-        got: shown(best),
+        got: formatValue(best),
         expected: 'BestScore.LOWEST or BestScore.HIGHEST',
         change: 'write best: BestScore.LOWEST',
       });
     }
-    const trialSeconds = trialDeadline && wholeSeconds(path, 'trialDeadline', trialDeadline, 'Duration.hours(4)');
+    const trialSeconds = trialDeadline && checkWholeSeconds(path, 'trialDeadline', trialDeadline, 'Duration.hours(4)');
     this.request = { trials, atOnce, maxFailed, best, trialSeconds };
   }
 
@@ -153,41 +153,41 @@ export class Sweep {
   }
 }
 
-function checkCount(path: string, trials: number): void {
-  if (trials > MOST_TRIALS) {
+function checkTrialCount(path: string, trials: number): void {
+  if (trials > MAX_TRIALS) {
     refuse({
       path,
       what: 'trials',
       got: String(trials),
-      expected: `at most ${MOST_TRIALS}`,
+      expected: `at most ${MAX_TRIALS}`,
       change: 'split the sweep into several jobs',
     });
   }
 }
 
 function checkParameters(path: string, trials: Record<string, string>[]): void {
-  const namesOf = (trial: Record<string, string>) =>
+  const formatParameterNames = (trial: Record<string, string>) =>
     Object.keys(trial ?? {})
       .sort()
       .join(', ') || 'none';
-  const names = namesOf(trials[0]);
+  const names = formatParameterNames(trials[0]);
   trials.forEach((trial, index) => {
-    if (namesOf(trial) !== names) {
+    if (formatParameterNames(trial) !== names) {
       refuse({
         path,
         what: `trial ${index}`,
-        got: `the parameters ${namesOf(trial)}`,
+        got: `the parameters ${formatParameterNames(trial)}`,
         expected: `those of the first trial: ${names}`,
         change: 'give all trials the same parameters',
       });
     }
     for (const [name, value] of Object.entries(trial ?? {})) {
-      if (!/^[a-z][a-z0-9_]*$/.test(name) || RESERVED.includes(name)) {
+      if (!/^[a-z][a-z0-9_]*$/.test(name) || RESERVED_PARAMETERS.includes(name)) {
         refuse({
           path,
           what: 'parameter',
-          got: shown(name),
-          expected: `lower-case letters, digits and underscores, other than ${RESERVED.join(' and ')}`,
+          got: formatValue(name),
+          expected: `lower-case letters, digits and underscores, other than ${RESERVED_PARAMETERS.join(' and ')}`,
           change: 'rename it',
         });
       }
@@ -195,7 +195,7 @@ function checkParameters(path: string, trials: Record<string, string>[]): void {
         refuse({
           path,
           what: name,
-          got: shown(value),
+          got: formatValue(value),
           expected: 'a string of one line',
           change: typeof value === 'number' ? `write '${value}'` : 'change the value',
         });

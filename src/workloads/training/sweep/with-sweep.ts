@@ -1,12 +1,12 @@
 import { BestScore, Sweep } from './sweep';
 import { refuse, warn } from '../../../core/guarantees/message';
 import { ComponentPlan, DoneWhen, RankingPlan } from '../../../core/plan';
-import { required } from '../../../core/props/values';
+import { checkInstance } from '../../../core/props/values';
 import { TrainingRequest } from '../framework';
 
-const variableOf = (parameter: string) => `TRIAL_${parameter.toUpperCase()}`;
+const trialVariableName = (parameter: string) => `TRIAL_${parameter.toUpperCase()}`;
 /** After a dollar sign, the braces belong to a shell or to the trainer. */
-const placeholderOf = (parameter: string) => new RegExp(`(?<!\\$)\\{${parameter}\\}`, 'g');
+const placeholderPattern = (parameter: string) => new RegExp(`(?<!\\$)\\{${parameter}\\}`, 'g');
 
 /** Returns a component of one pod as a sweep, in which each trial is such a pod. */
 export function withSweep(
@@ -14,7 +14,13 @@ export function withSweep(
   component: ComponentPlan,
   sweep: Sweep,
 ): ComponentPlan {
-  const declared = required(path, 'sweep', sweep, '_toRequest', "Sweep.grid({ lr: ['0.1', '0.01'] })")._toRequest();
+  const declared = checkInstance(
+    path,
+    'sweep',
+    sweep,
+    '_toRequest',
+    "Sweep.grid({ lr: ['0.1', '0.01'] })",
+  )._toRequest();
   const { trials, atOnce = trials.length, maxFailed, best, trialSeconds } = declared;
   if (queue && declared.atOnce === undefined) {
     refuse({
@@ -46,35 +52,39 @@ export function withSweep(
     });
   }
   const names = Object.keys(trials[0] ?? {}).sort();
-  const taken = names.map(variableOf).find((name) => component.pod?.environment?.[name] !== undefined);
-  if (taken !== undefined) {
-    refuse({ path, what: 'environment', problem: `${taken} is a parameter of the sweep`, change: `remove ${taken}` });
+  const conflictingName = names.map(trialVariableName).find((name) => component.pod?.environment?.[name] !== undefined);
+  if (conflictingName !== undefined) {
+    refuse({
+      path,
+      what: 'environment',
+      problem: `${conflictingName} is a parameter of the sweep`,
+      change: `remove ${conflictingName}`,
+    });
   }
   checkPlaceholders(path, component.command ?? [], names);
-  const [shared, parameter] =
+  const [variableWithPlaceholder, parameter] =
     Object.entries(component.pod?.environment ?? {}).flatMap(([variable, value]) =>
-      names.filter((name) => placeholderOf(name).test(value)).map((name) => [variable, name]),
+      names.filter((name) => placeholderPattern(name).test(value)).map((name) => [variable, name]),
     )[0] ?? [];
-  if (shared !== undefined) {
+  if (variableWithPlaceholder !== undefined) {
     warn({
       path,
-      what: `environment.${shared}`,
+      what: `environment.${variableWithPlaceholder}`,
       problem: `all trials get the text {${parameter}}, because only the command has placeholders`,
-      change: `read ${variableOf(parameter)} in the trainer`,
+      change: `read ${trialVariableName(parameter)} in the trainer`,
     });
   }
   // each trial is the first and only node of its framework
-  const alone = Object.entries({ ...ranks?.environment, ...ranks?.roles[0].environment }).map(([name, value]) => [
-    name,
-    value.replace(/\{index\}/g, '0').replace(/\{host:0\}/g, 'localhost'),
-  ]);
+  const singleNodeVariables = Object.entries({ ...ranks?.environment, ...ranks?.roles[0].environment }).map(
+    ([name, value]) => [name, value.replace(/\{index\}/g, '0').replace(/\{host:0\}/g, 'localhost')],
+  );
   return {
     ...rest,
     replicas: Math.min(atOnce, trials.length),
     command: component.command?.map((word) =>
-      names.reduce((text, name) => text.replace(placeholderOf(name), `@${variableOf(name)}@`), word),
+      names.reduce((text, name) => text.replace(placeholderPattern(name), `@${trialVariableName(name)}@`), word),
     ),
-    environment: { ...environment, ...Object.fromEntries(alone) },
+    environment: { ...environment, ...Object.fromEntries(singleNodeVariables) },
     indexedEnvironment: {
       TRIAL_INDEX: '{index}',
       ...(folder !== undefined && { CHECKPOINT_DIR: `${folder}/trial-{index}` }),
@@ -83,11 +93,11 @@ export function withSweep(
     finish: { ...component.finish, doneWhen: DoneWhen.ALL },
     sweep: {
       trials: trials.map((trial) => ({
-        environment: Object.fromEntries(names.map((name) => [variableOf(name), trial[name]])),
+        environment: Object.fromEntries(names.map((name) => [trialVariableName(name), trial[name]])),
       })),
       maxFailed,
       trialSeconds,
-      ...(best !== undefined && { ranking: rankingOf(path, best, folder) }),
+      ...(best !== undefined && { ranking: rankingPlan(path, best, folder) }),
     },
   };
 }
@@ -108,7 +118,7 @@ function checkPlaceholders(path: string, command: string[], names: string[]): vo
   }
 }
 
-function rankingOf(path: string, best: BestScore, folder?: string): RankingPlan {
+function rankingPlan(path: string, best: BestScore, folder?: string): RankingPlan {
   if (!folder?.startsWith('/')) {
     refuse({
       path,

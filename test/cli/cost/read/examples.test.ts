@@ -1,10 +1,10 @@
 import { Testing } from 'cdk8s';
 import { sum } from '../../../../src/cli/cost/model';
-import { usageOfObjects } from '../../../../src/cli/cost/read/usage';
+import { readObjectsUsage } from '../../../../src/cli/cost/read/usage';
 import { appsOf } from '../../../examples/programs';
 
 function sizesOf(example: string, name: string): number[] {
-  const { items, unknown } = usageOfObjects(
+  const { items, unknown } = readObjectsUsage(
     appsOf(example)
       .flatMap((app) => app.charts)
       .flatMap((chart) => Testing.synth(chart)),

@@ -1,4 +1,4 @@
-import { usageOfObjects } from '../../../../src/cli/cost/read/usage';
+import { readObjectsUsage } from '../../../../src/cli/cost/read/usage';
 import { KubeObject } from '../../../../src/core/manifests/kube-object';
 import { Fields } from '../../../../src/core/manifests/value';
 import { deployment, resource, statefulSet } from '../../survives/manifests';
@@ -473,7 +473,7 @@ test('values of the wrong type in any field are read as missing', () => {
         )),
   ];
   for (const object of samples.flatMap((sample) => damaged(sample.spec).map((spec) => ({ ...sample, spec })))) {
-    const numbers = usageOfObjects([object])
+    const numbers = readObjectsUsage([object])
       .items.flatMap(({ pods }) => pods)
       .flatMap(({ replicas, cores = 0, memory = 0, volumes }) => [
         replicas,

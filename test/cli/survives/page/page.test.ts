@@ -2,10 +2,10 @@ import { createHash } from 'crypto';
 import { statefulSet } from './manifests';
 import { htmlPage } from '../../../../src/cli/survives/page/page';
 import { Scenarios } from '../../../../src/cli/survives/page/scenarios';
-import { survey } from '../../../../src/cli/survives/survey';
+import { surveyManifests } from '../../../../src/cli/survives/survey';
 import { readManifests } from '../../../../src/core/manifests/read/manifests';
 
-const reportOf = (text: string) => survey(readManifests([{ name: 'all.yaml', text }]));
+const reportOf = (text: string) => surveyManifests(readManifests([{ name: 'all.yaml', text }]));
 const pageOf = (text: string) => htmlPage(reportOf(text), 'all.yaml');
 
 test('the same manifests give the same bytes', () => {
@@ -54,11 +54,11 @@ test('placements that differ only in their order are one picture', () => {
   const [system] = reportOf(statefulSet({ name: 'locks', replicas: 12 })).systems;
   const scenarios = new Scenarios(system);
   expect(
-    scenarios.place({
+    scenarios.addPlacement({
       zones: system.placement.zones.map(({ name, nodes }) => ({ name, nodes: [...nodes].reverse() })),
     }),
   ).toBe(0);
-  expect(scenarios.place({ zones: system.placement.zones.slice(1) })).toBe(1);
+  expect(scenarios.addPlacement({ zones: system.placement.zones.slice(1) })).toBe(1);
 });
 
 test('the Pods in the input decide the first picture', () => {

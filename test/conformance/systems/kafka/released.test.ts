@@ -1,10 +1,10 @@
 import { declare } from '../../../../conformance/systems/kafka/declaration';
 import { releasedChange, releasedCluster, TAKEN_OVER } from '../../../../conformance/systems/kafka/released';
 import { ChangeClass } from '../../../../src/cli/check/change-class';
-import { compare } from '../../../../src/cli/check/compare';
+import { compareManifests } from '../../../../src/cli/check/compare';
 
 test('the update of the released cluster restarts its pods, and does nothing worse', () => {
-  const classes = new Set(compare(releasedCluster(), declare(TAKEN_OVER)).map((finding) => finding.class));
+  const classes = new Set(compareManifests(releasedCluster(), declare(TAKEN_OVER)).map((finding) => finding.class));
   expect([...classes].sort()).toEqual([ChangeClass.IN_PLACE, ChangeClass.ROLLING_RESTART]);
 });
 

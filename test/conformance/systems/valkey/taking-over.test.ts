@@ -1,14 +1,14 @@
 import { declare } from '../../../../conformance/systems/valkey/declaration';
 import { RELEASED_CACHE, RELEASED_STORE, releasedCluster } from '../../../../conformance/systems/valkey/taking-over';
 import { ChangeClass } from '../../../../src/cli/check/change-class';
-import { compare } from '../../../../src/cli/check/compare';
+import { compareManifests } from '../../../../src/cli/check/compare';
 
 describe.each([RELEASED_CACHE, RELEASED_STORE])('the released cluster in $namespace', (declaration) => {
   const before = releasedCluster(declaration),
     now = declare(declaration);
 
   test('is updated by a rolling restart, and nothing worse', () => {
-    expect([...new Set(compare(before, now).map((finding) => finding.class))].sort()).toEqual([
+    expect([...new Set(compareManifests(before, now).map((finding) => finding.class))].sort()).toEqual([
       ChangeClass.IN_PLACE,
       ChangeClass.ROLLING_RESTART,
     ]);

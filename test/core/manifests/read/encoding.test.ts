@@ -1,4 +1,4 @@
-import { decode } from '../../../../src/core/manifests/read/encoding';
+import { decodeLikeKubectl } from '../../../../src/core/manifests/read/encoding';
 
 const TEXT = 'name: café\n';
 const bigEndian = (text: string) => Buffer.from(text, 'utf16le').swap16();
@@ -8,7 +8,7 @@ test.each([
   ['little-endian UTF-16, which PowerShell writes,', Buffer.from(`\ufeff${TEXT}`, 'utf16le')],
   ['big-endian UTF-16', bigEndian(`\ufeff${TEXT}`)],
 ])('%s is read', (_, bytes) => {
-  expect(decode(bytes)).toEqual({ text: TEXT, replaced: false });
+  expect(decodeLikeKubectl(bytes)).toEqual({ text: TEXT, replaced: false });
 });
 
 test.each([
@@ -16,9 +16,9 @@ test.each([
   ['UTF-16 without a byte order mark', bigEndian(TEXT)],
   ['UTF-32', Buffer.from([0xff, 0xfe, 0, 0, 0x61, 0, 0, 0])],
 ])('%s is refused', (refused, bytes) => {
-  expect(decode(bytes)).toMatchObject({ refused });
+  expect(decodeLikeKubectl(bytes)).toMatchObject({ refused });
 });
 
 test('bytes that are not UTF-8 are replaced, as in kubectl', () => {
-  expect(decode(Buffer.from(TEXT, 'latin1'))).toEqual({ text: 'name: caf\ufffd\n', replaced: true });
+  expect(decodeLikeKubectl(Buffer.from(TEXT, 'latin1'))).toEqual({ text: 'name: caf\ufffd\n', replaced: true });
 });

@@ -1,4 +1,4 @@
-import { plainKey, plainValue } from '../../../../src/core/manifests/read/plain-value';
+import { parsePlainKey, parsePlainScalar } from '../../../../src/core/manifests/read/plain-value';
 
 test.each([
   // strings that other parsers read as numbers
@@ -37,7 +37,7 @@ test.each([
   ['Off', false],
   ['nULL', 'nULL'],
 ])('%j is parsed as %j', (text, value) => {
-  expect(plainValue(text)).toBe(value);
+  expect(parsePlainScalar(text)).toBe(value);
 });
 
 test.each([
@@ -49,7 +49,7 @@ test.each([
   ['9223372036854775808', 9223372036854775808],
   ['123456789012345678901234567890', 1.2345678901234568e29],
 ])('the whole number %s has the same digits as in the API server', (text, value) => {
-  expect(plainValue(text)).toBe(value);
+  expect(parsePlainScalar(text)).toBe(value);
 });
 
 test.each([
@@ -64,5 +64,5 @@ test.each([
   ['a', 'a'],
   ['~', undefined],
 ])('the key %s is parsed as %s', (text, key) => {
-  expect(plainKey(text)).toBe(key);
+  expect(parsePlainKey(text)).toBe(key);
 });

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import * as fc from 'fast-check';
 import { stringify } from 'yaml';
-import { jsonText } from '../../../../src/core/manifests/json-text';
-import { blockValue } from '../../../../src/core/manifests/read/block-yaml';
+import { stringifyJson } from '../../../../src/core/manifests/json-text';
+import { tryParseBlockYaml } from '../../../../src/core/manifests/read/block-yaml';
 import { readYaml } from '../../../../src/core/manifests/read/yaml';
-import { readNodes } from '../../../../src/core/manifests/read/yaml-nodes';
+import { parseWithFullParser } from '../../../../src/core/manifests/read/yaml-nodes';
 
 const values = (text: string) => readYaml(text).map(({ value }) => value);
 const problems = (text: string) =>
@@ -29,8 +29,8 @@ describe('the fast parser', () => {
       { a: { b: 'c:1', d: ['e', 'f, g', "it's"], h: {} }, i: [1, -2, '-x y'] },
     ],
   ])('reads %s', (_, text, value) => {
-    expect(blockValue(text)).toEqual({ value });
-    expect(readNodes(text).value).toEqual(value);
+    expect(tryParseBlockYaml(text)).toEqual({ value });
+    expect(parseWithFullParser(text).value).toEqual(value);
   });
 
   test.each([
@@ -49,7 +49,7 @@ describe('the fast parser', () => {
     '- a\nb: c',
     'a: {b: 1',
   ])('leaves %j to the full parser', (text) => {
-    expect(blockValue(`${text}\n`)).toBeUndefined();
+    expect(tryParseBlockYaml(`${text}\n`)).toBeUndefined();
   });
 
   test('reads the same values as the full parser', () => {
@@ -98,10 +98,10 @@ describe('the fast parser', () => {
     fc.assert(
       fc.property(trees, fc.constantFrom(0, 40), fc.boolean(), (value, lineWidth, indentSeq) => {
         const text = stringify(value, { version: '1.1', lineWidth, indentSeq, aliasDuplicateObjects: false });
-        const read = blockValue(text);
+        const read = tryParseBlockYaml(text);
         if (!read) return;
         quick++;
-        expect([text, read.value]).toEqual([text, readNodes(text).value]);
+        expect([text, read.value]).toEqual([text, parseWithFullParser(text).value]);
       }),
       { seed: 15, numRuns: 2000 },
     );
@@ -129,8 +129,8 @@ describe('the fast parser', () => {
         (source, place, cut, put) => {
           const at = place % source.length;
           const text = source.slice(0, at) + put + source.slice(at + cut);
-          const read = blockValue(text);
-          if (read) expect([text, read.value]).toEqual([text, readNodes(text).value]);
+          const read = tryParseBlockYaml(text);
+          if (read) expect([text, read.value]).toEqual([text, parseWithFullParser(text).value]);
         },
       ),
       { seed: 15, numRuns: 1500 },
@@ -150,7 +150,7 @@ describe('JSON', () => {
     expect(values(text)).toEqual([
       { a: 9007199254740993n, b: [-9007199254740993n, 1000, 12345678901234568], c: '9007199254740993' },
     ]);
-    expect(jsonText(values('{"a":9007199254740993,"b":"9007199254740993"}')[0])).toBe(
+    expect(stringifyJson(values('{"a":9007199254740993,"b":"9007199254740993"}')[0])).toBe(
       '{"a":9007199254740993,"b":"9007199254740993"}',
     );
   });

@@ -1,14 +1,14 @@
 import { ApiObject, App, Chart, Testing } from 'cdk8s';
 import { Construct } from 'constructs';
 import * as fc from 'fast-check';
-import { validatedOnce } from '../../../../src/core/manifests/write/validated-once';
-import { keepTexts } from '../../../../src/core/manifests/write/yaml-texts';
+import { synthWithSingleValidation } from '../../../../src/core/manifests/write/validated-once';
+import { enableSafeYamlQuoting } from '../../../../src/core/manifests/write/yaml-texts';
 
 const configMap = (scope: Construct, id: string) => new ApiObject(scope, id, { apiVersion: 'v1', kind: 'ConfigMap' });
 
 function validationsWith(charts: number): number {
   const app = Testing.app();
-  keepTexts(app);
+  enableSafeYamlQuoting(app);
   for (let i = 0; i < charts; i++) configMap(new Chart(app, `chart-${i}`), 'settings');
   const validate = jest.fn(() => []);
   app.node.addValidation({ validate });
@@ -45,7 +45,9 @@ test('charts, nested charts and dependencies give the same text as with cdk8s al
           return (error as Error).message;
         }
       };
-      expect(outcome((app) => validatedOnce(app, () => app.synthYaml()))).toBe(outcome((app) => app.synthYaml()));
+      expect(outcome((app) => synthWithSingleValidation(app, () => app.synthYaml()))).toBe(
+        outcome((app) => app.synthYaml()),
+      );
     }),
     { seed: 1, numRuns: 200 },
   );
@@ -54,7 +56,7 @@ test('charts, nested charts and dependencies give the same text as with cdk8s al
 test('a chart that is converted after the synthesis, or belongs to another app, is validated', () => {
   const [own, other] = [new Chart(new App(), 'own'), new Chart(new App(), 'other')];
   other.node.addValidation({ validate: () => ['wrong'] });
-  validatedOnce(own.node.root as App, () => {
+  synthWithSingleValidation(own.node.root as App, () => {
     own.toJson();
     expect(() => other.toJson()).toThrow('wrong');
   });

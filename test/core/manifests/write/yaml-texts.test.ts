@@ -5,9 +5,9 @@ import { ApiObject, App, AppProps, Chart, Size, Yaml, YamlOutputType } from 'cdk
 import * as fc from 'fast-check';
 import { parse } from 'yaml';
 import { AzureDiskClass, DataStorage, KafkaCluster, KafkaVersion, Metrics, Scrape } from '../../../../src';
-import { foreignTemplate, withKeptTexts } from '../../../../src/core/manifests/write/yaml-texts';
+import { markForeignTemplate, runWithSafeQuoting } from '../../../../src/core/manifests/write/yaml-texts';
 
-const written = (document: unknown) => withKeptTexts(() => Yaml.stringify(document));
+const written = (document: unknown) => runWithSafeQuoting(() => Yaml.stringify(document));
 
 /** Strings, and the values that kubectl's parser (sigs.k8s.io/yaml 1.6.0) reads if cdk8s 2.70 writes them. */
 const RECORDED: readonly [string, unknown][] = [
@@ -99,7 +99,7 @@ test('other values are written as by cdk8s: shared objects, strings of several l
 test.each(['{{ $value }} brokers', '{{{ a }}}', 'a\n  {{ b }}\n\n\tc "\\n" {{\n', ' {{\n {{', '\n{{\n\n'])(
   'the template %j of another program is written without {{',
   (text) => {
-    const nested = [{ texts: [foreignTemplate(text)], [text]: text }];
+    const nested = [{ texts: [markForeignTemplate(text)], [text]: text }];
     const yaml = written(nested);
     expect(yaml).not.toContain('{{');
     expect(parse(yaml)).toEqual(nested);

@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
-import { plainScriptFolder } from '../../../../src/core/script/script-folder';
+import { strippedScriptReader } from '../../../../src/core/script/script-folder';
 
 const SOURCES = resolve(__dirname, '../../../../src');
 
@@ -139,7 +139,7 @@ export class Sandbox {
     args: readonly string[] = [],
   ): Outcome {
     for (const folder of folders) {
-      const read = plainScriptFolder(join(SOURCES, folder));
+      const read = strippedScriptReader(join(SOURCES, folder));
       for (const name of readdirSync(join(SOURCES, folder))) this.write(`files/${name}`, read(name));
     }
     return this.bash(this.path(`files/${script}`), environment, args);

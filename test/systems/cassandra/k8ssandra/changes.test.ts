@@ -2,8 +2,8 @@ import { Duration, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { declare, NO_GUARANTEES, STORE, ZONES } from './declare';
 import { CassandraClusterProps, CassandraVersion, DataStorage, ObjectStore } from '../../../../src';
-import { compare } from '../../../../src/cli/check/compare';
-import { verdictOf } from '../../../../src/cli/check/verdict';
+import { compareManifests } from '../../../../src/cli/check/compare';
+import { decideVerdict } from '../../../../src/cli/check/verdict';
 import { object } from '../../../cli/check/objects';
 
 type Props = Partial<CassandraClusterProps> & { readonly zones?: string[] };
@@ -15,9 +15,9 @@ const sized = (gibibytes: number, options = {}) => ({
 });
 const backup = (more = {}) => ({ backup: { store: STORE, ...more } });
 
-function expectOnly(found: ReturnType<typeof compare>, rule: string, says: string): void {
+function expectOnly(found: ReturnType<typeof compareManifests>, rule: string, says: string): void {
   expect([...new Set(found.map((finding) => finding.rule))]).toEqual([`change/${rule}`]);
-  expect(found[0].todo).toContain(says);
+  expect(found[0].remedy).toContain(says);
 }
 
 describe('a declared cluster', () => {
@@ -51,7 +51,7 @@ describe('a declared cluster', () => {
     ],
     ['fewer kept backups', backup(), backup({ keep: Duration.days(7) }), 'expiry', 'deletes older backups'],
   ])('with %s', (_, was, is, rule, says) => {
-    expectOnly(compare(clusterOf(was), clusterOf(is)), rule, says);
+    expectOnly(compareManifests(clusterOf(was), clusterOf(is)), rule, says);
   });
 
   test.each<[string, Props, Props, string]>([
@@ -80,7 +80,7 @@ describe('a declared cluster', () => {
     ['that leaves the operator', {}, { operator: undefined }, 'removed-state'],
     ['that moves to the operator', { operator: undefined }, {}, 'removed-state'],
   ])('%s is stopped', (_, was, is, rule) => {
-    expect(compare(objectsOf(was), objectsOf(is)).map((finding) => finding.rule)).toContain(`change/${rule}`);
+    expect(compareManifests(objectsOf(was), objectsOf(is)).map((finding) => finding.rule)).toContain(`change/${rule}`);
   });
 });
 
@@ -97,8 +97,8 @@ describe('a cluster with a keyspace', () => {
   }
 
   function checked(was: object[], is: object[]) {
-    const { exitCode, findings } = verdictOf(compare(was as any, is as any), []);
-    return { exitCode, text: findings.map(({ todo }) => todo).join('\n') };
+    const { exitCode, findings } = decideVerdict(compareManifests(was as any, is as any), []);
+    return { exitCode, text: findings.map(({ remedy }) => remedy).join('\n') };
   }
 
   test.each<[string, Props, Props, number, string]>([
@@ -169,17 +169,21 @@ describe('a cluster that was written by hand', () => {
     ['stopped members', one(), one({ stopped: true }), 'endpoint', 'all members stop'],
     ['no Reaper', cluster([datacenter('east')], { reaper: {} }), one(), 'unprepared', 'deleted data can return'],
   ])('with %s', (_, was, is, rule, says) => {
-    expectOnly(compare([was], [is]), rule, says);
+    expectOnly(compareManifests([was], [is]), rule, says);
   });
 
   test('loses its claims when it is removed', () => {
-    expectOnly(compare([one()], []), 'removed-state', 'deletes its PVCs');
+    expectOnly(compareManifests([one()], []), 'removed-state', 'deletes its PVCs');
   });
 
   test('loses its data to an added restore', () => {
     const restore = object('medusa.k8ssandra.io/v1alpha1', 'MedusaRestoreJob', 'back', {
       spec: { backup: 'monday', cassandraDatacenter: 'east' },
     });
-    expectOnly(compare([one()], [one(), restore]), 'removed-state', 'replaces its data with the backup monday');
+    expectOnly(
+      compareManifests([one()], [one(), restore]),
+      'removed-state',
+      'replaces its data with the backup monday',
+    );
   });
 });

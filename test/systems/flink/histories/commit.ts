@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { Savepoint, SharedVolume } from '../../../../src';
-import { compare } from '../../../../src/cli/check/compare';
-import { verdictOf } from '../../../../src/cli/check/verdict';
+import { compareManifests } from '../../../../src/cli/check/compare';
+import { decideVerdict } from '../../../../src/cli/check/verdict';
 import { synth } from '../../../workloads/stream/declare';
 
 /** The call in `restoreFrom`: `['named', 'r8', 'r9']`. Without `release`, its last argument is the name of the run. */
@@ -45,13 +45,15 @@ export function manifestsOf(commit: Commit): any[] {
 
 /** Runs `check`, and returns its texts. Those about the processor come before those about its objects. */
 export function check(was: Commit, is: Commit): { stops: boolean; needsOnlyConsent: boolean; says: string } {
-  const found = compare(manifestsOf(was), manifestsOf(is));
-  const { exitCode, findings } = verdictOf(found, []);
+  const found = compareManifests(manifestsOf(was), manifestsOf(is));
+  const { exitCode, findings } = decideVerdict(found, []);
   const texts = (ofProcessor: boolean) =>
-    findings.filter(({ object }) => (object.kind === 'StreamProcessor') === ofProcessor).map(({ todo }) => todo ?? '');
+    findings
+      .filter(({ object }) => (object.kind === 'StreamProcessor') === ofProcessor)
+      .map(({ remedy }) => remedy ?? '');
   return {
     stops: exitCode !== 0,
-    needsOnlyConsent: verdictOf(found, ['change/stream-state']).exitCode === 0,
+    needsOnlyConsent: decideVerdict(found, ['change/stream-state']).exitCode === 0,
     says: [...texts(true), ...texts(false)].join('\n'),
   };
 }

@@ -1,11 +1,11 @@
-import { checkedStatements, statementsOf } from '../../../../src/systems/flink/sql/statements';
+import { checkStatements, parseStatements } from '../../../../src/systems/flink/sql/statements';
 import { complaint } from '../../../workloads/stream/declare';
 
 const INSERT = 'INSERT INTO a SELECT * FROM b;';
-const check = (script: unknown) => complaint(() => checkedStatements('sql', script as string));
+const check = (script: unknown) => complaint(() => checkStatements('sql', script as string));
 
 test('semicolons in comments, texts and names end no statement', () => {
-  expect(statementsOf("SELECT 'a;''--', `b;` -- it's; c\nFROM /* ;\n' */ d;;\nEND")).toEqual([
+  expect(parseStatements("SELECT 'a;''--', `b;` -- it's; c\nFROM /* ;\n' */ d;;\nEND")).toEqual([
     "SELECT 'a;''--', `b;` FROM d",
     'END',
   ]);

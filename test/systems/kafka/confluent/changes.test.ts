@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { declare } from './declare';
 import { DataStorage, KafkaClusterProps, KafkaTopicOptions, KafkaVersion } from '../../../../src';
-import { compare } from '../../../../src/cli/check/compare';
+import { compareManifests } from '../../../../src/cli/check/compare';
 import { STRIMZI } from '../strimzi/declare';
 
 interface Program extends Partial<KafkaClusterProps> {
@@ -53,9 +53,9 @@ test.each<[string, Program, Program, string, string]>([
   ['a removed topic', {}, { topic: false }, 'removed-state', 'with all its records'],
   ['a removed user', {}, { user: false }, 'ignored', "revoke('User:CN=shop,OU=events,O=orders')"],
 ])('%s', (_, was, is, rule, says) => {
-  const findings = compare(manifests(was), manifests(is));
+  const findings = compareManifests(manifests(was), manifests(is));
   expect(findings).toContainEqual(
-    expect.objectContaining({ rule: `change/${rule}`, todo: expect.stringContaining(says) }),
+    expect.objectContaining({ rule: `change/${rule}`, remedy: expect.stringContaining(says) }),
   );
   expect(findings.filter((finding) => finding.rule === 'change/unknown-kind')).toEqual([]);
 });
@@ -64,13 +64,13 @@ test.each([
   ['built-in objects', undefined],
   ['Strimzi', STRIMZI],
 ])('a move to %s leaves the data behind, although the resources are kept', (_, operator) => {
-  expect(compare(manifests({ topic: false }), manifests({ topic: false, operator }))).toContainEqual(
-    expect.objectContaining({ rule: 'change/removed-state', todo: expect.stringContaining('takes its place') }),
+  expect(compareManifests(manifests({ topic: false }), manifests({ topic: false, operator }))).toContainEqual(
+    expect.objectContaining({ rule: 'change/removed-state', remedy: expect.stringContaining('takes its place') }),
   );
 });
 
 test('a removed cluster is kept if the added one has another name', () => {
-  const findings = compare(
+  const findings = compareManifests(
     manifests({ topic: false }),
     manifests({ topic: false, operator: undefined, clusterName: 'other' }),
   );
@@ -79,14 +79,14 @@ test('a removed cluster is kept if the added one has another name', () => {
 
 test('without Self-Balancing no partitions move to new brokers', () => {
   const config = { 'confluent.balancer.enable': 'false' };
-  expect(compare(manifests({ config }), manifests({ config, replicas: 9 })).map(({ rule }) => rule)).not.toContain(
-    'change/moved',
-  );
+  expect(
+    compareManifests(manifests({ config }), manifests({ config, replicas: 9 })).map(({ rule }) => rule),
+  ).not.toContain('change/moved');
 });
 
 test('a shorter retention of the brokers deletes nothing in a topic with its own', () => {
   const topic = { config: { 'retention.ms': '604800000' } };
-  const findings = compare(manifests({ topic }), manifests({ topic, config: { 'log.retention.ms': '1000' } }));
+  const findings = compareManifests(manifests({ topic }), manifests({ topic, config: { 'log.retention.ms': '1000' } }));
   expect(findings.map(({ rule }) => rule)).toContain('change/restarted');
   expect(findings.map(({ rule }) => rule)).not.toContain('change/expiry');
 });

@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { declare, variablesOf } from './declare';
 import { DataStorage, KafkaVersion, Metrics, Platform, Risk, Rule } from '../../../../src';
-import { clusterIdOf } from '../../../../src/systems/kafka/identity';
+import { deriveClusterId } from '../../../../src/systems/kafka/identity';
 
 describe('the Job', () => {
   const { cluster, brokers, controllers, job, object, objects } = declare();
@@ -106,13 +106,13 @@ test('GitOps tools may delete the members only if volumes are not retained', () 
 });
 
 test('the cluster ID is the declared or the derived one, but never a derived one that begins with a hyphen', () => {
-  expect(declare().controllers().spec.clusterID).toBe(clusterIdOf('orders', 'events'));
+  expect(declare().controllers().spec.clusterID).toBe(deriveClusterId('orders', 'events'));
   expect(declare({ clusterId: '-bcdefghijklmnopqrstuA' }).controllers().spec.clusterID).toBe('-bcdefghijklmnopqrstuA');
   const clusterName = Array.from({ length: 1000 }, (_, i) => `c${i}`).find((name) =>
-    clusterIdOf('orders', name).startsWith('-'),
+    deriveClusterId('orders', name).startsWith('-'),
   )!;
   expect(declare({ clusterName }).object('KRaftController', `${clusterName}-controller`).spec.clusterID).toBe(
-    `_${clusterIdOf('orders', clusterName).slice(1)}`,
+    `_${deriveClusterId('orders', clusterName).slice(1)}`,
   );
 });
 

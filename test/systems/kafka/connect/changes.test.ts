@@ -1,13 +1,13 @@
 import { Chart } from 'cdk8s';
 import { Captured, captured, kafka, postgres, SINK, STANDBYS, STRIMZI, synth, Workers, workers } from './declare';
 import { KafkaMirrorSource, ObjectStore, PostgresPrimary, PostgresSites, PostgresVersion } from '../../../../src';
-import { compare } from '../../../../src/cli/check/compare';
-import { verdictOf } from '../../../../src/cli/check/verdict';
+import { compareManifests } from '../../../../src/cli/check/compare';
+import { decideVerdict } from '../../../../src/cli/check/verdict';
 
 /** Returns whether `check` stops a change, and its findings. */
 function checked(from: Chart, to: Chart): { stops: boolean; text: string } {
-  const findings = compare(synth(from).objects, synth(to).objects);
-  return { stops: verdictOf(findings, []).exitCode === 1, text: JSON.stringify(findings) };
+  const findings = compareManifests(synth(from).objects, synth(to).objects);
+  return { stops: decideVerdict(findings, []).exitCode === 1, text: JSON.stringify(findings) };
 }
 const stopped = (text: string) => ({ stops: true, text: expect.stringContaining(text) });
 const capture = (change?: Captured) => captured(change).chart;

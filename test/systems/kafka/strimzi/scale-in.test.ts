@@ -1,4 +1,4 @@
-import { compare } from '../../../../src/cli/check/compare';
+import { compareManifests } from '../../../../src/cli/check/compare';
 import { kafka, pool, REBALANCING } from '../../../cli/check/objects';
 
 function cluster(replicas: number, maxSkew: number, minDomains?: number) {
@@ -8,7 +8,7 @@ function cluster(replicas: number, maxSkew: number, minDomains?: number) {
   return [kafka({}, REBALANCING), pool({ replicas, template: { pod: { topologySpreadConstraints } } })];
 }
 
-const rules = (before: any[], after: any[]) => compare(before, after).map(({ rule }) => rule);
+const rules = (before: any[], after: any[]) => compareManifests(before, after).map(({ rule }) => rule);
 
 test.each([4, 6])(
   'the check stops a change from %i brokers to three that also lowers the limit of pods in a zone',

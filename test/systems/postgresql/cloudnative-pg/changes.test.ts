@@ -1,4 +1,4 @@
-import { compare } from '../../../../src/cli/check/compare';
+import { compareManifests } from '../../../../src/cli/check/compare';
 import { object } from '../../../cli/check/objects';
 
 const kind =
@@ -197,18 +197,18 @@ test.each<[string, typeof cluster, object, object, string, string]>([
   ['a first retention', store, {}, { retentionPolicy: '30d' }, 'expiry', 'the last 30d'],
   ['a longer retention', store, { retentionPolicy: '10d' }, { retentionPolicy: '2w' }, 'contents', 'at least as long'],
 ])('%s', (_, of, was, is, rule, says) => {
-  const found = compare([of(was)], [of(is)]);
+  const found = compareManifests([of(was)], [of(is)]);
   expect([...new Set(found.map((finding) => finding.rule))]).toEqual([`change/${rule}`]);
-  expect(found[0].todo).toContain(says);
+  expect(found[0].remedy).toContain(says);
 });
 
 test('a removed role is reported once, although another role was its member, and its tables are moved before anything is dropped', () => {
-  const found = compare(
+  const found = compareManifests(
     [cluster(roles({ name: 'web' }, { name: 'setup', inRoles: ['web'] }))],
     [cluster(roles({ name: 'setup' }))],
   );
   expect(found.map(({ rule }) => rule).sort()).toEqual(['change/contents', 'change/ignored']);
-  expect(found.map(({ todo }) => todo).join()).toMatch(/REASSIGN OWNED BY web .* then DROP OWNED BY web/);
+  expect(found.map(({ remedy }) => remedy).join()).toMatch(/REASSIGN OWNED BY web .* then DROP OWNED BY web/);
 });
 
 describe('a user with a group for its grants', () => {
@@ -216,9 +216,9 @@ describe('a user with a group for its grants', () => {
   const direct = (...inRoles: string[]) => roles({ name: 'web', inRoles });
   const indirect = (...inRoles: string[]) => roles({ name: group, inRoles }, { name: 'web', inRoles: [group] });
   const stopsOf = (was: object, is: object) =>
-    compare([cluster(was)], [cluster(is)])
+    compareManifests([cluster(was)], [cluster(is)])
       .filter(({ rule }) => rule !== 'change/contents')
-      .map(({ todo }) => todo);
+      .map(({ remedy }) => remedy);
 
   test('loses nothing when its grants move into the group or out of it', () => {
     expect(stopsOf(direct('a', 'b'), indirect('a', 'b'))).toEqual([]);
@@ -239,9 +239,9 @@ describe('a user with a group for its grants', () => {
 });
 
 test('a new image together with new settings is refused by the operator', () => {
-  const found = compare([cluster(image('17.2'))], [cluster(image('17.4', { work_mem: '8MB' }))]);
+  const found = compareManifests([cluster(image('17.2'))], [cluster(image('17.4', { work_mem: '8MB' }))]);
   expect(found).toContainEqual(
-    expect.objectContaining({ rule: 'change/ignored', todo: expect.stringContaining('change the image first') }),
+    expect.objectContaining({ rule: 'change/ignored', remedy: expect.stringContaining('change the image first') }),
   );
 });
 
@@ -256,9 +256,11 @@ test.each([
   ],
   ['an ObjectStore keeps its backups', store(), 'removed', 'backups stay in the store'],
 ])('removed: %s', (_, removed, rule, says) => {
-  expect(compare([removed], [])).toMatchObject([{ rule: `change/${rule}`, todo: expect.stringContaining(says) }]);
+  expect(compareManifests([removed], [])).toMatchObject([
+    { rule: `change/${rule}`, remedy: expect.stringContaining(says) },
+  ]);
 });
 
 test('a renamed Cluster starts without data', () => {
-  expect(compare([cluster()], [cluster({}, 'store')])[0].todo).toContain('seems to be its new name');
+  expect(compareManifests([cluster()], [cluster({}, 'store')])[0].remedy).toContain('seems to be its new name');
 });

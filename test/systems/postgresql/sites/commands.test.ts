@@ -4,8 +4,8 @@ import { join } from 'path';
 import { Yaml } from 'cdk8s';
 import { cluster, EAST, pair, token, WEST } from './declare';
 import { ObjectStore, PostgresPrimary } from '../../../../src';
-import { stops } from '../../../../src/cli/check/change-class';
-import { compare } from '../../../../src/cli/check/compare';
+import { isFailingClass } from '../../../../src/cli/check/change-class';
+import { compareManifests } from '../../../../src/cli/check/compare';
 import { run } from '../../../../src/cli/main';
 
 const { at, demoted, promoted, failover } = PostgresPrimary;
@@ -13,10 +13,12 @@ type Site = ReturnType<typeof cluster>;
 
 /** The rules that stop a change, and `unjudged` for a field that no rule knows. */
 function stopped(before: Site, after: Site): string[] {
-  const found = compare(before.objects(), after.objects()).filter(
-    (finding) => stops(finding.class) || finding.judged === false,
+  const found = compareManifests(before.objects(), after.objects()).filter(
+    (finding) => isFailingClass(finding.class) || finding.judged === false,
   );
-  return [...new Set(found.map((finding) => (stops(finding.class) ? finding.rule : `unjudged ${finding.path}`)))];
+  return [
+    ...new Set(found.map((finding) => (isFailingClass(finding.class) ? finding.rule : `unjudged ${finding.path}`))),
+  ];
 }
 
 const STOP = ['change/promotion'];
@@ -48,7 +50,7 @@ describe('check', () => {
   });
 
   test('names the time of a token, so that a reviewer notices an old one', () => {
-    const findings = compare(pair(demoted()).west.objects(), pair(MOVED).west.objects());
+    const findings = compareManifests(pair(demoted()).west.objects(), pair(MOVED).west.objects());
     expect(JSON.stringify(findings)).toContain('The token is from a demotion on Sat Dec 26 14:00:00 2026');
   });
 

@@ -1,18 +1,18 @@
-import { medusa } from './medusa';
+import { medusaConsequences } from './medusa';
 import { Consequence, Effect, FieldPath, KnownKind } from '../../../../core/changes/known-kind';
-import { KubeObject, nameOf } from '../../../../core/manifests/kube-object';
-import { at, Fields, mapsOf, same } from '../../../../core/manifests/value';
+import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
+import { at, Fields, asMaps, isDeepEqual } from '../../../../core/manifests/value';
 import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { parseQuantity } from '../../../../render/builtin/quantity';
-import { COPIES, DELETE_CLAIMS, RESIZE_CLAIMS } from '../render/names';
+import { REPLICATION_ANNOTATION, DELETE_PVC_ANNOTATION, RESIZE_PVC_ANNOTATION } from '../render/names';
 
-const RESTART = 'the operator restarts the members rack by rack, one at a time';
-const NEW_CLUSTER = 'keep the old value, or create another cluster and move the data';
-const CLAIM = 'storageConfig.cassandraDataVolumeClaimSpec';
+const ROLLING_RESTART = 'the operator restarts the members rack by rack, one at a time';
+const NEW_CLUSTER_REMEDY = 'keep the old value, or create another cluster and move the data';
+const PVC_FIELD = 'storageConfig.cassandraDataVolumeClaimSpec';
 
 /** The options of a datacenter that become part of its pods. */
-const PODS = [
+const POD_FIELDS = [
   'config',
   'containers',
   'extraVolumes',
@@ -34,11 +34,11 @@ const PODS = [
  * 1.30.3, ValidateDatacenterFieldChanges, and decommission_node.go and handler.go in pkg/reconciliation.
  */
 export const CLUSTER: KnownKind = {
-  lost: (cluster) =>
-    datacentersOf(cluster).every((datacenter) => keepsClaims(cluster, datacenter))
+  describeDataLoss: (cluster) =>
+    readDatacenters(cluster).every((datacenter) => retainsPvcs(cluster, datacenter))
       ? 'its members are deleted, and their PVCs stay without a cluster that uses them: keep it'
       : 'cass-operator deletes its PVCs, and only backups stay: keep it',
-  identity: (cluster) => nameOf(cluster).namespace ?? '',
+  identity: (cluster) => objectNameOf(cluster).namespace ?? '',
   isReplacedBy,
   versionPaths: {
     version: ['spec', 'cassandra', 'serverVersion'],
@@ -49,79 +49,83 @@ export const CLUSTER: KnownKind = {
     version: at(cluster, 'spec', 'cassandra', 'serverVersion'),
   }),
   consequences: SpecChange.consequences((change) => [
-    ...change.has(
+    ...change.effectIfChanged(
       Effect.IGNORED,
       ['cassandra.clusterName', 'cassandra.superuserSecretRef'],
-      `the operator refuses it: ${NEW_CLUSTER}`,
+      `the operator refuses it: ${NEW_CLUSTER_REMEDY}`,
     ),
-    ...change.has(
-      Effect.ENDPOINT,
+    ...change.effectIfChanged(
+      Effect.CLIENTS_BROKEN,
       'auth',
       'clients must log in differently: change them first, then let this rule through',
     ),
-    ...copies(change),
-    ...datacenters(change),
-    ...medusa(change, RESTART),
-    ...reaper(change),
+    ...replicationConsequences(change),
+    ...datacenterListConsequences(change),
+    ...medusaConsequences(change, ROLLING_RESTART),
+    ...reaperConsequences(change),
   ]),
 };
 
-function datacentersOf(cluster: KubeObject): Fields[] {
-  return mapsOf(at(cluster, 'spec', 'cassandra', 'datacenters'));
+function readDatacenters(cluster: KubeObject): Fields[] {
+  return asMaps(at(cluster, 'spec', 'cassandra', 'datacenters'));
 }
 
-function annotationOf(cluster: KubeObject, datacenter: Fields, name: string): string | undefined {
+function findDatacenterAnnotation(cluster: KubeObject, datacenter: Fields, name: string): string | undefined {
   return (
     at(cluster, 'spec', 'cassandra', 'metadata', 'annotations', name) ?? at(datacenter, 'metadata', 'annotations', name)
   );
 }
 
-function keepsClaims(cluster: KubeObject, datacenter: Fields): boolean {
-  return annotationOf(cluster, datacenter, DELETE_CLAIMS) === 'false';
+function retainsPvcs(cluster: KubeObject, datacenter: Fields): boolean {
+  return findDatacenterAnnotation(cluster, datacenter, DELETE_PVC_ANNOTATION) === 'false';
 }
 
-function copiesOf(cluster: KubeObject): string | undefined {
-  return at(cluster, 'metadata', 'annotations', COPIES);
+function readReplicationFactor(cluster: KubeObject): string | undefined {
+  return at(cluster, 'metadata', 'annotations', REPLICATION_ANNOTATION);
 }
 
-function copies({ before, after }: SpecChange): Consequence[] {
-  const was = copiesOf(before);
-  return was === undefined || was === copiesOf(after)
+function replicationConsequences({ before, after }: SpecChange): Consequence[] {
+  const previous = readReplicationFactor(before);
+  return previous === undefined || previous === readReplicationFactor(after)
     ? []
     : [
         {
           effect: Effect.IGNORED,
-          path: ['metadata', 'annotations', COPIES],
-          todo: `existing keyspaces keep their ${was} copies: ${NEW_CLUSTER}`,
+          path: ['metadata', 'annotations', REPLICATION_ANNOTATION],
+          remedy: `existing keyspaces keep their ${previous} copies: ${NEW_CLUSTER_REMEDY}`,
         },
       ];
 }
 
-function datacenters(change: SpecChange): Consequence[] {
-  const [was, is] = [change.before, change.after].map(
-    (cluster) => new Map(datacentersOf(cluster).map((one) => [at(one, 'metadata', 'name'), one])),
+function datacenterListConsequences(change: SpecChange): Consequence[] {
+  const [previous, next] = [change.before, change.after].map(
+    (cluster) => new Map(readDatacenters(cluster).map((one) => [at(one, 'metadata', 'name'), one])),
   );
-  return [...new Set([...was.keys(), ...is.keys()])].flatMap((name) => {
-    const [before, after, path] = [was.get(name), is.get(name), ['spec', 'cassandra', 'datacenters', `[${name}]`]];
+  return [...new Set([...previous.keys(), ...next.keys()])].flatMap((name) => {
+    const [before, after, path] = [
+      previous.get(name),
+      next.get(name),
+      ['spec', 'cassandra', 'datacenters', `[${name}]`],
+    ];
     if (!before) {
       return [
         {
-          effect: Effect.MOVED,
+          effect: Effect.DATA_MOVED,
           path,
-          todo: 'the new datacenter copies the data of the keyspaces that are replicated to it',
+          remedy: 'the new datacenter copies the data of the keyspaces that are replicated to it',
         },
       ];
     }
     if (!after) {
       return [
         {
-          effect: Effect.MEMBERS_GONE,
+          effect: Effect.MEMBERS_REMOVED,
           path,
-          todo: 'the operator decommissions the datacenter with its copies: move its clients and its keyspaces first',
+          remedy: 'the operator decommissions the datacenter with its copies: move its clients and its keyspaces first',
         },
       ];
     }
-    return ofDatacenter(new DatacenterChange(change, before, after, path));
+    return datacenterConsequences(new DatacenterChange(change, before, after, path));
   });
 }
 
@@ -140,152 +144,161 @@ class DatacenterChange {
   }
 
   /** Returns the effect for each changed field, in both places where it may be set. */
-  public has(effect: Effect, fields: string | string[], todo: string): Consequence[] {
+  public has(effect: Effect, fields: string | string[], remedy: string): Consequence[] {
     return [fields]
       .flat()
       .filter(
-        (field) => !same(...(this.values(field) as [unknown, unknown])) || this.cluster.differs(`cassandra.${field}`),
+        (field) =>
+          !isDeepEqual(...(this.values(field) as [unknown, unknown])) || this.cluster.differs(`cassandra.${field}`),
       )
-      .flatMap((field) => this.at(effect, field.split('.'), todo));
+      .flatMap((field) => this.effectAt(effect, field.split('.'), remedy));
   }
 
-  public at(effect: Effect, field: FieldPath, todo: string): Consequence[] {
-    return [['spec', 'cassandra'], this.path].map((parent) => ({ effect, path: [...parent, ...field], todo }));
+  public effectAt(effect: Effect, field: FieldPath, remedy: string): Consequence[] {
+    return [['spec', 'cassandra'], this.path].map((parent) => ({ effect, path: [...parent, ...field], remedy }));
   }
 }
 
-function ofDatacenter(change: DatacenterChange): Consequence[] {
+function datacenterConsequences(change: DatacenterChange): Consequence[] {
   const { cluster, before, after } = change;
-  const fixed = [
+  const immutableFields = [
     'config.cassandraYaml.num_tokens',
     'datacenterName',
     'softPodAntiAffinity',
-    `${CLAIM}.accessModes`,
-    `${CLAIM}.storageClassName`,
+    `${PVC_FIELD}.accessModes`,
+    `${PVC_FIELD}.storageClassName`,
   ];
   return [
     ...change.has(
       Effect.IGNORED,
-      fixed,
-      `the operator refuses it, and applies no other change meanwhile: ${NEW_CLUSTER}`,
+      immutableFields,
+      `the operator refuses it, and applies no other change meanwhile: ${NEW_CLUSTER_REMEDY}`,
     ),
-    ...(keepsClaims(cluster.before, before) && !keepsClaims(cluster.after, after)
-      ? change.at(
-          Effect.KEPT_NO_MORE,
-          ['metadata', 'annotations', DELETE_CLAIMS],
+    ...(retainsPvcs(cluster.before, before) && !retainsPvcs(cluster.after, after)
+      ? change.effectAt(
+          Effect.RETENTION_DISABLED,
+          ['metadata', 'annotations', DELETE_PVC_ANNOTATION],
           'from now on the PVCs are deleted with the cluster: keep it, or let this rule through',
         )
       : []),
     ...(change.values('stopped')[1]
-      ? change.has(Effect.ENDPOINT, 'stopped', 'all members stop: move the clients first, then let this rule through')
+      ? change.has(
+          Effect.CLIENTS_BROKEN,
+          'stopped',
+          'all members stop: move the clients first, then let this rule through',
+        )
       : []),
-    ...size(change),
-    ...racks(change),
-    ...storage(change),
-    ...change.has(Effect.RESTARTED, PODS, RESTART),
+    ...sizeConsequences(change),
+    ...rackConsequences(change),
+    ...storageConsequences(change),
+    ...change.has(Effect.RESTARTED, POD_FIELDS, ROLLING_RESTART),
   ];
 }
 
 /** cass-operator decommissions with `force`, so Cassandra does not check whether enough members remain for the copies of a keyspace. */
-function size(change: DatacenterChange): Consequence[] {
-  const [was = 1, is = 1] = change.values<number>('size');
-  const backup = change.cluster.values('medusa')[1]
+function sizeConsequences(change: DatacenterChange): Consequence[] {
+  const [previous = 1, next = 1] = change.values<number>('size');
+  const backupAdvice = change.cluster.values('medusa')[1]
     ? '. Take a backup afterwards, because older ones need the former number of members'
     : '';
-  if (is >= was) {
+  if (next >= previous) {
     return change.has(
-      Effect.MOVED,
+      Effect.DATA_MOVED,
       'size',
-      `new members join one at a time and copy their data; then the operator runs cleanup on the others${backup}`,
+      `new members join one at a time and copy their data; then the operator runs cleanup on the others${backupAdvice}`,
     );
   }
-  return is >= Number(copiesOf(change.cluster.before) ?? 3)
+  return next >= Number(readReplicationFactor(change.cluster.before) ?? 3)
     ? change.has(
-        Effect.MOVED,
+        Effect.DATA_MOVED,
         'size',
         'repair all keyspaces first, because cass-operator 1.30 can delete a PVC too early. ' +
-          `The operator decommissions one member at a time if the others have room, and deletes its PVC; no keyspace may have more than ${is} copies${backup}`,
+          `The operator decommissions one member at a time if the others have room, and deletes its PVC; no keyspace may have more than ${next} copies${backupAdvice}`,
       )
     : change.has(
-        Effect.MEMBERS_HELD,
+        Effect.SCALE_IN_BLOCKED,
         'size',
-        `the operator removes members even if a keyspace has more than ${is} copies, and its quorum may then fail: ` +
+        `the operator removes members even if a keyspace has more than ${next} copies, and its quorum may then fail: ` +
           'lower the copies of all keyspaces and repair them first, then let this rule through',
       );
 }
 
-function racks(change: DatacenterChange): Consequence[] {
-  const [was, is] = change
+function rackConsequences(change: DatacenterChange): Consequence[] {
+  const [previous, next] = change
     .values('racks')
-    .map((list) => (mapsOf(list).length > 0 ? mapsOf(list) : [{ name: 'default' }]));
-  if (was.some(({ name }, i) => name !== is[i]?.name)) {
+    .map((list) => (asMaps(list).length > 0 ? asMaps(list) : [{ name: 'default' }]));
+  if (previous.some(({ name }, i) => name !== next[i]?.name)) {
     return change.has(
       Effect.IGNORED,
       'racks',
-      `the operator refuses to remove, rename or reorder racks: ${NEW_CLUSTER}`,
+      `the operator refuses to remove, rename or reorder racks: ${NEW_CLUSTER_REMEDY}`,
     );
   }
-  const [before = 1, after = 1] = change.values<number>('size');
-  const least = before + Math.floor(before / was.length) * (is.length - was.length);
-  if (is.length > was.length) {
-    return after < least || after === before
+  const [previousSize = 1, nextSize = 1] = change.values<number>('size');
+  const minSize = previousSize + Math.floor(previousSize / previous.length) * (next.length - previous.length);
+  if (next.length > previous.length) {
+    return nextSize < minSize || nextSize === previousSize
       ? change.has(
           Effect.IGNORED,
           'racks',
-          `the operator refuses new racks unless they get their own members: declare ${Math.max(least, before + 1)} or more`,
+          `the operator refuses new racks unless they get their own members: declare ${Math.max(minSize, previousSize + 1)} or more`,
         )
-      : change.has(Effect.MOVED, 'racks', 'the members of the new racks copy their data from the others');
+      : change.has(Effect.DATA_MOVED, 'racks', 'the members of the new racks copy their data from the others');
   }
   const zones = (list: Fields[]) =>
     list.map(({ nodeAffinityLabels = {} }) =>
       Object.entries(nodeAffinityLabels).filter(([key]) => /\bzone$/.test(key)),
     );
-  return same(zones(was), zones(is))
-    ? change.has(Effect.RESTARTED, 'racks', RESTART)
+  return isDeepEqual(zones(previous), zones(next))
+    ? change.has(Effect.RESTARTED, 'racks', ROLLING_RESTART)
     : change.has(
-        Effect.UNPREPARED,
+        Effect.PREREQUISITE_MISSING,
         'racks',
         "volumes stay in their zone, so members that must move to another one can't start again: keep the zones",
       );
 }
 
-function storage(change: DatacenterChange): Consequence[] {
-  const field = `${CLAIM}.resources.requests.storage`;
+function storageConsequences(change: DatacenterChange): Consequence[] {
+  const field = `${PVC_FIELD}.resources.requests.storage`;
   const sizes = change.values(field);
-  const [was = 0, is = was] = sizes.map((value) => parseQuantity(value));
-  if (is < was) {
+  const [previous = 0, next = previous] = sizes.map((value) => parseQuantity(value));
+  if (next < previous) {
     return change.has(
       Effect.IGNORED,
       field,
       `PVCs can't shrink: write ${sizes[0]} again, or restore a backup into a new cluster. If they never grew, let this rule through`,
     );
   }
-  return annotationOf(change.cluster.after, change.after, RESIZE_CLAIMS) === 'true'
-    ? change.has(Effect.CONTENTS, field, 'the operator enlarges the PVCs, if their storage class allows it')
+  return findDatacenterAnnotation(change.cluster.after, change.after, RESIZE_PVC_ANNOTATION) === 'true'
+    ? change.has(Effect.RESOURCES_CHANGED, field, 'the operator enlarges the PVCs, if their storage class allows it')
     : change.has(
         Effect.IGNORED,
         field,
-        `the operator refuses it: add the annotation ${RESIZE_CLAIMS}: "true" to the datacenter`,
+        `the operator refuses it: add the annotation ${RESIZE_PVC_ANNOTATION}: "true" to the datacenter`,
       );
 }
 
-function reaper(change: SpecChange): Consequence[] {
-  const [was, is] = change.values<Fields>('reaper');
-  if (was && !is) {
-    return change.has(
-      Effect.UNPREPARED,
+function reaperConsequences(change: SpecChange): Consequence[] {
+  const [previous, next] = change.values<Fields>('reaper');
+  if (previous && !next) {
+    return change.effectIfChanged(
+      Effect.PREREQUISITE_MISSING,
       'reaper',
       'without repairs, deleted data can return after gc_grace_seconds: repair in another way, then let this rule through',
     );
   }
   return [
-    ...(was
-      ? change.has(
+    ...(previous
+      ? change.effectIfChanged(
           Effect.IGNORED,
           ['reaper.keyspace', 'reaper.storageConfig'],
           "it can't be changed for a running Reaper: keep the old value",
         )
       : []),
-    ...change.has(Effect.RESTARTED, 'reaper', 'Reaper restarts and continues its repairs; the members keep running'),
+    ...change.effectIfChanged(
+      Effect.RESTARTED,
+      'reaper',
+      'Reaper restarts and continues its repairs; the members keep running',
+    ),
   ];
 }

@@ -8,30 +8,33 @@ const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/cassan
 const DAY_MILLIS = 24 * 3600 * 1000;
 
 /** Returns the engine's alerts, with the metrics of the management API's agent and of Reaper. Those that these metrics can't express are omitted. */
-export function alerts(plan: WorkloadPlan, monitoring: MonitoringPlan): AlertPlan[] {
+export function k8ssandraAlerts(plan: WorkloadPlan, monitoring: MonitoringPlan): AlertPlan[] {
   const runbooks = monitoring.runbooks ?? RUNBOOKS;
-  const own = changed(plan, runbooks);
+  const overrides = alertOverrides(plan, runbooks);
   return [
-    ...monitoring.alerts.filter(({ name }) => name in own).map((alert) => ({ ...alert, ...own[alert.name] })),
-    ...(plan.backup ? [backupOld(plan, runbooks)] : []),
+    ...monitoring.alerts
+      .filter(({ name }) => name in overrides)
+      .map((alert) => ({ ...alert, ...overrides[alert.name] })),
+    ...(plan.backup ? [backupOldAlert(plan, runbooks)] : []),
   ];
 }
 
 /** The CronJob runs each hour, and fails while the newest backup is too old. */
-function backupOld(plan: WorkloadPlan, runbooks: string): AlertPlan {
-  const check = `{namespace="${plan.namespaceName}", cronjob="${partName(plan, BACKUP_AGE)}"}`;
+function backupOldAlert(plan: WorkloadPlan, runbooks: string): AlertPlan {
+  const cronJob = `{namespace="${plan.namespaceName}", cronjob="${partName(plan, BACKUP_AGE)}"}`;
   return {
     name: 'CassandraBackupOld',
     rule: 'recovery/provided',
     severity: AlertSeverity.WARNING,
-    expression: `time() - (kube_cronjob_status_last_successful_time${check} or kube_cronjob_created${check}) > 7200`,
+    expression: `time() - (kube_cronjob_status_last_successful_time${cronJob} or kube_cronjob_created${cronJob}) > 7200`,
     forSeconds: 900,
     summary: 'the last scheduled backup has not been completed',
     runbook: `${runbooks}#cassandrabackupold`,
   };
 }
 
-function changed(plan: WorkloadPlan, runbooks: string): Record<string, Partial<AlertPlan>> {
+/** Returns the fields that differ with the operator, by the alert's name. Alerts without an entry are omitted. */
+function alertOverrides(plan: WorkloadPlan, runbooks: string): Record<string, Partial<AlertPlan>> {
   const {
     name,
     namespaceName,

@@ -1,30 +1,30 @@
 import { managementSecret, serverSecret } from './certificates';
-import { medusa, storeOf } from './medusa';
-import { COPIES, DELETE_CLAIMS, PORTS, RESIZE_CLAIMS } from './names';
-import { racks, sharesNodes } from './racks';
-import { needsReaper, REAPER, reaper } from './reaper';
+import { medusaSpec, findMedusaStore } from './medusa';
+import { REPLICATION_ANNOTATION, DELETE_PVC_ANNOTATION, PORTS, RESIZE_PVC_ANNOTATION } from './names';
+import { racks, canShareNodes } from './racks';
+import { needsReaper, REAPER, reaperSpec } from './reaper';
 import { cassandraYaml, jvmOptions } from './settings';
 import { storeAnnotation } from './store-access';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
-import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
-import { declaredGuarantees } from '../../../../render/builtin/declared-guarantees';
+import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
+import { guaranteesAnnotation } from '../../../../render/builtin/declared-guarantees';
 import { addedVariables } from '../../../../render/builtin/environment';
-import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { withContainerLimits } from '../../../../render/builtin/limits';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { serviceAccountName } from '../../../../render/builtin/names';
-import { resources } from '../../../../render/builtin/pod';
-import { addedInitContainers, podAnnotations, specAdditions } from '../../../../render/builtin/pod-additions';
-import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
+import { resourceRequirements } from '../../../../render/builtin/pod';
+import { addedInitContainers, mergePodAnnotations, podSpecAdditions } from '../../../../render/builtin/pod-additions';
+import { scrapeAnnotationsForPort } from '../../../../render/builtin/pod-monitor';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/pod-mounts';
 import { containerSecurity, podSecurity } from '../../../../render/builtin/pod-security';
-import { bytes } from '../../../../render/builtin/quantity';
+import { byteQuantity } from '../../../../render/builtin/quantity';
 import { serviceAccount } from '../../../../render/builtin/service-account';
 import { DATACENTER, TLS_PATH } from '../../identity';
 
 /** The containers that the operator creates. Sources: pkg/reconciliation/construct_podtemplatespec.go of cass-operator, pkg/medusa/reconcile.go. */
-export const CONTAINERS = [
+export const OPERATOR_CONTAINERS = [
   'cassandra',
   'medusa',
   'medusa-restore',
@@ -34,7 +34,7 @@ export const CONTAINERS = [
 ];
 
 /** The volumes that the operator adds, from the same sources. It would take a user's volume with such a name instead. */
-export const VOLUMES = [
+export const OPERATOR_VOLUMES = [
   'etc-cassandra',
   'server-config',
   'server-config-base',
@@ -45,17 +45,17 @@ export const VOLUMES = [
 ];
 
 /** Renders the K8ssandraCluster. Source: apis/k8ssandra/v1alpha1/k8ssandracluster_types.go. */
-export function cluster(path: string, plan: WorkloadPlan): Manifest {
+export function clusterResource(path: string, plan: WorkloadPlan): Manifest {
   const [node] = plan.components;
   const [volume] = node.volumes!;
-  const { priorityClassName, tolerations } = specAdditions(node.pod);
+  const { priorityClassName, tolerations } = podSpecAdditions(node.pod);
   return {
     apiVersion: 'k8ssandra.io/v1alpha1',
     kind: 'K8ssandraCluster',
-    metadata: metadata(plan, plan.name, undefined, {
-      ...acceptedRisks(plan),
-      ...declaredGuarantees(plan),
-      [COPIES]: String(plan.groups[0].copies),
+    metadata: objectMetadata(plan, plan.name, undefined, {
+      ...riskAnnotations(plan),
+      ...guaranteesAnnotation(plan),
+      [REPLICATION_ANNOTATION]: String(plan.groups[0].copies),
     }),
     spec: {
       auth: true,
@@ -75,30 +75,30 @@ export function cluster(path: string, plan: WorkloadPlan): Manifest {
           manual: { clientSecretName: managementSecret(plan), serverSecretName: managementSecret(plan) },
         },
         metadata: {
-          annotations: { [DELETE_CLAIMS]: String(!volume.retain), [RESIZE_CLAIMS]: 'true' },
+          annotations: { [DELETE_PVC_ANNOTATION]: String(!volume.retain), [RESIZE_PVC_ANNOTATION]: 'true' },
           pods: podMetadata(path, plan),
         },
         podPriorityClassName: priorityClassName,
         podSecurityContext: podSecurity(path, plan.site, node.name, node.user),
         racks: racks(plan),
         readOnlyRootFilesystem: true,
-        resources: limited(plan.site, resources(node.resources)),
+        resources: withContainerLimits(plan.site, resourceRequirements(node.resources)),
         serverImage: node.image,
         serverType: 'cassandra',
         serverVersion: plan.version,
         serviceAccount: serviceAccountName(plan, node.name),
-        softPodAntiAffinity: sharesNodes(node) || undefined,
+        softPodAntiAffinity: canShareNodes(node) || undefined,
         storageConfig: {
           cassandraDataVolumeClaimSpec: {
             accessModes: ['ReadWriteOnce'],
-            resources: { requests: { storage: bytes(volume.bytes!) } },
+            resources: { requests: { storage: byteQuantity(volume.bytes!) } },
             storageClassName: volume.storageClass ?? plan.site.storageClass,
           } satisfies k8s.PersistentVolumeClaimSpec,
         },
         tolerations,
       },
-      medusa: medusa(plan),
-      reaper: reaper(path, plan),
+      medusa: medusaSpec(plan),
+      reaper: reaperSpec(path, plan),
     },
   };
 }
@@ -108,28 +108,28 @@ function containers(
   { site }: WorkloadPlan,
   { pod }: ComponentPlan,
 ): Pick<k8s.PodSpec, 'containers' | 'initContainers'> {
-  const own = (name: string, more: Partial<k8s.Container> = {}): k8s.Container => ({
+  const securedContainer = (name: string, fields: Partial<k8s.Container> = {}): k8s.Container => ({
     name,
-    ...more,
+    ...fields,
     securityContext: containerSecurity(),
   });
-  const sized = (cpu: string, memory: string): Partial<k8s.Container> => ({
-    resources: limited(site, { limits: { memory }, requests: { cpu, memory } }),
+  const resourceFields = (cpu: string, memory: string): Partial<k8s.Container> => ({
+    resources: withContainerLimits(site, { limits: { memory }, requests: { cpu, memory } }),
   });
   // Resources replace the operator's defaults for these two containers as a whole.
-  const replaced = (cpu: string, memory: string) => site.admission?.limits && sized(cpu, memory);
+  const resourcesIfLimited = (cpu: string, memory: string) => site.admission?.limits && resourceFields(cpu, memory);
   return {
     containers: [
-      own('cassandra', {
+      securedContainer('cassandra', {
         env: orNone(addedVariables(pod)),
         volumeMounts: [{ mountPath: TLS_PATH, name: 'tls', readOnly: true }, ...addedMounts(pod)],
       }),
-      own('server-system-logger', replaced('100m', '128Mi')),
+      securedContainer('server-system-logger', resourcesIfLimited('100m', '128Mi')),
       ...(pod?.sidecars ?? []),
     ],
     initContainers: [
-      own('server-config-init-base', sized('50m', '64Mi')),
-      own('server-config-init', replaced('100m', '384Mi')),
+      securedContainer('server-config-init-base', resourceFields('50m', '64Mi')),
+      securedContainer('server-config-init', resourcesIfLimited('100m', '384Mi')),
       ...addedInitContainers(pod),
     ],
   };
@@ -138,15 +138,15 @@ function containers(
 function podMetadata(path: string, plan: WorkloadPlan): k8s.ObjectMeta | undefined {
   const [{ name, pod }] = plan.components;
   // The operator leaves the backup's name in the pods until the datacenter changes. With this annotation, removing `restore` is such a change.
-  const restored = plan.restore && { 'cdk8s-data/restored-from': plan.restore.source };
-  const mounted = storeAnnotation(plan, storeOf(plan));
-  const annotations = podAnnotations(
+  const restoreAnnotation = plan.restore && { 'cdk8s-data/restored-from': plan.restore.source };
+  const secretsAnnotation = storeAnnotation(plan, findMedusaStore(plan));
+  const annotations = mergePodAnnotations(
     path,
     name,
-    { ...scrapeAnnotationsOf(plan, PORTS.metrics), ...mounted, ...restored },
+    { ...scrapeAnnotationsForPort(plan, PORTS.metrics), ...secretsAnnotation, ...restoreAnnotation },
     pod,
   );
-  const labels = orNone({ ...pod?.labels, ...storeOf(plan)?.identity?.podLabels });
+  const labels = orNone({ ...pod?.labels, ...findMedusaStore(plan)?.identity?.podLabels });
   return annotations || labels ? { annotations, labels } : undefined;
 }
 
@@ -154,7 +154,7 @@ function podMetadata(path: string, plan: WorkloadPlan): k8s.ObjectMeta | undefin
 export function serviceAccounts(plan: WorkloadPlan): k8s.ServiceAccount[] {
   const [{ name, pod }] = plan.components;
   return [
-    serviceAccount(plan, name, storeOf(plan)?.identity),
+    serviceAccount(plan, name, findMedusaStore(plan)?.identity),
     ...(needsReaper(plan) ? [serviceAccount(plan, REAPER)] : []),
-  ].map((account) => ({ ...account, imagePullSecrets: specAdditions(pod).imagePullSecrets }));
+  ].map((account) => ({ ...account, imagePullSecrets: podSpecAdditions(pod).imagePullSecrets }));
 }

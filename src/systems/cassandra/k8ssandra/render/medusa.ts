@@ -1,11 +1,11 @@
 import { managementSecret, serverSecret } from './certificates';
-import { KEYS, storeSecrets } from './store-access';
+import { KEYS_SECRET_SUFFIX, storeSecrets } from './store-access';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../../../../core/plan';
 import { MIB } from '../../../../core/props/bytes';
-import { mostStarts } from '../../../../core/props/schedule';
-import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { maxStartsWithinDays } from '../../../../core/props/schedule';
+import { withContainerLimits } from '../../../../render/builtin/limits';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 import { containerSecurity } from '../../../../render/builtin/pod-security';
 
@@ -14,32 +14,33 @@ import { containerSecurity } from '../../../../render/builtin/pod-security';
 /** The operator's limit for uploads. Medusa's megabyte has 2^20 bytes. */
 const DEFAULT_MEGABYTES_PER_SECOND = 50;
 /** Each member counts its own part of a backup, even if the others failed. So a few failures must not displace all complete backups. */
-const LEAST_DAYS = 7;
+const MIN_RETENTION_DAYS = 7;
 
 /** Returns the only store that Medusa uses, for backups and for restores. */
-export function storeOf({ backup, restore }: WorkloadPlan): ObjectStoreRequest | undefined {
+export function findMedusaStore({ backup, restore }: WorkloadPlan): ObjectStoreRequest | undefined {
   return (backup ?? restore)?.store;
 }
 
 /** Returns Medusa's folder in the store. Each pod has a subfolder there. Medusa restores only from its own folder, so it is that of the source during a restore. */
-export function folderOf(plan: WorkloadPlan): string {
-  return storeOf(plan)?.path || `${plan.namespaceName}-${plan.restore?.source ?? plan.name}`;
+export function medusaFolder(plan: WorkloadPlan): string {
+  return findMedusaStore(plan)?.path || `${plan.namespaceName}-${plan.restore?.source ?? plan.name}`;
 }
 
 /** Renders the field `medusa` of the K8ssandraCluster. */
-export function medusa(plan: WorkloadPlan): object | undefined {
-  const store = storeOf(plan);
+export function medusaSpec(plan: WorkloadPlan): object | undefined {
+  const store = findMedusaStore(plan);
   if (!store) return undefined;
   const { name, backup } = plan;
-  const file = (key: string) => ({ key, name: serverSecret(plan) });
-  const resources = () => limited(plan.site, { limits: { memory: '4Gi' }, requests: { cpu: '100m', memory: '256Mi' } });
-  const megabytes = Math.ceil((backup?.bytesPerSecond ?? 0) / MIB);
+  const secretKeyRef = (key: string) => ({ key, name: serverSecret(plan) });
+  const resources = () =>
+    withContainerLimits(plan.site, { limits: { memory: '4Gi' }, requests: { cpu: '100m', memory: '256Mi' } });
+  const megabytesPerSecond = Math.ceil((backup?.bytesPerSecond ?? 0) / MIB);
   return {
-    // Despite their names, Medusa reads these three as the PEM files of the authority, of its certificate and of its key.
+    // Despite their names, Medusa reads these three as the PEM files of the CA, of its certificate and of its key.
     clientEncryptionStores: {
-      keystoreSecretRef: file('ca.crt'),
-      truststorePasswordSecretRef: file('tls.key'),
-      truststoreSecretRef: file('tls.crt'),
+      keystoreSecretRef: secretKeyRef('ca.crt'),
+      truststorePasswordSecretRef: secretKeyRef('tls.key'),
+      truststoreSecretRef: secretKeyRef('tls.crt'),
     },
     containerResources: resources(),
     initContainerResources: resources(),
@@ -53,13 +54,17 @@ export function medusa(plan: WorkloadPlan): object | undefined {
       encryption: { clientSecretName: managementSecret(plan), serverSecretName: managementSecret(plan) },
     },
     storageProperties: {
-      ...location(store),
-      ...(store.keys ? { storageSecretRef: { name: partName(plan, KEYS) } } : { credentialsType: 'role-based' }),
+      ...locationFields(store),
+      ...(store.keys
+        ? { storageSecretRef: { name: partName(plan, KEYS_SECRET_SUFFIX) } }
+        : { credentialsType: 'role-based' }),
       // A limit on the age would delete all backups if no new ones are taken.
       maxBackupCount:
-        backup && mostStarts(name, 'backup.schedule', backup.schedule, Math.max(LEAST_DAYS, backup.keepDays)) + 1,
-      prefix: folderOf(plan),
-      transferMaxBandwidth: uploadSettings(megabytes, store),
+        backup &&
+        maxStartsWithinDays(name, 'backup.schedule', backup.schedule, Math.max(MIN_RETENTION_DAYS, backup.keepDays)) +
+          1,
+      prefix: medusaFolder(plan),
+      transferMaxBandwidth: uploadSettings(megabytesPerSecond, store),
     },
   };
 }
@@ -68,13 +73,13 @@ export function medusa(plan: WorkloadPlan): object | undefined {
  * Returns the value of `transferMaxBandwidth`. The operator has no field for Medusa's setting `kms_id`, but writes this value into medusa.ini unchanged. So the
  * setting is its second line, with the indentation of the operator's other lines.
  */
-function uploadSettings(megabytes: number, { kmsKeyArn }: ObjectStoreRequest): string | undefined {
-  const bandwidth = `${Math.max(megabytes, DEFAULT_MEGABYTES_PER_SECOND)}MB/s`;
+function uploadSettings(megabytesPerSecond: number, { kmsKeyArn }: ObjectStoreRequest): string | undefined {
+  const bandwidth = `${Math.max(megabytesPerSecond, DEFAULT_MEGABYTES_PER_SECOND)}MB/s`;
   if (kmsKeyArn !== undefined) return `${bandwidth}\n    kms_id = ${kmsKeyArn}`;
-  return megabytes > DEFAULT_MEGABYTES_PER_SECOND ? bandwidth : undefined;
+  return megabytesPerSecond > DEFAULT_MEGABYTES_PER_SECOND ? bandwidth : undefined;
 }
 
-function location({ kind, bucket, endpoint, region }: ObjectStoreRequest): object {
+function locationFields({ kind, bucket, endpoint, region }: ObjectStoreRequest): object {
   const common = { bucketName: bucket, region, secure: true, sslVerify: true };
   if (kind === ObjectStoreKind.GCS) return { ...common, storageProvider: 'google_storage' };
   if (endpoint === undefined) return { ...common, storageProvider: 's3' };
@@ -94,7 +99,7 @@ export function medusaObjects(plan: WorkloadPlan): Manifest[] {
   const schedule = (operationType: string, cronSchedule: string, concurrencyPolicy: string): Manifest => ({
     apiVersion: 'medusa.k8ssandra.io/v1alpha1',
     kind: 'MedusaBackupSchedule',
-    metadata: metadata(plan, partName(plan, operationType)),
+    metadata: objectMetadata(plan, partName(plan, operationType)),
     spec: {
       backupSpec: { backupType: 'differential', cassandraDatacenter: plan.name },
       concurrencyPolicy,
@@ -103,7 +108,7 @@ export function medusaObjects(plan: WorkloadPlan): Manifest[] {
     },
   });
   return [
-    ...storeSecrets(plan, storeOf(plan)),
+    ...storeSecrets(plan, findMedusaStore(plan)),
     // A purge during which the operator restarts never counts as finished, and would block all later ones.
     ...(plan.backup
       ? [schedule('backup', plan.backup.schedule, 'Forbid'), schedule('purge', '30 1 * * *', 'Allow')]

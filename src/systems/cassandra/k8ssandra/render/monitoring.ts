@@ -1,11 +1,11 @@
-import { alerts } from './alerts';
+import { k8ssandraAlerts } from './alerts';
 import { memberLabels } from './names';
 import { needsReaper, REAPER, REAPER_METRICS_PATH, reaperLabels } from './reaper';
 import { ScrapePlan, ScrapeWay, WorkloadPlan } from '../../../../core/plan';
 import { alertRules } from '../../../../render/builtin/alert-rules';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
-import { podMonitorOf } from '../../../../render/builtin/pod-monitor';
+import { podMonitorForSelector } from '../../../../render/builtin/pod-monitor';
 
 /** Renders the objects for scraping and alerts. The operator's own ServiceMonitors can't have another interval, and it has no alerts. */
 export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
@@ -13,14 +13,14 @@ export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   if (!monitoring) return [];
   return [
     ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR ? podMonitors(plan, monitoring.scrape) : []),
-    alertRules(plan, { ...monitoring, alerts: alerts(plan, monitoring) }),
+    alertRules(plan, { ...monitoring, alerts: k8ssandraAlerts(plan, monitoring) }),
   ];
 }
 
 function podMonitors(plan: WorkloadPlan, scrape: ScrapePlan): Manifest[] {
-  const members = podMonitorOf(plan, scrape, 'metrics', { matchLabels: memberLabels(plan) });
+  const members = podMonitorForSelector(plan, scrape, 'metrics', { matchLabels: memberLabels(plan) });
   if (!needsReaper(plan)) return [members];
-  const { metadata, spec, ...kind } = podMonitorOf(plan, scrape, 'admin', { matchLabels: reaperLabels(plan) });
+  const { metadata, spec, ...kind } = podMonitorForSelector(plan, scrape, 'admin', { matchLabels: reaperLabels(plan) });
   const podMetricsEndpoints = [{ ...spec.podMetricsEndpoints[0], path: REAPER_METRICS_PATH }];
   return [
     members,

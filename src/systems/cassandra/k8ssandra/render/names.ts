@@ -4,12 +4,12 @@ import { operatorRoles } from '../../operated';
 
 /* The names that the operators derive: apis/cassandra/v1beta1/cassandradatacenter_types.go of cass-operator, pkg/reaper/resource.go of k8ssandra-operator. */
 
-/** Annotations of a datacenter: whether its claims are deleted with it, and whether they may grow. */
-export const DELETE_CLAIMS = 'cassandra.datastax.com/delete-pvc';
-export const RESIZE_CLAIMS = 'cassandra.datastax.com/allow-storage-changes';
+/** Annotations of a datacenter: whether its PVCs are deleted with it, and whether they may grow. */
+export const DELETE_PVC_ANNOTATION = 'cassandra.datastax.com/delete-pvc';
+export const RESIZE_PVC_ANNOTATION = 'cassandra.datastax.com/allow-storage-changes';
 
 /** The library's annotation with the number of copies of each row, as on a StatefulSet. */
-export const COPIES = `${FIXED_ANNOTATION_PREFIX}replicationFactor`;
+export const REPLICATION_ANNOTATION = `${FIXED_ANNOTATION_PREFIX}replicationFactor`;
 
 /** The ports of a member. The operator gives them these names. */
 export const PORTS = { 'native': 9042, 'internode': 7000, 'mgmt-api-http': 8080, 'metrics': 9000, 'grpc': 50051 };

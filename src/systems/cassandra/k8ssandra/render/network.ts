@@ -1,23 +1,23 @@
-import { storeOf } from './medusa';
+import { findMedusaStore } from './medusa';
 import { memberLabels, PORTS } from './names';
 import { needsReaper, REAPER, REAPER_PORTS, reaperLabels } from './reaper';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
-import { backupStores, Connecting } from '../../../../render/builtin/egress/policy';
-import { metadata } from '../../../../render/builtin/manifest';
-import { partName, selector } from '../../../../render/builtin/names';
+import { backupStores, EgressSource } from '../../../../render/builtin/egress/policy';
+import { objectMetadata } from '../../../../render/builtin/manifest';
+import { partName, selectorLabels } from '../../../../render/builtin/names';
 import { namespacePeer } from '../../../../render/builtin/network-policy';
 import { clientServices } from '../../../../render/builtin/service';
 import { NODE, SETUP } from '../../identity';
 
 /** Labels that the pods of both operators have, with Helm and with Kustomize. */
-const OPERATORS: Record<string, string>[] = [
+const OPERATOR_POD_LABELS: Record<string, string>[] = [
   { 'control-plane': 'k8ssandra-operator' },
   { 'app.kubernetes.io/name': 'cass-operator' },
 ];
 
-const pods = (matchLabels: Record<string, string>) => ({ podSelector: { matchLabels: { ...matchLabels } } });
-const rule = (from: k8s.NetworkPolicyPeer[], ...ports: number[]): k8s.NetworkPolicyIngressRule => ({
+const selectPods = (matchLabels: Record<string, string>) => ({ podSelector: { matchLabels: { ...matchLabels } } });
+const ingressRule = (from: k8s.NetworkPolicyPeer[], ...ports: number[]): k8s.NetworkPolicyIngressRule => ({
   from,
   ports: ports.map((port) => ({ port, protocol: 'TCP' })),
 });
@@ -36,10 +36,11 @@ export function clientService(path: string, plan: WorkloadPlan): k8s.Service {
 }
 
 /** Admits the members, the operators, Reaper, the setup Job and Prometheus. Grants add policies for clients. */
-export function networkPolicies(plan: WorkloadPlan, operatorNamespace: string): k8s.NetworkPolicy[] {
-  const operators = () => OPERATORS.map((labels) => ({ ...namespacePeer(operatorNamespace), ...pods(labels) }));
-  const collectors = (port: number) =>
-    plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], port)] : [];
+export function clusterNetworkPolicies(plan: WorkloadPlan, operatorNamespace: string): k8s.NetworkPolicy[] {
+  const operatorPeers = () =>
+    OPERATOR_POD_LABELS.map((labels) => ({ ...namespacePeer(operatorNamespace), ...selectPods(labels) }));
+  const scrapeRules = (port: number) =>
+    plan.monitoring ? [ingressRule([namespacePeer(plan.monitoring.collectorNamespace)], port)] : [];
   const policy = (
     name: string,
     labels: Record<string, string>,
@@ -47,24 +48,24 @@ export function networkPolicies(plan: WorkloadPlan, operatorNamespace: string): 
   ): k8s.NetworkPolicy => ({
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
-    metadata: metadata(plan, name),
-    spec: { ...pods(labels), ingress, policyTypes: ['Ingress'] },
+    metadata: objectMetadata(plan, name),
+    spec: { ...selectPods(labels), ingress, policyTypes: ['Ingress'] },
   });
-  const repairs = needsReaper(plan);
+  const hasReaper = needsReaper(plan);
   return [
     policy(plan.name, memberLabels(plan), [
-      rule([pods(memberLabels(plan))], PORTS.internode, PORTS.native),
-      rule(operators(), PORTS['mgmt-api-http'], ...(storeOf(plan) ? [PORTS.grpc] : [])),
+      ingressRule([selectPods(memberLabels(plan))], PORTS.internode, PORTS.native),
+      ingressRule(operatorPeers(), PORTS['mgmt-api-http'], ...(findMedusaStore(plan) ? [PORTS.grpc] : [])),
       // Reaper reads the pending compactions from the metrics.
-      ...(repairs ? [rule([pods(reaperLabels(plan))], PORTS['mgmt-api-http'], PORTS.metrics)] : []),
-      rule([pods(selector(plan, SETUP))], PORTS.native),
-      ...collectors(PORTS.metrics),
+      ...(hasReaper ? [ingressRule([selectPods(reaperLabels(plan))], PORTS['mgmt-api-http'], PORTS.metrics)] : []),
+      ingressRule([selectPods(selectorLabels(plan, SETUP))], PORTS.native),
+      ...scrapeRules(PORTS.metrics),
     ]),
-    ...(repairs
+    ...(hasReaper
       ? [
           policy(partName(plan, REAPER), reaperLabels(plan), [
-            rule(operators().slice(0, 1), REAPER_PORTS.app),
-            ...collectors(REAPER_PORTS.admin),
+            ingressRule(operatorPeers().slice(0, 1), REAPER_PORTS.app),
+            ...scrapeRules(REAPER_PORTS.admin),
           ]),
         ]
       : []),
@@ -72,7 +73,7 @@ export function networkPolicies(plan: WorkloadPlan, operatorNamespace: string): 
 }
 
 /** Returns the destinations of the members, which run Medusa, and of Reaper. */
-export function connections(plan: WorkloadPlan): Connecting[] {
+export function podConnections(plan: WorkloadPlan): EgressSource[] {
   const common = { peers: [memberLabels(plan)], usesApiServer: false };
   return [
     { ...common, name: NODE, labels: memberLabels(plan), stores: backupStores(plan) },

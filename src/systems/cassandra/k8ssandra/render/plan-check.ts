@@ -1,18 +1,18 @@
-import { CONTAINERS, VOLUMES } from './cluster';
-import { storeOf } from './medusa';
+import { OPERATOR_CONTAINERS, OPERATOR_VOLUMES } from './cluster';
+import { findMedusaStore } from './medusa';
 import { statefulSetName } from './names';
 import { racks } from './racks';
-import { Complaint, Problem, refuse, warn } from '../../../../core/guarantees/message';
+import { InvalidValue, Problem, refuse, warn } from '../../../../core/guarantees/message';
 import { ObjectStoreKind, WorkloadPlan } from '../../../../core/plan';
 import { IMAGES } from '../../../../core/props/known-images';
 import { KARPENTER_SPOT } from '../../../../core/props/nodes';
 import { variableNames } from '../../../../core/props/pod';
-import { isPending } from '../../../../core/props/tokens';
+import { hasUndeployedValue } from '../../../../core/props/tokens';
 import { sortedJson } from '../../../../render/builtin/content-hash';
-import { checkWorkloadName, shorten } from '../../../../render/builtin/names';
+import { checkWorkloadName, shortenNameRemedy } from '../../../../render/builtin/names';
 import { SYSTEM } from '../../identity';
 
-type Reject = (complaint: Omit<Complaint, 'path'> | Omit<Problem, 'path'>) => never;
+type Reject = (complaint: Omit<InvalidValue, 'path'> | Omit<Problem, 'path'>) => never;
 
 /** Rejects parts of a plan that k8ssandra-operator does not support. */
 export function checkPlan(path: string, plan: WorkloadPlan): void {
@@ -46,15 +46,15 @@ function warnOfSpotNodes(path: string, { site: { interruptible }, components: [{
 
 /** The operator accepts 60 characters for a StatefulSet, but Kubernetes can't create pods with more than 52. The cluster's name is in it twice. */
 function checkNames(plan: WorkloadPlan, reject: Reject): void {
-  if (plan.site.zones.some(isPending)) return;
+  if (plan.site.zones.some(hasUndeployedValue)) return;
   const rackNames = racks(plan).map(({ name }) => name);
-  const odd = rackNames.find((name) => !/^[a-z0-9][-a-z0-9]*[a-z0-9]$/.test(name));
-  if (odd !== undefined) {
+  const invalidName = rackNames.find((name) => !/^[a-z0-9][-a-z0-9]*[a-z0-9]$/.test(name));
+  if (invalidName !== undefined) {
     const expected =
       'two or more lower-case letters, digits and hyphens, because each zone names a rack and its StatefulSet';
     reject({
       what: 'platform',
-      got: `the zone '${odd}'`,
+      got: `the zone '${invalidName}'`,
       expected,
       change: 'label the nodes with other zones, or write singleRack: true',
     });
@@ -69,7 +69,7 @@ function checkNames(plan: WorkloadPlan, reject: Reject): void {
     what: `name of the ${kind}`,
     got: `"${name}" with ${name.length} characters`,
     expected: `at most ${limit}`,
-    change: shorten(plan, Math.ceil((name.length - limit) / 2)),
+    change: shortenNameRemedy(plan, Math.ceil((name.length - limit) / 2)),
   });
 }
 
@@ -102,7 +102,7 @@ function checkPods(
     reject({ what: `pods.environment.${variable}`, problem: 'the operator sets this variable', change: 'remove it' });
   }
   for (const field of ['sidecars', 'addedInitContainers'] as const) {
-    const container = pod?.[field]?.find(({ name }) => CONTAINERS.includes(name));
+    const container = pod?.[field]?.find(({ name }) => OPERATOR_CONTAINERS.includes(name));
     if (container) {
       reject({
         what: `pods.${field}`,
@@ -111,7 +111,7 @@ function checkPods(
       });
     }
   }
-  const volume = pod?.addedVolumes?.find(({ name }) => [...VOLUMES, 'tls'].includes(name));
+  const volume = pod?.addedVolumes?.find(({ name }) => [...OPERATOR_VOLUMES, 'tls'].includes(name));
   if (volume) {
     reject({
       what: 'pods.addedVolumes',
@@ -144,7 +144,7 @@ function checkPods(
 
 function checkStore(plan: WorkloadPlan, reject: Reject): void {
   const { backup, restore } = plan;
-  const store = storeOf(plan);
+  const store = findMedusaStore(plan);
   if (!store) return;
   const what = backup ? 'backup.store' : 'restore.store';
   if (backup && restore && sortedJson(backup.store) !== sortedJson(restore.store)) {

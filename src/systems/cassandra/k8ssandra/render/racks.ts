@@ -1,7 +1,7 @@
 import { ComponentPlan, Domain, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { SINGLE_RACK } from '../../identity';
-import { racksOf } from '../../ring';
+import { rackZones } from '../../ring';
 
 /** A rack of a K8ssandraCluster. */
 interface Rack {
@@ -11,7 +11,7 @@ interface Rack {
 
 /** Renders a rack for each zone, or one for all members. The operator has no node selector, but requires all of a rack's labels. */
 export function racks(plan: WorkloadPlan): Rack[] {
-  const zones = racksOf(plan);
+  const zones = rackZones(plan);
   const selector = plan.components[0].pod?.nodeSelector;
   return zones.length === 0
     ? [{ name: SINGLE_RACK, nodeAffinityLabels: orNone({ ...selector }) }]
@@ -22,6 +22,6 @@ export function racks(plan: WorkloadPlan): Rack[] {
  * Whether members may share nodes. By default the operator keeps the members of all clusters in a namespace apart, and it permits sharing only with
  * a limit on CPU: ValidateSingleDatacenter of cass-operator.
  */
-export function sharesNodes({ placement = [], resources }: ComponentPlan): boolean {
+export function canShareNodes({ placement = [], resources }: ComponentPlan): boolean {
   return placement.some(({ over, hard }) => over === Domain.HOST && !hard) && resources.cpuLimitMillis !== undefined;
 }

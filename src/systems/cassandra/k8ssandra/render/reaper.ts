@@ -2,12 +2,12 @@ import { managementSecret } from './certificates';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
-import { forHelpers } from '../../../../core/platform/defaults';
+import { helperPodOptions } from '../../../../core/platform/defaults';
 import { addedVariables } from '../../../../render/builtin/environment';
-import { limited } from '../../../../render/builtin/limits';
+import { withContainerLimits } from '../../../../render/builtin/limits';
 import { serviceAccountName } from '../../../../render/builtin/names';
-import { specAdditions } from '../../../../render/builtin/pod-additions';
-import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
+import { podSpecAdditions } from '../../../../render/builtin/pod-additions';
+import { scrapeAnnotationsForPort } from '../../../../render/builtin/pod-monitor';
 import { containerSecurity, podSecurity } from '../../../../render/builtin/pod-security';
 import { DATACENTER } from '../../identity';
 
@@ -16,7 +16,7 @@ export const REAPER = 'reaper';
 export const REAPER_PORTS = { app: 8080, admin: 8081 };
 export const REAPER_METRICS_PATH = '/prometheusMetrics';
 /** The user that the operator chooses by default: pkg/reaper/deployment.go. */
-const USER = 1000;
+const USER_ID = 1000;
 
 /** A single member has no other copies to compare its data with. */
 export function needsReaper({ components: [{ replicas }] }: WorkloadPlan): boolean {
@@ -35,29 +35,30 @@ export function reaperLabels(plan: WorkloadPlan): Record<string, string> {
 
 function podMetadata(plan: WorkloadPlan): object | undefined {
   const [{ pod }] = plan.components;
-  const scraped = orNone(scrapeAnnotationsOf(plan, REAPER_PORTS.admin));
+  const scrapeAnnotations = orNone(scrapeAnnotationsForPort(plan, REAPER_PORTS.admin));
   const annotations = orNone({
     ...pod?.annotations,
-    ...(scraped && { ...scraped, 'prometheus.io/path': REAPER_METRICS_PATH }),
+    ...(scrapeAnnotations && { ...scrapeAnnotations, 'prometheus.io/path': REAPER_METRICS_PATH }),
   });
   const labels = orNone({ ...pod?.labels });
   return annotations || labels ? { pods: { annotations, labels } } : undefined;
 }
 
 /** Renders the field `reaper` of the K8ssandraCluster. Source: apis/reaper/v1alpha1/reaper_types.go. */
-export function reaper(path: string, plan: WorkloadPlan): object | undefined {
+export function reaperSpec(path: string, plan: WorkloadPlan): object | undefined {
   if (!needsReaper(plan)) return undefined;
   const [{ pod, volumes = [] }] = plan.components;
-  const { nodeSelector = {}, tolerations } = specAdditions(pod);
+  const { nodeSelector = {}, tolerations } = podSpecAdditions(pod);
   const matchExpressions = Object.entries(nodeSelector).map(([key, value]): k8s.NodeSelectorRequirement => ({
     key,
     operator: 'In',
     values: [value],
   }));
-  const resources = () => limited(plan.site, { limits: { memory: '1Gi' }, requests: { cpu: '100m', memory: '1Gi' } });
+  const resources = () =>
+    withContainerLimits(plan.site, { limits: { memory: '1Gi' }, requests: { cpu: '100m', memory: '1Gi' } });
   return {
     ServiceAccountName: serviceAccountName(plan, REAPER),
-    additionalEnvVars: orNone(addedVariables(forHelpers(plan.site, pod))),
+    additionalEnvVars: orNone(addedVariables(helperPodOptions(plan.site, pod))),
     affinity:
       orNone(matchExpressions) &&
       ({
@@ -71,7 +72,7 @@ export function reaper(path: string, plan: WorkloadPlan): object | undefined {
     initContainerResources: plan.site.admission?.limits && resources(),
     initContainerSecurityContext: containerSecurity(),
     metadata: podMetadata(plan),
-    podSecurityContext: podSecurity(path, plan.site, REAPER, USER),
+    podSecurityContext: podSecurity(path, plan.site, REAPER, USER_ID),
     resources: resources(),
     securityContext: containerSecurity(),
     // With its own volume, Reaper needs no keyspace and no connection for CQL.

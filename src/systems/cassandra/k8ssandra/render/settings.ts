@@ -1,6 +1,6 @@
 import { parse } from 'yaml';
 import { ComponentPlan } from '../../../../core/plan';
-import { bytes } from '../../../../render/builtin/quantity';
+import { byteQuantity } from '../../../../render/builtin/quantity';
 import { TLS_PATH } from '../../identity';
 
 /**
@@ -28,7 +28,7 @@ export function cassandraYaml({ settings = {} }: ComponentPlan): object {
 export function jvmOptions({ resources: { heapBytes }, environment = {} }: ComponentPlan): object {
   return {
     additionalOptions: environment.SERVER_OPTIONS.split(' ').map((option) => option.replace(/["$`\\]/g, '\\$&')),
-    heap_initial_size: bytes(heapBytes!),
-    heap_max_size: bytes(heapBytes!),
+    heap_initial_size: byteQuantity(heapBytes!),
+    heap_max_size: byteQuantity(heapBytes!),
   };
 }

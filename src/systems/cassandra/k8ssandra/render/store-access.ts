@@ -1,7 +1,7 @@
-import { kept } from './kept';
+import { withPruneProtection } from './kept';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ObjectStoreRequest, StoreCaRequest, StoreKeysRequest, WorkloadPlan } from '../../../../core/plan';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 
 /*
@@ -10,8 +10,8 @@ import { partName } from '../../../../render/builtin/names';
  */
 
 /** The parts of the names of the Secrets that the library creates. */
-export const KEYS = 'store-keys';
-const TRUST = 'store-trust';
+export const KEYS_SECRET_SUFFIX = 'store-keys';
+const TRUST_SECRET_SUFFIX = 'store-trust';
 const KEYS_FOLDER = '/etc/store-keys';
 const CA_FOLDER = '/etc/store-ca';
 /** The image's PYTHONPATH is the parent of this folder, so Python finds it before the installed package of that name. */
@@ -28,7 +28,7 @@ export function storeAnnotation(plan: WorkloadPlan, store?: ObjectStoreRequest):
   const folders = new Map([[store.keys.secretName, KEYS_FOLDER]]);
   if (store.ca) {
     folders.set(store.ca.secretName, caFolder(store));
-    folders.set(partName(plan, TRUST), CERTIFI_FOLDER);
+    folders.set(partName(plan, TRUST_SECRET_SUFFIX), CERTIFI_FOLDER);
   }
   const mounts = [...folders].map(([name, path]) => ({ name, path, containers: ['medusa', 'medusa-restore'] }));
   return { 'k8ssandra.io/inject-secret': JSON.stringify(mounts) };
@@ -37,8 +37,8 @@ export function storeAnnotation(plan: WorkloadPlan, store?: ObjectStoreRequest):
 /** Renders the Secrets that refer to the user's Secrets. They contain nothing secret. */
 export function storeSecrets(plan: WorkloadPlan, store?: ObjectStoreRequest): Manifest[] {
   return [
-    ...(store?.keys ? [secret(plan, KEYS, 'credentials', credentialsFile(store.keys))] : []),
-    ...(store?.ca ? [secret(plan, TRUST, '__init__.py', certifiModule(caFolder(store), store.ca))] : []),
+    ...(store?.keys ? [secret(plan, KEYS_SECRET_SUFFIX, 'credentials', credentialsFile(store.keys))] : []),
+    ...(store?.ca ? [secret(plan, TRUST_SECRET_SUFFIX, '__init__.py', certifiModule(caFolder(store), store.ca))] : []),
   ];
 }
 
@@ -55,10 +55,10 @@ function certifiModule(folder: string, { key }: StoreCaRequest): string {
 
 function secret(plan: WorkloadPlan, part: string, file: string, content: string): Manifest {
   const data = { [file]: Buffer.from(content).toString('base64') };
-  return kept(plan, {
+  return withPruneProtection(plan, {
     apiVersion: 'v1',
     kind: 'Secret',
-    metadata: metadata(plan, partName(plan, part)),
+    metadata: objectMetadata(plan, partName(plan, part)),
     data,
     type: 'Opaque',
   } satisfies k8s.Secret);

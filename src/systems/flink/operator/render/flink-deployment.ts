@@ -1,26 +1,26 @@
-import { leaderPermissions, operatorPolicy } from './access';
-import { checkPlan, programOf } from './plan-check';
-import { flinkTemplate, resource } from './pods';
-import { checkedSettings, isAutoscaled, isHighlyAvailable, upgradeMode } from './settings';
-import { guardFiles, withGuard } from './state-guard';
-import { checkStandalone, flinkVersion } from './versions';
+import { jobManagerPermissions, operatorIngressPolicy } from './access';
+import { checkPlan, jobSpec } from './plan-check';
+import { flinkPodTemplate, flinkProcessResources } from './pods';
+import { resolveFlinkConfiguration, isAutoscaled, isHighlyAvailable, upgradeMode } from './settings';
+import { stateGuardConfigMap, withStateGuard } from './state-guard';
+import { checkStandalone, resolveFlinkVersionField } from './versions';
 import { BudgetPlan, ComponentPlan, ScrapeWay, WorkloadPlan } from '../../../../core/plan';
-import { cpuLimitOf } from '../../../../core/platform/limits';
-import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
+import { effectiveCpuLimitMillis } from '../../../../core/platform/limits';
+import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
 import { alertRules } from '../../../../render/builtin/alert-rules';
 import { sharedClaims } from '../../../../render/builtin/claim';
-import { dashboardMap } from '../../../../render/builtin/dashboard';
-import { disruptionBudget, isScaled } from '../../../../render/builtin/disruption-budget';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { dashboardConfigMap } from '../../../../render/builtin/dashboard';
+import { disruptionBudget, hasScalableOwner } from '../../../../render/builtin/disruption-budget';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { serviceAccountName } from '../../../../render/builtin/names';
 import { networkPolicy } from '../../../../render/builtin/network-policy';
 import { podMonitor } from '../../../../render/builtin/pod-monitor';
 import { componentRoles } from '../../../../render/builtin/role';
-import { componentAccounts } from '../../../../render/builtin/service-account';
+import { componentServiceAccounts } from '../../../../render/builtin/service-account';
 import { logConfiguration } from '../../logging';
 
 /** The version and settings of the operator that runs a stream processor. */
-export interface FlinkWay {
+export interface FlinkOperatorConfig {
   readonly version: string;
   /**
    * The operator's namespace, from which it connects to JobManagers. Undefined if the app does not set it, because the operator's quick start defines
@@ -34,62 +34,65 @@ export interface FlinkWay {
 }
 
 /** Renders a FlinkDeployment (flink.apache.org/v1beta1) with its ServiceAccounts, permissions, network policies, budgets and monitoring. */
-export function flinkDeployment(path: string, plan: WorkloadPlan, way: FlinkWay): Manifest[] {
-  const [planned, worker] = checkPlan(path, way.version, plan);
-  const leader = { ...planned, permissions: leaderPermissions(way.standalone, planned.permissions) };
+export function flinkDeployment(path: string, plan: WorkloadPlan, operator: FlinkOperatorConfig): Manifest[] {
+  const [plannedLeader, worker] = checkPlan(path, operator.version, plan);
+  const leader = {
+    ...plannedLeader,
+    permissions: jobManagerPermissions(operator.standalone, plannedLeader.permissions),
+  };
   const keepsState = plan.groups.some(({ progress }) => progress?.keptOutside);
-  const settings = checkedSettings(path, {
+  const settings = resolveFlinkConfiguration(path, {
     version: plan.version,
     components: [leader, worker],
     keepsState,
     added: {
-      ...cpuLimits(plan, 'jobmanager', leader),
-      ...cpuLimits(plan, 'taskmanager', worker),
-      ...(!way.standalone && {
+      ...cpuLimitSettings(plan, 'jobmanager', leader),
+      ...cpuLimitSettings(plan, 'taskmanager', worker),
+      ...(!operator.standalone && {
         'kubernetes.taskmanager.service-account': serviceAccountName(plan, worker.name),
-        ...standBys(plan, worker),
+        ...standbyWorkerSettings(plan, worker),
       }),
-      ...way.settings,
+      ...operator.settings,
     },
   });
-  if (way.standalone) checkStandalone(path, way.version, plan.version, isHighlyAvailable(settings));
+  if (operator.standalone) checkStandalone(path, operator.version, plan.version, isHighlyAvailable(settings));
   return [
     ...sharedClaims(plan),
-    ...[leader, worker].flatMap((component) => around(path, plan, component)),
-    ...operatorPolicy(plan, leader, way.operatorNamespace),
-    ...guardFiles(plan, leader, worker),
+    ...[leader, worker].flatMap((component) => rbacAndNetworkPolicy(path, plan, component)),
+    ...operatorIngressPolicy(plan, leader, operator.operatorNamespace),
+    ...stateGuardConfigMap(plan, leader, worker),
     {
       apiVersion: 'flink.apache.org/v1beta1',
       kind: 'FlinkDeployment',
-      metadata: metadata(plan, plan.name, undefined, acceptedRisks(plan)),
+      metadata: objectMetadata(plan, plan.name, undefined, riskAnnotations(plan)),
       spec: {
         flinkConfiguration: settings,
-        flinkVersion: flinkVersion(path, way.version, plan.version),
+        flinkVersion: resolveFlinkVersionField(path, operator.version, plan.version),
         image: leader.image,
         // Flink replaces the policy in the pod templates
         imagePullPolicy: leader.pod?.pullImages,
         job: {
-          ...programOf(path, plan, leader),
+          ...jobSpec(path, plan, leader),
           state: worker.suspended ? 'suspended' : 'running',
           upgradeMode: upgradeMode(settings, keepsState),
         },
         jobManager: {
-          podTemplate: withGuard(plan, leader, flinkTemplate(path, plan, leader, way.standalone)),
+          podTemplate: withStateGuard(plan, leader, flinkPodTemplate(path, plan, leader, operator.standalone)),
           replicas: leader.replicas,
-          resource: resource(plan, leader),
+          resource: flinkProcessResources(plan, leader),
         },
         logConfiguration: logConfiguration(leader),
-        mode: way.standalone ? 'standalone' : 'native',
+        mode: operator.standalone ? 'standalone' : 'native',
         serviceAccount: serviceAccountName(plan, leader.name),
         taskManager: {
-          podTemplate: flinkTemplate(path, plan, worker),
-          replicas: way.standalone ? worker.replicas : undefined,
-          resource: resource(plan, worker),
+          podTemplate: flinkPodTemplate(path, plan, worker),
+          replicas: operator.standalone ? worker.replicas : undefined,
+          resource: flinkProcessResources(plan, worker),
         },
       },
     },
-    ...budgets(path, plan, worker, way.standalone, isAutoscaled(settings)),
-    ...monitoring(plan, isAutoscaled(settings) ? worker : undefined),
+    ...disruptionBudgets(path, plan, worker, operator.standalone, isAutoscaled(settings)),
+    ...monitoringObjects(plan, isAutoscaled(settings) ? worker : undefined),
   ];
 }
 
@@ -97,23 +100,23 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, way: FlinkWay)
  * Flink also uses the CPU request as the limit, unless this factor is set. The pod template can't change that.
  * https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/config/#kubernetes
  */
-function cpuLimits({ site }: WorkloadPlan, role: string, { resources }: ComponentPlan): Record<string, string> {
+function cpuLimitSettings({ site }: WorkloadPlan, role: string, { resources }: ComponentPlan): Record<string, string> {
   const { cpuMillis } = resources;
-  const cpuLimitMillis = cpuLimitOf(site, resources);
+  const cpuLimitMillis = effectiveCpuLimitMillis(site, resources);
   if (cpuMillis === undefined || cpuLimitMillis === undefined) return {};
   return { [`kubernetes.${role}.cpu.limit-factor`]: String(cpuLimitMillis / cpuMillis) };
 }
 
-function around(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
+function rbacAndNetworkPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {
   return [
-    ...componentAccounts(plan, component),
+    ...componentServiceAccounts(plan, component),
     ...((component.permissions ?? []).length > 0 ? componentRoles(plan, component) : []),
     ...(component.ports.length > 0 ? [networkPolicy(path, plan, component, () => [])] : []),
   ];
 }
 
 /** Returns the setting for spare workers, because a JobManager that creates the workers creates only as many as the job needs. */
-function standBys({ groups }: WorkloadPlan, worker: ComponentPlan): Record<string, string> {
+function standbyWorkerSettings({ groups }: WorkloadPlan, worker: ComponentPlan): Record<string, string> {
   const needed = groups.find(({ components }) => components.includes(worker.name))?.servesWith ?? worker.replicas;
   return worker.replicas > needed ? { 'slotmanager.redundant-taskmanager-num': String(worker.replicas - needed) } : {};
 }
@@ -123,26 +126,32 @@ function standBys({ groups }: WorkloadPlan, worker: ComponentPlan): Record<strin
  * Kubernetes would use the replicas of that Deployment as their number, so their budget has `minAvailable`. If the autoscaler sets their number, they
  * have no budget, because one for more workers than there are would block drains.
  */
-function budgets(
+function disruptionBudgets(
   path: string,
   plan: WorkloadPlan,
   worker: ComponentPlan,
   standalone: boolean,
   autoscaled: boolean,
 ): Manifest[] {
-  const bounded = ({ components }: BudgetPlan) => standalone || !autoscaled || !components.includes(worker.name);
-  const scaled = (component: ComponentPlan) => isScaled(component) && (standalone || component.name !== worker.name);
-  return plan.budgets.filter(bounded).map((budget) => disruptionBudget(path, plan, budget, scaled));
+  const hasKnownPodCount = ({ components }: BudgetPlan) =>
+    standalone || !autoscaled || !components.includes(worker.name);
+  const canUseMaxUnavailable = (component: ComponentPlan) =>
+    hasScalableOwner(component) && (standalone || component.name !== worker.name);
+  return plan.budgets
+    .filter(hasKnownPodCount)
+    .map((budget) => disruptionBudget(path, plan, budget, canUseMaxUnavailable));
 }
 
-/** `unsteady`: the component that the autoscaler scales. Alerts about its number of pods are omitted. */
-function monitoring(plan: WorkloadPlan, unsteady?: ComponentPlan): Manifest[] {
+/** Renders the objects for scraping, alerts and the dashboard. Alerts about the number of pods of `autoscaledComponent` are omitted. */
+function monitoringObjects(plan: WorkloadPlan, autoscaledComponent?: ComponentPlan): Manifest[] {
   if (!plan.monitoring) return [];
-  const alerts = plan.monitoring.alerts.filter(({ numberOf }) => numberOf === undefined || numberOf !== unsteady?.name);
-  const watched = { ...plan.monitoring, alerts };
+  const alerts = plan.monitoring.alerts.filter(
+    ({ numberOf }) => numberOf === undefined || numberOf !== autoscaledComponent?.name,
+  );
+  const monitoring = { ...plan.monitoring, alerts };
   return [
-    ...(watched.scrape.way === ScrapeWay.POD_MONITOR ? [podMonitor(plan, watched)] : []),
-    ...(watched.alerts.length > 0 ? [alertRules(plan, watched)] : []),
-    ...(watched.dashboard ? [dashboardMap(plan, watched.dashboard)] : []),
+    ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR ? [podMonitor(plan, monitoring)] : []),
+    ...(monitoring.alerts.length > 0 ? [alertRules(plan, monitoring)] : []),
+    ...(monitoring.dashboard ? [dashboardConfigMap(plan, monitoring.dashboard)] : []),
   ];
 }

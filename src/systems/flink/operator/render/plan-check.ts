@@ -3,7 +3,7 @@ import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, Duty, WorkloadPlan } from '../../../../core/plan';
 
 /** DefaultValidator.DEPLOYMENT_NAME_PATTERN of release-1.15.0. */
-const NAME = /^[a-z]([-a-z\d]{0,43}[a-z\d])?$/;
+const DEPLOYMENT_NAME = /^[a-z]([-a-z\d]{0,43}[a-z\d])?$/;
 
 /** Returns the leader and the worker. @throws for parts of the plan that the operator does not support, or does in its own way */
 export function checkPlan(path: string, version: string, plan: WorkloadPlan): [ComponentPlan, ComponentPlan] {
@@ -18,7 +18,7 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): [C
       change: 'remove operator, or use one that supports the system',
     });
   }
-  if (!NAME.test(plan.name)) {
+  if (!DEPLOYMENT_NAME.test(plan.name)) {
     refuse({
       path,
       what: 'name',
@@ -75,11 +75,11 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): [C
 }
 
 /** Returns the job's program. A Python program has no jar, so the jar with Flink's Python driver is used. */
-export function programOf(path: string, { version }: WorkloadPlan, { program, settings, run }: ComponentPlan): any {
+export function jobSpec(path: string, { version }: WorkloadPlan, { program, settings, run }: ComponentPlan): any {
   const {
     archive = `local:///opt/flink/opt/flink-python-${version}.jar`,
     entry,
-    arguments: words,
+    arguments: args,
     beginsWith,
     replacesState,
   } = program!;
@@ -94,7 +94,7 @@ export function programOf(path: string, { version }: WorkloadPlan, { program, se
     });
   }
   return {
-    args: words.length > 0 ? words : undefined,
+    args: args.length > 0 ? args : undefined,
     entryClass: entry,
     initialSavepointPath: beginsWith,
     jarURI: archive,

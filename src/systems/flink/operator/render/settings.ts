@@ -3,19 +3,23 @@ import { ComponentPlan, PortPlan } from '../../../../core/plan';
 import { majorOf } from '../../../../core/props/version';
 
 /** Settings that have separate fields in a FlinkDeployment. */
-const ELSEWHERE = ['jobmanager.memory.process.size', 'parallelism.default', 'taskmanager.memory.process.size'];
+const KEYS_WITH_SPEC_FIELD = [
+  'jobmanager.memory.process.size',
+  'parallelism.default',
+  'taskmanager.memory.process.size',
+];
 /**
  * Settings that the operator's validator rejects.
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-kubernetes-operator/src/main/java/org/apache/flink/kubernetes/operator/validation/DefaultValidator.java
  */
-const FORBIDDEN = ['high-availability.cluster-id', 'kubernetes.cluster-id', 'kubernetes.namespace'];
+const FORBIDDEN_KEYS = ['high-availability.cluster-id', 'kubernetes.cluster-id', 'kubernetes.namespace'];
 
-const CHECKPOINTS = ['execution.checkpointing.dir', 'state.checkpoints.dir'];
-const SAVEPOINTS = ['execution.checkpointing.savepoint-dir', 'state.savepoints.dir'];
-const OPERATOR = 'kubernetes.operator.';
+const CHECKPOINT_DIR_KEYS = ['execution.checkpointing.dir', 'state.checkpoints.dir'];
+const SAVEPOINT_DIR_KEYS = ['execution.checkpointing.savepoint-dir', 'state.savepoints.dir'];
+const OPERATOR_PREFIX = 'kubernetes.operator.';
 
 /** Returns the value of a setting that has several names. */
-function of(settings: Record<string, string>, names: string[]): string | undefined {
+function findSetting(settings: Record<string, string>, names: string[]): string | undefined {
   const name = names.find((each) => (settings[each] ?? '').trim() !== '');
   return name === undefined ? undefined : settings[name];
 }
@@ -39,11 +43,11 @@ enum UpgradeMode {
 /** Returns the upgrade mode. Only a job that keeps no state starts without state. */
 export function upgradeMode(settings: Record<string, string>, keepsState: boolean): UpgradeMode {
   if (!keepsState) return UpgradeMode.STATELESS;
-  return of(settings, SAVEPOINTS) === undefined ? UpgradeMode.LAST_STATE : UpgradeMode.SAVEPOINT;
+  return findSetting(settings, SAVEPOINT_DIR_KEYS) === undefined ? UpgradeMode.LAST_STATE : UpgradeMode.SAVEPOINT;
 }
 
 /** The input for the settings. */
-interface Told {
+interface SettingsInput {
   /** The version of Flink. */
   readonly version: string;
   readonly components: [ComponentPlan, ComponentPlan];
@@ -52,57 +56,66 @@ interface Told {
 }
 
 /** Returns the settings of a FlinkDeployment, sorted. @throws for settings that the operator's validator would reject */
-export function checkedSettings(
+export function resolveFlinkConfiguration(
   path: string,
-  { version, components: [leader, worker], keepsState, added }: Told,
+  { version, components: [leader, worker], keepsState, added }: SettingsInput,
 ): Record<string, string> {
-  const settings: Record<string, string> = { ...leader.settings, ...worker.settings, ...ports(worker.ports), ...added };
-  const refused = (key: string, expected: string, change: string): never =>
+  const settings: Record<string, string> = {
+    ...leader.settings,
+    ...worker.settings,
+    ...portSettings(worker.ports),
+    ...added,
+  };
+  const refuseSetting = (key: string, expected: string, change: string): never =>
     refuse({ path, what: `config['${key}']`, got: `'${settings[key]}'`, expected, change });
-  const forbidden = FORBIDDEN.find((key) => settings[key] !== undefined);
+  const forbidden = FORBIDDEN_KEYS.find((key) => settings[key] !== undefined);
   if (forbidden) {
-    refused(
+    refuseSetting(
       forbidden,
       'no value, because the operator derives it from the name and namespace of the FlinkDeployment',
       'remove it',
     );
   }
   const highlyAvailable = isHighlyAvailable(settings);
-  if (settings[`${OPERATOR}deployment.rollback.enabled`] === 'true' && !highlyAvailable) {
-    refused(
-      `${OPERATOR}deployment.rollback.enabled`,
+  if (settings[`${OPERATOR_PREFIX}deployment.rollback.enabled`] === 'true' && !highlyAvailable) {
+    refuseSetting(
+      `${OPERATOR_PREFIX}deployment.rollback.enabled`,
       'a processor with state, because rollbacks need the metadata of highly available JobManagers',
       'declare state, or remove this setting',
     );
   }
   if (
-    settings[`${OPERATOR}cluster.health-check.enabled`] === 'true' &&
-    settings[`${OPERATOR}jm-deployment-recovery.enabled`] === 'false'
+    settings[`${OPERATOR_PREFIX}cluster.health-check.enabled`] === 'true' &&
+    settings[`${OPERATOR_PREFIX}jm-deployment-recovery.enabled`] === 'false'
   ) {
-    refused(
-      `${OPERATOR}cluster.health-check.enabled`,
-      `${OPERATOR}jm-deployment-recovery.enabled: 'true', with which the operator restarts unhealthy clusters`,
+    refuseSetting(
+      `${OPERATOR_PREFIX}cluster.health-check.enabled`,
+      `${OPERATOR_PREFIX}jm-deployment-recovery.enabled: 'true', with which the operator restarts unhealthy clusters`,
       'remove one of the two settings',
     );
   }
-  if (keepsState && of(settings, CHECKPOINTS) === undefined) {
+  if (keepsState && findSetting(settings, CHECKPOINT_DIR_KEYS) === undefined) {
     refuse({
       path,
       what: 'state',
       got: 'no directory for checkpoints',
-      expected: `${CHECKPOINTS[0]}, because a changed job could not restore its state without it`,
+      expected: `${CHECKPOINT_DIR_KEYS[0]}, because a changed job could not restore its state without it`,
       change: 'declare state',
     });
   }
-  const needsSavepoints = [
+  const savepointSetting = [
     'periodic.savepoint.interval',
     'job.upgrade.last-state.max.allowed.checkpoint.age',
     'job.savepoint-on-deletion',
   ]
-    .map((key) => `${OPERATOR}${key}`)
+    .map((key) => `${OPERATOR_PREFIX}${key}`)
     .find((key) => settings[key] !== undefined && settings[key] !== 'false');
-  if (needsSavepoints && of(settings, SAVEPOINTS) === undefined) {
-    refused(needsSavepoints, `a directory for savepoints: ${SAVEPOINTS[0]}`, 'declare state, or remove this setting');
+  if (savepointSetting && findSetting(settings, SAVEPOINT_DIR_KEYS) === undefined) {
+    refuseSetting(
+      savepointSetting,
+      `a directory for savepoints: ${SAVEPOINT_DIR_KEYS[0]}`,
+      'declare state, or remove this setting',
+    );
   }
   if (leader.replicas > 1 && !highlyAvailable) {
     refuse({
@@ -113,14 +126,14 @@ export function checkedSettings(
       change: 'declare state',
     });
   }
-  checkAutoscaler(settings, refused);
+  checkAutoscaler(settings, refuseSetting);
   if (majorOf(version) >= 2) {
     unnestRegion(settings);
-    checkNesting(settings, refused);
+    checkNesting(settings, refuseSetting);
   }
   return Object.fromEntries(
     Object.keys(settings)
-      .filter((key) => !ELSEWHERE.includes(key))
+      .filter((key) => !KEYS_WITH_SPEC_FIELD.includes(key))
       .sort()
       .map((key) => [key, settings[key]]),
   );
@@ -140,17 +153,17 @@ function unnestRegion(settings: Record<string, string>): void {
  */
 function checkNesting(
   settings: Record<string, string>,
-  refused: (key: string, expected: string, change: string) => never,
+  refuseSetting: (key: string, expected: string, change: string) => never,
 ): void {
   for (const key of Object.keys(settings)) {
     const parts = key.split('.');
-    const outer = parts
+    const parentKey = parts
       .map((_, at) => parts.slice(0, at).join('.'))
       .find((name) => name !== '' && settings[name] !== undefined);
-    if (outer) {
-      refused(
+    if (parentKey) {
+      refuseSetting(
         key,
-        `no setting below '${outer}', which has a value, because the operator writes both as nested YAML`,
+        `no setting below '${parentKey}', which has a value, because the operator writes both as nested YAML`,
         'remove one of them, or use an alternative name of the setting',
       );
     }
@@ -161,47 +174,47 @@ function checkNesting(
  * Returns fixed numbers for ports that Flink would choose at random, because no network policy could allow those. Flink or the operator defines the
  * others.
  */
-function ports(all: PortPlan[]): Record<string, string> {
+function portSettings(ports: PortPlan[]): Record<string, string> {
   const setting = (name: string, key: string) =>
-    all.filter((port) => port.name === name).map(({ number }) => [key, String(number)]);
+    ports.filter((port) => port.name === name).map(({ number }) => [key, String(number)]);
   return Object.fromEntries([
     ...setting('data', 'taskmanager.data.port'),
     ...setting('query', 'metrics.internal.query-service.port'),
   ]);
 }
 
-const AUTOSCALER = 'job.autoscaler.';
+const AUTOSCALER_PREFIX = 'job.autoscaler.';
 /**
  * The limits of the autoscaler's settings.
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-autoscaler/src/main/java/org/apache/flink/autoscaler/validation/AutoscalerValidator.java
  */
-const BOUNDS: Readonly<Record<string, readonly [number, number]>> = {
+const AUTOSCALER_BOUNDS: Readonly<Record<string, readonly [number, number]>> = {
   'observed-scalability.coefficient-min': [0.01, 1],
   'scale-down.max-factor': [0, Infinity],
   'scale-up.max-factor': [0, Infinity],
   'utilization.target': [0, 1],
 };
-const TARGET = 0.7;
+const DEFAULT_TARGET_UTILIZATION = 0.7;
 
 /** Whether the autoscaler sets the number of workers. */
 export function isAutoscaled(settings: Record<string, string>): boolean {
-  return settings[`${AUTOSCALER}enabled`] === 'true';
+  return settings[`${AUTOSCALER_PREFIX}enabled`] === 'true';
 }
 
 function checkAutoscaler(
   settings: Record<string, string>,
-  refused: (key: string, expected: string, change: string) => never,
+  refuseSetting: (key: string, expected: string, change: string) => never,
 ): void {
   if (!isAutoscaled(settings)) return;
-  const target = Number(settings[`${AUTOSCALER}utilization.target`] ?? TARGET);
-  for (const [name, [least, most]] of Object.entries({
-    ...BOUNDS,
+  const target = Number(settings[`${AUTOSCALER_PREFIX}utilization.target`] ?? DEFAULT_TARGET_UTILIZATION);
+  for (const [name, [min, max]] of Object.entries({
+    ...AUTOSCALER_BOUNDS,
     'utilization.max': [target, 1] as const,
     'utilization.min': [0, target] as const,
   })) {
-    const key = `${AUTOSCALER}${name}`;
-    const got = settings[key];
-    if (got === undefined || (got.trim() !== '' && Number(got) >= least && Number(got) <= most)) continue;
-    refused(key, `a number of ${least} ${most === Infinity ? 'or more' : `to ${most}`}`, 'remove it');
+    const key = `${AUTOSCALER_PREFIX}${name}`;
+    const value = settings[key];
+    if (value === undefined || (value.trim() !== '' && Number(value) >= min && Number(value) <= max)) continue;
+    refuseSetting(key, `a number of ${min} ${max === Infinity ? 'or more' : `to ${max}`}`, 'remove it');
   }
 }

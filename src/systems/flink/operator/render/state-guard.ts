@@ -1,11 +1,11 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { MIB } from '../../../../core/props/bytes';
-import { literal } from '../../../../render/builtin/command';
-import { limited } from '../../../../render/builtin/limits';
-import { metadata } from '../../../../render/builtin/manifest';
+import { escapeDollars } from '../../../../render/builtin/command';
+import { withContainerLimits } from '../../../../render/builtin/limits';
+import { objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
-import { resources } from '../../../../render/builtin/pod';
+import { resourceRequirements } from '../../../../render/builtin/pod';
 import { FACTS_FILE, GUARD } from '../../identity';
 import { plainScript } from '../../scripts';
 
@@ -16,7 +16,7 @@ import { plainScript } from '../../scripts';
 const SCRIPTS = ['flink-member.sh', 'guard-leader.sh', 'record.sh', 'runs.sh', 'store.sh'];
 const SCRIPTS_PATH = '/etc/flink/guard';
 /** The volume with the job's configuration, which Flink adds to the pod (FlinkConfMountDecorator). */
-export const FLINK_CONFIG: k8s.VolumeMount = {
+export const FLINK_CONFIG_MOUNT: k8s.VolumeMount = {
   name: 'flink-config-volume',
   mountPath: '/etc/flink/config',
   readOnly: true,
@@ -25,54 +25,54 @@ export const FLINK_CONFIG: k8s.VolumeMount = {
 const MEMORY_BYTES = 512 * MIB;
 
 /** Returns the folder of the processor in its store, if the job keeps checkpoints in the layout that the script knows. */
-function stateFolder({ settings = {} }: ComponentPlan): string | undefined {
+function findStateFolder({ settings = {} }: ComponentPlan): string | undefined {
   return /^(.+)\/checkpoints$/.exec(settings['execution.checkpointing.dir'] ?? '')?.[1];
 }
 
 /** Renders the ConfigMap with the scripts, and with the facts for `check`. */
-export function guardFiles(plan: WorkloadPlan, leader: ComponentPlan, worker: ComponentPlan): k8s.ConfigMap[] {
-  if (stateFolder(leader) === undefined) return [];
+export function stateGuardConfigMap(plan: WorkloadPlan, leader: ComponentPlan, worker: ComponentPlan): k8s.ConfigMap[] {
+  if (findStateFolder(leader) === undefined) return [];
   const files = [...(worker.files ?? []).filter(({ name }) => name === FACTS_FILE), ...SCRIPTS.map(plainScript)];
   return [
     {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: metadata(plan, partName(plan, GUARD), leader.name),
+      metadata: objectMetadata(plan, partName(plan, GUARD), leader.name),
       data: Object.fromEntries(files.map(({ name, content }) => [name, content])),
     },
   ];
 }
 
 /** Adds the init container to the pod template of the JobManager. It has the variables and volumes of the JobManager, and so its access to the store. */
-export function withGuard(
+export function withStateGuard(
   plan: WorkloadPlan,
   leader: ComponentPlan,
   template: k8s.PodTemplateSpec,
 ): k8s.PodTemplateSpec {
-  const state = stateFolder(leader);
-  if (state === undefined) return template;
+  const stateFolder = findStateFolder(leader);
+  if (stateFolder === undefined) return template;
   const {
     containers: [main],
     initContainers = [],
     volumes = [],
   } = template.spec;
   const { beginsWith, replacesState } = leader.program!;
-  const declared = beginsWith === undefined ? [] : [beginsWith, ...(replacesState ? [leader.run!] : [])];
+  const startArguments = beginsWith === undefined ? [] : [beginsWith, ...(replacesState ? [leader.run!] : [])];
   const { cpuMillis, cpuLimitMillis = cpuMillis, memoryBytes } = leader.resources;
   const guard: k8s.Container = {
     name: GUARD,
     image: leader.image,
     imagePullPolicy: main.imagePullPolicy,
-    command: ['bash', `${SCRIPTS_PATH}/guard-leader.sh`, state, plan.name, ...declared].map(literal),
+    command: ['bash', `${SCRIPTS_PATH}/guard-leader.sh`, stateFolder, plan.name, ...startArguments].map(escapeDollars),
     env: [...(main.env ?? []), { name: 'MEMBER_DIR', value: `/tmp/${GUARD}` }],
-    resources: limited(
+    resources: withContainerLimits(
       plan.site,
-      resources({ cpuMillis, cpuLimitMillis, memoryBytes: Math.min(MEMORY_BYTES, memoryBytes) }),
+      resourceRequirements({ cpuMillis, cpuLimitMillis, memoryBytes: Math.min(MEMORY_BYTES, memoryBytes) }),
     ),
     securityContext: main.securityContext,
     volumeMounts: [
       ...(main.volumeMounts ?? []),
-      FLINK_CONFIG,
+      FLINK_CONFIG_MOUNT,
       { name: GUARD, mountPath: SCRIPTS_PATH, readOnly: true },
     ],
   };

@@ -11,16 +11,16 @@ const FLINK_MINORS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Returns the version in the operator's notation: `v2_2`. @throws if the operator does not support the minor version */
-export function flinkVersion(path: string, operator: string, version: string): string {
+export function resolveFlinkVersionField(path: string, operatorVersion: string, version: string): string {
   const minor = minorOf(version);
-  const known = FLINK_MINORS[operator];
-  if (known && !known.includes(minor)) {
+  const supported = FLINK_MINORS[operatorVersion];
+  if (supported && !supported.includes(minor)) {
     refuse({
       path,
       what: 'version',
       got: `flink ${version}`,
-      expected: `a version that flink-operator ${operator} supports: ${known.join(', ')}`,
-      change: `use Flink ${known[known.length - 1]} or another version of the operator, or remove operator`,
+      expected: `a version that flink-operator ${operatorVersion} supports: ${supported.join(', ')}`,
+      change: `use Flink ${supported[supported.length - 1]} or another version of the operator, or remove operator`,
     });
   }
   return `v${minor.replace('.', '_')}`;
@@ -30,14 +30,19 @@ export function flinkVersion(path: string, operator: string, version: string): s
  * Flink 2.0 removed an argument that this release of the operator still passes to highly available JobManagers in the mode `standalone`.
  * https://issues.apache.org/jira/browse/FLINK-40047
  */
-export function checkStandalone(path: string, operator: string, version: string, highlyAvailable: boolean): void {
-  if (operator !== '1.15.0' || !highlyAvailable || majorOf(version) < 2) return;
+export function checkStandalone(
+  path: string,
+  operatorVersion: string,
+  version: string,
+  highlyAvailable: boolean,
+): void {
+  if (operatorVersion !== '1.15.0' || !highlyAvailable || majorOf(version) < 2) return;
   refuse({
     path,
     what: 'operator',
     problem:
       `the JobManager of Flink ${version} exits at startup with standalone: true and a state store, ` +
-      `because flink-operator ${operator} passes --host, which Flink 2.0 removed (FLINK-40047)`,
+      `because flink-operator ${operatorVersion} passes --host, which Flink 2.0 removed (FLINK-40047)`,
     change: 'remove standalone from the operator, or use a later version of the operator',
   });
 }

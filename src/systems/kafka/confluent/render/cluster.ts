@@ -1,16 +1,16 @@
-import { isSecured, mutualTls, PORTS, restClient } from './listeners';
-import { memberResource, Operator } from './member';
+import { usesMutualTls, mutualTls, PORTS, restClient } from './listeners';
+import { memberResource, ConfluentInstallation } from './member';
 import { monitoringObjects } from './monitoring';
-import { networkPolicy } from './network-policy';
+import { confluentNetworkPolicy } from './network-policy';
 import { brokersHost, restClass } from './topics';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../../../core/plan';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName, serviceAccountName } from '../../../../render/builtin/names';
 import { componentRoles } from '../../../../render/builtin/role';
 import { clientServices } from '../../../../render/builtin/service';
 import { BROKER, CONTROLLER } from '../../identity';
-import { CLIENTS } from '../../listeners';
+import { CLIENTS_LISTENER } from '../../listeners';
 
 /** The brokers' init container reads its pod, and the zone of its node. The operator's chart does not grant this. */
 const RACK_PERMISSIONS: PermissionPlan[] = [
@@ -19,19 +19,19 @@ const RACK_PERMISSIONS: PermissionPlan[] = [
 ];
 
 /** Renders a Kafka plan as Confluent's custom resources, with the built-in objects around them. */
-export function confluentCluster(path: string, plan: WorkloadPlan, operator: Operator): Manifest[] {
+export function confluentCluster(path: string, plan: WorkloadPlan, operator: ConfluentInstallation): Manifest[] {
   const [controllers, brokers] = [CONTROLLER, BROKER].map((part) => plan.components.find(({ name }) => name === part)!);
   return [
     // unlike those of built-in objects, they don't disable the token, because the operator's init container uses it
     ...plan.components.map(({ name }): k8s.ServiceAccount => ({
       apiVersion: 'v1',
       kind: 'ServiceAccount',
-      metadata: metadata(plan, serviceAccountName(plan, name), name),
+      metadata: objectMetadata(plan, serviceAccountName(plan, name), name),
     })),
     ...(hasRacks(plan) ? componentRoles(plan, { ...brokers, permissions: RACK_PERMISSIONS }) : []),
-    networkPolicy(plan, operator.namespaceName),
+    confluentNetworkPolicy(plan, operator.namespaceName),
     kraftController(path, plan, controllers, operator),
-    kafka(path, plan, brokers, operator),
+    kafkaResource(path, plan, brokers, operator),
     restClass(plan),
     clientService(path, plan),
     ...monitoringObjects(plan),
@@ -43,10 +43,15 @@ function hasRacks({ site }: WorkloadPlan): boolean {
 }
 
 /** Self-Balancing runs in the controllers and connects to the brokers' listener for replication, so they need its settings too. */
-function kraftController(path: string, plan: WorkloadPlan, controllers: ComponentPlan, operator: Operator): Manifest {
+function kraftController(
+  path: string,
+  plan: WorkloadPlan,
+  controllers: ComponentPlan,
+  operator: ConfluentInstallation,
+): Manifest {
   return memberResource(path, plan, controllers, operator, 'KRaftController', {
     clusterID: clusterId(plan, controllers),
-    listeners: isSecured(plan)
+    listeners: usesMutualTls(plan)
       ? { controller: mutualTls(), replication: { enabled: true, ...mutualTls() } }
       : undefined,
   });
@@ -61,11 +66,16 @@ function clusterId({ builtinOptions }: WorkloadPlan, { environment }: ComponentP
   return builtinOptions?.includes('clusterId') ? id : id.replace(/^-/, '_');
 }
 
-function kafka(path: string, plan: WorkloadPlan, brokers: ComponentPlan, operator: Operator): Manifest {
+function kafkaResource(
+  path: string,
+  plan: WorkloadPlan,
+  brokers: ComponentPlan,
+  operator: ConfluentInstallation,
+): Manifest {
   const clusterRef = { name: partName(plan, CONTROLLER) };
   return memberResource(path, plan, brokers, operator, 'Kafka', {
     rackAssignment: hasRacks(plan) ? { nodeLabels: [plan.site.zoneLabel] } : undefined,
-    ...(!isSecured(plan)
+    ...(!usesMutualTls(plan)
       ? { dependencies: { kRaftController: { clusterRef } } }
       : {
           dependencies: {
@@ -83,7 +93,7 @@ function kafka(path: string, plan: WorkloadPlan, brokers: ComponentPlan, operato
 function clientService(path: string, plan: WorkloadPlan): k8s.Service {
   const [service] = clientServices(path, {
     ...plan,
-    endpoints: plan.endpoints.filter(({ port }) => port === CLIENTS.port),
+    endpoints: plan.endpoints.filter(({ port }) => port === CLIENTS_LISTENER.port),
   });
   return { ...service, spec: { ...service.spec, ports: [{ ...service.spec.ports![0], targetPort: PORTS.external }] } };
 }

@@ -1,34 +1,34 @@
 import { refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
 import { imageName, IMAGES } from '../../../../core/props/known-images';
-import { isPending } from '../../../../core/props/tokens';
+import { hasUndeployedValue } from '../../../../core/props/tokens';
 import { minorOf } from '../../../../core/props/version';
 
 /**
  * The release of Confluent Platform that contains a release of Kafka. Their patch numbers are independent. Confluent for Kubernetes 3.4 runs both.
  * Confluent names the pair 4.3 and 8.3 in https://docs.confluent.io/operator/3.4/co-upgrade-cp.html. The pair 4.2 and 8.2 comes from its users.
  */
-export const PLATFORMS: Readonly<Record<string, string>> = { 4.2: '8.2', 4.3: '8.3' };
+export const CONFLUENT_PLATFORM_RELEASES: Readonly<Record<string, string>> = { 4.2: '8.2', 4.3: '8.3' };
 
 /** The registry and the release in an image of Confluent Server. */
-const SERVER = /^(?:(.+)\/)?confluentinc\/cp-server:(\d+\.\d+)\.\d+[^/]*$/;
+const SERVER_IMAGE = /^(?:(.+)\/)?confluentinc\/cp-server:(\d+\.\d+)\.\d+[^/]*$/;
 
 /** Returns the release of Kafka in an image of Confluent Server, if it is known. */
-export function kafkaIn(image: string): string | undefined {
-  const platform = SERVER.exec(image)?.[2];
-  return Object.keys(PLATFORMS).find((kafka) => PLATFORMS[kafka] === platform);
+export function findKafkaRelease(image: string): string | undefined {
+  const platform = SERVER_IMAGE.exec(image)?.[2];
+  return Object.keys(CONFLUENT_PLATFORM_RELEASES).find((kafka) => CONFLUENT_PLATFORM_RELEASES[kafka] === platform);
 }
 
 /** Returns the release of the plan's Kafka, such as `4.3`. */
-export function releaseOf({ version }: WorkloadPlan): string {
+export function kafkaRelease({ version }: WorkloadPlan): string {
   return minorOf(version);
 }
 
 /** Rejects versions of Kafka without a known Confluent Platform, and images that contain another version. */
-export function checkVersion(path: string, plan: WorkloadPlan): void {
-  const release = releaseOf(plan);
-  if (PLATFORMS[release] === undefined) {
-    const known = Object.entries(PLATFORMS)
+export function checkConfluentVersion(path: string, plan: WorkloadPlan): void {
+  const release = kafkaRelease(plan);
+  if (CONFLUENT_PLATFORM_RELEASES[release] === undefined) {
+    const known = Object.entries(CONFLUENT_PLATFORM_RELEASES)
       .map(([kafka, platform]) => `${kafka} (${platform})`)
       .join(', ');
     refuse({
@@ -40,13 +40,13 @@ export function checkVersion(path: string, plan: WorkloadPlan): void {
     });
   }
   const image = declaredImage(plan);
-  if (image === undefined || isPending(image) || kafkaIn(image) === release) return;
+  if (image === undefined || hasUndeployedValue(image) || findKafkaRelease(image) === release) return;
   refuse({
     path,
     what: 'image',
     got: `'${image}'`,
-    expected: `Confluent Server ${PLATFORMS[release]}, which contains Kafka ${release}`,
-    change: `write image: '${imageName(IMAGES.confluentServer, undefined, PLATFORMS[release])}', with your registry and patch number, or remove image`,
+    expected: `Confluent Server ${CONFLUENT_PLATFORM_RELEASES[release]}, which contains Kafka ${release}`,
+    change: `write image: '${imageName(IMAGES.confluentServer, undefined, CONFLUENT_PLATFORM_RELEASES[release])}', with your registry and patch number, or remove image`,
   });
 }
 
@@ -55,16 +55,18 @@ export function memberImages(
   plan: WorkloadPlan,
   operatorVersion: string,
 ): { readonly application: string; readonly init: string } {
-  const registry = registryOf(plan);
+  const registry = findImageRegistry(plan);
   return {
-    application: declaredImage(plan) ?? imageName(IMAGES.confluentServer, registry, PLATFORMS[releaseOf(plan)]),
+    application:
+      declaredImage(plan) ??
+      imageName(IMAGES.confluentServer, registry, CONFLUENT_PLATFORM_RELEASES[kafkaRelease(plan)]),
     init: imageName(IMAGES.confluentInit, registry, operatorVersion),
   };
 }
 
 /** Returns the image of the Job, whose scripts need the paths and the output of Apache Kafka's tools. */
 export function toolsImage(plan: WorkloadPlan): string {
-  return imageName(IMAGES.kafka, registryOf(plan), plan.version);
+  return imageName(IMAGES.kafka, findImageRegistry(plan), plan.version);
 }
 
 function declaredImage({ builtinOptions, components }: WorkloadPlan): string | undefined {
@@ -72,6 +74,6 @@ function declaredImage({ builtinOptions, components }: WorkloadPlan): string | u
 }
 
 /** The registry of the declared image, or otherwise of the image that the engine chose. */
-function registryOf({ components: [{ image }] }: WorkloadPlan): string | undefined {
+function findImageRegistry({ components: [{ image }] }: WorkloadPlan): string | undefined {
   return /^(.+)\/(confluentinc\/cp-server|apache\/kafka):[^/]+$/.exec(image)?.[1];
 }

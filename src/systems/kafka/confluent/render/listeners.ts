@@ -9,13 +9,13 @@ import { BROKER } from '../../identity';
 export const PORTS = { external: 9092, internal: 9071, rest: 8090, metrics: 7778 };
 
 /** Whether connections use mutual TLS. Otherwise the cluster is declared as plaintext. */
-export function isSecured({ certificates }: WorkloadPlan): boolean {
+export function usesMutualTls({ certificates }: WorkloadPlan): boolean {
   return certificates.length > 0;
 }
 
 /** Returns the Secret of a certificate. The operator reads the keys that cert-manager writes. */
-export function secretOf({ certificates }: WorkloadPlan, holder: string): string {
-  return certificates.find(({ name }) => name === holder)!.secretName;
+export function certificateSecretName({ certificates }: WorkloadPlan, certificateName: string): string {
+  return certificates.find(({ name }) => name === certificateName)!.secretName;
 }
 
 /** A listener with mutual TLS. Without mapping rules the principal is the certificate's subject, as on built-in objects. */
@@ -31,6 +31,6 @@ export function restClient(plan: WorkloadPlan, host: string): Fields {
   return {
     authentication: { type: 'mtls' },
     bootstrapEndpoint: `${host}:${PORTS.internal}`,
-    tls: { enabled: true, secretRef: secretOf(plan, BROKER) },
+    tls: { enabled: true, secretRef: certificateSecretName(plan, BROKER) },
   };
 }

@@ -1,33 +1,33 @@
 import { memberImages } from './images';
-import { isSecured, PORTS, secretOf } from './listeners';
-import { exporter } from './monitoring';
+import { usesMutualTls, PORTS, certificateSecretName } from './listeners';
+import { exporterSpec } from './monitoring';
 import { serverSettings } from './settings';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { Fields } from '../../../../core/manifests/value';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
-import { KEPT } from '../../../../operators/vendor/keep';
+import { NO_PRUNE_ANNOTATIONS } from '../../../../operators/vendor/keep';
 import { UNPROVEN_ANNOTATION } from '../../../../render/builtin/accepted-risks';
-import { declaredGuarantees } from '../../../../render/builtin/declared-guarantees';
+import { guaranteesAnnotation } from '../../../../render/builtin/declared-guarantees';
 import { addedSecretVariables } from '../../../../render/builtin/environment';
-import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
-import { partName, selector, serviceAccountName } from '../../../../render/builtin/names';
+import { withContainerLimits } from '../../../../render/builtin/limits';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
+import { partName, selectorLabels, serviceAccountName } from '../../../../render/builtin/names';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
-import { resources } from '../../../../render/builtin/pod';
-import { podAnnotations, podLabels, specAdditions } from '../../../../render/builtin/pod-additions';
-import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
+import { resourceRequirements } from '../../../../render/builtin/pod';
+import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from '../../../../render/builtin/pod-additions';
+import { scrapeAnnotationsForPort } from '../../../../render/builtin/pod-monitor';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/pod-mounts';
 import { podSecurity } from '../../../../render/builtin/pod-security';
-import { bytes } from '../../../../render/builtin/quantity';
+import { byteQuantity } from '../../../../render/builtin/quantity';
 import { withNodeSelector } from '../../custom-resources';
-import { principalOf } from '../../subjects';
+import { certificatePrincipal } from '../../subjects';
 import { GROUP } from '../release';
 
 export const API_VERSION = `${GROUP}/v1beta1`;
 
 /** The installation that runs a cluster. */
-export interface Operator {
+export interface ConfluentInstallation {
   /** Its name and version, for messages. */
   readonly name: string;
   readonly version: string;
@@ -43,9 +43,9 @@ export function memberResource(
   path: string,
   plan: WorkloadPlan,
   component: ComponentPlan,
-  operator: Operator,
+  operator: ConfluentInstallation,
   kind: string,
-  own: Fields,
+  extraSpec: Fields,
 ): Manifest {
   const {
     name,
@@ -56,19 +56,19 @@ export function memberResource(
   const [volume] = component.volumes!;
   const storageClass = volume.storageClass ?? plan.site.storageClass;
   const budget = plan.budgets.find(({ components }) => components.includes(name));
-  const secured = isSecured(plan);
+  const secured = usesMutualTls(plan);
   // the operator deletes the claims with the resource, so retaining them means that GitOps tools must not delete the resource
   const annotations = {
     [UNPROVEN_ANNOTATION]: operator.name,
-    ...declaredGuarantees(plan),
-    ...(volume.retain !== false && KEPT),
+    ...guaranteesAnnotation(plan),
+    ...(volume.retain !== false && NO_PRUNE_ANNOTATIONS),
   };
   return {
     apiVersion: API_VERSION,
     kind,
-    metadata: metadata(plan, partName(plan, name), name, annotations),
+    metadata: objectMetadata(plan, partName(plan, name), name, annotations),
     spec: {
-      authorization: secured ? { superUsers: plan.certificates.map(principalOf), type: 'simple' } : undefined,
+      authorization: secured ? { superUsers: plan.certificates.map(certificatePrincipal), type: 'simple' } : undefined,
       configOverrides: {
         jvm:
           heapBytes === undefined
@@ -76,7 +76,7 @@ export function memberResource(
             : ['-Xms', '-Xmx'].map((option) => `${option}${Math.floor(heapBytes / 2 ** 20)}m`),
         server: serverSettings(path, plan, component),
       },
-      dataVolumeCapacity: bytes(volume.bytes!),
+      dataVolumeCapacity: byteQuantity(volume.bytes!),
       image: {
         ...memberImages(plan, operator.version),
         pullPolicy: pod?.pullImages,
@@ -84,32 +84,32 @@ export function memberResource(
       },
       k8sClusterDomain: plan.site.clusterDomain,
       license: operator.globalLicense ? { globalLicense: true } : undefined,
-      metrics: exporter(plan),
+      metrics: exporterSpec(plan),
       mountedVolumes: orNone(addedMounts(pod)) && { volumeMounts: addedMounts(pod), volumes: addedVolumes(pod) },
       pdb: { enabled: budget !== undefined, maxUnavailable: budget?.maxUnavailable },
       podTemplate: podTemplate(path, plan, component),
       replicas,
       storageClass: storageClass === undefined ? undefined : { name: storageClass },
-      tls: secured ? { secretRef: secretOf(plan, name) } : undefined,
-      ...own,
+      tls: secured ? { secretRef: certificateSecretName(plan, name) } : undefined,
+      ...extraSpec,
     },
   };
 }
 
 function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): Fields {
   const { name, pod, farewell, user } = component;
-  const { nodeSelector, priorityClassName, tolerations } = specAdditions(pod);
+  const { nodeSelector, priorityClassName, tolerations } = podSpecAdditions(pod);
   return {
     affinity: withNodeSelector(affinity(plan, component), nodeSelector),
-    annotations: podAnnotations(path, name, scrapeAnnotationsOf(plan, PORTS.metrics), pod),
+    annotations: mergePodAnnotations(path, name, scrapeAnnotationsForPort(plan, PORTS.metrics), pod),
     envVars: orNone([
       ...Object.entries(pod?.environment ?? {}).map(([key, value]): k8s.EnvVar => ({ name: key, value })),
       ...addedSecretVariables(pod),
     ]),
-    labels: podLabels(path, name, selector(plan, name), pod),
+    labels: mergePodLabels(path, name, selectorLabels(plan, name), pod),
     podSecurityContext: podSecurity(path, plan.site, name, user),
     priorityClassName,
-    resources: limited(plan.site, resources(component.resources)),
+    resources: withContainerLimits(plan.site, resourceRequirements(component.resources)),
     // it is not known whether the image works with a read-only root file system
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } satisfies k8s.SecurityContext,
     serviceAccountName: serviceAccountName(plan, name),

@@ -1,9 +1,9 @@
 import { PORTS } from './listeners';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
-import { componentConnections, Connecting } from '../../../../render/builtin/egress/policy';
-import { metadata } from '../../../../render/builtin/manifest';
-import { selector, selectorOf } from '../../../../render/builtin/names';
+import { componentEgressSource, EgressSource } from '../../../../render/builtin/egress/policy';
+import { objectMetadata } from '../../../../render/builtin/manifest';
+import { selectorLabels, componentsSelector } from '../../../../render/builtin/names';
 import { namespacePeer } from '../../../../render/builtin/network-policy';
 import { OPERATOR_LABELS } from '../values';
 
@@ -11,9 +11,9 @@ import { OPERATOR_LABELS } from '../values';
  * Admits the members and the operator to all ports, because Confluent does not document which ones they use. The Job and Prometheus get one port
  * each. Grants add policies for clients. Only this policy keeps clients from the Admin REST API, which accepts their certificates too.
  */
-export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string): k8s.NetworkPolicy {
+export function confluentNetworkPolicy(plan: WorkloadPlan, operatorNamespace: string): k8s.NetworkPolicy {
   const members = {
-    podSelector: selectorOf(
+    podSelector: componentsSelector(
       plan,
       plan.components.map(({ name }) => name),
     ),
@@ -25,12 +25,12 @@ export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string): k8
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
-    metadata: metadata(plan, plan.name),
+    metadata: objectMetadata(plan, plan.name),
     spec: {
       ...members,
       ingress: [
         { from: [members, { ...namespacePeer(operatorNamespace), podSelector: { matchLabels: OPERATOR_LABELS } }] },
-        rule({ podSelector: { matchLabels: selector(plan, plan.tasks[0].job!) } }, PORTS.internal),
+        rule({ podSelector: { matchLabels: selectorLabels(plan, plan.tasks[0].job!) } }, PORTS.internal),
         ...(plan.monitoring ? [rule(namespacePeer(plan.monitoring.collectorNamespace), PORTS.metrics)] : []),
       ],
       policyTypes: ['Ingress'],
@@ -39,6 +39,6 @@ export function networkPolicy(plan: WorkloadPlan, operatorNamespace: string): k8
 }
 
 /** Returns the destinations of the members. The operator's init container reads the zone of the node from the API server. */
-export function connections(plan: WorkloadPlan): Connecting[] {
-  return plan.components.map((component) => ({ ...componentConnections(plan, component), usesApiServer: true }));
+export function podConnections(plan: WorkloadPlan): EgressSource[] {
+  return plan.components.map((component) => ({ ...componentEgressSource(plan, component), usesApiServer: true }));
 }

@@ -1,25 +1,25 @@
-import { checkVersion, releaseOf } from './images';
+import { checkConfluentVersion, kafkaRelease } from './images';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { isNamespaceName } from '../../../../core/props/namespace';
 import { refusePodFields, variableNames } from '../../../../core/props/pod';
-import { checkNames, shorten } from '../../../../render/builtin/names';
-import { tlsSecret } from '../../../../workloads/cluster/clients/credentials';
+import { checkPlanNames, shortenNameRemedy } from '../../../../render/builtin/names';
+import { tlsSecretName } from '../../../../workloads/cluster/clients/credentials';
 import { BROKER, CONTROLLER } from '../../identity';
-import { spread } from '../../rebalance';
+import { resolveRebalanceSpeed } from '../../rebalance';
 import { GROUP } from '../release';
 
 /** Confluent's documented minimum. Its own topics have three copies. */
-const LEAST_BROKERS = 3;
+const MIN_BROKERS = 3;
 
 /** The operator requires an odd number of controllers, and at least this many: https://docs.confluent.io/operator/3.4/co-configure-kraft.html */
-const LEAST_CONTROLLERS = 3;
+const MIN_CONTROLLERS = 3;
 
 /** The limit of `tls.secretRef` in the CRDs of Kafka and KRaftController. */
-const LONGEST_SECRET = 30;
+const MAX_SECRET_NAME_LENGTH = 30;
 
 /** Labels by which the operator's Services and StatefulSets select pods. */
-const OPERATOR_KEYS = ['app', 'type', 'clusterId', 'confluent-platform'];
+const OPERATOR_LABEL_KEYS = ['app', 'type', 'clusterId', 'confluent-platform'];
 
 /** Rejects parts of a plan that Confluent for Kubernetes does not support, or for which its behaviour is not known. */
 export function checkPlan(path: string, plan: WorkloadPlan): void {
@@ -34,28 +34,28 @@ export function checkPlan(path: string, plan: WorkloadPlan): void {
   }
   const reject = (what: string, problem: string, change = `remove ${what}`) => refuse({ path, what, problem, change });
   checkSecretNames(path, plan);
-  checkNames(path, plan);
-  checkVersion(path, plan);
+  checkPlanNames(path, plan);
+  checkConfluentVersion(path, plan);
   const brokers = plan.components.find(({ name }) => name === BROKER)!;
   const { replicas: voters } =
     plan.components.find(({ name }) => name === CONTROLLER) ??
     reject('combined', 'Confluent for Kubernetes runs controllers and brokers in separate pods');
-  if (brokers.replicas < LEAST_BROKERS) {
+  if (brokers.replicas < MIN_BROKERS) {
     reject(
       'replicas',
-      `Confluent for Kubernetes needs at least ${LEAST_BROKERS} brokers for its own topics`,
-      `write replicas: ${LEAST_BROKERS}`,
+      `Confluent for Kubernetes needs at least ${MIN_BROKERS} brokers for its own topics`,
+      `write replicas: ${MIN_BROKERS}`,
     );
   }
-  if (voters < LEAST_CONTROLLERS || voters % 2 === 0) {
-    const enough = Math.max(LEAST_CONTROLLERS, voters + 1);
+  if (voters < MIN_CONTROLLERS || voters % 2 === 0) {
+    const suggestedCount = Math.max(MIN_CONTROLLERS, voters + 1);
     reject(
       'controllers',
-      `Confluent for Kubernetes needs an odd number of at least ${LEAST_CONTROLLERS} controllers`,
-      `write controllers: ${enough}`,
+      `Confluent for Kubernetes needs an odd number of at least ${MIN_CONTROLLERS} controllers`,
+      `write controllers: ${suggestedCount}`,
     );
   }
-  if (plan.stateVersion !== releaseOf(plan)) {
+  if (plan.stateVersion !== kafkaRelease(plan)) {
     reject(
       'metadataVersion',
       'Confluent for Kubernetes has no field for it, and keeps the metadata version during an upgrade until you raise it',
@@ -75,7 +75,7 @@ export function checkPlan(path: string, plan: WorkloadPlan): void {
       `remove it, and issue the certificates for subjects such as CN=${plan.name}-${BROKER},O=${plan.namespaceName}`,
     );
   }
-  if (plan.spread?.piecesAtOnce !== spread(path).piecesAtOnce) {
+  if (plan.spread?.piecesAtOnce !== resolveRebalanceSpeed(path).piecesAtOnce) {
     reject('rebalance.partitionsAtOnce', 'Self-Balancing decides how many partitions it moves at once');
   }
   if (brokers.draining?.length) {
@@ -106,15 +106,15 @@ function checkSecretNames(path: string, plan: WorkloadPlan): void {
   for (const { name, secretName } of plan.certificates.filter((certificate) =>
     [BROKER, CONTROLLER].includes(certificate.name),
   )) {
-    const excess = secretName.length - LONGEST_SECRET;
+    const excess = secretName.length - MAX_SECRET_NAME_LENGTH;
     if (excess <= 0) continue;
-    const derived = secretName === tlsSecret({ name: plan.name, namespaceName: plan.namespaceName }, name);
+    const isDerivedName = secretName === tlsSecretName({ name: plan.name, namespaceName: plan.namespaceName }, name);
     refuse({
       path,
-      what: derived ? 'clusterName' : 'certificates',
+      what: isDerivedName ? 'clusterName' : 'certificates',
       got: `the Secret ${secretName} with ${secretName.length} characters`,
-      expected: `at most ${LONGEST_SECRET}, which Confluent's CRDs require`,
-      change: derived ? shorten(plan, excess) : 'use a Secret with a shorter name',
+      expected: `at most ${MAX_SECRET_NAME_LENGTH}, which Confluent's CRDs require`,
+      change: isDerivedName ? shortenNameRemedy(plan, excess) : 'use a Secret with a shorter name',
     });
   }
 }
@@ -133,7 +133,7 @@ function checkPods(path: string, { pod }: ComponentPlan): void {
     });
   }
   const label = Object.keys(pod?.labels ?? {}).find(
-    (key) => OPERATOR_KEYS.includes(key) || key.startsWith(`${GROUP}/`),
+    (key) => OPERATOR_LABEL_KEYS.includes(key) || key.startsWith(`${GROUP}/`),
   );
   if (label !== undefined) {
     refuse({

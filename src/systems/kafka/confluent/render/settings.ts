@@ -1,17 +1,17 @@
-import { isSecured } from './listeners';
+import { usesMutualTls } from './listeners';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { propertiesFile } from '../../../../core/props/properties-file';
 
 /** Prefixes of the settings that secure the Admin REST API. The engine refuses those of Kafka's own listeners. */
-const RESERVED = ['kafka.rest.', 'confluent.http.server.', 'confluent.metadata.server.'];
+const RESERVED_PREFIXES = ['kafka.rest.', 'confluent.http.server.', 'confluent.metadata.server.'];
 
-const THROTTLE = 'confluent.balancer.throttle.bytes.per.second';
+const THROTTLE_KEY = 'confluent.balancer.throttle.bytes.per.second';
 
 const JMX_REPORTER = 'org.apache.kafka.common.metrics.JmxReporter';
 
 /** The authorizer of built-in objects, which Confluent's examples name for ACLs with KRaft too. */
-const AUTHORIZER = {
+const AUTHORIZER_SETTINGS = {
   'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
   'allow.everyone.if.no.acl.found': 'false',
 };
@@ -20,22 +20,22 @@ const AUTHORIZER = {
 export function serverSettings(path: string, plan: WorkloadPlan, { settings = {} }: ComponentPlan): string[] {
   checkSettings(path, settings);
   const { spread } = plan;
-  const throttle = spread && !spread.bytesPerSecondIsDefault && { [THROTTLE]: String(spread.bytesPerSecond) };
-  if (throttle && THROTTLE in settings) {
+  const throttle = spread && !spread.bytesPerSecondIsDefault && { [THROTTLE_KEY]: String(spread.bytesPerSecond) };
+  if (throttle && THROTTLE_KEY in settings) {
     refuse({
       path,
-      what: `config['${THROTTLE}']`,
+      what: `config['${THROTTLE_KEY}']`,
       problem: 'rebalance.bytesPerSecond sets it too',
       change: 'remove one of them',
     });
   }
-  return propertiesFile({ ...throttle, ...settings, ...(isSecured(plan) && AUTHORIZER) })
+  return propertiesFile({ ...throttle, ...settings, ...(usesMutualTls(plan) && AUTHORIZER_SETTINGS) })
     .split('\n')
     .slice(0, -1);
 }
 
 function checkSettings(path: string, settings: Record<string, string>): void {
-  const reserved = Object.keys(settings).find((key) => RESERVED.some((prefix) => key.startsWith(prefix)));
+  const reserved = Object.keys(settings).find((key) => RESERVED_PREFIXES.some((prefix) => key.startsWith(prefix)));
   if (reserved !== undefined) {
     refuse({
       path,

@@ -1,17 +1,17 @@
-import { isSecured, PORTS, secretOf } from './listeners';
+import { usesMutualTls, PORTS, certificateSecretName } from './listeners';
 import { API_VERSION } from './member';
 import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
-import { fullNames, partName } from '../../../../render/builtin/names';
-import { headlessName } from '../../../../workloads/cluster/members/addresses';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
+import { serviceDnsNames, partName } from '../../../../render/builtin/names';
+import { headlessDnsName } from '../../../../workloads/cluster/members/addresses';
 import { topicObjectName } from '../../custom-resources';
 import { BROKER } from '../../identity';
-import { ADMIN } from '../../subjects';
+import { ADMIN_CERTIFICATE } from '../../subjects';
 
 /** The full DNS name of the brokers' headless Service. */
 export function brokersHost(plan: WorkloadPlan): string {
-  return fullNames(headlessName(plan, BROKER), plan.site).at(-1)!;
+  return serviceDnsNames(headlessDnsName(plan, BROKER), plan.site).at(-1)!;
 }
 
 /** Renders the address and the credentials with which the operator manages topics. */
@@ -20,14 +20,14 @@ export function restClass(plan: WorkloadPlan): Manifest {
   return {
     apiVersion: API_VERSION,
     kind: 'KafkaRestClass',
-    metadata: metadata(plan, plan.name),
+    metadata: objectMetadata(plan, plan.name),
     spec: {
       kafkaClusterRef: { name: partName(plan, BROKER) },
-      kafkaRest: isSecured(plan)
+      kafkaRest: usesMutualTls(plan)
         ? {
             authentication: { type: 'mtls' },
             endpoint: `https://${address}`,
-            tls: { secretRef: secretOf(plan, ADMIN) },
+            tls: { secretRef: certificateSecretName(plan, ADMIN_CERTIFICATE) },
           }
         : { endpoint: `http://${address}` },
     },
@@ -35,11 +35,11 @@ export function restClass(plan: WorkloadPlan): Manifest {
 }
 
 /** Renders a KafkaTopic. It names its cluster and its class, because the operator's defaults fail if a namespace has two clusters. */
-export function topic(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {
+export function topicResource(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {
   return {
     apiVersion: API_VERSION,
     kind: 'KafkaTopic',
-    metadata: metadata(plan, topicObjectName(plan, name)),
+    metadata: objectMetadata(plan, topicObjectName(plan, name)),
     spec: {
       configs: orNone(settings),
       kafkaClusterRef: { name: partName(plan, BROKER) },

@@ -4,7 +4,7 @@ import { SecretKeyPlan } from '../../../../core/plan';
 import { MIB } from '../../../../core/props/bytes';
 import { compareMinors } from '../../../../core/props/version';
 import { ConnectPlugin } from '../plugins';
-import { OwnedSettings } from '../settings';
+import { ReservedSettings } from '../settings';
 
 /*
  * Debezium's connector for PostgreSQL: https://debezium.io/documentation/reference/3.7/connectors/postgresql.html
@@ -13,29 +13,29 @@ import { OwnedSettings } from '../settings';
 export const DEBEZIUM_CLASS = 'io.debezium.connector.postgresql.PostgresConnector';
 const VERSION = '3.7.1.Final';
 /** Earlier versions can lose changes when the connector restarts: https://github.com/debezium/dbz/issues/1554 */
-const OLDEST = '3.7';
+const MIN_VERSION = '3.7';
 
-export const DEBEZIUM: ConnectPlugin = {
+export const DEBEZIUM_PLUGIN: ConnectPlugin = {
   url: `https://repo1.maven.org/maven2/io/debezium/debezium-connector-postgres/${VERSION}/debezium-connector-postgres-${VERSION}-plugin.tar.gz`,
   sha256: '0b2ec2bb5b84dacf4501773aca754bba05c299ca2ae278985f1af260460af955',
 };
 
 /** Whether the user's plugins include Debezium. @throws if its version is too old */
 export function hasDebezium(path: string, what: string, plugins: ConnectPlugin[]): boolean {
-  const own = plugins.find(({ url }) => /debezium-connector-postgres[^/]*$/.test(url));
-  const version = own && /debezium-connector-postgres\w*-(\d+\.\d+)[^/]*$/.exec(own.url)?.[1];
-  if (version !== undefined && compareMinors(version, OLDEST) < 0) {
+  const plugin = plugins.find(({ url }) => /debezium-connector-postgres[^/]*$/.test(url));
+  const version = plugin && /debezium-connector-postgres\w*-(\d+\.\d+)[^/]*$/.exec(plugin.url)?.[1];
+  if (version !== undefined && compareMinors(version, MIN_VERSION) < 0) {
     refuse({
       path,
       what,
       problem: `plugins has Debezium ${version}, which can lose changes when it restarts`,
-      change: `use ${OLDEST} or later, or remove the plugin to get ${VERSION}`,
+      change: `use ${MIN_VERSION} or later, or remove the plugin to get ${VERSION}`,
     });
   }
-  return own !== undefined;
+  return plugin !== undefined;
 }
 
-export const OWNED_BY_CAPTURE: OwnedSettings = [
+export const RESERVED_BY_CAPTURE: ReservedSettings = [
   [/^slot\.drop\.on\.stop$/, 'each restart would lose the changes until the next start'],
   [
     /^(offset\.mismatch\.strategy|(internal\.)?slot\.seek\..*|(internal\.)?log\.position\.check\.enable)$/,
@@ -74,7 +74,7 @@ const SNAPSHOT_MODES = ['initial', 'no_data'];
 const HEARTBEAT_MILLIS = 2000,
   LONG_HEARTBEAT_MILLIS = 10_000;
 
-/** @throws for values that hide a lost slot, or that let the slot of a quiet table keep all log */
+/** @throws for values that hide a lost slot, or that let the slot of an idle table retain WAL without limit */
 export function checkCaptureValues(path: string, what: string, config: Record<string, string>): void {
   const { 'snapshot.mode': mode = 'initial', 'heartbeat.interval.ms': heartbeat = '1' } = config;
   if (!SNAPSHOT_MODES.includes(mode.toLowerCase())) {
@@ -100,7 +100,7 @@ export function checkCaptureValues(path: string, what: string, config: Record<st
   }
 }
 
-interface Captured {
+interface CaptureRequest {
   /** The first part of the topics' names. */
   readonly prefix: string;
   readonly tables: string[];
@@ -120,20 +120,20 @@ interface Captured {
 const HEAP_PER_FETCHED_ROW = 16 * MIB;
 
 /** Debezium's default begins with two underscores, which are reserved for Kafka. */
-const HEARTBEAT = 'heartbeat';
+const HEARTBEAT_PREFIX = 'heartbeat';
 
 export function heartbeatTopic(prefix: string): string {
-  return `${HEARTBEAT}.${prefix}`;
+  return `${HEARTBEAT_PREFIX}.${prefix}`;
 }
 
 function loginSettings(
   { user, password, sslMode, ca }: CaptureConnection,
-  mount: Captured['mount'],
+  mount: CaptureRequest['mount'],
 ): Record<string, string> {
-  const valueOf = (secret: SecretKeyPlan) => `\${directory:${mount(secret)}:${secret.key}}`;
+  const secretReference = (secret: SecretKeyPlan) => `\${directory:${mount(secret)}:${secret.key}}`;
   const settings: Record<string, string> = {
-    'database.user': typeof user === 'string' ? user : valueOf(user),
-    'database.password': valueOf(password),
+    'database.user': typeof user === 'string' ? user : secretReference(user),
+    'database.password': secretReference(password),
     'database.sslmode': sslMode,
   };
   if (ca !== undefined) {
@@ -154,7 +154,7 @@ export function debeziumSettings({
   exactlyOnce,
   compacted,
   heapBytes,
-}: Captured): Record<string, string> {
+}: CaptureRequest): Record<string, string> {
   return {
     'connector.class': DEBEZIUM_CLASS,
     'tasks.max': '1',
@@ -173,9 +173,9 @@ export function debeziumSettings({
     'topic.prefix': prefix,
     // A message in the log advances the slot while only other tables or databases change. It needs no table, and gets no record.
     'heartbeat.interval.ms': String(HEARTBEAT_MILLIS),
-    'heartbeat.action.query': `SELECT pg_logical_emit_message(true, '${HEARTBEAT}', '')`,
+    'heartbeat.action.query': `SELECT pg_logical_emit_message(true, '${HEARTBEAT_PREFIX}', '')`,
     'message.prefix.exclude.list': '.*',
-    'topic.heartbeat.prefix': HEARTBEAT,
+    'topic.heartbeat.prefix': HEARTBEAT_PREFIX,
     // By default TRUNCATE gets no record. That record has no key, which a compacted topic refuses.
     'skipped.operations': compacted ? 't' : 'none',
     // JSON without a schema would have decimals as bytes without their scale.

@@ -1,20 +1,26 @@
 import { Chart, Duration, Size } from 'cdk8s';
 import { KafkaCaptureOptions } from './capture-options';
-import { checkCaptureValues, debeziumSettings, heartbeatTopic, OWNED_BY_CAPTURE } from './debezium';
+import { checkCaptureValues, debeziumSettings, heartbeatTopic, RESERVED_BY_CAPTURE } from './debezium';
 import { CaptureConnection } from '../../../../core/flow/capture';
 import { refuse, warn } from '../../../../core/guarantees/message';
 import { GIB } from '../../../../core/props/bytes';
-import { textsCode } from '../../../../core/props/typed-values';
-import { required, shown, wholeSeconds, word } from '../../../../core/props/values';
-import { BROKER_SIZE, TOPIC_SIZE } from '../../changes/record-size';
+import { stringListCode } from '../../../../core/props/typed-values';
+import { checkInstance, formatValue, checkWholeSeconds, checkNamePart } from '../../../../core/props/values';
+import { BROKER_MAX_BATCH_KEY, TOPIC_MAX_BATCH_KEY } from '../../changes/record-size';
 import { KafkaTopic, KafkaTopicOptions } from '../../kafka-topic';
-import { Call, effectiveConverters, JSON_CONVERTERS, keepingNulls, warnOfSkippedConverter } from '../formats';
-import { capturedTopics, ConnectorHome, mountSecret, OF_OPTIONS, userSettings } from '../kafka-connector';
-import { LARGEST_RECORD, WrittenTopics } from '../written-topics';
+import { CallSite, effectiveConverters, JSON_CONVERTERS, withNullsPreserved, warnOfSkippedConverter } from '../formats';
+import {
+  capturedTopicFormats,
+  ConnectorContext,
+  mountConnectorSecret,
+  RESERVED_BY_OPTIONS,
+  resolveConnectorConfig,
+} from '../kafka-connector';
+import { DEFAULT_MAX_RECORD_BYTES, WrittenTopics } from '../written-topics';
 
 /** Heartbeats only carry the position, which the workers store in their own topic. */
-const HEARTBEATS = { partitions: 1, config: { 'retention.ms': '3600000', 'segment.ms': '3600000' } };
-const TABLE = /^[A-Za-z_]\w{0,62}\.[A-Za-z_]\w{0,62}$/;
+const HEARTBEAT_TOPIC_OPTIONS = { partitions: 1, config: { 'retention.ms': '3600000', 'segment.ms': '3600000' } };
+const TABLE_NAME = /^[A-Za-z_]\w{0,62}\.[A-Za-z_]\w{0,62}$/;
 
 /**
  * Change data capture (CDC) of some tables of a database, each table in a topic. Debezium takes an initial snapshot of all rows, and then reads the
@@ -22,52 +28,59 @@ const TABLE = /^[A-Za-z_]\w{0,62}\.[A-Za-z_]\w{0,62}$/;
  */
 export class KafkaCapture {
   /** @internal */
-  public static _of(home: ConnectorHome, name: string, options: KafkaCaptureOptions): KafkaCapture {
-    const { scope, connectName, namespaceName, exactlyOnce } = home;
+  public static _of(context: ConnectorContext, name: string, options: KafkaCaptureOptions): KafkaCapture {
+    const { scope, connectName, namespaceName, exactlyOnce } = context;
     const call = { path: scope.node.path, what: `addCapture('${name}')` };
     const { database, wholeRows = false, snapshotAgain, suspended } = options;
-    const topicOptions = withRecordLimit(home, options.topicOptions ?? { partitions: 1 });
-    const tables = checkedTables(call, options.tables);
-    const run =
+    const topicOptions = withRecordLimit(context, options.topicOptions ?? { partitions: 1 });
+    const tables = resolveTables(call, options.tables);
+    const snapshotToken =
       snapshotAgain === undefined
         ? undefined
-        : word(call.path, `${call.what}.snapshotAgain`, snapshotAgain, 'lost-2026-12');
-    const config = userSettings(home, call.what, options, [...OWNED_BY_CAPTURE, ...OF_OPTIONS]);
+        : checkNamePart(call.path, `${call.what}.snapshotAgain`, snapshotAgain, 'lost-2026-12');
+    const config = resolveConnectorConfig(context, call.what, options, [
+      ...RESERVED_BY_CAPTURE,
+      ...RESERVED_BY_OPTIONS,
+    ]);
     checkCaptureValues(call.path, call.what, config);
-    const compacted = isCompacted(home, topicOptions);
+    const compacted = isCompacted(context, topicOptions);
     const hasPlaceholders = options.wholeRows === undefined;
     if (compacted && hasPlaceholders) warnOfLostValues(call);
-    const converters = chooseConverters(call, home, options.inheritsConverters, config);
+    const converters = chooseConverters(call, context, options.inheritsConverters, config);
     const connection = database._connectCapture({
       ...call,
       name: `${connectName}-${name}`,
-      run,
+      run: snapshotToken,
       tables,
       wholeRows,
       peer: scope,
       chart: Chart.of(scope),
       namespaceName,
     });
-    const absence = checkedAbsence(call, options, connection);
-    const topics = new WrittenTopics(home, call.what, `the capture ${name}`);
-    for (const table of tables) topics.add(table, `${name}.${table}`, topicOptions);
-    new WrittenTopics(home, call.what, `the capture ${name}`).add('heartbeats', heartbeatTopic(name), HEARTBEATS);
+    const longestAbsence = resolveLongestAbsence(call, options, connection);
+    const topics = new WrittenTopics(context, call.what, `the capture ${name}`);
+    for (const table of tables) topics.declareTopic(table, `${name}.${table}`, topicOptions);
+    new WrittenTopics(context, call.what, `the capture ${name}`).declareTopic(
+      'heartbeats',
+      heartbeatTopic(name),
+      HEARTBEAT_TOPIC_OPTIONS,
+    );
     const debezium = debeziumSettings({
       prefix: name,
       tables,
       connection,
-      mount: ({ secretName, key }) => mountSecret(home, secretName, { key }),
+      mount: ({ secretName, key }) => mountConnectorSecret(context, secretName, { key }),
       exactlyOnce,
       compacted,
-      heapBytes: home.heapBytes,
+      heapBytes: context.heapBytes,
     });
-    const settings = keepingNulls(call, { ...converters, ...debezium, ...topics.producerSettings, ...config });
-    for (const table of tables) capturedTopics.set(topics.get(table), { settings, hasPlaceholders });
-    const connectorName = run === undefined ? name : `${name}-${run}`;
+    const settings = withNullsPreserved(call, { ...converters, ...debezium, ...topics.producerSettings, ...config });
+    for (const table of tables) capturedTopicFormats.set(topics.get(table), { settings, hasPlaceholders });
+    const connectorName = snapshotToken === undefined ? name : `${name}-${snapshotToken}`;
     if (!connection.isReplica) {
-      home.add({ name: connectorName, settings, suspended });
+      context.addConnector({ name: connectorName, settings, suspended });
     }
-    return new KafkaCapture(connectorName, connection.slot, absence, topics);
+    return new KafkaCapture(connectorName, connection.slot, longestAbsence, topics);
   }
 
   private constructor(
@@ -90,16 +103,16 @@ export class KafkaCapture {
 }
 
 /** Ordinary rows exceed Kafka's default limit of 1 MiB. */
-function withRecordLimit({ brokerSettings }: ConnectorHome, options: KafkaTopicOptions): KafkaTopicOptions {
-  if (BROKER_SIZE in brokerSettings) return options;
-  return { ...options, config: { [TOPIC_SIZE]: String(LARGEST_RECORD), ...options.config } };
+function withRecordLimit({ brokerSettings }: ConnectorContext, options: KafkaTopicOptions): KafkaTopicOptions {
+  if (BROKER_MAX_BATCH_KEY in brokerSettings) return options;
+  return { ...options, config: { [TOPIC_MAX_BATCH_KEY]: String(DEFAULT_MAX_RECORD_BYTES), ...options.config } };
 }
 
-function isCompacted({ brokerSettings }: ConnectorHome, { config }: KafkaTopicOptions): boolean {
+function isCompacted({ brokerSettings }: ConnectorContext, { config }: KafkaTopicOptions): boolean {
   return /compact/.test(config?.['cleanup.policy'] ?? brokerSettings['log.cleanup.policy'] ?? '');
 }
 
-function warnOfLostValues(call: Call): void {
+function warnOfLostValues(call: CallSite): void {
   warn({
     ...call,
     problem:
@@ -110,8 +123,8 @@ function warnOfLostValues(call: Call): void {
 }
 
 function chooseConverters(
-  call: Call,
-  { workerSettings }: ConnectorHome,
+  call: CallSite,
+  { workerSettings }: ConnectorContext,
   inherits: boolean | undefined,
   config: Record<string, string>,
 ): Record<string, string> {
@@ -119,30 +132,30 @@ function chooseConverters(
   return inherits ? effectiveConverters(workerSettings, config) : JSON_CONVERTERS;
 }
 
-function checkedTables({ path, what: call }: Call, tables: string[]): string[] {
+function resolveTables({ path, what: call }: CallSite, tables: string[]): string[] {
   const what = `${call}.tables`;
   if (!Array.isArray(tables) || tables.length === 0) {
     refuse({
       path,
       what,
-      got: shown(tables),
+      got: formatValue(tables),
       expected: 'a list of tables',
-      change: `write tables: ${textsCode(tables, "['public.orders']")}`,
+      change: `write tables: ${stringListCode(tables, "['public.orders']")}`,
     });
   }
-  tables.forEach((table, at) => {
-    if (typeof table !== 'string' || !TABLE.test(table)) {
+  tables.forEach((table, index) => {
+    if (typeof table !== 'string' || !TABLE_NAME.test(table)) {
       const change = `write 'public.${/^\w+$/.test(table) ? table : 'orders'}'`;
       refuse({
         path,
         what,
-        got: shown(table),
+        got: formatValue(table),
         expected: 'a schema and a table of letters, digits and underscores, without quotes or patterns',
         change,
       });
     }
     // Debezium ignores the case when it selects tables.
-    if (tables.findIndex((other) => other.toLowerCase() === table.toLowerCase()) < at) {
+    if (tables.findIndex((other) => other.toLowerCase() === table.toLowerCase()) < index) {
       refuse({ path, what, problem: `'${table}' is named twice`, change: 'remove one' });
     }
   });
@@ -150,24 +163,28 @@ function checkedTables({ path, what: call }: Call, tables: string[]): string[] {
 }
 
 /** By default a slot may keep a quarter of the volume. */
-function withLargerVolume(keptBytes: number): string {
+function largerVolumeRemedy(keptBytes: number): string {
   return `give it a volume of ${Math.ceil((4 * keptBytes) / GIB)} GiB and no max_slot_wal_keep_size`;
 }
 
-function checkedAbsence(
-  { path, what }: Call,
+/**
+ * Returns how long the connector may be down before the server drops the WAL that it needs.
+ * @throws if that is shorter than `longestAbsence`
+ */
+function resolveLongestAbsence(
+  { path, what }: CallSite,
   options: KafkaCaptureOptions,
-  { keptBytes, keepMore = withLargerVolume }: CaptureConnection,
+  { keptBytes, keepMore = largerVolumeRemedy }: CaptureConnection,
 ): Duration {
-  const rate =
-    required(
+  const walBytesPerSecond =
+    checkInstance(
       path,
       `${what}.logPerSecond`,
       options.logPerSecond ?? Size.mebibytes(1),
       'toKibibytes',
       'Size.mebibytes(1)',
     ).toKibibytes() * 1024;
-  if (!(rate > 0)) {
+  if (!(walBytesPerSecond > 0)) {
     refuse({
       path,
       what: `${what}.logPerSecond`,
@@ -176,16 +193,17 @@ function checkedAbsence(
       change: 'write logPerSecond: Size.mebibytes(1)',
     });
   }
-  const seconds = Math.floor(keptBytes / rate);
-  const wanted =
-    options.longestAbsence && wholeSeconds(path, `${what}.longestAbsence`, options.longestAbsence, 'Duration.hours(8)');
-  if (wanted !== undefined && wanted > seconds) {
+  const retainedSeconds = Math.floor(keptBytes / walBytesPerSecond);
+  const requiredSeconds =
+    options.longestAbsence &&
+    checkWholeSeconds(path, `${what}.longestAbsence`, options.longestAbsence, 'Duration.hours(8)');
+  if (requiredSeconds !== undefined && requiredSeconds > retainedSeconds) {
     refuse({
       path,
       what: `${what}.longestAbsence`,
-      problem: `the server of ${options.database.flowName} keeps the log of only ${Math.floor(seconds / 60)} minutes, at ${rate / 1024} KiB a second`,
-      change: `${keepMore(wanted * rate)}, or lower longestAbsence`,
+      problem: `the server of ${options.database.flowName} keeps the log of only ${Math.floor(retainedSeconds / 60)} minutes, at ${walBytesPerSecond / 1024} KiB a second`,
+      change: `${keepMore(requiredSeconds * walBytesPerSecond)}, or lower longestAbsence`,
     });
   }
-  return Duration.seconds(seconds);
+  return Duration.seconds(retainedSeconds);
 }

@@ -2,19 +2,24 @@ import { checkNoLoop } from './loops';
 import {
   checkpointsTopic,
   compressionSettings,
-  offsetsTopic,
-  OWNED_BY_MIRROR,
-  positionSettings,
-  recordSettings,
+  offsetSyncsTopic,
+  RESERVED_BY_MIRROR,
+  checkpointConnectorSettings,
+  sourceConnectorSettings,
 } from './mirror-maker';
 import { KafkaMirrorSource } from './mirror-source';
 import { refuse } from '../../../../core/guarantees/message';
-import { textsCode } from '../../../../core/props/typed-values';
-import { required, shown, wholeNumber } from '../../../../core/props/values';
+import { stringListCode } from '../../../../core/props/typed-values';
+import { checkInstance, formatValue, checkWholeNumber } from '../../../../core/props/values';
 import { IKafkaCluster } from '../../kafka-interface';
 import { KafkaTopic } from '../../kafka-topic';
-import { Call } from '../formats';
-import { CommonConnectorOptions, ConnectorHome, OF_OPTIONS, userSettings } from '../kafka-connector';
+import { CallSite } from '../formats';
+import {
+  CommonConnectorOptions,
+  ConnectorContext,
+  RESERVED_BY_OPTIONS,
+  resolveConnectorConfig,
+} from '../kafka-connector';
 import { addStateTopic, WrittenTopics } from '../written-topics';
 
 /**
@@ -39,7 +44,7 @@ export interface KafkaMirrorOptions extends CommonConnectorOptions {
 }
 
 /** Settings of a topic that depend on the brokers of its cluster, or that would replace the time of each record. */
-const NOT_COPIED =
+const UNCOPIED_SETTINGS =
   /^(min\.insync\.replicas|unclean\.leader\.election\.enable|message\.timestamp\..*|remote\..*|local\.retention\..*)$/;
 
 /**
@@ -47,55 +52,60 @@ const NOT_COPIED =
  */
 export class KafkaMirror {
   /** @internal */
-  public static _of(home: ConnectorHome, name: string, options: KafkaMirrorOptions): KafkaMirror {
-    const { scope, kafka, user, group, exactlyOnce } = home;
+  public static _of(context: ConnectorContext, name: string, options: KafkaMirrorOptions): KafkaMirror {
+    const { scope, kafka, user, group, exactlyOnce } = context;
     const call = { path: scope.node.path, what: `addMirror('${name}')` };
-    const source = required(
+    const source = checkInstance(
       call.path,
       `${call.what}.source`,
       options?.source,
       '_connect',
       'KafkaMirrorSource.cluster(events)',
     );
-    const topics = checkedNames(call, 'topics', options.topics, 1),
-      groups = checkedNames(call, 'groups', options.groups, 0);
-    const tasks = wholeNumber(call.path, `${call.what}.parallelism`, options.parallelism ?? home.replicas, 1);
-    const config = userSettings(home, call.what, options, [...OWNED_BY_MIRROR, ...OF_OPTIONS]);
+    const topics = resolveNameList(call, 'topics', options.topics, 1),
+      groups = resolveNameList(call, 'groups', options.groups, 0);
+    const tasks = checkWholeNumber(call.path, `${call.what}.parallelism`, options.parallelism ?? context.replicas, 1);
+    const config = resolveConnectorConfig(context, call.what, options, [...RESERVED_BY_MIRROR, ...RESERVED_BY_OPTIONS]);
     checkNoLoop(call, source, kafka, topics);
 
-    const copies = new WrittenTopics(home, call.what, `the mirror ${name}`);
-    for (const topic of topics) copies.use(topic, targetTopic(call, topic, kafka, source._cluster));
+    const targetTopics = new WrittenTopics(context, call.what, `the mirror ${name}`);
+    for (const topic of topics)
+      targetTopics.registerTopic(topic, resolveTargetTopic(call, topic, kafka, source._cluster));
     const alias = `${group}-${name}`;
-    const internal = [offsetsTopic(alias), checkpointsTopic(alias)];
-    for (const topic of internal) addStateTopic(kafka, topic, 1);
-    const client = source._connect(home, `/etc/kafka-connect/mirror-${name}`);
+    const internalTopics = [offsetSyncsTopic(alias), checkpointsTopic(alias)];
+    for (const topic of internalTopics) addStateTopic(kafka, topic, 1);
+    const client = source._connect(context, `/etc/kafka-connect/mirror-${name}`);
     client.user?._allowMirrorSource(topics, groups);
-    user?._allowMirrorTarget(topics, internal, groups);
+    user?._allowMirrorTarget(topics, internalTopics, groups);
 
     const { existing, copies: createdCopies } = kafka._clients.facts;
-    const mirrored = {
+    const request = {
       createdCopies: existing && createdCopies,
       alias,
       topics,
       groups,
       source: client.properties,
-      target: home.clientOf(kafka).common.server!.clientSettings,
+      target: context.clientOf(kafka).common.server!.clientSettings,
     };
     const { suspended } = options;
-    home.add({
+    context.addConnector({
       name,
       settings: {
-        ...recordSettings(mirrored, tasks, exactlyOnce),
-        ...compressionSettings(home.workerSettings),
-        ...copies.producerSettings,
+        ...sourceConnectorSettings(request, tasks, exactlyOnce),
+        ...compressionSettings(context.workerSettings),
+        ...targetTopics.producerSettings,
         ...config,
       },
       suspended,
     });
     if (groups.length > 0) {
-      home.add({ name: `${name}-positions`, settings: { ...positionSettings(mirrored), ...config }, suspended });
+      context.addConnector({
+        name: `${name}-positions`,
+        settings: { ...checkpointConnectorSettings(request), ...config },
+        suspended,
+      });
     }
-    return new KafkaMirror(copies);
+    return new KafkaMirror(targetTopics);
   }
 
   private constructor(private readonly topics: WrittenTopics) {}
@@ -109,36 +119,36 @@ export class KafkaMirror {
   }
 }
 
-function checkedNames({ path, what: call }: Call, prop: string, names: string[], least: number): string[] {
+function resolveNameList({ path, what: call }: CallSite, prop: string, names: string[], minCount: number): string[] {
   const what = `${call}.${prop}`;
   if (
     !Array.isArray(names) ||
-    names.length < least ||
+    names.length < minCount ||
     !names.every((name) => typeof name === 'string' && /^[^\s,*]+$/.test(name))
   ) {
     refuse({
       path,
       what,
-      got: Array.isArray(names) ? 'other entries, or none' : shown(names),
+      got: Array.isArray(names) ? 'other entries, or none' : formatValue(names),
       expected: 'a list of names, without patterns',
-      change: `write ${prop}: ${textsCode(names, "['orders']")}`,
+      change: `write ${prop}: ${stringListCode(names, "['orders']")}`,
     });
   }
-  const twice = names.find((name, at) => names.indexOf(name) < at);
-  if (twice !== undefined) refuse({ path, what, problem: `'${twice}' is named twice`, change: 'remove one' });
+  const duplicate = names.find((name, index) => names.indexOf(name) < index);
+  if (duplicate !== undefined) refuse({ path, what, problem: `'${duplicate}' is named twice`, change: 'remove one' });
   return [...names].sort();
 }
 
 /** Returns the topic of the target, and declares it if only the source has it. */
-function targetTopic(
-  { path, what: call }: Call,
+function resolveTargetTopic(
+  { path, what: call }: CallSite,
   name: string,
   target: IKafkaCluster,
   source?: IKafkaCluster,
 ): KafkaTopic {
   const what = `${call}.topics`;
-  const original = source?._clients.topic(name)?.options,
-    copy = target._clients.topic(name);
+  const original = source?._clients.findTopic(name)?.options,
+    copy = target._clients.findTopic(name);
   if (source && !original && !source._clients.facts.existing) {
     refuse({
       path,
@@ -162,6 +172,8 @@ function targetTopic(
     const problem = `'${name}' has ${original.partitions} partitions at the source and ${copy.options.partitions} at the target, so a key would not stay in its partition`;
     refuse({ path, what, problem, change: 'give both the same number, or remove addTopic() of the target' });
   }
-  const config = Object.fromEntries(Object.entries(original.config ?? {}).filter(([key]) => !NOT_COPIED.test(key)));
+  const config = Object.fromEntries(
+    Object.entries(original.config ?? {}).filter(([key]) => !UNCOPIED_SETTINGS.test(key)),
+  );
   return copy ?? target.addTopic(name, { partitions: original.partitions, config });
 }

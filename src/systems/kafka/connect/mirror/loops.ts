@@ -1,18 +1,18 @@
 import { IConstruct } from 'constructs';
 import { KafkaMirrorSource } from './mirror-source';
 import { refuse } from '../../../../core/guarantees/message';
-import { once } from '../../../../core/manifests/once';
+import { memoize } from '../../../../core/manifests/once';
 import { IKafkaCluster } from '../../kafka-interface';
 
 /** One topic that a mirror copies. */
-interface Copy {
+interface MirroredTopic {
   readonly topic: string;
   readonly from: KafkaMirrorSource;
   readonly to: IKafkaCluster;
 }
 
 /** The copies from and to the clusters of each app. A program may have an app for each site. */
-const copiesOf = once<Set<Copy>, IConstruct>(() => new Set());
+const mirroredTopicsOfApp = memoize<Set<MirroredTopic>, IConstruct>(() => new Set());
 
 /** An existing or external source is also recognized by its address. */
 function isSource({ _cluster, _servers }: KafkaMirrorSource, cluster: IKafkaCluster): boolean {
@@ -21,9 +21,11 @@ function isSource({ _cluster, _servers }: KafkaMirrorSource, cluster: IKafkaClus
 }
 
 /** Whether the records of a topic in a cluster reach the source. The recorded copies have no loop, so this ends. */
-function reaches(topic: string, start: IKafkaCluster, source: KafkaMirrorSource): boolean {
-  const onwards = [...copiesOf(start.node.root)].filter((copy) => copy.topic === topic && isSource(copy.from, start));
-  return isSource(source, start) || onwards.some(({ to }) => reaches(topic, to, source));
+function reachesSource(topic: string, start: IKafkaCluster, source: KafkaMirrorSource): boolean {
+  const outgoing = [...mirroredTopicsOfApp(start.node.root)].filter(
+    (copy) => copy.topic === topic && isSource(copy.from, start),
+  );
+  return isSource(source, start) || outgoing.some(({ to }) => reachesSource(topic, to, source));
 }
 
 /** Records the topics of a mirror. @throws if their records would come back to the source, because MirrorMaker can't see that in topics that keep their names */
@@ -33,12 +35,12 @@ export function checkNoLoop(
   to: IKafkaCluster,
   topics: string[],
 ): void {
-  const looping = topics.find((topic) => reaches(topic, to, from));
+  const looping = topics.find((topic) => reachesSource(topic, to, from));
   if (looping !== undefined) {
     const problem = `the records of '${looping}' would come back to their source, and be copied without end`;
     refuse({ ...call, problem, change: 'copy each topic in only one direction, between different clusters' });
   }
   for (const copy of topics.map((topic) => ({ topic, from, to }))) {
-    for (const cluster of [to, from._cluster ?? to]) copiesOf(cluster.node.root).add(copy);
+    for (const cluster of [to, from._cluster ?? to]) mirroredTopicsOfApp(cluster.node.root).add(copy);
   }
 }

@@ -1,15 +1,19 @@
-import { OwnedSettings, prefixedConnection } from '../settings';
+import { ReservedSettings, prefixedConnectionSettings } from '../settings';
 
 /*
  * The connectors of MirrorMaker: https://kafka.apache.org/43/operations/geo-replication-cross-cluster-data-mirroring/
  */
 
-export const RECORDS_CLASS = 'org.apache.kafka.connect.mirror.MirrorSourceConnector';
-const POSITIONS_CLASS = 'org.apache.kafka.connect.mirror.MirrorCheckpointConnector';
-const FACTORS = ['replication.factor', 'offset-syncs.topic.replication.factor', 'checkpoints.topic.replication.factor'];
-const BYTES = 'org.apache.kafka.connect.converters.ByteArrayConverter';
+export const MIRROR_SOURCE_CLASS = 'org.apache.kafka.connect.mirror.MirrorSourceConnector';
+const MIRROR_CHECKPOINT_CLASS = 'org.apache.kafka.connect.mirror.MirrorCheckpointConnector';
+const FACTOR_KEYS = [
+  'replication.factor',
+  'offset-syncs.topic.replication.factor',
+  'checkpoints.topic.replication.factor',
+];
+const BYTE_ARRAY_CONVERTER = 'org.apache.kafka.connect.converters.ByteArrayConverter';
 
-export const OWNED_BY_MIRROR: OwnedSettings = [
+export const RESERVED_BY_MIRROR: ReservedSettings = [
   [/^(topics|groups)(\.exclude)?$/, 'it follows from topics and groups, which also grant the permissions'],
   [
     /^(replication\.(policy|factor)|offset-syncs\.|checkpoints\.|(source|target)\.cluster\.alias$|sync\.topic\.|heartbeats\.)/,
@@ -30,7 +34,7 @@ export const OWNED_BY_MIRROR: OwnedSettings = [
   ],
 ];
 
-interface Mirrored {
+interface MirrorRequest {
   /** The name of the source in MirrorMaker's topics and positions. */
   readonly alias: string;
   readonly topics: string[];
@@ -43,7 +47,7 @@ interface Mirrored {
 }
 
 /** The topic that relates the offsets of both clusters. */
-export function offsetsTopic(alias: string): string {
+export function offsetSyncsTopic(alias: string): string {
   return `mm2-offset-syncs.${alias}.internal`;
 }
 
@@ -52,24 +56,24 @@ export function checkpointsTopic(alias: string): string {
   return `${alias}.checkpoints.internal`;
 }
 
-function patterns(names: string[]): string {
+function formatLiteralPatterns(names: string[]): string {
   return names.map((name) => name.replace(/[^\w-]/g, '\\$&')).join(',');
 }
 
 /** Both connectors must agree on these. */
-function common({ alias, topics, source, target, createdCopies }: Mirrored): Record<string, string> {
-  const factors = createdCopies === undefined ? [] : FACTORS.map((name) => [name, String(createdCopies)]);
+function commonSettings({ alias, topics, source, target, createdCopies }: MirrorRequest): Record<string, string> {
+  const factors = createdCopies === undefined ? [] : FACTOR_KEYS.map((name) => [name, String(createdCopies)]);
   return {
     ...Object.fromEntries(factors),
-    ...prefixedConnection('source.cluster.', source),
-    ...prefixedConnection('target.cluster.', target),
+    ...prefixedConnectionSettings('source.cluster.', source),
+    ...prefixedConnectionSettings('target.cluster.', target),
     'source.cluster.alias': alias,
     'target.cluster.alias': `${alias}-target`,
-    'key.converter': BYTES,
-    'value.converter': BYTES,
+    'key.converter': BYTE_ARRAY_CONVERTER,
+    'value.converter': BYTE_ARRAY_CONVERTER,
     // The default converter of headers would parse their values, and write them differently.
-    'header.converter': BYTES,
-    'topics': patterns(topics),
+    'header.converter': BYTE_ARRAY_CONVERTER,
+    'topics': formatLiteralPatterns(topics),
     // By default some names are excluded even if they are listed.
     'topics.exclude': '__.*',
     // Topics keep their names, so that clients only change the address.
@@ -80,10 +84,14 @@ function common({ alias, topics, source, target, createdCopies }: Mirrored): Rec
 }
 
 /** Returns the settings of the connector that copies records. */
-export function recordSettings(mirrored: Mirrored, tasks: number, exactlyOnce: boolean): Record<string, string> {
+export function sourceConnectorSettings(
+  request: MirrorRequest,
+  tasks: number,
+  exactlyOnce: boolean,
+): Record<string, string> {
   return {
-    ...common(mirrored),
-    'connector.class': RECORDS_CLASS,
+    ...commonSettings(request),
+    'connector.class': MIRROR_SOURCE_CLASS,
     'tasks.max': String(tasks),
     'source.consumer.isolation.level': 'read_committed',
     // By default new partitions wait ten minutes.
@@ -105,12 +113,12 @@ export function compressionSettings(workers: Record<string, string>): Record<str
 }
 
 /** Returns the settings of the connector that copies the positions of groups. By default it finds a group after ten minutes, and never writes its position. */
-export function positionSettings(mirrored: Mirrored): Record<string, string> {
+export function checkpointConnectorSettings(request: MirrorRequest): Record<string, string> {
   return {
-    ...common(mirrored),
-    'connector.class': POSITIONS_CLASS,
+    ...commonSettings(request),
+    'connector.class': MIRROR_CHECKPOINT_CLASS,
     'tasks.max': '1',
-    'groups': patterns(mirrored.groups),
+    'groups': formatLiteralPatterns(request.groups),
     'groups.exclude': '__.*',
     'sync.group.offsets.enabled': 'true',
     'sync.group.offsets.interval.seconds': '10',

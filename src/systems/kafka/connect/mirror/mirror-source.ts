@@ -1,13 +1,13 @@
 import { refuse } from '../../../../core/guarantees/message';
 import { Credentials } from '../../../../core/plan';
-import { respelled } from '../../../../core/props/typed-values';
-import { required, shown } from '../../../../core/props/values';
-import { checkedServers } from '../../bootstrap-servers';
-import { clientProperties, declaredConnection } from '../../client-properties';
+import { suggestValidSpelling } from '../../../../core/props/typed-values';
+import { checkInstance, formatValue } from '../../../../core/props/values';
+import { parseBootstrapServers } from '../../bootstrap-servers';
+import { clientProperties, declaredClusterConnection } from '../../client-properties';
 import { KafkaCluster } from '../../kafka-cluster';
 import { IKafkaCluster } from '../../kafka-interface';
 import { KafkaUser } from '../../kafka-user';
-import { ConnectorHome } from '../kafka-connector';
+import { ConnectorContext } from '../kafka-connector';
 
 const SECRET_NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/;
 
@@ -57,11 +57,17 @@ export class KafkaMirrorSource {
    * network policy.
    */
   public static cluster(cluster: IKafkaCluster): KafkaMirrorSource {
-    required('KafkaMirrorSource.cluster', 'cluster', cluster, '_clients', "new KafkaCluster(chart, 'events', { ... })");
+    checkInstance(
+      'KafkaMirrorSource.cluster',
+      'cluster',
+      cluster,
+      '_clients',
+      "new KafkaCluster(chart, 'events', { ... })",
+    );
     const { existing, externalAddresses } = cluster._clients.facts;
-    return new KafkaMirrorSource(cluster, existing ? externalAddresses() : [], (home) => {
-      const { user, common } = home.clientOf(cluster);
-      for (const secret of common.secrets) home.mount(secret);
+    return new KafkaMirrorSource(cluster, existing ? externalAddresses() : [], (context) => {
+      const { user, common } = context.clientOf(cluster);
+      for (const secret of common.secrets) context.mount(secret);
       return { user, properties: common.server!.clientSettings };
     });
   }
@@ -72,15 +78,15 @@ export class KafkaMirrorSource {
    */
   public static otherSite(cluster: KafkaCluster, options: KafkaOtherSiteOptions): KafkaMirrorSource {
     const path = 'KafkaMirrorSource.otherSite';
-    required(path, 'cluster', cluster, '_clients', "new KafkaCluster(chart, 'events', { ... })");
-    const user = required(path, 'user', options?.user, 'principal', "cluster.addUser('mirror')");
+    checkInstance(path, 'cluster', cluster, '_clients', "new KafkaCluster(chart, 'events', { ... })");
+    const user = checkInstance(path, 'user', options?.user, 'principal', "cluster.addUser('mirror')");
     cluster._checkUser(`${path}(user)`, user);
-    const secretName = checkedSecretName(path, options.secretName);
+    const secretName = checkSecretName(path, options.secretName);
     const servers = cluster.externalBootstrapServers(user);
-    return new KafkaMirrorSource(cluster, [], (home, folder) => {
-      mountCredentials(home, folder, secretName);
-      home.allowEgress([servers]);
-      return { user, properties: clientProperties(declaredConnection(servers, folder, user)) };
+    return new KafkaMirrorSource(cluster, [], (context, folder) => {
+      mountCredentials(context, folder, secretName);
+      context.allowEgress([servers]);
+      return { user, properties: clientProperties(declaredClusterConnection(servers, folder, user)) };
     });
   }
 
@@ -92,21 +98,21 @@ export class KafkaMirrorSource {
   public static external(options: KafkaExternalSourceOptions): KafkaMirrorSource {
     const path = 'KafkaMirrorSource.external';
     const { bootstrapServers: servers, secretName, userName } = options ?? {};
-    const addresses = checkedServers(path, servers);
+    const addresses = parseBootstrapServers(path, servers);
     if (userName !== undefined && !/^[^\s"\\]+$/.test(userName)) {
       refuse({
         path,
         what: 'userName',
-        got: shown(userName),
+        got: formatValue(userName),
         expected: 'a name without spaces and quotes',
         change: "write userName: 'mirror'",
       });
     }
-    if (secretName !== undefined || userName !== undefined) checkedSecretName(path, secretName);
-    return new KafkaMirrorSource(undefined, addresses, (home, folder) => {
-      home.allowEgress(addresses);
+    if (secretName !== undefined || userName !== undefined) checkSecretName(path, secretName);
+    return new KafkaMirrorSource(undefined, addresses, (context, folder) => {
+      context.allowEgress(addresses);
       if (secretName === undefined) return { properties: { 'bootstrap.servers': servers, 'security.protocol': 'SSL' } };
-      mountCredentials(home, folder, secretName);
+      mountCredentials(context, folder, secretName);
       const password = userName !== undefined;
       const keys = { certificate: 'tls.crt', key: 'tls.key', password: 'password' };
       const credentials = {
@@ -117,7 +123,7 @@ export class KafkaMirrorSource {
       };
       return {
         properties: clientProperties(
-          declaredConnection(servers, folder, { authentication: { password }, _credentials: credentials }),
+          declaredClusterConnection(servers, folder, { authentication: { password }, _credentials: credentials }),
         ),
       };
     });
@@ -129,24 +135,24 @@ export class KafkaMirrorSource {
     /** The addresses of an existing or external source. @internal */
     public readonly _servers: string[],
     /** Connects the workers. `folder`: the place for credentials that the user provides. @internal */
-    public readonly _connect: (home: ConnectorHome, folder: string) => SourceClient,
+    public readonly _connect: (context: ConnectorContext, folder: string) => SourceClient,
   ) {}
 }
 
-function checkedSecretName(path: string, name?: string): string {
+function checkSecretName(path: string, name?: string): string {
   if (typeof name === 'string' && SECRET_NAME.test(name)) return name;
   return refuse({
     path,
     what: 'secretName',
-    got: shown(name),
+    got: formatValue(name),
     expected: 'the name of a Secret with the credentials',
-    change: `write secretName: ${respelled(name, SECRET_NAME, 'mirror-credentials')}`,
+    change: `write secretName: ${suggestValidSpelling(name, SECRET_NAME, 'mirror-credentials')}`,
   });
 }
 
-/** The properties of a client name the two folders that grants have. */
-function mountCredentials(home: ConnectorHome, folder: string, secretName: string): void {
+/** Mounts the Secret as `user/` and as `trust/`, because the client properties refer to both folders, as those of a grant do. */
+function mountCredentials(context: ConnectorContext, folder: string, secretName: string): void {
   const name = folder.slice(folder.lastIndexOf('/') + 1);
-  home.mount({ name: `${name}-user`, secretName, path: `${folder}/user`, optional: true });
-  home.mount({ name: `${name}-trust`, secretName, path: `${folder}/trust`, key: 'ca.crt', optional: true });
+  context.mount({ name: `${name}-user`, secretName, path: `${folder}/user`, optional: true });
+  context.mount({ name: `${name}-trust`, secretName, path: `${folder}/trust`, key: 'ca.crt', optional: true });
 }

@@ -1,33 +1,44 @@
 import { Effect, KnownKind } from '../../../../core/changes/known-kind';
-import { KubeObject, labelOf, nameOf } from '../../../../core/manifests/kube-object';
-import { at, Fields, mapOf } from '../../../../core/manifests/value';
-import { changedSettings, isRenamed, REMOVED_CONNECTOR, renamedTo } from '../../connect/changes';
+import { KubeObject, labelOf, objectNameOf } from '../../../../core/manifests/kube-object';
+import { at, Fields, asMap } from '../../../../core/manifests/value';
+import {
+  connectorSettingChanges,
+  isRenamedConnector,
+  REMOVED_CONNECTOR_EFFECT,
+  describeConnectorRename,
+} from '../../connect/changes';
 import { CLUSTER_LABEL } from '../render/names';
 
 /** The effects of changes to a KafkaConnector. */
-export const CONNECTOR: KnownKind = {
-  gone: REMOVED_CONNECTOR,
+export const CONNECTOR_KIND: KnownKind = {
+  deletionEffect: REMOVED_CONNECTOR_EFFECT,
   consequences: (before, after, { previous, next }) => {
     if (before) {
-      return changedSettings(settingsOf(before), settingsOf(after)).map((change) => ({
+      return connectorSettingChanges(readConnectorSettings(before), readConnectorSettings(after)).map((change) => ({
         ...change,
         path: ['spec', 'config', ...change.path],
       }));
     }
-    const kept = connectorsBeside(after, next).map((connector) => nameOf(connector).name);
-    const removed = connectorsBeside(after, previous).filter((connector) => !kept.includes(nameOf(connector).name));
-    const renamed = removed.some((connector) => isRenamed(settingsOf(connector), settingsOf(after)));
-    return renamed ? [{ effect: Effect.STATE_LOST, path: [], todo: renamedTo(nameOf(after).name) }] : [];
+    const nextNames = connectorsOfSameWorkers(after, next).map((connector) => objectNameOf(connector).name);
+    const removed = connectorsOfSameWorkers(after, previous).filter(
+      (connector) => !nextNames.includes(objectNameOf(connector).name),
+    );
+    const renamed = removed.some((connector) =>
+      isRenamedConnector(readConnectorSettings(connector), readConnectorSettings(after)),
+    );
+    return renamed
+      ? [{ effect: Effect.STATE_LOST, path: [], remedy: describeConnectorRename(objectNameOf(after).name) }]
+      : [];
   },
 };
 
-function settingsOf(connector: KubeObject): Fields {
-  return { ...mapOf(at(connector, 'spec', 'config')), 'connector.class': at(connector, 'spec', 'class') };
+function readConnectorSettings(connector: KubeObject): Fields {
+  return { ...asMap(at(connector, 'spec', 'config')), 'connector.class': at(connector, 'spec', 'class') };
 }
 
 /** Returns the connectors of the same workers. */
-function connectorsBeside(connector: KubeObject, objects: KubeObject[]): KubeObject[] {
-  const workersOf = (object: KubeObject) =>
-    `${object.kind} ${nameOf(object).namespace} ${labelOf(object, CLUSTER_LABEL)}`;
-  return objects.filter((object) => workersOf(object) === workersOf(connector));
+function connectorsOfSameWorkers(connector: KubeObject, objects: KubeObject[]): KubeObject[] {
+  const workersKey = (object: KubeObject) =>
+    `${object.kind} ${objectNameOf(object).namespace} ${labelOf(object, CLUSTER_LABEL)}`;
+  return objects.filter((object) => workersKey(object) === workersKey(connector));
 }

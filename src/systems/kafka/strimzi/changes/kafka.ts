@@ -1,19 +1,19 @@
-import { brokersOf, topicsOf } from './belonging';
-import { Beside, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
-import { KubeObject, nameOf } from '../../../../core/manifests/kube-object';
-import { at, Fields, mapOf, mapsOf, same } from '../../../../core/manifests/value';
-import { brokerLosses } from '../../changes/broker-settings';
-import { BROKER_SIZE, refusedByBrokers } from '../../changes/record-size';
+import { readBrokerSettings, topicsOfCluster } from './belonging';
+import { ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
+import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
+import { at, Fields, asMap, asMaps, isDeepEqual } from '../../../../core/manifests/value';
+import { brokerRetentionLosses } from '../../changes/broker-settings';
+import { BROKER_MAX_BATCH_KEY, describeLowerBrokerLimit } from '../../changes/record-size';
 import { POOLS_ANNOTATION } from '../render/kafka';
 
-const LISTENERS = ['spec', 'kafka', 'listeners'];
+const LISTENERS_PATH = ['spec', 'kafka', 'listeners'];
 
 /**
  * The effects of changes to a Kafka resource. Sources: documentation/modules/configuring/ref-list-of-kafka-cluster-resources.adoc for the objects
  * that are deleted with it; RestartReason and KafkaReconciler in cluster-operator for restarts.
  */
-export const KAFKA: KnownKind = {
-  lost: (kafka) =>
+export const KAFKA_KIND: KnownKind = {
+  describeDataLoss: (kafka) =>
     'its nodes, the credentials of its users and its certificates are deleted with it; PVCs stay unless their pool has deleteClaim: true' +
     (at(kafka, 'spec', 'clusterCa', 'generateSecretOwnerReference') === false
       ? ''
@@ -21,87 +21,104 @@ export const KAFKA: KnownKind = {
     ': keep it',
   software: (kafka) => ({
     system: 'kafka',
-    version: said(at(kafka, 'spec', 'kafka', 'version')),
-    stateVersion: said(at(kafka, 'spec', 'kafka', 'metadataVersion'))?.replace(/-IV\d+$/, ''),
+    version: optionalString(at(kafka, 'spec', 'kafka', 'version')),
+    stateVersion: optionalString(at(kafka, 'spec', 'kafka', 'metadataVersion'))?.replace(/-IV\d+$/, ''),
   }),
   versionPaths: { version: ['spec', 'kafka', 'version'], stateVersion: ['spec', 'kafka', 'metadataVersion'] },
-  consequences: (before, after, beside) =>
+  consequences: (before, after, context) =>
     before
-      ? [topicSettings, endpoints, formerNumber, restarts, poolsHash].flatMap((effects) =>
-          effects(before, after, beside),
+      ? [brokerSettingChanges, listenerChanges, legacyReplicasChanges, restartChanges, poolsHashChanges].flatMap(
+          (judge) => judge(before, after, context),
         )
       : [],
 };
 
-function poolsHash(before: KubeObject, after: KubeObject): Consequence[] {
+function poolsHashChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const path = ['spec', 'kafka', 'template', 'podSet', 'metadata', 'annotations', POOLS_ANNOTATION];
-  const todo = 'this hash of the node pools restarts nothing; it lets health checks wait for the change of a pool';
+  const remedy = 'this hash of the node pools restarts nothing; it lets health checks wait for the change of a pool';
   return [before, after].every((kafka) => at(kafka, ...path) !== undefined)
-    ? [{ effect: Effect.CONTENTS, path, todo }]
+    ? [{ effect: Effect.RESOURCES_CHANGED, path, remedy }]
     : [];
 }
 
 /** Returns the effects of changed broker settings on topics that do not override them. */
-function topicSettings(before: KubeObject, after: KubeObject, { previous, next }: Beside): Consequence[] {
-  const [was, is] = [[before, previous] as const, [after, next] as const].map(([kafka, beside]) => ({
-    brokers: brokersOf(kafka),
-    topics: new Map(topicsOf(kafka, beside).map((topic) => [nameOf(topic).name, mapOf(at(topic, 'spec', 'config'))])),
-  }));
-  const told = (effect: Effect, key: string, todo: string): Consequence => ({
+function brokerSettingChanges(
+  before: KubeObject,
+  after: KubeObject,
+  { previous, next }: ComparedManifests,
+): Consequence[] {
+  const [settingsBefore, settingsAfter] = [[before, previous] as const, [after, next] as const].map(
+    ([kafka, objects]) => ({
+      brokers: readBrokerSettings(kafka),
+      topics: new Map(
+        topicsOfCluster(kafka, objects).map((topic) => [objectNameOf(topic).name, asMap(at(topic, 'spec', 'config'))]),
+      ),
+    }),
+  );
+  const settingChange = (effect: Effect, key: string, remedy: string): Consequence => ({
     effect,
     path: ['spec', 'kafka', 'config', key],
-    todo,
+    remedy,
   });
-  const sizes = refusedByBrokers(was.brokers, is.brokers, was.topics.values());
+  const sizeRemedy = describeLowerBrokerLimit(
+    settingsBefore.brokers,
+    settingsAfter.brokers,
+    settingsBefore.topics.values(),
+  );
   return [
-    ...brokerLosses(was, is).map(({ key, todo }) => told(Effect.EXPIRED, key, todo)),
-    ...(sizes === undefined ? [] : [told(Effect.ENDPOINT, BROKER_SIZE, sizes)]),
+    ...brokerRetentionLosses(settingsBefore, settingsAfter).map(({ key, remedy }) =>
+      settingChange(Effect.RETENTION_SHORTENED, key, remedy),
+    ),
+    ...(sizeRemedy === undefined ? [] : [settingChange(Effect.CLIENTS_BROKEN, BROKER_MAX_BATCH_KEY, sizeRemedy)]),
   ];
 }
 
-function said(value: unknown): string | undefined {
+function optionalString(value: unknown): string | undefined {
   return value === undefined ? undefined : String(value);
 }
 
 /** Returns the listeners that clients can no longer use without a change. */
-function endpoints(before: KubeObject, after: KubeObject): Consequence[] {
-  const [was, is] = [before, after].map((kafka) => mapsOf(at(kafka, ...LISTENERS)));
-  return was.flatMap((listener): Consequence[] => {
-    const path = [...LISTENERS, `[${listener.name}]`];
-    const now = is.find(({ name }) => name === listener.name);
-    const beside = 'add a listener with another name and port, move the clients, and remove this one in a later change';
-    if (!now) {
+function listenerChanges(before: KubeObject, after: KubeObject): Consequence[] {
+  const [previous, next] = [before, after].map((kafka) => asMaps(at(kafka, ...LISTENERS_PATH)));
+  return previous.flatMap((listener): Consequence[] => {
+    const path = [...LISTENERS_PATH, `[${listener.name}]`];
+    const nextListener = next.find(({ name }) => name === listener.name);
+    const remedy = 'add a listener with another name and port, move the clients, and remove this one in a later change';
+    if (!nextListener) {
       return [
         {
-          effect: Effect.ENDPOINT,
+          effect: Effect.CLIENTS_BROKEN,
           path,
-          todo: `clients of listener ${listener.name} can no longer connect: ${beside}`,
+          remedy: `clients of listener ${listener.name} can no longer connect: ${remedy}`,
         },
       ];
     }
-    return FIXED.filter(({ of }) => !same(of(listener), of(now))).map(({ field, of }) => ({
-      effect: Effect.ENDPOINT,
-      path: [...path, ...field],
-      todo: `clients of listener ${listener.name} can't connect until they are reconfigured (${field.join('.')} ${shown(of(listener))} -> ${shown(of(now))}): ${beside}`,
-    }));
+    return CLIENT_FACING_FIELDS.filter(({ read }) => !isDeepEqual(read(listener), read(nextListener))).map(
+      ({ field, read }) => ({
+        effect: Effect.CLIENTS_BROKEN,
+        path: [...path, ...field],
+        remedy: `clients of listener ${listener.name} can't connect until they are reconfigured (${field.join('.')} ${formatOrNone(read(listener))} -> ${formatOrNone(read(nextListener))}): ${remedy}`,
+      }),
+    );
   });
 }
 
 /** The fields of a listener that the configuration of clients depends on. */
-const FIXED: { readonly field: string[]; readonly of: (listener: Fields) => unknown }[] = [
-  { field: ['type'], of: ({ type }) => type },
-  { field: ['port'], of: ({ port }) => port },
-  { field: ['tls'], of: ({ tls }) => tls },
-  { field: ['authentication'], of: (listener) => at(listener, 'authentication', 'type') },
+const CLIENT_FACING_FIELDS: { readonly field: string[]; readonly read: (listener: Fields) => unknown }[] = [
+  { field: ['type'], read: ({ type }) => type },
+  { field: ['port'], read: ({ port }) => port },
+  { field: ['tls'], read: ({ tls }) => tls },
+  { field: ['authentication'], read: (listener) => at(listener, 'authentication', 'type') },
 ];
 
-function shown(value: unknown): string {
+function formatOrNone(value: unknown): string {
   return value === undefined ? 'none' : String(value);
 }
 
-const GATED =
+const ROLLING_RESTART =
   'nodes restart one at a time, controllers first, and a broker only while all of its partitions keep min.insync.replicas';
-const BY_IT = [
+/** The parts of `template` that describe other objects than pods. A change of them restarts nothing. */
+const NON_POD_TEMPLATES = [
   'podDisruptionBudget',
   'podSet',
   'bootstrapService',
@@ -114,50 +131,53 @@ const BY_IT = [
 ];
 
 /** Before version 1.0 of Strimzi's API, the Kafka resource contained the number of brokers. */
-function formerNumber(before: KubeObject, after: KubeObject): Consequence[] {
+function legacyReplicasChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const path = ['spec', 'kafka', 'replicas'];
-  const [was, is] = [before, after].map((kafka) => at(kafka, ...path));
-  return typeof was === 'number' && typeof is === 'number' && is < was
+  const [previous, next] = [before, after].map((kafka) => at(kafka, ...path));
+  return typeof previous === 'number' && typeof next === 'number' && next < previous
     ? [
         {
-          effect: Effect.MEMBERS_HELD,
+          effect: Effect.SCALE_IN_BLOCKED,
           path,
-          todo: 'this version of Strimzi may remove brokers that hold partitions: move their partitions away first, then let this rule through',
+          remedy:
+            'this version of Strimzi may remove brokers that hold partitions: move their partitions away first, then let this rule through',
         },
       ]
     : [];
 }
 
 /** A change of any field restarts the brokers, except fields of other objects and settings that Kafka applies live. */
-function restarts(before: KubeObject, after: KubeObject): Consequence[] {
-  const [was, is] = [before, after].map((kafka) => at(kafka, 'spec', 'kafka') ?? {});
-  const fields = [...new Set([...Object.keys(was), ...Object.keys(is)])].filter(
-    (field) => !['template', 'config', 'listeners', 'replicas'].includes(field) && !same(was[field], is[field]),
+function restartChanges(before: KubeObject, after: KubeObject): Consequence[] {
+  const [previous, next] = [before, after].map((kafka) => at(kafka, 'spec', 'kafka') ?? {});
+  const changedFields = [...new Set([...Object.keys(previous), ...Object.keys(next)])].filter(
+    (field) =>
+      !['template', 'config', 'listeners', 'replicas'].includes(field) && !isDeepEqual(previous[field], next[field]),
   );
-  const template = Object.keys({ ...was.template, ...is.template }).filter(
-    (part) => !BY_IT.includes(part) && !same(at(was, 'template', part), at(is, 'template', part)),
+  const changedTemplates = Object.keys({ ...previous.template, ...next.template }).filter(
+    (part) =>
+      !NON_POD_TEMPLATES.includes(part) && !isDeepEqual(at(previous, 'template', part), at(next, 'template', part)),
   );
-  const reporter =
+  const togglesCruiseControl =
     (at(before, 'spec', 'cruiseControl') === undefined) !== (at(after, 'spec', 'cruiseControl') === undefined);
-  const restarted = (...path: string[]): Consequence => ({
+  const restartAt = (...path: string[]): Consequence => ({
     effect: Effect.RESTARTED,
     path: ['spec', ...path],
-    todo: GATED,
+    remedy: ROLLING_RESTART,
   });
   return [
-    ...fields.map((field) => restarted('kafka', field)),
-    ...template.map((part) => restarted('kafka', 'template', part)),
-    ...(same(was.listeners, is.listeners) ? [] : [restarted('kafka', 'listeners')]),
-    ...(same(was.config, is.config)
+    ...changedFields.map((field) => restartAt('kafka', field)),
+    ...changedTemplates.map((part) => restartAt('kafka', 'template', part)),
+    ...(isDeepEqual(previous.listeners, next.listeners) ? [] : [restartAt('kafka', 'listeners')]),
+    ...(isDeepEqual(previous.config, next.config)
       ? []
       : [
           {
             effect: Effect.RESTARTED,
             path: ['spec', 'kafka', 'config'],
-            todo: `applied live where Kafka can; otherwise ${GATED}`,
+            remedy: `applied live where Kafka can; otherwise ${ROLLING_RESTART}`,
           },
         ]),
     // the metrics reporter of Cruise Control runs in the brokers
-    ...(reporter ? [restarted('cruiseControl')] : []),
+    ...(togglesCruiseControl ? [restartAt('cruiseControl')] : []),
   ];
 }

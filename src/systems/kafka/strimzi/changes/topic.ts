@@ -1,86 +1,94 @@
-import { brokersOf, clusterKey, kafkaOf } from './belonging';
-import { Beside, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
-import { annotationOf, KubeObject, nameOf } from '../../../../core/manifests/kube-object';
-import { at, mapOf } from '../../../../core/manifests/value';
-import { MORE_PARTITIONS } from '../../changes/kafka-changes';
-import { topicLosses } from '../../changes/kept-records';
-import { refusedSizes, TOPIC_SIZE } from '../../changes/record-size';
+import { readBrokerSettings, clusterKey, findKafkaResource } from './belonging';
+import { ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
+import { annotationOf, KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
+import { at, asMap } from '../../../../core/manifests/value';
+import { MORE_PARTITIONS_EFFECT } from '../../changes/kafka-changes';
+import { topicRetentionLosses } from '../../changes/kept-records';
+import { describeLowerTopicLimit, TOPIC_MAX_BATCH_KEY } from '../../changes/record-size';
 
-const MANAGED = 'strimzi.io/managed';
+const MANAGED_ANNOTATION = 'strimzi.io/managed';
 
 /**
  * The effects of changes to a KafkaTopic. Sources: BatchingTopicController and KubernetesHandler in topic-operator; documentation/modules/operators.
  */
-export const TOPIC: KnownKind = {
-  lost: (topic) =>
+export const TOPIC_KIND: KnownKind = {
+  describeDataLoss: (topic) =>
     isManaged(topic)
-      ? `the topic ${topicName(topic)} is deleted in Kafka, with all its records: keep it. To keep the topic without its object, write the annotation ${MANAGED}: 'false' in an earlier change`
+      ? `the topic ${readTopicName(topic)} is deleted in Kafka, with all its records: keep it. To keep the topic without its object, write the annotation ${MANAGED_ANNOTATION}: 'false' in an earlier change`
       : undefined,
-  identity: (topic) => `${clusterKey(topic)} ${topicName(topic)}`,
-  gone: 'the topic stays in Kafka, but Strimzi no longer manages it',
-  consequences: (before, after, beside) => (before && isManaged(after) ? changed(before, after, beside) : []),
+  identity: (topic) => `${clusterKey(topic)} ${readTopicName(topic)}`,
+  deletionEffect: 'the topic stays in Kafka, but Strimzi no longer manages it',
+  consequences: (before, after, context) => (before && isManaged(after) ? topicChanges(before, after, context) : []),
 };
 
 function isManaged(topic: KubeObject): boolean {
-  return annotationOf(topic, MANAGED) !== 'false';
+  return annotationOf(topic, MANAGED_ANNOTATION) !== 'false';
 }
 
-function topicName(topic: KubeObject): string {
-  return String(at(topic, 'spec', 'topicName') ?? nameOf(topic).name);
+function readTopicName(topic: KubeObject): string {
+  return String(at(topic, 'spec', 'topicName') ?? objectNameOf(topic).name);
 }
 
-function changed(before: KubeObject, after: KubeObject, { previous, next }: Beside): Consequence[] {
+function topicChanges(before: KubeObject, after: KubeObject, { previous, next }: ComparedManifests): Consequence[] {
   const [partitions, replicas] = ['partitions', 'replicas'].map((field) =>
     [before, after].map((topic) => at(topic, 'spec', field)),
   );
-  const told = (effect: Effect, field: string, todo: string): Consequence => ({ effect, path: ['spec', field], todo });
-  const numbers = ([was, is]: unknown[]) => typeof was === 'number' && typeof is === 'number' && was !== is;
-  const moves = at(kafkaOf(after, next), 'spec', 'cruiseControl') !== undefined;
-  const [was, is] = [[before, previous] as const, [after, next] as const].map(([topic, beside]) => ({
-    topic: mapOf(at(topic, 'spec', 'config')),
-    brokers: brokersOf(kafkaOf(topic, beside)),
-  }));
-  const sizes = refusedSizes(was, is);
+  const fieldChange = (effect: Effect, field: string, remedy: string): Consequence => ({
+    effect,
+    path: ['spec', field],
+    remedy,
+  });
+  const isNumberChanged = ([from, to]: unknown[]) => typeof from === 'number' && typeof to === 'number' && from !== to;
+  const hasCruiseControl = at(findKafkaResource(after, next), 'spec', 'cruiseControl') !== undefined;
+  const [settingsBefore, settingsAfter] = [[before, previous] as const, [after, next] as const].map(
+    ([topic, objects]) => ({
+      topic: asMap(at(topic, 'spec', 'config')),
+      brokers: readBrokerSettings(findKafkaResource(topic, objects)),
+    }),
+  );
+  const sizeRemedy = describeLowerTopicLimit(settingsBefore, settingsAfter);
   return [
-    ...(sizes === undefined ? [] : [{ effect: Effect.ENDPOINT, path: ['spec', 'config', TOPIC_SIZE], todo: sizes }]),
-    ...topicLosses(was, is).map(({ key, todo }): Consequence => ({
-      effect: Effect.EXPIRED,
+    ...(sizeRemedy === undefined
+      ? []
+      : [{ effect: Effect.CLIENTS_BROKEN, path: ['spec', 'config', TOPIC_MAX_BATCH_KEY], remedy: sizeRemedy }]),
+    ...topicRetentionLosses(settingsBefore, settingsAfter).map(({ key, remedy }): Consequence => ({
+      effect: Effect.RETENTION_SHORTENED,
       path: ['spec', 'config', key],
-      todo,
+      remedy,
     })),
-    ...(numbers(partitions) && partitions[1] > partitions[0]
-      ? [told(Effect.CONTENTS, 'partitions', MORE_PARTITIONS)]
+    ...(isNumberChanged(partitions) && partitions[1] > partitions[0]
+      ? [fieldChange(Effect.RESOURCES_CHANGED, 'partitions', MORE_PARTITIONS_EFFECT)]
       : []),
-    ...(topicName(before) === topicName(after)
+    ...(readTopicName(before) === readTopicName(after)
       ? []
       : [
-          told(
+          fieldChange(
             Effect.IGNORED,
             'topicName',
             'a topic can not be renamed, and Strimzi reports NotSupported: add another topic, copy the records, and remove this one',
           ),
         ]),
-    ...(numbers(partitions) && partitions[1] < partitions[0]
+    ...(isNumberChanged(partitions) && partitions[1] < partitions[0]
       ? [
-          told(
+          fieldChange(
             Effect.IGNORED,
             'partitions',
             `Kafka can't remove partitions, and Strimzi reports NotSupported: write ${partitions[0]} again, or add another topic`,
           ),
         ]
       : []),
-    ...(numbers(replicas) ? [replicasChanged(replicas[0], moves)] : []),
+    ...(isNumberChanged(replicas) ? [replicationFactorChange(replicas[0], hasCruiseControl)] : []),
   ];
 }
 
-function replicasChanged(was: number, hasCruiseControl: boolean): Consequence {
+function replicationFactorChange(previousFactor: number, hasCruiseControl: boolean): Consequence {
   const path = ['spec', 'replicas'];
-  if (hasCruiseControl) return { effect: Effect.MOVED, path, todo: 'Cruise Control adds or removes copies' };
+  if (hasCruiseControl) return { effect: Effect.DATA_MOVED, path, remedy: 'Cruise Control adds or removes copies' };
   return {
     effect: Effect.IGNORED,
     path,
-    todo:
+    remedy:
       'Strimzi needs Cruise Control to change the number of copies, and reports NotSupported: ' +
-      `write cruiseControl in the Kafka resource, or ${was} again`,
+      `write cruiseControl in the Kafka resource, or ${previousFactor} again`,
   };
 }

@@ -1,10 +1,10 @@
 import { kafkaConnect, kafkaConnector, renewalScripts } from './resources';
 import { refuse } from '../../../../core/guarantees/message';
 import { Duty, WorkloadPlan } from '../../../../core/plan';
-import { checkSees } from '../../../../operators/custom-resources/custom-renderer';
+import { checkOperatorUsable } from '../../../../operators/custom-resources/custom-renderer';
 import { CustomWorkload } from '../../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../../operators/custom-resources/patched-fields';
-import { isRunBy } from '../../../../operators/install/one-operator';
+import { registerManagingOperator } from '../../../../operators/install/one-operator';
 import { checkWorkloadName } from '../../../../render/builtin/names';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { Renderer } from '../../../../render/renderer';
@@ -28,10 +28,10 @@ const FREE_FIELDS: FreeFields = {
 };
 
 /** The longest name for which Strimzi's Service `<name>-connect-api` is valid. */
-const LONGEST_NAME = 63 - '-connect-api'.length;
+const MAX_NAME_LENGTH = 63 - '-connect-api'.length;
 
 /** Returns the labels that select the pods of a KafkaConnect. */
-export function connectPods(name: string): Record<string, string> {
+export function connectPodLabels(name: string): Record<string, string> {
   return { [CLUSTER_LABEL]: name, 'strimzi.io/kind': 'KafkaConnect' };
 }
 
@@ -45,7 +45,7 @@ export function strimziConnectRenderer(
   user?: KafkaUser,
 ): Renderer {
   const { path, namespaceName, site, plugins, pods } = request;
-  checkSees(operator, path, namespaceName, site);
+  checkOperatorUsable(operator, path, namespaceName, site);
   checkPodOptions(path, site, pods);
   if (plugins.length > 0) {
     refuse({
@@ -55,12 +55,12 @@ export function strimziConnectRenderer(
       change: "build an image from Strimzi's Kafka image with them in /opt/kafka/plugins, and write image",
     });
   }
-  if (request.name.length > LONGEST_NAME) {
+  if (request.name.length > MAX_NAME_LENGTH) {
     refuse({
       path,
       what: 'connectName',
       got: `${request.name.length} characters`,
-      expected: `at most ${LONGEST_NAME}, because Strimzi derives longer names from it`,
+      expected: `at most ${MAX_NAME_LENGTH}, because Strimzi derives longer names from it`,
       change: 'shorten it',
     });
   }
@@ -70,23 +70,23 @@ export function strimziConnectRenderer(
     issuesCertificates: false,
     render: (scope, plan) => {
       checkWorkloadName(path, plan);
-      isRunBy(scope, operator, namespaceName);
+      registerManagingOperator(scope, operator, namespaceName);
       // Connectors refer to folders that later grants mount.
-      let newest = plan;
+      let latestPlan = plan;
       const objects = (current: WorkloadPlan) => {
-        newest = current;
+        latestPlan = current;
         return [
-          kafkaConnect(request, current, connectPods(plan.name), user),
+          kafkaConnect(request, current, connectPodLabels(plan.name), user),
           renewalScripts(current),
-          ...metricsObjects(current, connectPods(plan.name)),
+          ...metricsObjects(current, connectPodLabels(plan.name)),
         ];
       };
-      const content: typeof kafkaConnector = (_, connector) => kafkaConnector(newest, connector);
+      const content: typeof kafkaConnector = (_, connector) => kafkaConnector(latestPlan, connector);
       // The workers read their certificates from the API server.
       const workers = {
         name: WORKER,
-        labels: connectPods(plan.name),
-        peers: [connectPods(plan.name)],
+        labels: connectPodLabels(plan.name),
+        peers: [connectPodLabels(plan.name)],
         usesApiServer: true,
         stores: [],
       };

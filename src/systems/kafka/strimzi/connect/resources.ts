@@ -2,32 +2,32 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, ContentPlan, PodPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { MIB } from '../../../../core/props/bytes';
-import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
-import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
+import { withContainerLimits } from '../../../../render/builtin/limits';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
-import { resources } from '../../../../render/builtin/pod';
-import { bytes } from '../../../../render/builtin/quantity';
+import { resourceRequirements } from '../../../../render/builtin/pod';
+import { byteQuantity } from '../../../../render/builtin/quantity';
 import { secretItems } from '../../../../render/builtin/volumes';
 import { script } from '../../connect/scripts';
 import { WorkersRequest } from '../../connect/workers-plan';
 import { KafkaUser } from '../../kafka-user';
-import { metricsConfig, scrapeAnnotations } from '../render/metrics';
-import { ofCluster } from '../render/names';
+import { metricsConfig, strimziScrapeAnnotations } from '../render/metrics';
+import { metadataWithClusterLabel } from '../render/names';
 import { API_VERSION } from '../render/node-pool';
-import { checkPodAdditions, containerTemplate, userAdditions } from '../render/pods';
+import { checkPodAdditions, containerTemplate, podTemplateAdditions } from '../render/pods';
 
 /** Strimzi mounts files only below this folder. */
-const MOUNTS = '/mnt';
+const MOUNT_ROOT = '/mnt';
 /** Variables of start.sh. Strimzi has fields for them. */
-const OF_SCRIPT = ['KAFKA_HEAP_OPTS', 'WORKER_OPTS'];
+const START_SCRIPT_VARIABLES = ['KAFKA_HEAP_OPTS', 'WORKER_OPTS'];
 
 /** The time before a worker's first liveness probe. */
-const START_SECONDS = 180;
+const LIVENESS_DELAY_SECONDS = 180;
 
 /** The scripts that restart a worker after a mounted Secret has changed. */
-const RENEWAL_PATH = `${MOUNTS}/etc/kafka-connect/renewal`;
-const HOOK = 'strimzi-hook.sh';
+const RENEWAL_PATH = `${MOUNT_ROOT}/etc/kafka-connect/renewal`;
+const HOOK_SCRIPT = 'strimzi-hook.sh';
 
 /** Renders the KafkaConnect: https://strimzi.io/docs/operators/1.2.0/configuring#type-KafkaConnectSpec-reference */
 export function kafkaConnect(
@@ -45,20 +45,20 @@ export function kafkaConnect(
     ...config
   } = worker.settings!;
   const heap = `${worker.resources.heapBytes! / MIB}m`;
-  const pod = withRenewal(plan, withGrants(worker));
-  const additions = userAdditions(pod, affinity(plan, worker, podLabels), scrapeAnnotations(plan));
+  const pod = withRenewalScripts(plan, podOptionsWithGrants(worker));
+  const additions = podTemplateAdditions(pod, affinity(plan, worker, podLabels), strimziScrapeAnnotations(plan));
   const container = containerTemplate(pod);
   checkPodAdditions(request.path, worker);
   return {
     apiVersion: API_VERSION,
     kind: 'KafkaConnect',
     // With this annotation Strimzi deletes all connectors that have no KafkaConnector.
-    metadata: metadata(plan, plan.name, undefined, {
-      ...acceptedRisks(plan),
+    metadata: objectMetadata(plan, plan.name, undefined, {
+      ...riskAnnotations(plan),
       'strimzi.io/use-connector-resources': 'true',
     }),
     spec: {
-      ...(user && credentials(request, user)),
+      ...(user && authenticationFields(request, user)),
       bootstrapServers: request.kafka.server!.clientSettings['bootstrap.servers'],
       config,
       configStorageTopic,
@@ -70,18 +70,18 @@ export function kafkaConnect(
       offsetStorageTopic,
       readinessProbe: { periodSeconds: worker.gate!.everySeconds, timeoutSeconds: worker.gate!.timeoutSeconds },
       replicas: worker.replicas,
-      resources: limited(plan.site, resources(worker.resources)),
+      resources: withContainerLimits(plan.site, resourceRequirements(worker.resources)),
       statusStorageTopic,
       template: {
         connectContainer: container,
         pod: {
           ...additions,
           volumes: additions.volumes?.map((volume) =>
-            renameFiles(worker, container?.volumeMounts, markOptional(worker, volume)),
+            withRenamedFiles(worker, container?.volumeMounts, withOptionalSecret(worker, volume)),
           ),
           terminationGracePeriodSeconds: worker.farewell!.graceSeconds,
           // Strimzi's 5 MiB are too small for the native libraries of codecs and drivers.
-          tmpDirSizeLimit: bytes(worker.temporaryBytes!),
+          tmpDirSizeLimit: byteQuantity(worker.temporaryBytes!),
           topologySpreadConstraints: topologySpread(plan, worker, podLabels),
         },
         serviceAccount: worker.identity && { metadata: { annotations: worker.identity.annotations } },
@@ -99,7 +99,7 @@ function livenessProbe({ alive }: ComponentPlan): object {
   const { everySeconds, timeoutSeconds, failures } = alive!;
   return {
     failureThreshold: failures,
-    initialDelaySeconds: START_SECONDS,
+    initialDelaySeconds: LIVENESS_DELAY_SECONDS,
     periodSeconds: everySeconds,
     timeoutSeconds,
   };
@@ -111,11 +111,11 @@ export function kafkaConnector(plan: WorkloadPlan, { name, settings, suspended }
   return {
     apiVersion: API_VERSION,
     kind: 'KafkaConnector',
-    metadata: ofCluster(plan, name),
+    metadata: metadataWithClusterLabel(plan, name),
     spec: {
       autoRestart: { enabled: true },
       class: className,
-      config: orNone(withMovedFolders(plan.components[0], config)),
+      config: orNone(withStrimziMountPaths(plan.components[0], config)),
       state: suspended ? 'stopped' : 'running',
       tasksMax: Number(tasks),
     },
@@ -127,82 +127,88 @@ export function renewalScripts(plan: WorkloadPlan): k8s.ConfigMap {
   return {
     apiVersion: 'v1',
     kind: 'ConfigMap',
-    metadata: metadata(plan, renewalName(plan)),
-    data: Object.fromEntries(['renew.sh', HOOK].map((name) => [name, script(name).content])),
+    metadata: objectMetadata(plan, renewalConfigMapName(plan)),
+    data: Object.fromEntries(['renew.sh', HOOK_SCRIPT].map((name) => [name, script(name).content])),
   };
 }
 
-function renewalName(plan: WorkloadPlan): string {
+function renewalConfigMapName(plan: WorkloadPlan): string {
   return `${plan.name}-renewal`;
 }
 
-function withRenewal(plan: WorkloadPlan, pod: PodPlan): PodPlan {
+function withRenewalScripts(plan: WorkloadPlan, pod: PodPlan): PodPlan {
   return {
     ...pod,
-    environment: { BASH_ENV: `${RENEWAL_PATH}/${HOOK}`, ...pod.environment },
-    mounts: [...(pod.mounts ?? []), { path: RENEWAL_PATH, configMapName: renewalName(plan) }],
+    environment: { BASH_ENV: `${RENEWAL_PATH}/${HOOK_SCRIPT}`, ...pod.environment },
+    mounts: [...(pod.mounts ?? []), { path: RENEWAL_PATH, configMapName: renewalConfigMapName(plan) }],
   };
 }
 
 /** Lets the workers start without a Secret that only connectors need. */
-function markOptional({ secrets = [], pod }: ComponentPlan, volume: k8s.Volume): k8s.Volume {
-  const isSame = ({ secretName }: { secretName?: string }) => secretName === volume.secret?.secretName;
+function withOptionalSecret({ secrets = [], pod }: ComponentPlan, volume: k8s.Volume): k8s.Volume {
+  const isSameSecret = ({ secretName }: { secretName?: string }) => secretName === volume.secret?.secretName;
   const isAdded = pod?.addedVolumes?.some(({ name }) => name === volume.name);
-  if (!volume.secret || isAdded || pod?.mounts?.some(isSame)) return volume;
-  const isOptional = secrets.filter(isSame).every(({ optional }) => optional);
+  if (!volume.secret || isAdded || pod?.mounts?.some(isSameSecret)) return volume;
+  const isOptional = secrets.filter(isSameSecret).every(({ optional }) => optional);
   return isOptional ? { ...volume, secret: { ...volume.secret, optional: true } } : volume;
 }
 
 /** Gives the files of an existing server's login their usual names, which the mounts of `pods` can't express. */
-function renameFiles({ secrets = [] }: ComponentPlan, mounts: k8s.VolumeMount[] = [], volume: k8s.Volume): k8s.Volume {
+function withRenamedFiles(
+  { secrets = [] }: ComponentPlan,
+  mounts: k8s.VolumeMount[] = [],
+  volume: k8s.Volume,
+): k8s.Volume {
   const { mountPath } = mounts.find(({ name }) => name === volume.name) ?? {};
-  const planned = secrets.find(({ path, keys }) => keys && MOUNTS + path === mountPath);
+  const planned = secrets.find(({ path, keys }) => keys && MOUNT_ROOT + path === mountPath);
   return planned ? { ...volume, secret: { ...volume.secret, items: secretItems(planned) } } : volume;
 }
 
 /** In another namespace the Secrets are copies, so their names come from the mounts. */
-function credentials(
+function authenticationFields(
   {
     kafka: {
-      secrets: [own, trust],
+      secrets: [userSecret, trustSecret],
     },
   }: WorkersRequest,
   { _credentials: { certificate, key } }: KafkaUser,
 ): object {
   return {
-    authentication: { certificateAndKey: { certificate, key, secretName: own.secretName }, type: 'tls' },
-    tls: { trustedCertificates: [{ certificate: 'ca.crt', secretName: trust.secretName }] },
+    authentication: { certificateAndKey: { certificate, key, secretName: userSecret.secretName }, type: 'tls' },
+    tls: { trustedCertificates: [{ certificate: 'ca.crt', secretName: trustSecret.secretName }] },
   };
 }
 
 /** Returns the user's additions together with the files and variables of connectors and grants. */
-function withGrants(worker: ComponentPlan): PodPlan {
+function podOptionsWithGrants(worker: ComponentPlan): PodPlan {
   const { pod, secrets = [], configs = [], environment = {}, secretVariables = [] } = worker;
-  const granted = Object.fromEntries(Object.entries(environment).filter(([name]) => !OF_SCRIPT.includes(name)));
+  const granted = Object.fromEntries(
+    Object.entries(environment).filter(([name]) => !START_SCRIPT_VARIABLES.includes(name)),
+  );
   return {
     ...pod,
     labels: { ...pod?.labels, ...worker.identity?.podLabels },
-    environment: { ...pod?.environment, ...withMovedFolders(worker, granted) },
+    environment: { ...pod?.environment, ...withStrimziMountPaths(worker, granted) },
     secretVariables: [...(pod?.secretVariables ?? []), ...secretVariables],
     mounts: [
       ...(pod?.mounts ?? []),
       ...secrets.map(({ path, secretName, key }) => ({
-        path: MOUNTS + path,
+        path: MOUNT_ROOT + path,
         secretName,
         keys: key === undefined ? undefined : [key],
       })),
-      ...configs.map(({ path, configMapName }) => ({ path: MOUNTS + path, configMapName })),
+      ...configs.map(({ path, configMapName }) => ({ path: MOUNT_ROOT + path, configMapName })),
     ],
   };
 }
 
 /** Returns values in which the mounted folders have the paths that they get with Strimzi. */
-function withMovedFolders(
+function withStrimziMountPaths(
   { secrets = [], configs = [] }: ComponentPlan,
   values: Record<string, string>,
 ): Record<string, string> {
   const isMounted = (path: string) => [...secrets, ...configs].some((mount) => `${path}/`.startsWith(`${mount.path}/`));
-  const moved = (value: string) =>
-    value.replace(/(?<![\w/])\/etc\/[\w./-]+/g, (path) => (isMounted(path) ? MOUNTS + path : path));
-  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, moved(value)]));
+  const prefixMountPaths = (value: string) =>
+    value.replace(/(?<![\w/])\/etc\/[\w./-]+/g, (path) => (isMounted(path) ? MOUNT_ROOT + path : path));
+  return Object.fromEntries(Object.entries(values).map(([name, value]) => [name, prefixMountPaths(value)]));
 }

@@ -29,7 +29,7 @@ export const DRAIN_CLEANER: CatalogueEntry = {
       since: '1.6.0',
       manifests: 'https://raw.githubusercontent.com/strimzi/drain-cleaner/{version}/install/certmanager',
       files: FILES,
-      leastKubernetesMinor: 30,
+      minKubernetesMinor: 30,
     },
   ],
   chart: {

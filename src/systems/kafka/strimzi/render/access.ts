@@ -1,17 +1,17 @@
 import { checkUserName, CLUSTER_LABEL, userObjectName } from './names';
 import { WorkloadPlan } from '../../../../core/plan';
 import { Access } from '../../../../render/access';
-import { Connecting } from '../../../../render/builtin/egress/policy';
+import { EgressSource } from '../../../../render/builtin/egress/policy';
 
 /** The label that selects the brokers of a cluster. */
-export const BROKER_PODS = { 'strimzi.io/kind': 'Kafka', 'strimzi.io/broker-role': 'true' };
+export const BROKER_POD_LABELS = { 'strimzi.io/kind': 'Kafka', 'strimzi.io/broker-role': 'true' };
 
 /** The names and Secrets that Strimzi defines. */
-export function access(path: string, plan: WorkloadPlan): Access {
+export function strimziAccess(path: string, plan: WorkloadPlan): Access {
   const caSecretName = `${plan.name}-cluster-ca-cert`;
   return {
     caSecretName,
-    podLabels: () => ({ [CLUSTER_LABEL]: plan.name, ...BROKER_PODS }),
+    podLabels: () => ({ [CLUSTER_LABEL]: plan.name, ...BROKER_POD_LABELS }),
     credentials: (user: string) => {
       checkUserName(path, plan, user);
       const name = userObjectName(plan, user);
@@ -29,7 +29,7 @@ export function access(path: string, plan: WorkloadPlan): Access {
 }
 
 /** Returns the destinations of the cluster's pods, which include the entity operator and Cruise Control. Brokers read their zone from the API server. */
-export function connections({ name }: WorkloadPlan): Connecting[] {
+export function podConnections({ name }: WorkloadPlan): EgressSource[] {
   const labels = { [CLUSTER_LABEL]: name, 'strimzi.io/kind': 'Kafka' };
   return [{ name: 'kafka', labels, peers: [labels], usesApiServer: true, stores: [] }];
 }

@@ -1,7 +1,7 @@
-import { BROKER_PODS } from './access';
-import { kafka, movesPartitions } from './kafka';
+import { BROKER_POD_LABELS } from './access';
+import { kafkaResource, hasCruiseControl } from './kafka';
 import { metricsObjects } from './metrics';
-import { checkNames, CLUSTER_LABEL } from './names';
+import { checkStrimziNames, CLUSTER_LABEL } from './names';
 import { nodePool } from './node-pool';
 import { checkPlan } from './plan-check';
 import { rebalanceTemplate } from './rebalance';
@@ -21,19 +21,22 @@ export function strimziCluster(
   topicCopies: () => number,
 ): Manifest[] {
   checkPlan(path, version, plan);
-  checkNames(path, plan);
+  checkStrimziNames(path, plan);
   const pools = plan.components.map((component) => nodePool(path, plan, component));
   return [
     ...pools,
-    ...(movesPartitions(plan) ? rebalanceTemplate(plan) : []),
-    kafka(path, plan, pools, topicCopies),
-    ...clientServices(path, plan).map((service) => toBrokers(plan, service)),
+    ...(hasCruiseControl(plan) ? rebalanceTemplate(plan) : []),
+    kafkaResource(path, plan, pools, topicCopies),
+    ...clientServices(path, plan).map((service) => withBrokerSelector(plan, service)),
     ...metricsObjects(plan, { [CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' }),
   ];
 }
 
 /** Returns a Service as with built-in objects, which selects the operator's pods. It uses port numbers, because Strimzi's ports have other names. */
-function toBrokers(plan: WorkloadPlan, service: Manifest): Manifest {
+function withBrokerSelector(plan: WorkloadPlan, service: Manifest): Manifest {
   const ports = service.spec.ports.map((port: any) => ({ ...port, targetPort: port.port }));
-  return { ...service, spec: { ...service.spec, ports, selector: { [CLUSTER_LABEL]: plan.name, ...BROKER_PODS } } };
+  return {
+    ...service,
+    spec: { ...service.spec, ports, selector: { [CLUSTER_LABEL]: plan.name, ...BROKER_POD_LABELS } },
+  };
 }

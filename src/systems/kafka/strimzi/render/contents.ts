@@ -1,29 +1,29 @@
-import { ofCluster, userObjectName } from './names';
+import { metadataWithClusterLabel, userObjectName } from './names';
 import { API_VERSION } from './node-pool';
 import { ContentPlan, Credentials, PrincipalPlan, RightPlan, WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { topicObjectName } from '../../custom-resources';
 
 /** Renders a KafkaTopic. The topic's name is a separate field, because the object's name also contains the cluster's name. */
-export function topic(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {
+export function topicResource(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {
   return {
     apiVersion: API_VERSION,
     kind: 'KafkaTopic',
-    metadata: ofCluster(plan, topicObjectName(plan, name)),
+    metadata: metadataWithClusterLabel(plan, topicObjectName(plan, name)),
     spec: { config: settings, partitions: pieces, replicas: copies, topicName: name },
   };
 }
 
 /** Renders a KafkaUser with its permissions. Strimzi creates the credentials. */
-export function user(plan: WorkloadPlan, principal: PrincipalPlan): Manifest {
+export function userResource(plan: WorkloadPlan, principal: PrincipalPlan): Manifest {
   const { name, rights } = principal;
   return {
     apiVersion: API_VERSION,
     kind: 'KafkaUser',
-    metadata: ofCluster(plan, userObjectName(plan, name)),
+    metadata: metadataWithClusterLabel(plan, userObjectName(plan, name)),
     spec: {
       authentication: authentication(principal),
-      authorization: rights.length > 0 ? { acls: rights.map(acl), type: 'simple' } : undefined,
+      authorization: rights.length > 0 ? { acls: rights.map(aclRule), type: 'simple' } : undefined,
     },
   };
 }
@@ -40,26 +40,26 @@ function authentication({ credentials, passwordSecret }: PrincipalPlan): any {
 }
 
 /** Converts Kafka's constants to Strimzi's notation: `TRANSACTIONAL_ID` to `transactionalId`, `READ` to `Read`. */
-function acl({ resource, name, prefixed, operations }: RightPlan): any {
+function aclRule({ resource, name, prefixed, operations }: RightPlan): any {
   return {
-    operations: operations.map((operation) => capitals(operation)),
+    operations: operations.map((operation) => toPascalCase(operation)),
     resource:
       resource === 'CLUSTER'
         ? { type: 'cluster' }
-        : { name, patternType: prefixed ? 'prefix' : 'literal', type: small(resource) },
+        : { name, patternType: prefixed ? 'prefix' : 'literal', type: toCamelCase(resource) },
     type: 'allow',
   };
 }
 
-function capitals(words: string): string {
-  return words
+function toPascalCase(constantName: string): string {
+  return constantName
     .toLowerCase()
     .split('_')
     .map((word) => `${word[0].toUpperCase()}${word.slice(1)}`)
     .join('');
 }
 
-function small(words: string): string {
-  const joined = capitals(words);
+function toCamelCase(constantName: string): string {
+  const joined = toPascalCase(constantName);
   return `${joined[0].toLowerCase()}${joined.slice(1)}`;
 }

@@ -1,25 +1,25 @@
 import { Lazy } from 'cdk8s';
-import { listeners } from './listeners';
+import { strimziListeners } from './listeners';
 import { metricsConfig } from './metrics';
-import { API_VERSION, roles } from './node-pool';
-import { containerTemplate, userAdditions } from './pods';
+import { API_VERSION, nodeRoles } from './node-pool';
+import { containerTemplate, podTemplateAdditions } from './pods';
 import { autoRebalance } from './rebalance';
-import { checkedSettings } from './settings';
+import { resolveStrimziConfig } from './settings';
 import { ComponentPlan, Credentials, Domain, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
-import { forHelpers } from '../../../../core/platform/defaults';
+import { helperPodOptions } from '../../../../core/platform/defaults';
 import { withoutAddedContainers } from '../../../../core/props/pod';
 import { contentHash } from '../../../../render/builtin/content-hash';
-import { declaredGuarantees } from '../../../../render/builtin/declared-guarantees';
-import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
-import { resources } from '../../../../render/builtin/pod';
+import { guaranteesAnnotation } from '../../../../render/builtin/declared-guarantees';
+import { withContainerLimits } from '../../../../render/builtin/limits';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
+import { resourceRequirements } from '../../../../render/builtin/pod';
 
-const goals = (...names: string[]) =>
+const formatGoals = (...names: string[]) =>
   names.map((name) => `com.linkedin.kafka.cruisecontrol.analyzer.goals.${name}Goal`).join(',');
 
-const RACKS = 'RackAwareDistribution';
-const CAPACITY = ['ReplicaCapacity', 'DiskCapacity'];
+const RACK_GOAL = 'RackAwareDistribution';
+const CAPACITY_GOALS = ['ReplicaCapacity', 'DiskCapacity'];
 
 /**
  * The goals of Cruise Control if a partition may have more copies than there are zones with brokers. Strimzi's default hard goal `RackAwareGoal`
@@ -28,7 +28,7 @@ const CAPACITY = ['ReplicaCapacity', 'DiskCapacity'];
  * `RackAwareDistributionGoal` distributes copies evenly. The other goals are Strimzi's defaults.
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/model/cruisecontrol/CruiseControlConfiguration.java
  */
-function goalsOfFewZones(
+function goalsForFewZones(
   plan: WorkloadPlan,
   brokers: ComponentPlan,
   topicCopies: number,
@@ -42,11 +42,11 @@ function goalsOfFewZones(
   const spreadIsRequired = brokers.placement?.some(({ over, hard }) => over === Domain.ZONE && hard);
   if (zones < 2 || (spreadIsRequired && zones >= Math.max(copies, topicCopies))) return undefined;
   return {
-    'anomaly.detection.goals': goals(RACKS, 'MinTopicLeadersPerBroker', ...CAPACITY),
-    'default.goals': goals(
-      RACKS,
+    'anomaly.detection.goals': formatGoals(RACK_GOAL, 'MinTopicLeadersPerBroker', ...CAPACITY_GOALS),
+    'default.goals': formatGoals(
+      RACK_GOAL,
       'MinTopicLeadersPerBroker',
-      ...CAPACITY,
+      ...CAPACITY_GOALS,
       'CpuCapacity',
       'ReplicaDistribution',
       'DiskUsageDistribution',
@@ -54,7 +54,7 @@ function goalsOfFewZones(
       'TopicReplicaDistribution',
       'LeaderReplicaDistribution',
     ),
-    'hard.goals': goals(RACKS, ...CAPACITY, 'CpuCapacity'),
+    'hard.goals': formatGoals(RACK_GOAL, ...CAPACITY_GOALS, 'CpuCapacity'),
   };
 }
 
@@ -62,9 +62,9 @@ function goalsOfFewZones(
  * Resources of the entity operator. Its JVMs use half of the memory. Strimzi sets no resources by default, and pods without requests are evicted
  * first.
  */
-const HELPER = { cpuMillis: 100, memoryBytes: 512 * 1024 * 1024 };
+const ENTITY_OPERATOR_RESOURCES = { cpuMillis: 100, memoryBytes: 512 * 1024 * 1024 };
 /** Resources of Cruise Control, which keeps the load of all partitions for one hour in memory. */
-const REBALANCER = { cpuMillis: 100, memoryBytes: 1024 * 1024 * 1024 };
+const CRUISE_CONTROL_RESOURCES = { cpuMillis: 100, memoryBytes: 1024 * 1024 * 1024 };
 
 /** The annotation of the StrimziPodSets with a hash of the node pools. */
 export const POOLS_ANNOTATION = 'cdk8s-data/pools';
@@ -75,27 +75,32 @@ export const POOLS_ANNOTATION = 'cdk8s-data/pools';
  * for that.
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/assembly/KafkaReconciler.java
  */
-export function kafka(path: string, plan: WorkloadPlan, pools: Manifest[], topicCopies: () => number): Manifest {
-  const brokers = brokersOf(plan);
+export function kafkaResource(
+  path: string,
+  plan: WorkloadPlan,
+  pools: Manifest[],
+  topicCopies: () => number,
+): Manifest {
+  const brokers = brokerComponent(plan);
   const secured = plan.endpoints.some(({ credentials }) => credentials !== Credentials.NONE);
   return {
     apiVersion: API_VERSION,
     kind: 'Kafka',
-    metadata: metadata(plan, plan.name, undefined, declaredGuarantees(plan)),
+    metadata: objectMetadata(plan, plan.name, undefined, guaranteesAnnotation(plan)),
     spec: {
-      cruiseControl: movesPartitions(plan)
+      cruiseControl: hasCruiseControl(plan)
         ? Lazy.any({ produce: () => cruiseControl(plan, brokers, topicCopies()) })
         : undefined,
       entityOperator: entityOperator(plan, brokers),
       kafka: {
         authorization: secured ? { type: 'simple' } : undefined,
-        config: orNone(checkedSettings(path, brokers.settings ?? {})),
-        listeners: listeners(path, plan),
+        config: orNone(resolveStrimziConfig(path, brokers.settings ?? {})),
+        listeners: strimziListeners(path, plan),
         metadataVersion: plan.stateVersion,
         metricsConfig: metricsConfig(plan),
         rack: plan.site.zones.length > 1 ? { topologyKey: plan.site.zoneLabel } : undefined,
         template: {
-          podDisruptionBudget: plan.budgets.length > 0 ? { maxUnavailable: atOnce(plan) } : undefined,
+          podDisruptionBudget: plan.budgets.length > 0 ? { maxUnavailable: strictestMaxUnavailable(plan) } : undefined,
           podSet: {
             metadata: {
               annotations: {
@@ -114,16 +119,16 @@ export function kafka(path: string, plan: WorkloadPlan, pools: Manifest[], topic
 }
 
 /** Whether to deploy Cruise Control, which needs at least two brokers. */
-export function movesPartitions(plan: WorkloadPlan): boolean {
-  return brokersOf(plan).replicas > 1;
+export function hasCruiseControl(plan: WorkloadPlan): boolean {
+  return brokerComponent(plan).replicas > 1;
 }
 
-function brokersOf(plan: WorkloadPlan): ComponentPlan {
-  return plan.components.find((component) => roles(plan, component).includes('broker'))!;
+function brokerComponent(plan: WorkloadPlan): ComponentPlan {
+  return plan.components.find((component) => nodeRoles(plan, component).includes('broker'))!;
 }
 
 /** A single budget covers the pods of all pools, so the strictest one is used. */
-function atOnce({ budgets }: WorkloadPlan): number {
+function strictestMaxUnavailable({ budgets }: WorkloadPlan): number {
   return Math.min(...budgets.map(({ maxUnavailable }) => maxUnavailable));
 }
 
@@ -131,8 +136,8 @@ function atOnce({ budgets }: WorkloadPlan): number {
 function cruiseControl(plan: WorkloadPlan, component: ComponentPlan, topicCopies: number): any {
   return {
     autoRebalance: autoRebalance(plan),
-    config: goalsOfFewZones(plan, component, topicCopies),
-    resources: limited(plan.site, resources(REBALANCER)),
+    config: goalsForFewZones(plan, component, topicCopies),
+    resources: withContainerLimits(plan.site, resourceRequirements(CRUISE_CONTROL_RESOURCES)),
     template: { cruiseControlContainer: helperContainer(plan, component), pod: helperPod(plan, component) },
   };
 }
@@ -145,17 +150,17 @@ function entityOperator(plan: WorkloadPlan, component: ComponentPlan): any {
       topicOperatorContainer: helperContainer(plan, component),
       userOperatorContainer: helperContainer(plan, component),
     },
-    topicOperator: { resources: limited(plan.site, resources(HELPER)) },
-    userOperator: { resources: limited(plan.site, resources(HELPER)) },
+    topicOperator: { resources: withContainerLimits(plan.site, resourceRequirements(ENTITY_OPERATOR_RESOURCES)) },
+    userOperator: { resources: withContainerLimits(plan.site, resourceRequirements(ENTITY_OPERATOR_RESOURCES)) },
   };
 }
 
 function helperContainer({ site }: WorkloadPlan, { pod }: ComponentPlan): object {
-  return containerTemplate(forHelpers(site, pod));
+  return containerTemplate(helperPodOptions(site, pod));
 }
 
 /** The user's settings for node selection and pull secrets, or undefined if there are none. */
 function helperPod({ site }: WorkloadPlan, { pod }: ComponentPlan): any {
-  const additions = userAdditions({ ...withoutAddedContainers(pod), ...forHelpers(site, pod) });
+  const additions = podTemplateAdditions({ ...withoutAddedContainers(pod), ...helperPodOptions(site, pod) });
   return Object.values(additions).some((value) => value !== undefined) ? additions : undefined;
 }

@@ -2,8 +2,8 @@ import { CLUSTER_LABEL } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { Credentials, EndpointPlan, EndpointRole, ExposedBy, WorkloadPlan } from '../../../../core/plan';
 import { exposureAnnotations } from '../../../../render/builtin/exposed-service';
-import { fullNames } from '../../../../render/builtin/names';
-import { answering } from '../../../../render/builtin/service';
+import { serviceDnsNames } from '../../../../render/builtin/names';
+import { resolveEndpointTarget } from '../../../../render/builtin/service';
 
 /** The authentication types in Strimzi's notation. */
 const AUTHENTICATION: Record<Credentials, { type: string } | undefined> = {
@@ -13,14 +13,16 @@ const AUTHENTICATION: Record<Credentials, { type: string } | undefined> = {
 };
 
 /** Returns a listener for each port that clients use. */
-export function listeners(path: string, plan: WorkloadPlan): any[] {
-  const first = plan.endpoints.filter((endpoint, i, all) => all.findIndex(({ port }) => port === endpoint.port) === i);
-  return first.map((endpoint) => {
-    const { port } = answering(path, plan, endpoint);
+export function strimziListeners(path: string, plan: WorkloadPlan): any[] {
+  const onePerPort = plan.endpoints.filter(
+    (endpoint, i, all) => all.findIndex(({ port }) => port === endpoint.port) === i,
+  );
+  return onePerPort.map((endpoint) => {
+    const { port } = resolveEndpointTarget(path, plan, endpoint);
     const exposed = plan.endpoints.filter((other) => other.port === endpoint.port && other.exposure);
     return {
       authentication: AUTHENTICATION[endpoint.credentials],
-      configuration: exposed.length > 0 ? outside(path, plan, exposed) : inside(plan),
+      configuration: exposed.length > 0 ? externalConfiguration(path, plan, exposed) : internalConfiguration(plan),
       name: port.name,
       // Strimzi's own policy would allow all clients. This limits it to the cluster's pods, and each client gets a separate policy.
       networkPolicyPeers:
@@ -40,29 +42,33 @@ function listenerType(exposed: EndpointPlan[]): string {
 }
 
 /** The names of the Service that clients use. Strimzi must add them to its certificates. */
-function inside({ name, namespaceName, site }: WorkloadPlan): any {
+function internalConfiguration({ name, namespaceName, site }: WorkloadPlan): any {
   return {
     bootstrap: {
-      alternativeNames: [name, `${name}.${namespaceName}`, ...fullNames(`${name}.${namespaceName}.svc`, site)],
+      alternativeNames: [name, `${name}.${namespaceName}`, ...serviceDnsNames(`${name}.${namespaceName}.svc`, site)],
     },
     useServiceDnsDomain: site.fullDnsNames,
   };
 }
 
 /** The external configuration: one address for all brokers, and one for each broker. */
-function outside(path: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): any {
-  const any = endpoints.find(({ role }) => role !== EndpointRole.EACH)!;
-  const each = endpoints.find(({ role }) => role === EndpointRole.EACH)!;
-  const { component } = answering(path, plan, each);
-  const { by, host, nodePort, loadBalancerClass, sourceRanges } = any.exposure!;
+function externalConfiguration(path: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): any {
+  const bootstrap = endpoints.find(({ role }) => role !== EndpointRole.EACH)!;
+  const perBroker = endpoints.find(({ role }) => role === EndpointRole.EACH)!;
+  const { component } = resolveEndpointTarget(path, plan, perBroker);
+  const { by, host, nodePort, loadBalancerClass, sourceRanges } = bootstrap.exposure!;
   const byLoadBalancer = by === ExposedBy.LOAD_BALANCER;
   return {
-    bootstrap: { alternativeNames: [host], annotations: exposureAnnotations(path, plan, any, any.exposure!), nodePort },
+    bootstrap: {
+      alternativeNames: [host],
+      annotations: exposureAnnotations(path, plan, bootstrap, bootstrap.exposure!),
+      nodePort,
+    },
     brokers: Array.from({ length: component.replicas }, (_, broker) => ({
-      advertisedHost: each.exposure!.host.replace('{ordinal}', String(broker)),
-      annotations: exposureAnnotations(path, plan, each, each.exposure!, broker),
+      advertisedHost: perBroker.exposure!.host.replace('{ordinal}', String(broker)),
+      annotations: exposureAnnotations(path, plan, perBroker, perBroker.exposure!, broker),
       broker,
-      nodePort: each.exposure!.nodePort === undefined ? undefined : each.exposure!.nodePort + broker,
+      nodePort: perBroker.exposure!.nodePort === undefined ? undefined : perBroker.exposure!.nodePort + broker,
     })),
     class: loadBalancerClass,
     externalTrafficPolicy: byLoadBalancer ? 'Local' : 'Cluster',

@@ -1,6 +1,6 @@
 import { refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { checkWorkloadName } from '../../../../render/builtin/names';
 
 /**
@@ -12,12 +12,12 @@ import { checkWorkloadName } from '../../../../render/builtin/names';
 export const CLUSTER_LABEL = 'strimzi.io/cluster';
 
 /** The longest label value, host name or Service name. */
-const LABEL_LENGTH = 63;
+const MAX_LABEL_LENGTH = 63;
 /** The longest common name in X.509 certificates, which also limits the names of KafkaUsers with a certificate. */
-const COMMON_NAME_LENGTH = 64;
+const MAX_COMMON_NAME_LENGTH = 64;
 
 /** Names of Secrets that Strimzi creates for each cluster. The user operator would overwrite them. */
-const TAKEN_SECRETS = [
+const RESERVED_SECRET_SUFFIXES = [
   'cluster-ca',
   'cluster-ca-cert',
   'clients-ca',
@@ -32,9 +32,9 @@ const TAKEN_SECRETS = [
 ];
 
 /** Returns the metadata of an object, with the label by which Strimzi finds it. */
-export function ofCluster(plan: WorkloadPlan, name: string, component?: string): Manifest['metadata'] {
-  const own = metadata(plan, name, component);
-  return { ...own, labels: { ...own!.labels, [CLUSTER_LABEL]: plan.name } };
+export function metadataWithClusterLabel(plan: WorkloadPlan, name: string, component?: string): Manifest['metadata'] {
+  const base = objectMetadata(plan, name, component);
+  return { ...base, labels: { ...base!.labels, [CLUSTER_LABEL]: plan.name } };
 }
 
 /** Returns the name of a component's node pool. */
@@ -54,14 +54,14 @@ export function userObjectName(plan: WorkloadPlan, user: string): string {
 
 /** Returns the Secrets that Strimzi creates for a cluster and its users. */
 export function createdSecrets(plan: WorkloadPlan): string[] {
-  const ofUsers = (plan.principals ?? []).map(({ name }) => userObjectName(plan, name));
-  return [...TAKEN_SECRETS.map((suffix) => `${plan.name}-${suffix}`), ...ofUsers];
+  const userSecrets = (plan.principals ?? []).map(({ name }) => userObjectName(plan, name));
+  return [...RESERVED_SECRET_SUFFIXES.map((suffix) => `${plan.name}-${suffix}`), ...userSecrets];
 }
 
 export function checkUserName(path: string, plan: WorkloadPlan, user: string): void {
   const name = userObjectName(plan, user);
   const what = `addUser('${user}')`;
-  if (TAKEN_SECRETS.includes(user)) {
+  if (RESERVED_SECRET_SUFFIXES.includes(user)) {
     refuse({
       path,
       what,
@@ -70,28 +70,28 @@ export function checkUserName(path: string, plan: WorkloadPlan, user: string): v
       change: `write addUser('${user}-app')`,
     });
   }
-  if (name.length > COMMON_NAME_LENGTH) {
+  if (name.length > MAX_COMMON_NAME_LENGTH) {
     refuse({
       path,
       what,
       got: `the KafkaUser ${name} with ${name.length} characters`,
-      expected: `at most ${COMMON_NAME_LENGTH}, because it is the common name of a certificate`,
+      expected: `at most ${MAX_COMMON_NAME_LENGTH}, because it is the common name of a certificate`,
       change: 'shorten the user name or clusterName',
     });
   }
 }
 
 /** Checks the longest names that Strimzi derives: host names, labels, Services, and the common name of the topic operator's certificate. */
-export function checkNames(path: string, plan: WorkloadPlan): void {
+export function checkStrimziNames(path: string, plan: WorkloadPlan): void {
   checkWorkloadName(path, plan);
   const certificate = `${plan.name}-entity-topic-operator`;
-  if (certificate.length > COMMON_NAME_LENGTH) {
+  if (certificate.length > MAX_COMMON_NAME_LENGTH) {
     refuse({
       path,
       what: 'name',
       got: `the certificate of ${certificate} with ${certificate.length} characters, which Strimzi derives from it`,
-      expected: `at most ${COMMON_NAME_LENGTH}`,
-      change: `shorten ${plan.name} to ${COMMON_NAME_LENGTH - (certificate.length - plan.name.length)} characters, or write clusterName`,
+      expected: `at most ${MAX_COMMON_NAME_LENGTH}`,
+      change: `shorten ${plan.name} to ${MAX_COMMON_NAME_LENGTH - (certificate.length - plan.name.length)} characters, or write clusterName`,
     });
   }
   const derived = [
@@ -99,16 +99,16 @@ export function checkNames(path: string, plan: WorkloadPlan): void {
     ...plan.components.map(({ name }) => `${plan.name}-${poolName(plan, name)}-999`),
   ];
   const longest = derived.reduce((a, b) => (b.length > a.length ? b : a));
-  if (longest.length > LABEL_LENGTH) {
-    const room = longest.startsWith(`${plan.name}-${plan.name}-`)
-      ? Math.floor((LABEL_LENGTH - (longest.length - 2 * plan.name.length)) / 2)
-      : LABEL_LENGTH - (longest.length - plan.name.length);
+  if (longest.length > MAX_LABEL_LENGTH) {
+    const maxNameLength = longest.startsWith(`${plan.name}-${plan.name}-`)
+      ? Math.floor((MAX_LABEL_LENGTH - (longest.length - 2 * plan.name.length)) / 2)
+      : MAX_LABEL_LENGTH - (longest.length - plan.name.length);
     refuse({
       path,
       what: 'name',
       got: `${longest} with ${longest.length} characters, which Strimzi derives from it`,
-      expected: `at most ${LABEL_LENGTH}`,
-      change: `shorten ${plan.name} to ${room} characters, or write clusterName`,
+      expected: `at most ${MAX_LABEL_LENGTH}`,
+      change: `shorten ${plan.name} to ${maxNameLength} characters, or write clusterName`,
     });
   }
 }

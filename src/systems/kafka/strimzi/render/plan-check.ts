@@ -20,15 +20,15 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): vo
       change: 'remove operator, or use one that supports the system',
     });
   }
-  const known = KAFKA_VERSIONS[version];
-  if (known && !known.includes(plan.version)) {
-    const ofSameMinor = known.filter((supported) => minorOf(supported) === minorOf(plan.version));
+  const kafkaVersions = KAFKA_VERSIONS[version];
+  if (kafkaVersions && !kafkaVersions.includes(plan.version)) {
+    const ofSameMinor = kafkaVersions.filter((supported) => minorOf(supported) === minorOf(plan.version));
     refuse({
       path,
       what: 'version',
       got: `kafka ${plan.version}`,
-      expected: `a version that strimzi ${version} supports: ${known.join(', ')}`,
-      change: `write version: KafkaVersion.of('${ofSameMinor.at(-1) ?? known.at(-1)}'), or use another version of Strimzi`,
+      expected: `a version that strimzi ${version} supports: ${kafkaVersions.join(', ')}`,
+      change: `write version: KafkaVersion.of('${ofSameMinor.at(-1) ?? kafkaVersions.at(-1)}'), or use another version of Strimzi`,
     });
   }
   checkPodOptions(path, plan.site, plan.components[0].pod);

@@ -1,4 +1,4 @@
-import { scrapeAnnotations } from './metrics';
+import { strimziScrapeAnnotations } from './metrics';
 import { poolSelector } from './names';
 import { refuse } from '../../../../core/guarantees/message';
 import type * as k8s from '../../../../core/manifests/k8s';
@@ -7,15 +7,15 @@ import { orNone } from '../../../../core/plan/absent';
 import { refusePodFields } from '../../../../core/props/pod';
 import { volumeTypes } from '../../../../core/props/pod-spec';
 import { addedSecretVariables } from '../../../../render/builtin/environment';
-import { OWN_LABELS } from '../../../../render/builtin/names';
+import { RESERVED_LABELS } from '../../../../render/builtin/names';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
-import { checkNoPullPolicy, specAdditions } from '../../../../render/builtin/pod-additions';
+import { checkNoPullPolicy, podSpecAdditions } from '../../../../render/builtin/pod-additions';
 import {
   addedMounts,
   addedVolumes,
   checkMountLimit,
   MountLimit,
-  withinLimit,
+  withSupportedMounts,
 } from '../../../../render/builtin/pod-mounts';
 import { withNodeSelector } from '../../custom-resources';
 
@@ -33,18 +33,18 @@ type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<
 type ContainerTemplate = Pick<k8s.Container, 'env' | 'securityContext' | 'volumeMounts'>;
 
 /** The security context for the pod security level `restricted`. Strimzi only sets it if its operator is configured to. */
-const RESTRICTED: k8s.SecurityContext = {
+const RESTRICTED_SECURITY_CONTEXT: k8s.SecurityContext = {
   allowPrivilegeEscalation: false,
   capabilities: { drop: ['ALL'] },
   runAsNonRoot: true,
   seccompProfile: { type: 'RuntimeDefault' },
 };
 
-/** The operator rejects other paths: ALLOWED_MOUNT_PATH in its TemplateUtils.java.. */
+/** The operator rejects other paths: ALLOWED_MOUNT_PATH in its TemplateUtils.java. */
 const MOUNT_LIMIT: MountLimit = {
   allows: ({ path }) => path.startsWith('/mnt/'),
   problem: 'Strimzi mounts files only below /mnt',
-  instead: ({ path }) => `path: '/mnt${path}'`,
+  allowedProps: ({ path }) => `path: '/mnt${path}'`,
 };
 
 /** The sources in AdditionalVolume.java. The API server would drop others. */
@@ -65,19 +65,19 @@ export function checkPodOptions(path: string, site: SitePlan, pod: PodPlan | und
     problem: 'Strimzi has one pull policy for the pods of all its clusters',
     change: "remove it, and set the operator's variable STRIMZI_IMAGE_PULL_POLICY",
   });
-  const type = pod?.addedVolumes?.flatMap(volumeTypes).find((one) => !VOLUME_TYPES.includes(one));
-  if (type !== undefined) {
+  const unsupportedType = pod?.addedVolumes?.flatMap(volumeTypes).find((one) => !VOLUME_TYPES.includes(one));
+  if (unsupportedType !== undefined) {
     refuse({
       path,
       what: 'pods.addedVolumes',
-      got: type,
+      got: unsupportedType,
       expected: `a source that Strimzi supports: ${VOLUME_TYPES.join(', ')}`,
       change: 'use one of these, or built-in objects',
     });
   }
-  const outside = pod?.addedVolumeMounts?.find(({ mountPath }) => !MOUNT_LIMIT.allows({ path: mountPath }));
-  if (outside) {
-    const change = `write mountPath: '/mnt${outside.mountPath}'`;
+  const refusedMount = pod?.addedVolumeMounts?.find(({ mountPath }) => !MOUNT_LIMIT.allows({ path: mountPath }));
+  if (refusedMount) {
+    const change = `write mountPath: '/mnt${refusedMount.mountPath}'`;
     refuse({ path, what: 'pods.addedVolumeMounts', problem: MOUNT_LIMIT.problem, change });
   }
 }
@@ -89,8 +89,8 @@ export function containerTemplate(pod: PodPlan | undefined): ContainerTemplate {
       ...Object.entries(pod?.environment ?? {}).map(([name, value]) => ({ name, value })),
       ...addedSecretVariables(pod),
     ]),
-    securityContext: RESTRICTED,
-    volumeMounts: orNone(addedMounts(withinLimit(pod, MOUNT_LIMIT))),
+    securityContext: RESTRICTED_SECURITY_CONTEXT,
+    volumeMounts: orNone(addedMounts(withSupportedMounts(pod, MOUNT_LIMIT))),
   };
 }
 
@@ -98,7 +98,7 @@ export function containerTemplate(pod: PodPlan | undefined): ContainerTemplate {
  * Returns the pod template of a pool. It contains the placement, which Strimzi does not define itself. `scales`: whether the number of nodes may
  * change.
  */
-export function podTemplate(
+export function nodePoolTemplate(
   path: string,
   plan: WorkloadPlan,
   component: ComponentPlan,
@@ -109,14 +109,14 @@ export function podTemplate(
   const labels = poolSelector(plan, component.name);
   return {
     pod: {
-      ...userAdditions(pod, affinity(plan, component, labels), scrapeAnnotations(plan)),
+      ...podTemplateAdditions(pod, affinity(plan, component, labels), strimziScrapeAnnotations(plan)),
       terminationGracePeriodSeconds: farewell?.graceSeconds,
       topologySpreadConstraints: topologySpread(plan, component, labels)?.map((constraint) =>
-        scales ? forAnyNumber(plan, constraint) : constraint,
+        scales ? withFixedMaxSkew(plan, constraint) : constraint,
       ),
     },
     kafkaContainer: containerTemplate(pod),
-    initContainer: { securityContext: RESTRICTED },
+    initContainer: { securityContext: RESTRICTED_SECURITY_CONTEXT },
   };
 }
 
@@ -132,12 +132,14 @@ export function checkPodAdditions(path: string, component: ComponentPlan): void 
       change: 'remove them, or use built-in objects',
     });
   }
-  const taken = Object.keys(pod?.labels ?? {}).find((key) => key.startsWith('strimzi.io/') || OWN_LABELS.includes(key));
-  if (taken !== undefined) {
+  const reservedLabel = Object.keys(pod?.labels ?? {}).find(
+    (key) => key.startsWith('strimzi.io/') || RESERVED_LABELS.includes(key),
+  );
+  if (reservedLabel !== undefined) {
     refuse({
       path,
       what: 'pods.labels',
-      got: taken,
+      got: reservedLabel,
       expected: 'no labels that Strimzi sets itself, because it rejects clusters with labels of strimzi.io',
       change: 'use another key',
     });
@@ -149,23 +151,26 @@ export function checkPodAdditions(path: string, component: ComponentPlan): void 
  * limit changes with the number. Strimzi restarts brokers for a changed template before it drains removed brokers. With the new, lower
  * limit, a restarted broker would find no place in its zone, and the drain would never start.
  */
-function forAnyNumber({ site }: WorkloadPlan, constraint: k8s.TopologySpreadConstraint): k8s.TopologySpreadConstraint {
+function withFixedMaxSkew(
+  { site }: WorkloadPlan,
+  constraint: k8s.TopologySpreadConstraint,
+): k8s.TopologySpreadConstraint {
   if (constraint.topologyKey !== site.zoneLabel || site.zones.length === 0) return constraint;
   return { ...constraint, maxSkew: 1, minDomains: constraint.minDomains && site.zones.length };
 }
 
 /** Returns the user's additions in the form of Strimzi's templates, merged with the library's affinity and annotations. */
-export function userAdditions(
+export function podTemplateAdditions(
   pod: PodPlan | undefined,
-  ours?: k8s.Affinity,
+  libraryAffinity?: k8s.Affinity,
   annotations: Record<string, string> = {},
 ): PodTemplate {
-  const { nodeSelector, ...additions } = specAdditions(pod);
+  const { nodeSelector, ...additions } = podSpecAdditions(pod);
   const metadata = { annotations: orNone({ ...pod?.annotations, ...annotations }), labels: orNone(pod?.labels) };
   return {
     ...additions,
-    affinity: withNodeSelector(ours, nodeSelector),
+    affinity: withNodeSelector(libraryAffinity, nodeSelector),
     metadata: metadata.annotations || metadata.labels ? metadata : undefined,
-    volumes: orNone(addedVolumes(withinLimit(pod, MOUNT_LIMIT))),
+    volumes: orNone(addedVolumes(withSupportedMounts(pod, MOUNT_LIMIT))),
   };
 }

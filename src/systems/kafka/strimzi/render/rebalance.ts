@@ -1,4 +1,4 @@
-import { ofCluster } from './names';
+import { metadataWithClusterLabel } from './names';
 import { API_VERSION } from './node-pool';
 import { WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
@@ -14,7 +14,10 @@ export function rebalanceTemplate(plan: WorkloadPlan): Manifest[] {
     {
       apiVersion: API_VERSION,
       kind: 'KafkaRebalance',
-      metadata: { ...ofCluster(plan, templateName(plan)), annotations: { 'strimzi.io/rebalance-template': 'true' } },
+      metadata: {
+        ...metadataWithClusterLabel(plan, templateName(plan)),
+        annotations: { 'strimzi.io/rebalance-template': 'true' },
+      },
       spec: {
         concurrentPartitionMovementsPerBroker: plan.spread.piecesAtOnce,
         replicationThrottle: plan.spread.bytesPerSecondIsDefault ? undefined : plan.spread.bytesPerSecond,

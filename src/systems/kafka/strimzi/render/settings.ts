@@ -4,7 +4,7 @@ import { refuse } from '../../../../core/guarantees/message';
  * Prefixes of settings that Strimzi sets itself and silently removes from `config`, and the exceptions that users may set.
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/api/src/main/java/io/strimzi/api/kafka/model/kafka/KafkaClusterSpec.java
  */
-const FORBIDDEN = [
+const FORBIDDEN_PREFIXES = [
   'listeners',
   'advertised.',
   'broker.',
@@ -38,7 +38,7 @@ const FORBIDDEN = [
   'prometheus.metrics.reporter.',
   'cordoned.log.dirs',
 ];
-const ALLOWED = [
+const ALLOWED_EXCEPTIONS = [
   'zookeeper.connection.timeout.ms',
   'sasl.server.max.receive.size',
   'ssl.cipher.suites',
@@ -59,11 +59,11 @@ const ALLOWED = [
   'controller.quorum.fetch.timeout.ms',
 ];
 
-/** Returns the settings, sorted by name. */
-export function checkedSettings(path: string, settings: Record<string, string>): Record<string, string> {
+/** Refuses the settings that Strimzi would ignore, and returns all settings sorted by name. */
+export function resolveStrimziConfig(path: string, settings: Record<string, string>): Record<string, string> {
   for (const [key, value] of Object.entries(settings)) {
-    const prefix = FORBIDDEN.find((each) => key.startsWith(each));
-    if (prefix === undefined || ALLOWED.includes(key)) continue;
+    const prefix = FORBIDDEN_PREFIXES.find((each) => key.startsWith(each));
+    if (prefix === undefined || ALLOWED_EXCEPTIONS.includes(key)) continue;
     refuse({
       path,
       what: `config['${key}']`,

@@ -3,12 +3,12 @@ import { BACKUP_PLUGIN } from './release';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { withoutUndefined } from '../../../../core/plan/absent';
 import { withoutAddedContainers } from '../../../../core/props/pod';
-import { withoutPrefix } from '../../../../core/props/version';
-import { notInChart } from '../../../../operators/install/helm';
+import { withoutVPrefix } from '../../../../core/props/version';
+import { refuseUnsupportedByChart } from '../../../../operators/install/helm';
 import { Installation } from '../../../../operators/install/installation';
-import { apart } from '../../../../operators/vendor/controller';
+import { softSpreadConstraints } from '../../../../operators/vendor/controller';
 import { CloudNativePgProps } from '../props';
-import { chartVersionOf, podsValues } from '../values';
+import { resolveChartVersion, sharedPodValues } from '../values';
 
 /**
  * The operator promotes no standby of a cluster with backups while the plugin does not answer (Reconcile in internal/controller/cluster_controller.go).
@@ -25,7 +25,7 @@ const TOLERATIONS = ['not-ready', 'unreachable'].map((taint): k8s.Toleration => 
  * With an election only the leader listens, and another pod needs half a minute to take over. The plugin has no state, and
  * all its pods write the same Roles (internal/controller/objectstore_controller.go).
  */
-const ALL_PODS_LISTEN = ['--leader-elect=false'];
+const NO_LEADER_ELECTION = ['--leader-elect=false'];
 
 /** A label of the plugin's pods in its chart. */
 const CHART_LABELS = { 'app.kubernetes.io/name': 'plugin-barman-cloud' };
@@ -34,50 +34,50 @@ const CHART_LABELS = { 'app.kubernetes.io/name': 'plugin-barman-cloud' };
 export function installBackupPlugin(
   operator: Construct,
   version: string,
-  asOperator: CloudNativePgProps,
+  operatorProps: CloudNativePgProps,
 ): Installation {
   const { install, namespaceName, platform, imageRegistry, networkPolicies, certManager, backupPluginChartVersion } =
-    asOperator;
-  const { environment: _, secretVariables: __, mounts: ___, ...pods } = withoutAddedContainers(asOperator.pods);
+    operatorProps;
+  const { environment: _, secretVariables: __, mounts: ___, ...pods } = withoutAddedContainers(operatorProps.pods);
   const props = { version, install, namespaceName, platform, imageRegistry, networkPolicies, pods };
-  const { replicas = 1 } = asOperator;
-  const several = replicas > 1;
+  const { replicas = 1 } = operatorProps;
+  const hasSeveralPods = replicas > 1;
   return new Installation(
     new Construct(operator, `${operator.node.id}-backup-plugin`),
     BACKUP_PLUGIN,
     props,
-    (asked) => ({
+    (request) => ({
       watched: 'all',
       environment: {},
       controllers: {
         [BACKUP_PLUGIN.controllers[0].name]: {
           tolerations: TOLERATIONS,
-          ...(several && { replicas, args: ALL_PODS_LISTEN }),
+          ...(hasSeveralPods && { replicas, args: NO_LEADER_ELECTION }),
         },
       },
-      chartVersion: chartVersionOf(
-        { ...asked, path: operator.node.path },
+      chartVersion: resolveChartVersion(
+        { ...request, path: operator.node.path },
         'backupPluginChartVersion',
         backupPluginChartVersion,
         BACKUP_PLUGIN,
-        `v${withoutPrefix(version)}`,
+        `v${withoutVPrefix(version)}`,
       ),
       // charts/plugin-barman-cloud/values.yaml 0.7.0
       values: (inherited) => {
-        notInChart(asked.path, inherited.pods, 'environment');
+        refuseUnsupportedByChart(request.path, inherited.pods, 'environment');
         const image = withoutUndefined({
           registry: inherited.imageRegistry,
-          tag: `v${withoutPrefix(version)}`,
+          tag: `v${withoutVPrefix(version)}`,
         });
-        const values = podsValues(asked.path, inherited.pods);
+        const values = sharedPodValues(request.path, inherited.pods);
         return {
           image,
           sidecarImage: { ...image },
           ...values,
-          ...(several && {
+          ...(hasSeveralPods && {
             replicaCount: replicas,
-            additionalArgs: ALL_PODS_LISTEN,
-            topologySpreadConstraints: apart(CHART_LABELS, asked.site),
+            additionalArgs: NO_LEADER_ELECTION,
+            topologySpreadConstraints: softSpreadConstraints(CHART_LABELS, request.site),
           }),
           tolerations: [...TOLERATIONS, ...(values.tolerations ?? [])],
         };

@@ -1,5 +1,5 @@
 import { CatalogueEntry } from '../../../../operators/vendor/entry';
-import { CHARTS } from '../release';
+import { CHART_REPOSITORY } from '../release';
 
 /**
  * The Barman Cloud plugin of CloudNativePG, which adds a container to each instance that copies backups and WAL to an object store. It must run in the
@@ -13,12 +13,12 @@ export const BACKUP_PLUGIN: CatalogueEntry = {
     {
       since: '0.15.0',
       manifests: 'https://github.com/cloudnative-pg/plugin-barman-cloud/releases/download/v{version}/manifest.yaml',
-      leastKubernetesMinor: 29,
+      minKubernetesMinor: 29,
     },
   ],
   alsoUnlisted: true,
   chart: {
-    repository: CHARTS,
+    repository: CHART_REPOSITORY,
     name: 'plugin-barman-cloud',
     resources: ['resources'],
     fixedIds: ['containerSecurityContext.runAsGroup', 'containerSecurityContext.runAsUser'],

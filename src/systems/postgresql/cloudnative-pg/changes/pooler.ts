@@ -3,39 +3,43 @@ import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 
 /** The effects of changes to a Pooler. Sources: docs/src/connection_pooling.md and api/v1/pooler_types.go. */
 export const POOLER: KnownKind = {
-  gone: 'its pods and its Service are deleted, so its clients must use the Service of the cluster',
+  deletionEffect: 'its pods and its Service are deleted, so its clients must use the Service of the cluster',
   consequences: SpecChange.consequences((change) => [
-    ...change.has(
+    ...change.effectIfChanged(
       Effect.IGNORED,
       ['cluster', 'serviceAccountName'],
       'the API server refuses it: keep the old value, or add another Pooler',
     ),
-    ...change.has(
-      Effect.ENDPOINT,
+    ...change.effectIfChanged(
+      Effect.CLIENTS_BROKEN,
       'type',
       'its clients reach other instances, and standbys refuse writes: add another Pooler, and move the clients to it',
     ),
     ...(change.values('pgbouncer.poolMode')[1] === 'transaction'
-      ? change.has(
-          Effect.ENDPOINT,
+      ? change.effectIfChanged(
+          Effect.CLIENTS_BROKEN,
           'pgbouncer.poolMode',
           'SET, LISTEN and advisory locks no longer last beyond a transaction: check the clients first, then let this rule through',
         )
-      : change.has(
-          Effect.CONTENTS,
+      : change.effectIfChanged(
+          Effect.RESOURCES_CHANGED,
           'pgbouncer.poolMode',
           'each client keeps a connection to PostgreSQL for its whole session, so more connections are needed',
         )),
-    ...change.has(
+    ...change.effectIfChanged(
       Effect.RESTARTED,
       'template',
       'the pods of PgBouncer are replaced, and their clients must connect again',
     ),
-    ...change.has(
-      Effect.CONTENTS,
+    ...change.effectIfChanged(
+      Effect.RESOURCES_CHANGED,
       'instances',
       'each pod of PgBouncer has a separate pool of connections; clients of a removed pod must connect again',
     ),
-    ...change.has(Effect.CONTENTS, 'pgbouncer.parameters', 'PgBouncer reloads its settings without a restart'),
+    ...change.effectIfChanged(
+      Effect.RESOURCES_CHANGED,
+      'pgbouncer.parameters',
+      'PgBouncer reloads its settings without a restart',
+    ),
   ]),
 };

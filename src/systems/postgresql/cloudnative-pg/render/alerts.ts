@@ -1,14 +1,14 @@
-import { siteBehind } from './site-delay';
+import { siteBehindAlert } from './site-delay';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
-import { longestInterval } from '../../../../core/props/schedule';
-import { allowedBackupAge } from '../../../../workloads/cluster/task-alerts';
-import { diskStalled } from '../../alerts';
+import { maxCronIntervalSeconds } from '../../../../core/props/schedule';
+import { maxBackupAgeSeconds } from '../../../../workloads/cluster/task-alerts';
+import { diskStalledAlert } from '../../alerts';
 
 const { CRITICAL, WARNING } = AlertSeverity;
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/postgresql-operator.md';
 
 /** A replica site has no primary and no commits, and all its instances are behind by design. */
-const ONLY_AT_PRIMARY = [
+const PRIMARY_SITE_ALERTS = [
   'PostgresNoPrimary',
   'PostgresPrimaryIsolated',
   'PostgresDiskStalled',
@@ -16,24 +16,27 @@ const ONLY_AT_PRIMARY = [
   'PostgresStandbyBehind',
 ];
 
-/** Has two samples of a counter at any usual scrape interval, although the instances cache their queries for 30 s. */
+/** A range that has two samples of a counter at any usual scrape interval, although the instances cache their queries for 30 s. */
 const MIN_RANGE_SECONDS = 150;
 
 type Alert = Omit<AlertPlan, 'runbook'>;
 
-/** Returns the alerts of a cluster. The operator names instances and their claims `<cluster>-<number>`. */
-export function alerts(plan: WorkloadPlan, runbooks = RUNBOOKS): AlertPlan[] {
+/** Returns the alerts of a cluster. The operator names instances and their PVCs `<cluster>-<number>`. */
+export function cloudNativePgAlerts(plan: WorkloadPlan, runbooks = RUNBOOKS): AlertPlan[] {
   const select = (label: string) => `{namespace="${plan.namespaceName}",${label}=~"${plan.name}-[0-9]+"}`;
-  const all = [
-    ...ofInstances(plan, select('pod')),
-    ofVolumes(select('persistentvolumeclaim')),
-    ...ofBackups(plan, select('pod')),
+  const primaryAlerts = [
+    ...instanceAlerts(plan, select('pod')),
+    volumeAlert(select('persistentvolumeclaim')),
+    ...backupAlerts(plan, select('pod')),
   ];
-  const ofRole =
+  const siteAlerts =
     plan.pair?.isPrimary === false
-      ? [siteBehind(plan, select('pod')), ...all.filter(({ name }) => !ONLY_AT_PRIMARY.includes(name))]
-      : all;
-  return ofRole.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` }));
+      ? [
+          siteBehindAlert(plan, select('pod')),
+          ...primaryAlerts.filter(({ name }) => !PRIMARY_SITE_ALERTS.includes(name)),
+        ]
+      : primaryAlerts;
+  return siteAlerts.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` }));
 }
 
 /** Returns the expression for the number of connected standbys. The operator's metric also counts the readers of logical slots, such as captures. */
@@ -42,7 +45,7 @@ export function connectedStandbys(pods: string): string {
   return `max(cnpg_pg_replication_streaming_replicas${pods}) - (sum(${readers}) or vector(0))`;
 }
 
-function ofInstances(
+function instanceAlerts(
   { components: [{ replicas }], groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan,
   pods: string,
 ): Alert[] {
@@ -56,8 +59,8 @@ function ofInstances(
       forSeconds: 120,
       summary: 'No instance accepts writes, or none is scraped.',
     },
-    // With a single standby, the fault could as well be there.
-    ...(replicas < 3 ? [] : [primaryIsolated(pods, replicas)]),
+    // With a single standby, the fault could as well be in that standby.
+    ...(replicas < 3 ? [] : [primaryIsolatedAlert(pods, replicas)]),
     ...(acknowledgedBy === 1
       ? []
       : [
@@ -90,7 +93,7 @@ function ofInstances(
             summary: '{{ $labels.pod }} is {{ $value }} s behind the primary, so a failover to it would be slow.',
           },
         ]),
-    diskStalled(`max by (pod) (cnpg_disk_wait_seconds${pods})`, '{{ $labels.pod }}'),
+    diskStalledAlert(`max by (pod) (cnpg_disk_wait_seconds${pods})`, '{{ $labels.pod }}'),
     {
       name: 'PostgresConnectionsNearLimit',
       rule: 'availability/single-point',
@@ -121,7 +124,7 @@ function ofInstances(
  *
  * If Prometheus copies the labels of pods, a switchover starts new series, and the ended ones keep the former roles.
  */
-function primaryIsolated(pods: string, replicas: number): Alert {
+function primaryIsolatedAlert(pods: string, replicas: number): Alert {
   const inRecovery = `cnpg_pg_replication_in_recovery${pods}`;
   const receivesWal = `cnpg_pg_replication_is_wal_receiver_up${pods}`;
   const recent = (series: string) => `last_over_time(${series}[${MIN_RANGE_SECONDS}s])`;
@@ -138,7 +141,7 @@ function primaryIsolated(pods: string, replicas: number): Alert {
   };
 }
 
-function ofVolumes(claims: string): Alert {
+function volumeAlert(claims: string): Alert {
   return {
     name: 'PostgresVolumeFilling',
     rule: 'storage/durable',
@@ -149,10 +152,10 @@ function ofVolumes(claims: string): Alert {
   };
 }
 
-function ofBackups(plan: WorkloadPlan, pods: string): Alert[] {
+function backupAlerts(plan: WorkloadPlan, pods: string): Alert[] {
   const { name, backup, pair } = plan;
   if (!backup) return [];
-  const interval = longestInterval(name, 'backup.schedule', backup.schedule);
+  const interval = maxCronIntervalSeconds(name, 'backup.schedule', backup.schedule);
   // At a replica site, the instance that reads the other store also archives.
   const onPrimary = pair?.isPrimary === false ? '' : ` and on (pod) cnpg_pg_replication_in_recovery${pods} == 0`;
   return [
@@ -165,7 +168,7 @@ function ofBackups(plan: WorkloadPlan, pods: string): Alert[] {
       summary:
         'The write-ahead log (WAL) does not reach the store. A restore would lose the newest writes, and the WAL fills the volume.',
     },
-    archiveBehind(plan, pods, onPrimary),
+    archiveBehindAlert(plan, pods, onPrimary),
     {
       name: 'PostgresBackupOld',
       rule: 'recovery/provided',
@@ -182,8 +185,8 @@ function ofBackups(plan: WorkloadPlan, pods: string): Alert[] {
  * No metric has the age of the oldest WAL file that waits. But files are archived in order, so one has waited for a
  * whole range if fewer were archived in it than waited at its start. This also finds an upload that hangs.
  */
-function archiveBehind(plan: WorkloadPlan, pods: string, onPrimary: string): Alert {
-  const seconds = Math.max(MIN_RANGE_SECONDS, Math.ceil(allowedBackupAge(plan, plan.backup!)));
+function archiveBehindAlert(plan: WorkloadPlan, pods: string, onPrimary: string): Alert {
+  const seconds = Math.max(MIN_RANGE_SECONDS, Math.ceil(maxBackupAgeSeconds(plan, plan.backup!)));
   const waiting = `cnpg_collector_pg_wal_archive_status${pods.replace('}', ',value="ready"}')}`;
   const waitedAtStart = `max by (pod) (${waiting} offset ${seconds}s)`;
   const archived = `sum by (pod) (increase(cnpg_pg_stat_archiver_archived_count${pods}[${seconds}s]))`;

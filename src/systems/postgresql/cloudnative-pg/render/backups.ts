@@ -5,9 +5,9 @@ import { IdentityPlan, ObjectStoreKind, ObjectStoreRequest, RestorePlan, Workloa
 import { orNone } from '../../../../core/plan/absent';
 import { cronWithSeconds } from '../../../../core/props/cron';
 import { sortedJson } from '../../../../render/builtin/content-hash';
-import { environment } from '../../../../render/builtin/environment';
-import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { envVars } from '../../../../render/builtin/environment';
+import { withContainerLimits } from '../../../../render/builtin/limits';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 import { archiveFolder } from '../../backups';
 import { SETUP_ROLE } from '../../identity';
@@ -15,9 +15,9 @@ import { SETUP_ROLE } from '../../identity';
 /* Backups with the barman plugin: https://cloudnative-pg.io/plugin-barman-cloud/docs/usage/ */
 
 const PLUGIN = 'barman-cloud.cloudnative-pg.io';
-export const BACKUPS = 'backups';
-const RESTORE = 'restore';
-export const OTHER_SITE = 'other-site';
+export const BACKUP_STORE = 'backups';
+const RESTORE_STORE = 'restore';
+export const OTHER_SITE_STORE = 'other-site';
 /**
  * Before 3.20 (plugin 0.15.0), Barman writes each archive for GCS to the node's disk before it uploads it, by default
  * up to 100 GB. An existing operator may have such a plugin. An archive exceeds this size by at most one file of 1 GiB.
@@ -25,13 +25,13 @@ export const OTHER_SITE = 'other-site';
 const SMALL_ARCHIVES = '--max-archive-size=256MB';
 
 /** The fields of the Cluster that archive the write-ahead log. */
-export function archiving(plan: WorkloadPlan): object {
-  const parameters = { barmanObjectName: partName(plan, BACKUPS), serverName: archiveFolder(plan, plan.name) };
+export function archivingFields(plan: WorkloadPlan): object {
+  const parameters = { barmanObjectName: partName(plan, BACKUP_STORE), serverName: archiveFolder(plan, plan.name) };
   return { plugins: plan.backup && [{ enabled: true, isWALArchiver: true, name: PLUGIN, parameters }] };
 }
 
 /** The fields of a Cluster that starts from a backup. */
-export function recovery(
+export function recoveryFields(
   plan: WorkloadPlan,
   { source, before }: RestorePlan,
 ): { bootstrap: object; externalClusters: object[] } {
@@ -41,10 +41,10 @@ export function recovery(
         database: SETUP_ROLE,
         owner: SETUP_ROLE,
         recoveryTarget: before && { targetTime: before },
-        source: RESTORE,
+        source: RESTORE_STORE,
       },
     },
-    externalClusters: [externalCluster(plan, RESTORE, RESTORE, source)],
+    externalClusters: [externalCluster(plan, RESTORE_STORE, RESTORE_STORE, source)],
   };
 }
 
@@ -55,9 +55,9 @@ export function externalCluster(plan: WorkloadPlan, name: string, store: string,
 }
 
 /** Returns the cloud identity of the instances. @throws if the two stores need different ones */
-export function identityOf(path: string, { backup, restore, pair }: WorkloadPlan): IdentityPlan {
-  const [writes, reads] = [backup?.store.identity, restore?.store.identity];
-  if (writes && reads && sortedJson(writes) !== sortedJson(reads)) {
+export function resolveCloudIdentity(path: string, { backup, restore, pair }: WorkloadPlan): IdentityPlan {
+  const [backupIdentity, restoreIdentity] = [backup?.store.identity, restore?.store.identity];
+  if (backupIdentity && restoreIdentity && sortedJson(backupIdentity) !== sortedJson(restoreIdentity)) {
     refuse({
       path,
       what: 'restore.store',
@@ -65,12 +65,15 @@ export function identityOf(path: string, { backup, restore, pair }: WorkloadPlan
       change: 'use the same identity for both stores',
     });
   }
-  const own = writes ?? reads ?? {};
-  const other = pair?.otherStore.identity;
+  const ownSite = backupIdentity ?? restoreIdentity ?? {};
+  const otherSite = pair?.otherStore.identity;
   // A ServiceAccount has one identity of each provider. With the same provider, that of this site reads the other store.
-  return other
-    ? { annotations: { ...other.annotations, ...own.annotations }, podLabels: { ...other.podLabels, ...own.podLabels } }
-    : own;
+  return otherSite
+    ? {
+        annotations: { ...otherSite.annotations, ...ownSite.annotations },
+        podLabels: { ...otherSite.podLabels, ...ownSite.podLabels },
+      }
+    : ownSite;
 }
 
 /** Renders the stores and the schedule. */
@@ -78,16 +81,16 @@ export function backupObjects(plan: WorkloadPlan): Manifest[] {
   const { backup, restore, pair } = plan;
   return [
     // without a retention policy, so that the plugin deletes nothing there
-    ...(pair ? [objectStore(plan, OTHER_SITE, pair.otherStore)] : []),
-    ...(restore ? [objectStore(plan, RESTORE, restore.store)] : []),
+    ...(pair ? [objectStore(plan, OTHER_SITE_STORE, pair.otherStore)] : []),
+    ...(restore ? [objectStore(plan, RESTORE_STORE, restore.store)] : []),
     ...(!backup
       ? []
       : [
-          objectStore(plan, BACKUPS, backup.store, `${backup.keepDays}d`),
+          objectStore(plan, BACKUP_STORE, backup.store, `${backup.keepDays}d`),
           {
             apiVersion: API_VERSION,
             kind: 'ScheduledBackup',
-            metadata: metadata(plan, plan.name),
+            metadata: objectMetadata(plan, plan.name),
             spec: {
               backupOwnerReference: 'self',
               cluster: { name: plan.name },
@@ -104,20 +107,20 @@ export function backupObjects(plan: WorkloadPlan): Manifest[] {
 
 function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest, retentionPolicy?: string): Manifest {
   const { endpoint, region, checksums } = store;
-  const { data, wal } = part === BACKUPS ? uploads(store) : { data: {}, wal: {} };
+  const { data, wal } = part === BACKUP_STORE ? uploadFields(store) : { data: {}, wal: {} };
   return {
     apiVersion: 'barmancloud.cnpg.io/v1',
     kind: 'ObjectStore',
-    metadata: metadata(plan, partName(plan, part)),
+    metadata: objectMetadata(plan, partName(plan, part)),
     spec: {
       configuration: {
-        ...location(store),
+        ...locationFields(store),
         data: { ...data, compression: 'gzip' },
         wal: { ...wal, compression: 'gzip', maxParallel: parallelWalFiles(plan, part) },
       },
       instanceSidecarConfiguration: {
         env: orNone(
-          environment({
+          envVars({
             ...(region && { AWS_DEFAULT_REGION: region }),
             // Many stores that are compatible with S3 reject the checksums that boto3 sends by default.
             ...(endpoint && {
@@ -126,7 +129,10 @@ function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest
             }),
           }),
         ),
-        resources: limited(plan.site, { limits: { memory: '1Gi' }, requests: { cpu: '50m', memory: '256Mi' } }),
+        resources: withContainerLimits(plan.site, {
+          limits: { memory: '1Gi' },
+          requests: { cpu: '50m', memory: '256Mi' },
+        }),
       },
       retentionPolicy,
     },
@@ -138,12 +144,12 @@ function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest
  * promoted, and asking for several at once makes the failover slower. So that store has no default.
  */
 function parallelWalFiles({ backup }: WorkloadPlan, part: string): number | undefined {
-  if (part === RESTORE) return 4;
-  return part === BACKUPS ? backup?.parallelWalUploads : undefined;
+  if (part === RESTORE_STORE) return 4;
+  return part === BACKUP_STORE ? backup?.parallelWalUploads : undefined;
 }
 
-/** Returns the fields for uploads of full backups and of the log. The plugin has no field for the KMS key, so it is an argument of Barman. */
-function uploads({ kind, kmsKeyArn }: ObjectStoreRequest): { data: object; wal: object } {
+/** Returns the fields for uploads of full backups and of the WAL. The plugin has no field for the KMS key, so it is an argument of Barman. */
+function uploadFields({ kind, kmsKeyArn }: ObjectStoreRequest): { data: object; wal: object } {
   if (kind === ObjectStoreKind.GCS) {
     return { data: { additionalCommandArgs: [BACKUP_CONNECTION, SMALL_ARCHIVES] }, wal: {} };
   }
@@ -156,7 +162,7 @@ function uploads({ kind, kmsKeyArn }: ObjectStoreRequest): { data: object; wal: 
 }
 
 /** https://cloudnative-pg.io/plugin-barman-cloud/docs/object_stores/ */
-function location({ kind, bucket, path, endpoint, keys, ca, host }: ObjectStoreRequest): object {
+function locationFields({ kind, bucket, path, endpoint, keys, ca, host }: ObjectStoreRequest): object {
   const folder = [bucket, path].filter(Boolean).join('/');
   switch (kind) {
     case ObjectStoreKind.S3:

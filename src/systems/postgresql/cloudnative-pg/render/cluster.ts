@@ -1,27 +1,27 @@
 import { Lazy } from 'cdk8s';
-import { archiving, identityOf, recovery } from './backups';
+import { archivingFields, resolveCloudIdentity, recoveryFields } from './backups';
 import { closingStatements } from './closed-start';
 import { queryReferences } from './custom-queries';
 import { METRICS_PORT } from './monitoring';
 import { projectedVolume } from './mounts';
 import { API_VERSION, clusterLabels, POOLER_LABEL } from './names';
 import { hostRules, managedRoles } from './roles';
-import { siteAnnotations, withSetupPassword, withSites } from './sites';
+import { siteAnnotations, withSetupPassword, withSiteRole } from './sites';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, Domain, PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { majorOf } from '../../../../core/props/version';
-import { KEPT } from '../../../../operators/vendor/keep';
-import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
-import { declaredGuarantees } from '../../../../render/builtin/declared-guarantees';
+import { NO_PRUNE_ANNOTATIONS } from '../../../../operators/vendor/keep';
+import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
+import { guaranteesAnnotation } from '../../../../render/builtin/declared-guarantees';
 import { addedVariables } from '../../../../render/builtin/environment';
-import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { withContainerLimits } from '../../../../render/builtin/limits';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
-import { resources } from '../../../../render/builtin/pod';
-import { podAnnotations, specAdditions } from '../../../../render/builtin/pod-additions';
-import { scrapeAnnotationsOf } from '../../../../render/builtin/pod-monitor';
-import { bytes } from '../../../../render/builtin/quantity';
+import { resourceRequirements } from '../../../../render/builtin/pod';
+import { mergePodAnnotations, podSpecAdditions } from '../../../../render/builtin/pod-additions';
+import { scrapeAnnotationsForPort } from '../../../../render/builtin/pod-monitor';
+import { byteQuantity } from '../../../../render/builtin/quantity';
 import { SERVER, SETUP_ROLE } from '../../identity';
 import { hasBuiltinLocale } from '../../locale';
 
@@ -29,7 +29,7 @@ import { hasBuiltinLocale } from '../../locale';
  * Renders the Cluster. `principals` and `extensions`: its roles, and the extensions of its databases, at synthesis.
  * https://cloudnative-pg.io/docs/1.30/cloudnative-pg.v1
  */
-export function cluster(
+export function clusterResource(
   path: string,
   plan: WorkloadPlan,
   principals: () => PrincipalPlan[],
@@ -39,34 +39,37 @@ export function cluster(
   const [volume] = server.volumes!;
   const { secretName } = plan.certificates.find(({ name }) => name === SERVER)!;
   const { shared_preload_libraries: libraries, ...parameters } = server.settings!;
-  const { imagePullSecrets, priorityClassName } = specAdditions(server.pod);
-  const identity = identityOf(path, plan);
-  const several = server.replicas > 1;
-  const copiesSlots = () => several && principals().some(({ replicates }) => replicates);
+  const { imagePullSecrets, priorityClassName } = podSpecAdditions(server.pod);
+  const identity = resolveCloudIdentity(path, plan);
+  const hasStandbys = server.replicas > 1;
+  const copiesSlots = () => hasStandbys && principals().some(({ replicates }) => replicates);
   return {
     apiVersion: API_VERSION,
     kind: 'Cluster',
-    // The Cluster owns the claims, so Kubernetes deletes them with it.
-    metadata: metadata(plan, plan.name, undefined, {
-      ...acceptedRisks(plan),
-      ...declaredGuarantees(plan),
+    // The Cluster owns the PVCs, so Kubernetes deletes them with it.
+    metadata: objectMetadata(plan, plan.name, undefined, {
+      ...riskAnnotations(plan),
+      ...guaranteesAnnotation(plan),
       ...siteAnnotations(plan),
-      ...(volume.retain && KEPT),
+      ...(volume.retain && NO_PRUNE_ANNOTATIONS),
     }),
     spec: {
-      ...placement(plan, server),
-      ...archiving(plan),
-      ...withSites(plan, plan.restore ? recovery(plan, plan.restore) : { bootstrap: { initdb: initdb(plan) } }),
+      ...placementFields(plan, server),
+      ...archivingFields(plan),
+      ...withSiteRole(
+        plan,
+        plan.restore ? recoveryFields(plan, plan.restore) : { bootstrap: { initdb: initdb(plan) } },
+      ),
       certificates: { serverCASecret: secretName, serverTLSSecret: secretName },
-      // With one instance, the budget of the primary would block the drain of its node.
-      enablePDB: several,
+      // With one instance, the PDB of the primary would block the drain of its node.
+      enablePDB: hasStandbys,
       env: orNone(addedVariables(server.pod)),
       imageName: server.image,
       imagePullPolicy: server.pod?.pullImages,
       imagePullSecrets,
-      inheritedMetadata: inherited(
+      inheritedMetadata: inheritedMetadata(
         { ...server.pod?.labels, ...identity.podLabels },
-        podAnnotations(path, server.name, scrapeAnnotationsOf(plan, METRICS_PORT), server.pod),
+        mergePodAnnotations(path, server.name, scrapeAnnotationsForPort(plan, METRICS_PORT), server.pod),
       ),
       instances: server.replicas,
       managed: Lazy.any({
@@ -77,9 +80,9 @@ export function cluster(
       postgresql: {
         parameters: Lazy.any({
           produce: () => ({
-            ...(extensions().includes('pg_stat_statements') && STATISTICS),
-            ...(copiesSlots() && SLOT_COPIES),
-            ...(several && !plan.pair && QUICK_RECONNECTION),
+            ...(extensions().includes('pg_stat_statements') && STAT_STATEMENTS_SETTINGS),
+            ...(copiesSlots() && SLOT_SYNC_SETTINGS),
+            ...(hasStandbys && !plan.pair && QUICK_RECONNECTION),
             ...parameters,
           }),
         }),
@@ -90,20 +93,20 @@ export function cluster(
             .map((name) => name.trim())
             .filter(Boolean),
         ),
-        synchronous: synchronous(plan),
+        synchronous: synchronousReplication(plan),
       },
-      primaryLease: several ? primaryLease(plan) : undefined,
-      primaryUpdateMethod: several ? 'switchover' : 'restart',
+      primaryLease: hasStandbys ? primaryLease(plan) : undefined,
+      primaryUpdateMethod: hasStandbys ? 'switchover' : 'restart',
       priorityClassName,
       probes: PROBES,
       projectedVolumeTemplate: projectedVolume(server.pod),
       replicationSlots: Lazy.any({ produce: () => (copiesSlots() ? FAILOVER_SLOTS : undefined) }),
-      resources: limited(plan.site, resources(server.resources)),
+      resources: withContainerLimits(plan.site, resourceRequirements(server.resources)),
       serviceAccountTemplate: identity.annotations && { metadata: { annotations: identity.annotations } },
       // By default a stopping primary waits three minutes for its sessions to end, and accepts no new ones meanwhile.
       smartShutdownTimeout: 0,
       stopDelay: server.farewell!.graceSeconds,
-      storage: { size: bytes(volume.bytes!), storageClass: volume.storageClass ?? plan.site.storageClass },
+      storage: { size: byteQuantity(volume.bytes!), storageClass: volume.storageClass ?? plan.site.storageClass },
     },
   };
 }
@@ -115,7 +118,7 @@ export function cluster(
 const PROBES = { liveness: { terminationGracePeriodSeconds: 30 } };
 
 /** The operator loads the library only if one of its settings is declared, and otherwise drops the extension. This is the default value. */
-const STATISTICS = { 'pg_stat_statements.track': 'top' };
+const STAT_STATEMENTS_SETTINGS = { 'pg_stat_statements.track': 'top' };
 
 /**
  * A new primary commits nothing until a standby follows it, and by default a standby tries to connect every 5 s. A site that follows another one keeps that
@@ -125,14 +128,14 @@ const QUICK_RECONNECTION = { wal_retrieve_retry_interval: '500ms' };
 
 /** With these, standbys keep a copy of each failover slot. The operator's `wal_level` is `logical`. https://cloudnative-pg.io/docs/1.30/replication */
 const FAILOVER_SLOTS = { highAvailability: { enabled: true, synchronizeLogicalDecoding: true } };
-const SLOT_COPIES = { hot_standby_feedback: 'on', sync_replication_slots: 'on' };
+const SLOT_SYNC_SETTINGS = { hot_standby_feedback: 'on', sync_replication_slots: 'on' };
 
 /**
  * A standby is promoted when it finds the lease of the primary released, or unchanged for its duration. By default it looks every 2 s, and waits 15 s.
  * That time lets a primary finish its archive. It is shortened only if a standby has each commit, and no other site depends on the archive.
  */
 function primaryLease(plan: WorkloadPlan): object {
-  if (synchronous(plan) === undefined || plan.pair) {
+  if (synchronousReplication(plan) === undefined || plan.pair) {
     return { retryPeriodSeconds: 1 };
   }
   return { leaseDurationSeconds: 6, renewDeadlineSeconds: 5, retryPeriodSeconds: 1 };
@@ -150,22 +153,22 @@ function initdb(plan: WorkloadPlan): object {
   };
 }
 
-function inherited(labels: Record<string, string>, annotations?: Record<string, string>): object | undefined {
+function inheritedMetadata(labels: Record<string, string>, annotations?: Record<string, string>): object | undefined {
   return orNone(labels) || annotations ? { annotations, labels: orNone(labels) } : undefined;
 }
 
 /** With `failoverQuorum` the operator promotes a standby only if it is sure to have all acknowledged commits. https://cloudnative-pg.io/docs/1.30/failover */
-function synchronous({ groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan): object | undefined {
+function synchronousReplication({ groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan): object | undefined {
   return acknowledgedBy === 1
     ? undefined
     : { dataDurability: 'required', failoverQuorum: true, method: 'any', number: acknowledgedBy - 1 };
 }
 
 /** By default the operator only prefers different nodes, so the primary and its only synchronous standby could share one. */
-function placement(plan: WorkloadPlan, server: ComponentPlan): object {
-  const { nodeSelector, tolerations } = specAdditions(server.pod);
-  const hard = server.placement?.some((one) => one.over === Domain.HOST && one.hard);
-  // A Job fills each new volume, and so decides its zone. The limit must count the pods of these Jobs too.
+function placementFields(plan: WorkloadPlan, server: ComponentPlan): object {
+  const { nodeSelector, tolerations } = podSpecAdditions(server.pod);
+  const requiresSeparateNodes = server.placement?.some((one) => one.over === Domain.HOST && one.hard);
+  // A Job fills each new volume, and so decides its zone. The spread constraint must count the pods of these Jobs too.
   const labelSelector: k8s.LabelSelector = {
     matchExpressions: [{ key: POOLER_LABEL, operator: 'DoesNotExist' }],
     matchLabels: clusterLabels(plan),
@@ -174,7 +177,7 @@ function placement(plan: WorkloadPlan, server: ComponentPlan): object {
     affinity: {
       nodeAffinity: affinity(plan, server)?.nodeAffinity,
       nodeSelector,
-      podAntiAffinityType: hard ? 'required' : 'preferred',
+      podAntiAffinityType: requiresSeparateNodes ? 'required' : 'preferred',
       tolerations,
       topologyKey: plan.site.hostLabel,
     },

@@ -1,20 +1,20 @@
 import { SITE_QUERY } from './site-delay';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
-import { metadata } from '../../../../render/builtin/manifest';
+import { objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
-import { DISK_WRITES } from '../../alerts';
+import { DISK_WRITE_EVENTS } from '../../alerts';
 
 /* The metrics that the alerts need, and that the operator's default queries lack. https://cloudnative-pg.io/docs/1.30/monitoring#user-defined-metrics */
 
-const KEY = 'queries';
+const CONFIG_MAP_KEY = 'queries';
 
 /** The default metrics can't tell a commit that waits for the disk from a long query. */
 const DISK_QUERY = `disk:
   query: |
     SELECT coalesce(extract(epoch FROM now() - min(coalesce(xact_start, query_start))), 0) AS wait_seconds
     FROM pg_catalog.pg_stat_activity
-    WHERE wait_event ~ '^(${DISK_WRITES})$'
+    WHERE wait_event ~ '^(${DISK_WRITE_EVENTS})$'
   metrics:
     - wait_seconds:
         usage: GAUGE
@@ -22,7 +22,7 @@ const DISK_QUERY = `disk:
 `;
 
 /** Returns the queries by the names of their ConfigMaps. */
-function queriesOf(plan: WorkloadPlan): Record<string, string> {
+function queriesByConfigMap(plan: WorkloadPlan): Record<string, string> {
   return {
     ...(plan.pair && { [partName(plan, 'site-metrics')]: SITE_QUERY }),
     [partName(plan, 'disk-metrics')]: DISK_QUERY,
@@ -32,20 +32,20 @@ function queriesOf(plan: WorkloadPlan): Record<string, string> {
 /** The field `monitoring` of the Cluster. The operator would add its default queries, which GitOps tools report as a difference. */
 export function queryReferences(plan: WorkloadPlan): object | undefined {
   if (!plan.monitoring) return undefined;
-  const names = ['cnpg-default-monitoring', ...Object.keys(queriesOf(plan))];
-  return { customQueriesConfigMap: names.map((name) => ({ key: KEY, name })) };
+  const names = ['cnpg-default-monitoring', ...Object.keys(queriesByConfigMap(plan))];
+  return { customQueriesConfigMap: names.map((name) => ({ key: CONFIG_MAP_KEY, name })) };
 }
 
 /** Renders the ConfigMaps with the queries. */
 export function queryObjects(plan: WorkloadPlan): k8s.ConfigMap[] {
   if (!plan.monitoring) return [];
-  return Object.entries(queriesOf(plan)).map(([name, query]): k8s.ConfigMap => {
-    const named = metadata(plan, name);
+  return Object.entries(queriesByConfigMap(plan)).map(([name, query]): k8s.ConfigMap => {
+    const baseMetadata = objectMetadata(plan, name);
     return {
       apiVersion: 'v1',
       kind: 'ConfigMap',
-      metadata: { ...named, labels: { ...named?.labels, 'cnpg.io/reload': 'true' } },
-      data: { [KEY]: query },
+      metadata: { ...baseMetadata, labels: { ...baseMetadata?.labels, 'cnpg.io/reload': 'true' } },
+      data: { [CONFIG_MAP_KEY]: query },
     };
   });
 }

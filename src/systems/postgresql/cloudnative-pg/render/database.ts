@@ -2,11 +2,11 @@ import { API_VERSION } from './names';
 import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { majorOf } from '../../../../core/props/version';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { hasBuiltinLocale, localeProvider } from '../../locale';
 
 /** Renders a Database. If the object is deleted, the database stays. https://cloudnative-pg.io/docs/1.30/declarative_database_management */
-export function database(
+export function databaseResource(
   plan: WorkloadPlan,
   { name, owner, extensions = [], settings: { locale } = {} }: ContentPlan,
 ): Manifest {
@@ -14,7 +14,7 @@ export function database(
   return {
     apiVersion: API_VERSION,
     kind: 'Database',
-    metadata: metadata(plan, `${plan.name}-${name.replace(/_/g, '-')}`),
+    metadata: objectMetadata(plan, `${plan.name}-${name.replace(/_/g, '-')}`),
     spec: {
       cluster: { name: plan.name },
       databaseReclaimPolicy: 'retain',

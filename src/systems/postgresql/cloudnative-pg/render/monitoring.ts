@@ -1,11 +1,11 @@
-import { alerts } from './alerts';
+import { cloudNativePgAlerts } from './alerts';
 import { instanceLabels } from './names';
-import { dashboard } from './panels';
+import { cloudNativePgDashboard } from './panels';
 import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
 import { alertRules } from '../../../../render/builtin/alert-rules';
-import { dashboardMap } from '../../../../render/builtin/dashboard';
+import { dashboardConfigMap } from '../../../../render/builtin/dashboard';
 import { Manifest } from '../../../../render/builtin/manifest';
-import { podMonitorOf } from '../../../../render/builtin/pod-monitor';
+import { podMonitorForSelector } from '../../../../render/builtin/pod-monitor';
 
 /** The port of the exporter in each instance, named `metrics`. https://cloudnative-pg.io/docs/1.30/monitoring */
 export const METRICS_PORT = 9187;
@@ -16,9 +16,12 @@ export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   if (!monitoring) return [];
   return [
     ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR
-      ? [podMonitorOf(plan, monitoring.scrape, monitoring.port, { matchLabels: instanceLabels(plan) })]
+      ? [podMonitorForSelector(plan, monitoring.scrape, monitoring.port, { matchLabels: instanceLabels(plan) })]
       : []),
-    alertRules(plan, { ...monitoring, alerts: [...alerts(plan, monitoring.runbooks), ...monitoring.alerts] }),
-    ...(monitoring.dashboard ? [dashboardMap(plan, dashboard(plan))] : []),
+    alertRules(plan, {
+      ...monitoring,
+      alerts: [...cloudNativePgAlerts(plan, monitoring.runbooks), ...monitoring.alerts],
+    }),
+    ...(monitoring.dashboard ? [dashboardConfigMap(plan, cloudNativePgDashboard(plan))] : []),
   ];
 }

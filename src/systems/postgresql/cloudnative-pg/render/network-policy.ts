@@ -3,9 +3,9 @@ import { clusterLabels } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { lazy } from '../../../../core/manifests/write/lazy';
 import { PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../../core/plan';
-import { backupStores, Connecting } from '../../../../render/builtin/egress/policy';
-import { metadata } from '../../../../render/builtin/manifest';
-import { selector } from '../../../../render/builtin/names';
+import { backupStores, EgressSource } from '../../../../render/builtin/egress/policy';
+import { objectMetadata } from '../../../../render/builtin/manifest';
+import { selectorLabels } from '../../../../render/builtin/names';
 import { namespacePeer } from '../../../../render/builtin/network-policy';
 import { CAPTURES, HEARTBEAT, IMPORT, PORT, SERVER, SETUP } from '../../identity';
 import { OPERATOR_LABELS } from '../values';
@@ -14,7 +14,7 @@ import { OPERATOR_LABELS } from '../values';
 const STATUS_PORT = 8000;
 
 /** Admits the cluster's own pods, the operator, its Jobs and Prometheus. Grants add policies for clients. */
-export function networkPolicy(
+export function clusterNetworkPolicy(
   plan: WorkloadPlan,
   operatorNamespace: string,
   declared: () => { principals: PrincipalPlan[]; tasks: TaskPlan[] },
@@ -24,8 +24,8 @@ export function networkPolicy(
     from,
     ports: ports.map((port) => ({ port, protocol: 'TCP' })),
   });
-  const own = pods(clusterLabels(plan));
-  const tasks = () => [
+  const clusterPods = pods(clusterLabels(plan));
+  const admittedTasks = () => [
     SETUP,
     ...(plan.backup?.drill ? [HEARTBEAT] : []),
     ...(declared().principals.some(({ replicates }) => replicates) ? [CAPTURES] : []),
@@ -36,14 +36,18 @@ export function networkPolicy(
   return {
     apiVersion: 'networking.k8s.io/v1',
     kind: 'NetworkPolicy',
-    metadata: metadata(plan, plan.name),
+    metadata: objectMetadata(plan, plan.name),
     spec: {
-      ...own,
+      ...clusterPods,
       ingress: [
-        rule([own, { ...namespacePeer(operatorNamespace), ...pods(OPERATOR_LABELS) }], PORT.number, STATUS_PORT),
+        rule(
+          [clusterPods, { ...namespacePeer(operatorNamespace), ...pods(OPERATOR_LABELS) }],
+          PORT.number,
+          STATUS_PORT,
+        ),
         lazy(() =>
           rule(
-            tasks().map((task) => pods(selector(plan, task))),
+            admittedTasks().map((task) => pods(selectorLabels(plan, task))),
             PORT.number,
           ),
         ),
@@ -55,7 +59,7 @@ export function networkPolicy(
 }
 
 /** Returns the destinations of the cluster's pods. Instances and poolers read their configuration from the API server. */
-export function connections(plan: WorkloadPlan): Connecting[] {
+export function podConnections(plan: WorkloadPlan): EgressSource[] {
   const labels = clusterLabels(plan);
   return [{ name: SERVER, labels, peers: [labels], usesApiServer: true, stores: backupStores(plan) }];
 }

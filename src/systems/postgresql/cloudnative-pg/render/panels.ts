@@ -1,10 +1,10 @@
 import { connectedStandbys } from './alerts';
-import { each, lines, stat } from '../../../../core/metrics/panels';
+import { queryPerLabel, timeSeriesPanel, statPanel } from '../../../../core/metrics/panels';
 import { DashboardPlan, WorkloadPlan } from '../../../../core/plan';
-import { dashboardOf } from '../../panels';
+import { postgresDashboard } from '../../panels';
 
 /** Returns the dashboard with the metrics of the operator's default queries. */
-export function dashboard(plan: WorkloadPlan): DashboardPlan {
+export function cloudNativePgDashboard(plan: WorkloadPlan): DashboardPlan {
   const {
     name,
     namespaceName,
@@ -12,23 +12,23 @@ export function dashboard(plan: WorkloadPlan): DashboardPlan {
     backup,
   } = plan;
   const select = (label: string) => `{namespace="${namespaceName}",${label}=~"${name}-[0-9]+"}`;
-  const of = (metric: string) => `cnpg_${metric}${select('pod')}`;
+  const series = (metric: string) => `cnpg_${metric}${select('pod')}`;
   const lastBackup = `max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${select('pod')})`;
-  return dashboardOf(
+  return postgresDashboard(
     plan,
     [
-      stat(
+      statPanel(
         'Primary',
         'The instances that accept writes: exactly one.',
-        `count(${of('pg_replication_in_recovery')} == 0) or vector(0)`,
+        `count(${series('pg_replication_in_recovery')} == 0) or vector(0)`,
         { goodFrom: 1, badFrom: 2 },
       ),
-      stat('Standbys', `The connected standbys, of ${replicas - 1}.`, connectedStandbys(select('pod')), {
+      statPanel('Standbys', `The connected standbys, of ${replicas - 1}.`, connectedStandbys(select('pod')), {
         goodFrom: replicas - 1,
       }),
       ...(backup
         ? [
-            stat(
+            statPanel(
               'Newest backup',
               'The age of the last full backup. The archived WAL continues it.',
               `time() - ${lastBackup}`,
@@ -37,14 +37,16 @@ export function dashboard(plan: WorkloadPlan): DashboardPlan {
             ),
           ]
         : []),
-      lines('Replication lag', 'How late each standby replays the WAL.', 's', [each(of('pg_replication_lag'))]),
+      timeSeriesPanel('Replication lag', 'How late each standby replays the WAL.', 's', [
+        queryPerLabel(series('pg_replication_lag')),
+      ]),
     ],
     {
-      statistic: (column) => of(`pg_stat_database_${column}`),
-      connections: of('backends_total'),
-      longestTransaction: of('backends_max_tx_duration_seconds'),
-      databaseBytes: of('pg_database_size_bytes'),
-      slotBytes: of('pg_replication_slots_pg_wal_lsn_diff'),
+      statistic: (column) => series(`pg_stat_database_${column}`),
+      connections: series('backends_total'),
+      longestTransaction: series('backends_max_tx_duration_seconds'),
+      databaseBytes: series('pg_database_size_bytes'),
+      slotBytes: series('pg_replication_slots_pg_wal_lsn_diff'),
       claims: select('persistentvolumeclaim'),
     },
   );

@@ -1,18 +1,18 @@
 import { MOUNT_LIMIT } from './mounts';
-import { Complaint, Problem, refuse } from '../../../../core/guarantees/message';
+import { InvalidValue, Problem, refuse } from '../../../../core/guarantees/message';
 import { WorkloadPlan } from '../../../../core/plan';
 import { refusePodFields, variableNames } from '../../../../core/props/pod';
-import { isPending } from '../../../../core/props/tokens';
+import { hasUndeployedValue } from '../../../../core/props/tokens';
 import { majorOf } from '../../../../core/props/version';
-import { checkWorkloadName, shorten } from '../../../../render/builtin/names';
+import { checkWorkloadName, shortenNameRemedy } from '../../../../render/builtin/names';
 import { checkMountLimit } from '../../../../render/builtin/pod-mounts';
 import { SYSTEM } from '../../identity';
 
 /** validateName in internal/webhook/v1/cluster_webhook.go */
-const LONGEST_NAME = 50;
+const MAX_NAME_LENGTH = 50;
 
 /** Settings that the operator's webhook refuses, besides those that the engine refuses: FixedConfigurationParameters in pkg/postgres/configuration.go. */
-const FIXED = new RegExp(
+const FIXED_SETTINGS = new RegExp(
   `^(${[
     'allow_system_table_mods',
     'bonjour(_name)?',
@@ -33,7 +33,7 @@ const FIXED = new RegExp(
 
 /** Rejects parts of a plan that CloudNativePG does not support. `lacksPlugin`: whether the operator is known to have no backup plugin. */
 export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean): void {
-  const reject = (complaint: Omit<Complaint, 'path'> | Omit<Problem, 'path'>) => refuse({ path, ...complaint });
+  const reject = (complaint: Omit<InvalidValue, 'path'> | Omit<Problem, 'path'>) => refuse({ path, ...complaint });
   if (plan.system !== SYSTEM) {
     reject({
       what: 'operator',
@@ -43,17 +43,17 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
     });
   }
   checkWorkloadName(path, plan);
-  if (plan.name.length > LONGEST_NAME) {
+  if (plan.name.length > MAX_NAME_LENGTH) {
     reject({
       what: 'name of the Cluster',
       got: `${plan.name.length} characters`,
-      expected: `at most ${LONGEST_NAME}`,
-      change: shorten(plan, plan.name.length - LONGEST_NAME),
+      expected: `at most ${MAX_NAME_LENGTH}`,
+      change: shortenNameRemedy(plan, plan.name.length - MAX_NAME_LENGTH),
     });
   }
   const [{ image, settings = {}, pod, guardedRollout }] = plan.components;
   const major = majorOf(plan.version);
-  if (!isPending(image) && !new RegExp(`:${major}(\\D[^/]*)?$`).test(image.replace(/@.*/, ''))) {
+  if (!hasUndeployedValue(image) && !new RegExp(`:${major}(\\D[^/]*)?$`).test(image.replace(/@.*/, ''))) {
     reject({
       what: 'image',
       got: `'${image}'`,
@@ -61,7 +61,7 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
       change: 'remove image (the default contains pgvector), or use an image that was built for CloudNativePG',
     });
   }
-  const fixed = Object.keys(settings).find((name) => FIXED.test(name));
+  const fixed = Object.keys(settings).find((name) => FIXED_SETTINGS.test(name));
   if (fixed !== undefined) {
     reject({ what: `config['${fixed}']`, problem: 'CloudNativePG refuses clusters that set it', change: 'remove it' });
   }
@@ -112,7 +112,7 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
   checkRestore(path, plan);
 }
 
-/** The operator does not archive into a folder that contains another cluster's log, and then never starts the cluster. */
+/** The operator does not archive into a folder that contains another cluster's WAL, and then never starts the cluster. */
 function checkRestore(path: string, { name, backup, restore }: WorkloadPlan): void {
   if (!backup || restore?.source !== name) return;
   const [to, from] = [backup.store, restore.store].map(({ kind, endpoint, account, bucket, path: folder }) =>

@@ -4,20 +4,20 @@ import { poolerHostRules } from './roles';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
-import { forHelpers } from '../../../../core/platform/defaults';
+import { helperPodOptions } from '../../../../core/platform/defaults';
 import { disruptionBudget } from '../../../../render/builtin/disruption-budget';
 import { addedVariables } from '../../../../render/builtin/environment';
-import { limited } from '../../../../render/builtin/limits';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { withContainerLimits } from '../../../../render/builtin/limits';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 import { affinity, topologySpread } from '../../../../render/builtin/placement';
-import { resources } from '../../../../render/builtin/pod';
-import { pullPolicy, specAdditions } from '../../../../render/builtin/pod-additions';
+import { resourceRequirements } from '../../../../render/builtin/pod';
+import { pullPolicy, podSpecAdditions } from '../../../../render/builtin/pod-additions';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/pod-mounts';
 import { POOLER } from '../../identity';
 
 /** Settings of PgBouncer that the user can override: https://www.pgbouncer.org/config.html */
-const PARAMETERS = {
+const DEFAULT_PARAMETERS = {
   // By default it waits 15 s after a failed login, which each fail-over causes.
   server_login_retry: '1',
   // By default the kernel keeps a connection to a lost node for a quarter of an hour or more. These settings end it after 30 s.
@@ -26,11 +26,8 @@ const PARAMETERS = {
   tcp_user_timeout: '30000',
 };
 
-/**
- * A frozen PgBouncer passes the operator's readiness probe, which only connects. The page of its metrics asks the admin console,
- * which does not depend on PostgreSQL.
- */
-const ANSWERS: k8s.Probe = {
+/** A frozen PgBouncer passes the operator's readiness probe, which only connects. Its metrics page queries the admin console, which does not depend on PostgreSQL. */
+const LIVENESS_PROBE: k8s.Probe = {
   failureThreshold: 4,
   httpGet: { path: '/metrics', port: 9127 },
   initialDelaySeconds: 30,
@@ -39,17 +36,17 @@ const ANSWERS: k8s.Probe = {
   timeoutSeconds: 5,
 };
 
-/** Renders the Pooler, and the budget that the operator does not create for it. https://cloudnative-pg.io/docs/1.30/connection_pooling */
+/** Renders the Pooler, and the PDB that the operator does not create for it. https://cloudnative-pg.io/docs/1.30/connection_pooling */
 export function poolerObjects(path: string, plan: WorkloadPlan, principals: () => PrincipalPlan[]): Manifest[] {
   const pooler = plan.components.find(({ name }) => name === POOLER);
   if (!pooler) return [];
   const { pool_mode: poolMode, ...parameters } = pooler.settings!;
   const { pod } = pooler;
   const [endpoint] = plan.endpoints;
-  const added = forHelpers(plan.site, pod);
+  const podAdditions = helperPodOptions(plan.site, pod);
   const name = partName(plan, POOLER);
   const matchLabels = { [POOLER_LABEL]: name };
-  const sized = () => limited(plan.site, resources(pooler.resources));
+  const containerResources = () => withContainerLimits(plan.site, resourceRequirements(pooler.resources));
   const budgets = plan.budgets
     .filter(({ components }) => components.includes(POOLER))
     .map((budget) => disruptionBudget(path, plan, budget));
@@ -57,7 +54,7 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
     {
       apiVersion: API_VERSION,
       kind: 'Pooler',
-      metadata: metadata(plan, name, POOLER),
+      metadata: objectMetadata(plan, name, POOLER),
       spec: {
         cluster: { name: plan.name },
         // With hard placement, an additional pod might find no node.
@@ -71,7 +68,11 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
         instances: pooler.replicas,
         pgbouncer: {
           image: pooler.image,
-          parameters: { client_tls_sslmode: endpoint.encrypted ? 'require' : 'prefer', ...PARAMETERS, ...parameters },
+          parameters: {
+            client_tls_sslmode: endpoint.encrypted ? 'require' : 'prefer',
+            ...DEFAULT_PARAMETERS,
+            ...parameters,
+          },
           pg_hba: Lazy.any({ produce: () => poolerHostRules(principals(), endpoint) }),
           poolMode,
         },
@@ -81,22 +82,24 @@ export function poolerObjects(path: string, plan: WorkloadPlan, principals: () =
               ? { annotations: orNone(pod?.annotations), labels: orNone(pod?.labels) }
               : undefined,
           spec: {
-            ...specAdditions(pod),
+            ...podSpecAdditions(pod),
             affinity: affinity(plan, pooler, matchLabels),
             containers: [
               {
                 name: 'pgbouncer',
-                env: orNone(addedVariables(added)),
+                env: orNone(addedVariables(podAdditions)),
                 imagePullPolicy: pullPolicy(pod),
-                livenessProbe: ANSWERS,
-                resources: sized(),
-                volumeMounts: orNone(addedMounts(added)),
+                livenessProbe: LIVENESS_PROBE,
+                resources: containerResources(),
+                volumeMounts: orNone(addedMounts(podAdditions)),
               },
             ],
             // The operator completes this container, and gives it no resources itself.
-            initContainers: plan.site.admission?.limits && [{ name: 'bootstrap-controller', resources: sized() }],
+            initContainers: plan.site.admission?.limits && [
+              { name: 'bootstrap-controller', resources: containerResources() },
+            ],
             topologySpreadConstraints: topologySpread(plan, pooler, matchLabels),
-            volumes: orNone(addedVolumes(added)),
+            volumes: orNone(addedVolumes(podAdditions)),
           },
         } satisfies k8s.PodTemplateSpec,
         type: 'rw',

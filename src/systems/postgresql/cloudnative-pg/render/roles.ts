@@ -2,7 +2,7 @@ import { Credentials, EndpointPlan, PrincipalPlan } from '../../../../core/plan'
 import { orNone } from '../../../../core/plan/absent';
 import { CREATORS, DECLARED_USERS, SETUP_ROLE } from '../../identity';
 
-const logsIn = ({ credentials }: PrincipalPlan) => credentials !== Credentials.NONE;
+const canLogIn = ({ credentials }: PrincipalPlan) => credentials !== Credentials.NONE;
 const createsDatabases = ({ memberOf = [] }: PrincipalPlan) => memberOf.includes(CREATORS);
 
 /** Renders the managed roles, each after the roles that it is a member of. The defaults are written too, because Argo CD otherwise reports a difference. */
@@ -10,14 +10,14 @@ export function managedRoles(principals: PrincipalPlan[]): { readonly name: stri
   return [...principals]
     .sort((a, b) => creationOrder(a) - creationOrder(b))
     .map((principal) => ({
-      // The snapshot of a capture must contain the same rows as the log.
+      // The initial snapshot of a capture must contain the same rows as the WAL.
       bypassrls: (principal.replicates && principal.name !== SETUP_ROLE) || undefined,
       connectionLimit: -1,
       createdb: createsDatabases(principal) || undefined,
       ensure: 'present',
       inRoles: orNone(principal.memberOf),
       inherit: true,
-      login: logsIn(principal) || undefined,
+      login: canLogIn(principal) || undefined,
       name: principal.name,
       passwordSecret: principal.passwordSecret && { name: principal.passwordSecret },
       replication: principal.replicates,
@@ -25,7 +25,7 @@ export function managedRoles(principals: PrincipalPlan[]): { readonly name: stri
 }
 
 function creationOrder(principal: PrincipalPlan): number {
-  if (!logsIn(principal)) return principal.memberOf === undefined ? 0 : 1;
+  if (!canLogIn(principal)) return principal.memberOf === undefined ? 0 : 1;
   return principal.passwordSecret === undefined ? 3 : 2;
 }
 
@@ -34,8 +34,8 @@ function creationOrder(principal: PrincipalPlan): number {
  * the list, so the role would keep its login. It also keeps its group, by which it is rejected.
  */
 export function hostRules(principals: PrincipalPlan[], { encrypted }: EndpointPlan): string[] {
-  const users = loginsOf(principals);
-  const creators = loginsOf(principals.filter(createsDatabases));
+  const users = userLoginNames(principals);
+  const creators = userLoginNames(principals.filter(createsDatabases));
   const systemDatabases = `postgres,template1,${SETUP_ROLE}`;
   const rules: string[] = [];
   if (!encrypted && users.length > 0) {
@@ -61,19 +61,19 @@ export function hostRules(principals: PrincipalPlan[], { encrypted }: EndpointPl
  * so it accepts only the declared users.
  */
 export function poolerHostRules(principals: PrincipalPlan[], { encrypted }: EndpointPlan): string[] {
-  const users = loginsOf(principals);
-  const anywhere = (rule: (network: string) => string) => ['0.0.0.0/0', '::/0'].map(rule);
+  const users = userLoginNames(principals);
+  const forAllNetworks = (rule: (network: string) => string) => ['0.0.0.0/0', '::/0'].map(rule);
   return [
     ...(users.length === 0
       ? []
-      : anywhere((network) => `${encrypted ? 'hostssl' : 'host'} all ${users} ${network} scram-sha-256`)),
-    ...anywhere((network) => `host all all ${network} reject`),
+      : forAllNetworks((network) => `${encrypted ? 'hostssl' : 'host'} all ${users} ${network} scram-sha-256`)),
+    ...forAllNetworks((network) => `host all all ${network} reject`),
   ];
 }
 
-function loginsOf(principals: PrincipalPlan[]): string[] {
+function userLoginNames(principals: PrincipalPlan[]): string[] {
   return principals
-    .filter(logsIn)
+    .filter(canLogIn)
     .map(({ name }) => name)
     .filter((name) => name !== SETUP_ROLE);
 }

@@ -19,16 +19,16 @@ export const SITE_QUERY = `site:
 `;
 
 /** Returns the alert of a replica site. `pods`: the selector of its instances. */
-export function siteBehind({ pair, promise, backup }: WorkloadPlan, pods: string): Omit<AlertPlan, 'runbook'> {
-  const allowed = promise.recoveryPointSeconds ?? backup!.losesSeconds;
+export function siteBehindAlert({ pair, promise, backup }: WorkloadPlan, pods: string): Omit<AlertPlan, 'runbook'> {
+  const maxLagSeconds = promise.recoveryPointSeconds ?? backup!.losesSeconds;
   const behind = `cnpg_site_behind_seconds${pods}`;
   return {
     name: 'PostgresSiteBehind',
     rule: 'recovery/provided',
     severity: AlertSeverity.CRITICAL,
-    expression: `min(${behind}) > ${allowed} or absent(${behind})`,
-    // The delay peaks before each file of the log arrives.
+    expression: `min(${behind}) > ${maxLagSeconds} or absent(${behind})`,
+    // The delay peaks before each WAL file arrives.
     forSeconds: 120,
-    summary: `The site ${pair!.ownName} is more than ${allowed} s behind ${pair!.otherName}, or is not scraped. A failover would lose more than that.`,
+    summary: `The site ${pair!.ownName} is more than ${maxLagSeconds} s behind ${pair!.otherName}, or is not scraped. A failover would lose more than that.`,
   };
 }

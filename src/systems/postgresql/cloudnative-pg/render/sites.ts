@@ -1,4 +1,4 @@
-import { BACKUPS, externalCluster, OTHER_SITE } from './backups';
+import { BACKUP_STORE, externalCluster, OTHER_SITE_STORE } from './backups';
 import { PairState, SitePairPlan, WorkloadPlan } from '../../../../core/plan';
 import { SETUP_ROLE } from '../../identity';
 
@@ -12,16 +12,13 @@ export function siteAnnotations({ pair }: WorkloadPlan): Record<string, string> 
 }
 
 /** The fields of a Cluster that decide how it gets its first data. */
-interface Origin {
+interface BootstrapFields {
   readonly bootstrap: object;
   readonly externalClusters?: object[];
 }
 
-/**
- * Adds the role of the site to the origin of a single cluster. A site that got its data from the other keeps that origin after its promotion, so it is never
- * initialized empty: if it is lost and applied again, the plugin refuses the clone, because its own folder has a log.
- */
-export function withSites(plan: WorkloadPlan, origin: Origin): object {
+/** Adds the role of the site to the bootstrap fields of a single cluster. A site that was cloned from the other keeps that bootstrap after its promotion, so it is never initialized empty: if it is lost and applied again, the plugin refuses the clone, because the site's folder already contains WAL. */
+export function withSiteRole(plan: WorkloadPlan, origin: BootstrapFields): object {
   const { pair } = plan;
   if (!pair) return origin;
   const { ownName, otherName, isPrimary, promotionToken } = pair;
@@ -32,14 +29,19 @@ export function withSites(plan: WorkloadPlan, origin: Origin): object {
       : origin.bootstrap,
     externalClusters: [
       ...(origin.externalClusters ?? []),
-      externalCluster(plan, ownName, BACKUPS, plan.name),
-      externalCluster(plan, otherName, OTHER_SITE, plan.name),
+      externalCluster(plan, ownName, BACKUP_STORE, plan.name),
+      externalCluster(plan, otherName, OTHER_SITE_STORE, plan.name),
     ],
-    replica: { primary: isPrimary ? ownName : otherName, promotionToken, self: ownName, source: sourceOf(pair) },
+    replica: {
+      primary: isPrimary ? ownName : otherName,
+      promotionToken,
+      self: ownName,
+      source: replicationSource(pair),
+    },
   };
 }
 
-function sourceOf({ ownName, otherName, isPrimary, state, isOtherStoreLost }: SitePairPlan): string {
+function replicationSource({ ownName, otherName, isPrimary, state, isOtherStoreLost }: SitePairPlan): string {
   // A promotion asks the source for several files, and waits for each answer.
   if (isOtherStoreLost) return ownName;
   // PostgreSQL refuses to start if it finds a timeline from which it has diverged, so the rows that only the lost site has could not be read.

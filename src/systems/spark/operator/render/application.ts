@@ -1,14 +1,14 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, FinishPlan, PodFact, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
-import { cpuLimitOf } from '../../../../core/platform/limits';
-import { literal } from '../../../../render/builtin/command';
+import { effectiveCpuLimitMillis } from '../../../../core/platform/limits';
+import { escapeDollars } from '../../../../render/builtin/command';
 import { fieldVariable } from '../../../../render/builtin/environment';
-import { launchedTemplate } from '../../../../render/builtin/launched';
-import { selector, serviceAccountName } from '../../../../render/builtin/names';
+import { launchedPodTemplate } from '../../../../render/builtin/launched';
+import { selectorLabels, serviceAccountName } from '../../../../render/builtin/names';
 import { scrapeAnnotations } from '../../../../render/builtin/pod-monitor';
-import { cpu } from '../../../../render/builtin/quantity';
-import { cleaningCommand, EARLIER_EXECUTORS, SCRIPT_VARIABLES } from '../../start';
+import { cpuQuantity } from '../../../../render/builtin/quantity';
+import { cleanupAndStartCommand, EARLIER_EXECUTORS, SCRIPT_VARIABLES } from '../../start';
 
 /*
  * The spec of a SparkApplication: api/v1beta2/sparkapplication_types.go and internal/controller/sparkapplication/submission.go at the tag v2.5.2.
@@ -25,13 +25,13 @@ export interface ApplicationSpec extends Fields {
 }
 
 /** Settings that are fields of the resource, because the operator and the queues read them there. */
-const AS_FIELDS =
+const SETTINGS_WITH_FIELDS =
   /^spark\.((driver|executor)\.(cores|instances|memory|memoryOverhead)|kubernetes\.executor\.(request|limit)\.cores|dynamicAllocation\.(enabled|m..Executors|shuffleTracking\.enabled))$/;
 /** The label with the name of the SparkApplication, which differs for each run of a schedule. */
 const RUN_FIELD = "metadata.labels['sparkoperator.k8s.io/app-name']";
 /** The pause before the first new submission. The operator multiplies it by the number of submissions. */
 const RETRY_SECONDS = 10;
-/** A stream is submitted without a limit, and that number is only reset by a change. */
+/** The pause for a stream. It is short, because a stream is submitted again without a limit, and only a change resets the number of submissions. */
 const STREAM_RETRY_SECONDS = 1;
 
 /** Returns the spec of a SparkApplication, or the template of a scheduled one. */
@@ -42,29 +42,29 @@ export function applicationSpec(
   executor: ComponentPlan,
 ): ApplicationSpec {
   const { settings = {}, program, image, finish } = driver;
-  const number = (key: string) =>
+  const numericSetting = (key: string) =>
     settings[`spark.${key}`] === undefined ? undefined : Number(settings[`spark.${key}`]);
-  const least = number('dynamicAllocation.minExecutors');
+  const minExecutors = numericSetting('dynamicAllocation.minExecutors');
   return {
     // they become arguments of the driver's container
-    arguments: orNone(program!.arguments.map(literal)),
-    driver: pods(path, plan, driver, settings),
+    arguments: orNone(program!.arguments.map(escapeDollars)),
+    driver: sparkPodSpec(path, plan, driver, settings),
     dynamicAllocation:
-      least === undefined
+      minExecutors === undefined
         ? undefined
         : {
             enabled: true,
-            maxExecutors: number('dynamicAllocation.maxExecutors'),
-            minExecutors: least,
+            maxExecutors: numericSetting('dynamicAllocation.maxExecutors'),
+            minExecutors,
             shuffleTrackingEnabled: true,
           },
-    executor: { ...pods(path, plan, executor, settings), instances: number('executor.instances') },
+    executor: { ...sparkPodSpec(path, plan, executor, settings), instances: numericSetting('executor.instances') },
     image,
     mainApplicationFile: program!.archive,
     mainClass: program!.entry,
     mode: 'cluster',
     restartPolicy: restartPolicy(finish),
-    sparkConf: Object.fromEntries(Object.entries(settings).filter(([key]) => !AS_FIELDS.test(key))),
+    sparkConf: Object.fromEntries(Object.entries(settings).filter(([key]) => !SETTINGS_WITH_FIELDS.test(key))),
     sparkVersion: plan.version,
     type: program!.entry === undefined ? 'Python' : 'Scala',
   };
@@ -82,23 +82,28 @@ function restartPolicy(finish?: FinishPlan): Fields {
 }
 
 /** Returns the spec of the driver or the executors. */
-function pods(path: string, plan: WorkloadPlan, component: ComponentPlan, settings: Record<string, string>): Fields {
+function sparkPodSpec(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  settings: Record<string, string>,
+): Fields {
   const {
     name,
     resources: { cpuMillis = 1000 },
   } = component;
-  const cpuLimitMillis = cpuLimitOf(plan.site, component.resources);
+  const cpuLimitMillis = effectiveCpuLimitMillis(plan.site, component.resources);
   const cores = Number(settings[`spark.${name}.cores`] ?? 1);
   return {
-    coreLimit: cpuLimitMillis === undefined ? undefined : cpu(cpuLimitMillis),
-    coreRequest: cpu(cpuMillis),
+    coreLimit: cpuLimitMillis === undefined ? undefined : cpuQuantity(cpuLimitMillis),
+    coreRequest: cpuQuantity(cpuMillis),
     cores,
     // The operator copies the labels of the resource to the pods, and GitOps tools may change those. These replace them, so network policies still match.
-    labels: selector(plan, name),
+    labels: selectorLabels(plan, name),
     memory: settings[`spark.${name}.memory`],
     memoryOverhead: settings[`spark.${name}.memoryOverhead`],
     serviceAccount: serviceAccountName(plan, name),
-    template: template(path, plan, component),
+    template: sparkPodTemplate(path, plan, component),
   };
 }
 
@@ -106,18 +111,18 @@ function pods(path: string, plan: WorkloadPlan, component: ComponentPlan, settin
  * Returns the pod template. The operator finds Spark's container by its name. Of the library's scripts, the driver only keeps the clean-up: the operator
  * makes the SparkApplication a second owner of the executors, so Kubernetes does not delete them with their driver.
  */
-function template(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
+function sparkPodTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
   const environment = Object.fromEntries(
     Object.entries(component.environment ?? {}).filter(
       ([name]) => name === EARLIER_EXECUTORS || !SCRIPT_VARIABLES.includes(name),
     ),
   );
-  const command = EARLIER_EXECUTORS in environment ? cleaningCommand() : undefined;
+  const command = EARLIER_EXECUTORS in environment ? cleanupAndStartCommand() : undefined;
   const pod = {
     ...component.pod,
     annotations: { ...scrapeAnnotations(plan, component), ...component.pod?.annotations },
   };
-  const { metadata, spec } = launchedTemplate(path, plan, {
+  const { metadata, spec } = launchedPodTemplate(path, plan, {
     ...component,
     environment,
     pod,
@@ -125,7 +130,7 @@ function template(path: string, plan: WorkloadPlan, component: ComponentPlan): k
     podVariables: undefined,
   });
   const [main, ...sidecars] = spec.containers;
-  const run = Object.entries(component.podVariables ?? {})
+  const runVariables = Object.entries(component.podVariables ?? {})
     .filter(([, fact]) => fact === PodFact.JOB)
     .map(([name]) => fieldVariable(name, RUN_FIELD));
   return {
@@ -133,7 +138,7 @@ function template(path: string, plan: WorkloadPlan, component: ComponentPlan): k
     spec: {
       ...spec,
       containers: [
-        { ...main, env: [...(main.env ?? []), ...run], name: `spark-kubernetes-${component.name}` },
+        { ...main, env: [...(main.env ?? []), ...runVariables], name: `spark-kubernetes-${component.name}` },
         ...sidecars,
       ],
     },

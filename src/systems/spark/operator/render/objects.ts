@@ -1,20 +1,20 @@
 import { applicationSpec } from './application';
-import { queueAnnotations, queued } from './queue';
+import { queueAnnotations, withQueue } from './queue';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
-import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
+import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
 import { sharedClaims } from '../../../../render/builtin/claim';
-import { KEPT_RUNS } from '../../../../render/builtin/cron-job';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { JOB_HISTORY_LIMIT } from '../../../../render/builtin/cron-job';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { monitoringObjects } from '../../../../render/builtin/monitoring';
-import { checkNames, shorten } from '../../../../render/builtin/names';
+import { checkPlanNames, shortenNameRemedy } from '../../../../render/builtin/names';
 import { networkPolicy } from '../../../../render/builtin/network-policy';
 import { componentRoles } from '../../../../render/builtin/role';
-import { componentAccounts } from '../../../../render/builtin/service-account';
+import { componentServiceAccounts } from '../../../../render/builtin/service-account';
 
 const API_VERSION = 'sparkoperator.k8s.io/v1beta2';
 /** The name of a scheduled run has at most 63 characters, and ends with a hyphen and the time in nanoseconds. */
-const SCHEDULED_LENGTH = 63 - 20;
+const MAX_SCHEDULED_NAME_LENGTH = 63 - 20;
 
 /** Renders a SparkApplication or a ScheduledSparkApplication with its ServiceAccounts, permissions and network policies. */
 export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean): Manifest[] {
@@ -29,28 +29,28 @@ export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean)
       change: 'remove operator, or use one that supports the system',
     });
   }
-  checkNames(path, plan);
+  checkPlanNames(path, plan);
   return [
     ...sharedClaims(plan),
     ...plan.components.flatMap((component) => [
-      ...componentAccounts(plan, component),
+      ...componentServiceAccounts(plan, component),
       ...componentRoles(plan, component),
       networkPolicy(path, plan, component, () => []),
     ]),
-    ...monitoringObjects(withSparksPortName(plan, driver)),
-    resource(path, plan, driver, executor, volcano),
+    ...monitoringObjects(withSparkUiPortName(plan, driver)),
+    applicationResource(path, plan, driver, executor, volcano),
   ];
 }
 
 /** Spark adds the ports to the driver's pod, and names that of the web UI `spark-ui` (BasicDriverFeatureStep). */
-function withSparksPortName(plan: WorkloadPlan, driver: ComponentPlan): WorkloadPlan {
+function withSparkUiPortName(plan: WorkloadPlan, driver: ComponentPlan): WorkloadPlan {
   const { monitoring } = plan,
     name = 'spark-ui';
   const ports = driver.ports.map((port) => (port.name === monitoring?.port ? { ...port, name } : port));
   return { ...plan, components: [{ ...driver, ports }], monitoring: monitoring && { ...monitoring, port: name } };
 }
 
-function resource(
+function applicationResource(
   path: string,
   plan: WorkloadPlan,
   driver: ComponentPlan,
@@ -58,26 +58,29 @@ function resource(
   volcano: boolean,
 ): Manifest {
   const { schedule, suspended = driver.suspended } = driver.finish ?? {};
-  const { labels, spec } = queued(path, plan, applicationSpec(path, plan, driver, executor), {
+  const { labels, spec } = withQueue(path, plan, applicationSpec(path, plan, driver, executor), {
     driver,
     executor,
     volcano,
   });
-  const own = metadata(plan, plan.name, undefined, {
-    ...acceptedRisks(plan),
+  const baseMetadata = objectMetadata(plan, plan.name, undefined, {
+    ...riskAnnotations(plan),
     ...(!schedule && queueAnnotations(plan, spec)),
   });
   // the operator copies the labels of a schedule to its runs, so they are also in the queue
-  const common = { apiVersion: API_VERSION, metadata: { ...own, labels: { ...labels, ...own!.labels } } };
+  const common = {
+    apiVersion: API_VERSION,
+    metadata: { ...baseMetadata, labels: { ...labels, ...baseMetadata!.labels } },
+  };
   const suspend = suspended || undefined;
   if (!schedule) return { ...common, kind: 'SparkApplication', spec: { ...spec, suspend } };
-  if (plan.name.length > SCHEDULED_LENGTH) {
+  if (plan.name.length > MAX_SCHEDULED_NAME_LENGTH) {
     refuse({
       path,
       what: 'name',
       got: `"${plan.name}" with ${plan.name.length} characters`,
-      expected: `at most ${SCHEDULED_LENGTH}, because the operator adds the time of each run`,
-      change: shorten(plan, plan.name.length - SCHEDULED_LENGTH),
+      expected: `at most ${MAX_SCHEDULED_NAME_LENGTH}, because the operator adds the time of each run`,
+      change: shortenNameRemedy(plan, plan.name.length - MAX_SCHEDULED_NAME_LENGTH),
     });
   }
   return {
@@ -85,9 +88,9 @@ function resource(
     kind: 'ScheduledSparkApplication',
     spec: {
       concurrencyPolicy: schedule.concurrent ? 'Allow' : 'Forbid',
-      failedRunHistoryLimit: KEPT_RUNS,
+      failedRunHistoryLimit: JOB_HISTORY_LIMIT,
       schedule: schedule.cron,
-      successfulRunHistoryLimit: KEPT_RUNS,
+      successfulRunHistoryLimit: JOB_HISTORY_LIMIT,
       suspend,
       template: spec,
       timeZone: schedule.timeZone,

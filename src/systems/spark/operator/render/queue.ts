@@ -1,34 +1,34 @@
 import { ApplicationSpec } from './application';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
-import { SPARK_WORK, VOLCANO_SCHEDULER } from '../../../../operators/queues';
-import { specAdditions } from '../../../../render/builtin/pod-additions';
-import { bytes, cpu } from '../../../../render/builtin/quantity';
-import { flavoredPlacement } from '../../../../render/queue-flavors';
+import { SPARK_QUEUE_KIND, VOLCANO_SCHEDULER } from '../../../../operators/queues';
+import { podSpecAdditions } from '../../../../render/builtin/pod-additions';
+import { byteQuantity, cpuQuantity } from '../../../../render/builtin/quantity';
+import { placementForFlavors } from '../../../../render/queue-flavors';
 import { queueLabels } from '../../../../render/queued';
 
 /** The pods of an application, and whether its operator creates PodGroups. */
-interface Queued {
+interface QueuedPods {
   readonly driver: ComponentPlan;
   readonly executor: ComponentPlan;
   readonly volcano: boolean;
 }
 
 /** Returns the labels and the spec of an application in its queue, if it has one. */
-export function queued(
+export function withQueue(
   path: string,
   plan: WorkloadPlan,
   spec: ApplicationSpec,
-  pods: Queued,
+  pods: QueuedPods,
 ): { labels: Record<string, string>; spec: ApplicationSpec } {
-  const labels = queueLabels(path, plan, SPARK_WORK);
+  const labels = queueLabels(path, plan, SPARK_QUEUE_KIND);
   if (!plan.queue) return { labels, spec };
   return {
     labels,
     spec:
       plan.queue.scheduler === VOLCANO_SCHEDULER
-        ? inVolcano(path, plan.queue.name, spec, pods)
-        : inKueue(path, plan, spec, pods),
+        ? withVolcanoQueue(path, plan.queue.name, spec, pods)
+        : withKueuePlacement(path, plan, spec, pods),
   };
 }
 
@@ -44,11 +44,11 @@ export function queueAnnotations(
  * The resources of the PodGroup are written out, because the operator reads Spark's `512m` as thousandths of a byte when it adds them up
  * (GetDriverRequestResource in pkg/util/sparkapplication.go).
  */
-function inVolcano(
+function withVolcanoQueue(
   path: string,
   queue: string,
   spec: ApplicationSpec,
-  { driver, executor, volcano }: Queued,
+  { driver, executor, volcano }: QueuedPods,
 ): ApplicationSpec {
   if (!volcano) {
     refuse({
@@ -64,16 +64,19 @@ function inVolcano(
   return {
     ...spec,
     batchScheduler: VOLCANO_SCHEDULER,
-    batchSchedulerOptions: { queue, resources: { cpu: cpu(sum('cpuMillis')), memory: bytes(sum('memoryBytes')) } },
+    batchSchedulerOptions: {
+      queue,
+      resources: { cpu: cpuQuantity(sum('cpuMillis')), memory: byteQuantity(sum('memoryBytes')) },
+    },
   };
 }
 
 /** Kueue chooses a flavor by these fields, and ignores the templates: pkg/controller/jobs/sparkapplication at the tag v0.19.2. */
-function inKueue(
+function withKueuePlacement(
   path: string,
   plan: WorkloadPlan,
   spec: ApplicationSpec,
-  { driver, executor }: Queued,
+  { driver, executor }: QueuedPods,
 ): ApplicationSpec {
   if (spec.dynamicAllocation) {
     refuse({
@@ -83,15 +86,15 @@ function inKueue(
       change: 'remove maxExecutors, or use a queue of Volcano',
     });
   }
-  const placed = ({ pod }: ComponentPlan) => {
-    const { nodeSelector, tolerations } = specAdditions(pod);
+  const placementFields = ({ pod }: ComponentPlan) => {
+    const { nodeSelector, tolerations } = podSpecAdditions(pod);
     // this node selector is merged by key, so the labels of a flavor cause no conflict; a schedule is never admitted itself
     if (driver.finish?.schedule) return { nodeSelector, tolerations };
-    return { nodeSelector, tolerations: flavoredPlacement(path, plan, { nodeSelector, tolerations }).tolerations };
+    return { nodeSelector, tolerations: placementForFlavors(path, plan, { nodeSelector, tolerations }).tolerations };
   };
   return {
     ...spec,
-    driver: { ...spec.driver, ...placed(driver) },
-    executor: { ...spec.executor, ...placed(executor) },
+    driver: { ...spec.driver, ...placementFields(driver) },
+    executor: { ...spec.executor, ...placementFields(executor) },
   };
 }

@@ -4,11 +4,11 @@ import { JOBSET } from './release';
 import { jobSet } from './render';
 import { jobSetValues } from './values';
 import { SitePlan } from '../../../../core/plan';
-import { checkSees, customRenderer } from '../../../../operators/custom-resources/custom-renderer';
-import { existing, ExistingOperator } from '../../../../operators/install/existing-operator';
+import { checkOperatorUsable, trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
+import { resolveExistingOperator, ExistingOperator } from '../../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
 import { ExistingOperatorOptions } from '../../../../operators/install/operator-props';
-import { quantities } from '../../../../operators/install/resources';
+import { resourceQuantities } from '../../../../operators/install/resources';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { ITrainingController } from '../../../../render/operator/training-controller';
 import { Renderer } from '../../../../render/renderer';
@@ -25,7 +25,13 @@ export class JobSetController extends InstalledOperator implements ITrainingCont
    */
   public static existing(options: ExistingOperatorOptions): ITrainingController {
     return new ExistingJobSet(
-      existing('JobSetController.existing', JOBSET, options.version, options.namespaceName ?? 'jobset-system', 'all'),
+      resolveExistingOperator(
+        'JobSetController.existing',
+        JOBSET,
+        options.version,
+        options.namespaceName ?? 'jobset-system',
+        'all',
+      ),
     );
   }
 
@@ -35,27 +41,27 @@ export class JobSetController extends InstalledOperator implements ITrainingCont
    */
   constructor(scope: Construct, id: string, props: JobSetControllerProps) {
     super(scope, id);
-    const resources = quantities(this.node.path, props.resources);
-    this._install(JOBSET, props, (asked) => ({
+    const resources = resourceQuantities(this.node.path, props.resources);
+    this._install(JOBSET, props, (request) => ({
       watched: 'all',
       environment: {},
-      controllers: { 'jobset-controller-manager': { replicas: asked.replicas, resources } },
-      values: (inherited) => jobSetValues(asked, { ...props, ...inherited }, id, resources),
+      controllers: { 'jobset-controller-manager': { replicas: request.replicas, resources } },
+      values: (inherited) => jobSetValues(request, { ...props, ...inherited }, id, resources),
     }));
   }
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site);
+    return createRenderer(this, path, namespaceName, site);
   }
 }
 
 class ExistingJobSet extends ExistingOperator implements ITrainingController {
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site);
+    return createRenderer(this, path, namespaceName, site);
   }
 }
 
-function mechanismOf(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): Renderer {
-  checkSees(operator, path, namespaceName, site);
-  return customRenderer(operator, jobSet);
+function createRenderer(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): Renderer {
+  checkOperatorUsable(operator, path, namespaceName, site);
+  return trainingOperatorRenderer(operator, jobSet);
 }

@@ -12,7 +12,7 @@ export const JOBSET: CatalogueEntry = {
     {
       since: '0.12.0',
       manifests: 'https://github.com/kubernetes-sigs/jobset/releases/download/v{version}/manifests.yaml',
-      leastKubernetesMinor: 32,
+      minKubernetesMinor: 32,
     },
   ],
   chart: {

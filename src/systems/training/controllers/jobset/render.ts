@@ -1,27 +1,27 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../core/plan';
-import { acceptedRisks } from '../../../../render/builtin/accepted-risks';
-import { countingOf, failurePolicy } from '../../../../render/builtin/job';
-import { Manifest, metadata } from '../../../../render/builtin/manifest';
+import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
+import { componentFailureRules, failurePolicy } from '../../../../render/builtin/job';
+import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { withFlavors } from '../../../../render/queue-flavors';
 import { queueLabels } from '../../../../render/queued';
 import { JOB_SET } from '../abilities';
-import { Training, trainingOf } from '../asked';
-import { around, checkLength, rankTemplate, toldTo } from '../pods';
+import { Training, resolveTraining } from '../asked';
+import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnvironment } from '../pods';
 
 /** The host name of the pod with an index: https://github.com/kubernetes-sigs/jobset/blob/v0.12.0/pkg/util/placement/placement.go */
-function host(plan: WorkloadPlan, { name }: RolePlan, index: number): string {
+function podHostName(plan: WorkloadPlan, { name }: RolePlan, index: number): string {
   return `${plan.name}-${name}-0-${index}.${plan.name}`;
 }
 
 /** Settings that differ if the JobSet is part of another custom resource. */
-interface JobSetWay {
+interface JobSetOptions {
   /** The name of the training container. */
   readonly container?: string;
   /** Labels of the Jobs. */
   readonly labels?: Record<string, string>;
-  /** Environment variables that the other controller sets itself. */
-  readonly itself?: (variable: string) => boolean;
+  /** Whether the other controller sets an environment variable itself. */
+  readonly isSetByController?: (variable: string) => boolean;
   /** The time limit of each Job in seconds. */
   readonly deadline?: number | null;
 }
@@ -31,34 +31,39 @@ export function jobSetSpec(
   path: string,
   plan: WorkloadPlan,
   training: Training,
-  { container, labels, itself, deadline = training.component.finish?.deadlineSeconds }: JobSetWay = {},
+  { container, labels, isSetByController, deadline = training.component.finish?.deadlineSeconds }: JobSetOptions = {},
 ): Record<string, unknown> {
   const {
     component: { finish },
     ranks,
-    startOvers,
+    maxRestarts,
   } = training;
-  const counting = countingOf(training.component);
-  const addresses = { firstHost: host(plan, ranks.roles[0], 0), service: plan.name };
-  const lost = counting.fatalExitCodes?.length
+  const counting = componentFailureRules(training.component);
+  const addresses = { firstHost: podHostName(plan, ranks.roles[0], 0), service: plan.name };
+  const fatalExitRules = counting.fatalExitCodes?.length
     ? [{ action: 'FailJobSet', name: 'fatal', onJobFailureReasons: ['PodFailurePolicy'] }]
     : [];
-  const late =
+  const deadlineRules =
     typeof deadline !== 'number'
       ? []
       : [{ action: 'FailJobSet', name: 'late', onJobFailureReasons: ['DeadlineExceeded'] }];
-  const rules = [...lost, ...late];
+  const rules = [...fatalExitRules, ...deadlineRules];
   return {
     failurePolicy: {
-      maxRestarts: startOvers,
+      maxRestarts,
       restartStrategy: 'Recreate',
       rules: rules.length > 0 ? rules : undefined,
     },
     network: { enableDNSHostnames: true, publishNotReadyAddresses: true },
     replicatedJobs: ranks.roles.map((role) => {
       const name = container ?? role.name;
-      const told = toldTo(training, role, (of, index) => host(plan, of, index), itself);
-      const template = rankTemplate(path, plan, training, role, { container: name, told, addresses });
+      const environment = roleEnvironment(
+        training,
+        role,
+        (hostRole, index) => podHostName(plan, hostRole, index),
+        isSetByController,
+      );
+      const template = rolePodTemplate(path, plan, training, role, { container: name, environment, addresses });
       return {
         name: role.name,
         replicas: 1,
@@ -83,23 +88,23 @@ export function jobSetSpec(
   };
 }
 
-/** The longest name of a pod: with its index, and the suffix that Kubernetes adds. */
+/** Checks the longest name of a pod: with its index, and the suffix that Kubernetes adds. */
 export function checkJobSetNames(path: string, plan: WorkloadPlan, { ranks }: Training): void {
   const longest = ranks.roles.reduce((a, b) => (b.name.length > a.name.length ? b : a));
-  checkLength(path, plan, 'pod', (of) => `${of}-${longest.name}-0-${longest.replicas - 1}-abcde`);
+  checkDerivedNameLength(path, plan, 'pod', (jobName) => `${jobName}-${longest.name}-0-${longest.replicas - 1}-abcde`);
 }
 
 /** Renders a JobSet: jobset.x-k8s.io/v1alpha2, at the tag v0.12.0 of https://github.com/kubernetes-sigs/jobset. */
-export function jobSet(path: string, plan: WorkloadPlan, name: string): Manifest[] {
-  const training = trainingOf(path, JOB_SET, name, plan);
+export function jobSet(path: string, plan: WorkloadPlan, operatorName: string): Manifest[] {
+  const training = resolveTraining(path, JOB_SET, operatorName, plan);
   checkJobSetNames(path, plan, training);
-  const own = metadata(plan, plan.name, training.component.name, acceptedRisks(plan));
+  const baseMetadata = objectMetadata(plan, plan.name, training.component.name, riskAnnotations(plan));
   return [
-    ...around(path, plan, training),
+    ...supportingObjects(path, plan, training),
     withFlavors(path, plan, {
       apiVersion: 'jobset.x-k8s.io/v1alpha2',
       kind: 'JobSet',
-      metadata: { ...own, labels: { ...queueLabels(path, plan, JOB_SET.work), ...own.labels } },
+      metadata: { ...baseMetadata, labels: { ...queueLabels(path, plan, JOB_SET.queueKind), ...baseMetadata.labels } },
       spec: { ...jobSetSpec(path, plan, training), suspend: training.component.finish?.suspended || undefined },
     }),
   ];

@@ -1,43 +1,43 @@
 import { JobSetControllerProps } from './props';
 import { orNone, withoutUndefined } from '../../../../core/plan/absent';
 import {
-  apartByAffinity,
-  moved,
-  notInChart,
-  podValues,
-  pullSecrets,
-  variables,
+  softAntiAffinity,
+  imageRepositoryValues,
+  refuseUnsupportedByChart,
+  podChartValues,
+  pullSecretValues,
+  podEnvVars,
 } from '../../../../operators/install/helm';
-import { Asked } from '../../../../operators/install/installation';
+import { InstallRequest } from '../../../../operators/install/installation';
 import { Quantities } from '../../../../operators/vendor/controller-choice';
 
 /** Returns the values for the chart: charts/jobset/values.yaml at the tag v0.12.0. */
 export function jobSetValues(
-  asked: Asked,
+  request: InstallRequest,
   { pods, imageRegistry }: JobSetControllerProps,
   release: string,
   resources: Quantities | undefined,
 ): Record<string, any> {
-  notInChart(asked.path, pods, 'labels', 'priorityClass');
-  const several = asked.replicas !== undefined && asked.replicas > 1;
+  refuseUnsupportedByChart(request.path, pods, 'labels', 'priorityClass');
+  const isReplicated = request.replicas !== undefined && request.replicas > 1;
   return withoutUndefined({
     controller: orNone({
-      replicas: asked.replicas,
-      ...(several && {
-        affinity: apartByAffinity(
+      replicas: request.replicas,
+      ...(isReplicated && {
+        affinity: softAntiAffinity(
           { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'controller' },
-          asked.site,
+          request.site,
         ),
         podDisruptionBudget: { enabled: true },
       }),
       resources,
-      ...podValues(asked.path, pods),
+      ...podChartValues(request.path, pods),
       podAnnotations: orNone(pods?.annotations),
-      env: orNone(variables(pods)),
+      env: orNone(podEnvVars(pods)),
     }),
     image: orNone({
-      ...moved(imageRegistry, 'jobset/jobset'),
-      pullSecrets: orNone(pullSecrets(pods).imagePullSecrets),
+      ...imageRepositoryValues(imageRegistry, 'jobset/jobset'),
+      pullSecrets: orNone(pullSecretValues(pods).imagePullSecrets),
     }),
   });
 }

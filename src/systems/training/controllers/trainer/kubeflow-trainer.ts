@@ -4,11 +4,11 @@ import { TRAINER } from './release';
 import { trainJob } from './render';
 import { trainerValues } from './values';
 import { SitePlan } from '../../../../core/plan';
-import { checkSees, customRenderer } from '../../../../operators/custom-resources/custom-renderer';
-import { existing, ExistingOperator } from '../../../../operators/install/existing-operator';
+import { checkOperatorUsable, trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
+import { resolveExistingOperator, ExistingOperator } from '../../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
 import { ExistingOperatorOptions } from '../../../../operators/install/operator-props';
-import { quantities } from '../../../../operators/install/resources';
+import { resourceQuantities } from '../../../../operators/install/resources';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { ITrainingController } from '../../../../render/operator/training-controller';
 import { Renderer } from '../../../../render/renderer';
@@ -26,7 +26,13 @@ export class KubeflowTrainer extends InstalledOperator implements ITrainingContr
    */
   public static existing(options: ExistingOperatorOptions): ITrainingController {
     return new ExistingTrainer(
-      existing('KubeflowTrainer.existing', TRAINER, options.version, options.namespaceName ?? 'kubeflow-system', 'all'),
+      resolveExistingOperator(
+        'KubeflowTrainer.existing',
+        TRAINER,
+        options.version,
+        options.namespaceName ?? 'kubeflow-system',
+        'all',
+      ),
     );
   }
 
@@ -35,29 +41,29 @@ export class KubeflowTrainer extends InstalledOperator implements ITrainingContr
    */
   constructor(scope: Construct, id: string, props: KubeflowTrainerProps) {
     super(scope, id);
-    const resources = quantities(this.node.path, props.resources);
-    this._install(TRAINER, props, (asked) => {
+    const resources = resourceQuantities(this.node.path, props.resources);
+    this._install(TRAINER, props, (request) => {
       return {
         watched: 'all',
         environment: {},
         controllers: {},
-        values: (inherited) => trainerValues(asked, { ...props, ...inherited }, id, resources),
+        values: (inherited) => trainerValues(request, { ...props, ...inherited }, id, resources),
       };
     });
   }
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site);
+    return createRenderer(this, path, namespaceName, site);
   }
 }
 
 class ExistingTrainer extends ExistingOperator implements ITrainingController {
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site);
+    return createRenderer(this, path, namespaceName, site);
   }
 }
 
-function mechanismOf(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): Renderer {
-  checkSees(operator, path, namespaceName, site);
-  return customRenderer(operator, trainJob);
+function createRenderer(operator: IInstalledOperator, path: string, namespaceName: string, site: SitePlan): Renderer {
+  checkOperatorUsable(operator, path, namespaceName, site);
+  return trainingOperatorRenderer(operator, trainJob);
 }

@@ -7,7 +7,7 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
 export const TRAINER: CatalogueEntry = {
   name: 'trainer',
   construct: 'KubeflowTrainer',
-  sources: [{ since: '2.3.0', leastKubernetesMinor: 31 }],
+  sources: [{ since: '2.3.0', minKubernetesMinor: 31 }],
   chart: {
     repository: 'oci://ghcr.io/kubeflow/charts',
     name: 'kubeflow-trainer',

@@ -1,47 +1,53 @@
 import { KubeflowTrainerProps } from './props';
 import { refuse } from '../../../../core/guarantees/message';
 import { orNone, withoutUndefined } from '../../../../core/plan/absent';
-import { apartByAffinity, notInChart, podValues, pullSecrets, variables } from '../../../../operators/install/helm';
-import { Asked } from '../../../../operators/install/installation';
+import {
+  softAntiAffinity,
+  refuseUnsupportedByChart,
+  podChartValues,
+  pullSecretValues,
+  podEnvVars,
+} from '../../../../operators/install/helm';
+import { InstallRequest } from '../../../../operators/install/installation';
 import { Quantities } from '../../../../operators/vendor/controller-choice';
 
 /** Returns the values for the chart: charts/kubeflow-trainer/values.yaml at the tag v2.3.0. */
 export function trainerValues(
-  asked: Asked,
+  request: InstallRequest,
   { pods, imageRegistry, jobSet }: KubeflowTrainerProps,
   release: string,
   resources: Quantities | undefined,
 ): Record<string, any> {
   if (imageRegistry !== undefined && jobSet === undefined) {
     refuse({
-      path: asked.path,
+      path: request.path,
       what: 'imageRegistry',
       got: `'${imageRegistry}'`,
       expected: 'no value without jobSet, because it does not apply to the JobSet controller in the chart',
       change: 'write jobSet: new JobSetController(...)',
     });
   }
-  notInChart(asked.path, pods, 'priorityClass');
-  const several = asked.replicas !== undefined && asked.replicas > 1;
+  refuseUnsupportedByChart(request.path, pods, 'priorityClass');
+  const isReplicated = request.replicas !== undefined && request.replicas > 1;
   return withoutUndefined({
     ...(jobSet && { jobset: { install: false } }),
     image: orNone({
       registry: imageRegistry,
-      pullSecrets: orNone(pullSecrets(pods).imagePullSecrets),
+      pullSecrets: orNone(pullSecretValues(pods).imagePullSecrets),
     }),
     manager: orNone({
-      replicas: asked.replicas,
-      ...(several && {
-        affinity: apartByAffinity(
+      replicas: request.replicas,
+      ...(isReplicated && {
+        affinity: softAntiAffinity(
           { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'manager' },
-          asked.site,
+          request.site,
         ),
       }),
       resources,
-      ...podValues(asked.path, pods),
+      ...podChartValues(request.path, pods),
       labels: orNone(pods?.labels),
       podAnnotations: orNone(pods?.annotations),
-      env: orNone(variables(pods)),
+      env: orNone(podEnvVars(pods)),
     }),
   });
 }

@@ -8,7 +8,7 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
 export const TRAINING_OPERATOR: CatalogueEntry = {
   name: 'training-operator',
   construct: 'TrainingOperator',
-  sources: [{ since: '1.9.0', leastKubernetesMinor: 27 }],
+  sources: [{ since: '1.9.0', minKubernetesMinor: 27 }],
   kustomization: {
     repository: 'https://github.com/kubeflow/trainer',
     folder: 'manifests/overlays/standalone',

@@ -3,13 +3,13 @@ import { TRAINING_OPERATOR } from './release';
 import { pyTorchJob } from './render/pytorch-job';
 import { tfJob } from './render/tf-job';
 import { SitePlan, WorkloadPlan } from '../../../../core/plan';
-import { checkSees, customRenderer } from '../../../../operators/custom-resources/custom-renderer';
-import { existing, ExistingOperator } from '../../../../operators/install/existing-operator';
-import { InCharge } from '../../../../operators/install/in-charge';
+import { checkOperatorUsable, trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
+import { resolveExistingOperator, ExistingOperator } from '../../../../operators/install/existing-operator';
+import { OperatorInstance } from '../../../../operators/install/in-charge';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
 import { ExistingOperatorOptions, InstalledOperatorProps } from '../../../../operators/install/operator-props';
-import { quantities } from '../../../../operators/install/resources';
-import { watchedOf } from '../../../../operators/install/watches';
+import { resourceQuantities } from '../../../../operators/install/resources';
+import { resolveWatchedNamespaces } from '../../../../operators/install/watches';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { ITrainingController } from '../../../../render/operator/training-controller';
 import { Renderer } from '../../../../render/renderer';
@@ -57,19 +57,19 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
   public static existing(options: ExistingTrainingOperatorOptions): ITrainingController {
     const path = 'TrainingOperator.existing';
     const { version, namespaceName = 'kubeflow', watches } = options;
-    const watched = watchedOf(
+    const watched = resolveWatchedNamespaces(
       path,
       watches === undefined ? undefined : [watches],
       watches === undefined,
       namespaceName,
     );
     return new ExistingTrainingOperator(
-      existing(path, TRAINING_OPERATOR, version, namespaceName, watched),
+      resolveExistingOperator(path, TRAINING_OPERATOR, version, namespaceName, watched),
       options.volcano ?? false,
     );
   }
 
-  private readonly gangs: boolean;
+  private readonly gangScheduling: boolean;
 
   /**
    * @throws without Argo CD or Flux, for props that the project's folder does not support, if the Kubernetes version is not supported, or if the app
@@ -77,14 +77,14 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
    */
   constructor(scope: Construct, id: string, props: TrainingOperatorProps) {
     super(scope, id);
-    this.gangs = props.volcano ?? false;
-    const resources = quantities(this.node.path, props.resources);
-    this._install(TRAINING_OPERATOR, props, (asked) => ({
+    this.gangScheduling = props.volcano ?? false;
+    const resources = resourceQuantities(this.node.path, props.resources);
+    this._install(TRAINING_OPERATOR, props, (request) => ({
       watched: 'all',
       environment: {},
-      controllers: { 'training-operator': { replicas: asked.replicas, resources } },
+      controllers: { 'training-operator': { replicas: request.replicas, resources } },
       flags: [
-        ...(asked.replicas !== undefined && asked.replicas > 1 ? ['--leader-elect'] : []),
+        ...(request.replicas !== undefined && request.replicas > 1 ? ['--leader-elect'] : []),
         ...(props.volcano ? ['--gang-scheduler-name=volcano'] : []),
       ],
       values: () => ({}),
@@ -92,32 +92,33 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
   }
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site, this.gangs);
+    return createRenderer(this, path, namespaceName, site, this.gangScheduling);
   }
 }
 
 class ExistingTrainingOperator extends ExistingOperator implements ITrainingController {
   constructor(
-    inCharge: InCharge,
-    private readonly gangs: boolean,
+    instance: OperatorInstance,
+    private readonly gangScheduling: boolean,
   ) {
-    super(inCharge);
+    super(instance);
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site, this.gangs);
+    return createRenderer(this, path, namespaceName, site, this.gangScheduling);
   }
 }
 
-function mechanismOf(
+function createRenderer(
   operator: IInstalledOperator,
   path: string,
   namespaceName: string,
   site: SitePlan,
-  gangs: boolean,
+  gangScheduling: boolean,
 ): Renderer {
-  checkSees(operator, path, namespaceName, site);
-  const kindOf = ({ system }: WorkloadPlan) => (PYTORCH_JOB.systems.includes(system) ? pyTorchJob : tfJob);
-  const render = (of: string, plan: WorkloadPlan, name: string) => kindOf(plan)(of, plan, name, gangs);
-  return customRenderer(operator, render, gangs);
+  checkOperatorUsable(operator, path, namespaceName, site);
+  const renderFunctionFor = ({ system }: WorkloadPlan) => (PYTORCH_JOB.systems.includes(system) ? pyTorchJob : tfJob);
+  const render = (jobPath: string, plan: WorkloadPlan, name: string) =>
+    renderFunctionFor(plan)(jobPath, plan, name, gangScheduling);
+  return trainingOperatorRenderer(operator, render, gangScheduling);
 }

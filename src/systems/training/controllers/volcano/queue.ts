@@ -1,6 +1,6 @@
 import { QueuePlan, SitePlan } from '../../../../core/plan';
-import { checkSees } from '../../../../operators/custom-resources/custom-renderer';
-import { checkedQueue, SPARK_WORK, VOLCANO_SCHEDULER } from '../../../../operators/queues';
+import { checkOperatorUsable } from '../../../../operators/custom-resources/custom-renderer';
+import { checkQueueName, SPARK_QUEUE_KIND, VOLCANO_SCHEDULER } from '../../../../operators/queues';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { IWorkQueue } from '../../../../render/operator/work-queue';
 import { PYTORCH_JOB, TF_JOB, VOLCANO_JOB } from '../abilities';
@@ -11,16 +11,16 @@ export class VolcanoQueue implements IWorkQueue {
     private readonly volcano: IInstalledOperator,
     private readonly name: string,
   ) {
-    checkedQueue('Volcano.queue', name);
+    checkQueueName('Volcano.queue', name);
   }
 
   public _queue(path: string, namespaceName: string, site: SitePlan): QueuePlan {
-    checkSees(this.volcano, path, namespaceName, site);
+    checkOperatorUsable(this.volcano, path, namespaceName, site);
     return {
       name: this.name,
       keptBy: this.volcano.operatorName,
       startsTogether: true,
-      kinds: [...[VOLCANO_JOB, TF_JOB, PYTORCH_JOB].map(({ work }) => work), SPARK_WORK],
+      kinds: [...[VOLCANO_JOB, TF_JOB, PYTORCH_JOB].map(({ queueKind }) => queueKind), SPARK_QUEUE_KIND],
       scheduler: VOLCANO_SCHEDULER,
     };
   }

@@ -8,7 +8,7 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
 export const VOLCANO: CatalogueEntry = {
   name: 'volcano',
   construct: 'Volcano',
-  sources: [{ since: '1.15.1', leastKubernetesMinor: 24 }],
+  sources: [{ since: '1.15.1', minKubernetesMinor: 24 }],
   chart: {
     repository: 'https://volcano-sh.github.io/helm-charts',
     name: 'volcano',

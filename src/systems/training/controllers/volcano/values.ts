@@ -1,27 +1,32 @@
 import { VolcanoProps } from './props';
 import { refuse } from '../../../../core/guarantees/message';
 import { orNone, withoutUndefined } from '../../../../core/plan/absent';
-import { apartByAffinity, notInChart, podValues, pullSecrets } from '../../../../operators/install/helm';
-import { Asked } from '../../../../operators/install/installation';
-import { namespaceTerms } from '../../../../operators/install/namespace-choice';
+import {
+  softAntiAffinity,
+  refuseUnsupportedByChart,
+  podChartValues,
+  pullSecretValues,
+} from '../../../../operators/install/helm';
+import { InstallRequest } from '../../../../operators/install/installation';
+import { namespaceSelectorTerms } from '../../../../operators/install/namespace-choice';
 import { Quantities } from '../../../../operators/vendor/controller-choice';
-import { Watched } from '../../../../operators/vendor/watched';
+import { WatchedNamespaces } from '../../../../operators/vendor/watched';
 
 /** The components of Volcano, by their keys in the values and their pod labels. */
-const PARTS = { admission: 'volcano-admission', controller: 'volcano-controller', scheduler: 'volcano-scheduler' };
+const COMPONENTS = { admission: 'volcano-admission', controller: 'volcano-controller', scheduler: 'volcano-scheduler' };
 
 /** Returns the values for the chart: installer/helm/chart/volcano/values.yaml at the tag v1.15.1. */
 export function volcanoValues(
-  asked: Asked,
+  request: InstallRequest,
   { pods, imageRegistry }: VolcanoProps,
-  never: string[],
-  watched: Watched,
+  excludedNamespaces: string[],
+  watched: WatchedNamespaces,
   resources: Record<string, Quantities | undefined>,
 ): Record<string, any> {
-  const { path, replicas, site } = asked;
-  notInChart(path, pods, 'annotations', 'environment', 'priorityClass');
-  const { nodeSelector, tolerations } = podValues(path, pods);
-  const secrets = pullSecrets(pods).imagePullSecrets ?? [];
+  const { path, replicas, site } = request;
+  refuseUnsupportedByChart(path, pods, 'annotations', 'environment', 'priorityClass');
+  const { nodeSelector, tolerations } = podChartValues(path, pods);
+  const secrets = pullSecretValues(pods).imagePullSecrets ?? [];
   if (secrets.length > 1) {
     refuse({
       path,
@@ -31,25 +36,29 @@ export function volcanoValues(
       change: 'put the credentials of all registries into one Secret',
     });
   }
-  const each = (values: (part: string, label: string) => Record<string, any>) =>
-    Object.assign({}, ...Object.entries(PARTS).map(([part, label]) => values(part, label)));
+  const forAllComponents = (values: (part: string, label: string) => Record<string, any>) =>
+    Object.assign({}, ...Object.entries(COMPONENTS).map(([part, label]) => values(part, label)));
   return withoutUndefined({
     basic: orNone({
       ...(secrets.length > 0 && { image_pull_secret: secrets[0].name }),
       image_registry: imageRegistry,
     }),
     custom: withoutUndefined({
-      ...(replicas !== undefined && each((part) => ({ [`${part}_replicas`]: replicas }))),
+      ...(replicas !== undefined && forAllComponents((part) => ({ [`${part}_replicas`]: replicas }))),
       ...(replicas !== undefined &&
         replicas > 1 && {
           leader_elect_enable: true,
-          ...each((part, app) => ({ [`${part}_affinity`]: apartByAffinity({ app }, site) })),
+          ...forAllComponents((part, app) => ({ [`${part}_affinity`]: softAntiAffinity({ app }, site) })),
         }),
-      ...each((part) => (resources[part] ? { [`${part}_resources`]: resources[part] } : {})),
-      ...each((part) => withoutUndefined({ [`${part}_podLabels`]: orNone(pods?.labels) })),
+      ...forAllComponents((part) => (resources[part] ? { [`${part}_resources`]: resources[part] } : {})),
+      ...forAllComponents((part) => withoutUndefined({ [`${part}_podLabels`]: orNone(pods?.labels) })),
       default_ns: orNone(nodeSelector),
       default_tolerations: orNone(tolerations),
-      webhooks_namespace_selector_expressions: namespaceTerms(watched, asked.namespaceName, ...never),
+      webhooks_namespace_selector_expressions: namespaceSelectorTerms(
+        watched,
+        request.namespaceName,
+        ...excludedNamespaces,
+      ),
     }),
   });
 }

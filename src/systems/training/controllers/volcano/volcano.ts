@@ -4,15 +4,15 @@ import { VolcanoQueue } from './queue';
 import { VOLCANO } from './release';
 import { volcanoJob } from './render';
 import { volcanoValues } from './values';
-import { warningOnce } from '../../../../core/guarantees/message';
+import { createWarnOnce } from '../../../../core/guarantees/message';
 import { SitePlan } from '../../../../core/plan';
-import { checkSees, customRenderer } from '../../../../operators/custom-resources/custom-renderer';
-import { existing, ExistingOperator } from '../../../../operators/install/existing-operator';
-import { InCharge } from '../../../../operators/install/in-charge';
+import { checkOperatorUsable, trainingOperatorRenderer } from '../../../../operators/custom-resources/custom-renderer';
+import { resolveExistingOperator, ExistingOperator } from '../../../../operators/install/existing-operator';
+import { OperatorInstance } from '../../../../operators/install/in-charge';
 import { InstalledOperator } from '../../../../operators/install/installed-by-construct';
-import { chosenNamespaces } from '../../../../operators/install/namespace-choice';
-import { quantities } from '../../../../operators/install/resources';
-import { watchedOf } from '../../../../operators/install/watches';
+import { requireWatchedNamespaces } from '../../../../operators/install/namespace-choice';
+import { resourceQuantities } from '../../../../operators/install/resources';
+import { resolveWatchedNamespaces } from '../../../../operators/install/watches';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { ITrainingController } from '../../../../render/operator/training-controller';
 import { IWorkQueue } from '../../../../render/operator/work-queue';
@@ -44,7 +44,13 @@ export class Volcano extends InstalledOperator implements IVolcano {
     const path = 'Volcano.existing';
     const { version, namespaceName = 'volcano-system', watches, watchesAll = watches === undefined } = options;
     return new ExistingVolcano(
-      existing(path, VOLCANO, version, namespaceName, watchedOf(path, watches, watchesAll, namespaceName)),
+      resolveExistingOperator(
+        path,
+        VOLCANO,
+        version,
+        namespaceName,
+        resolveWatchedNamespaces(path, watches, watchesAll, namespaceName),
+      ),
       options.exactAttempts,
     );
   }
@@ -59,17 +65,18 @@ export class Volcano extends InstalledOperator implements IVolcano {
     const { path } = this.node;
     this.exactAttempts = props.exactAttempts;
     const resources = {
-      admission: quantities(path, props.admissionResources),
-      controller: quantities(path, props.resources),
-      scheduler: quantities(path, props.schedulerResources),
+      admission: resourceQuantities(path, props.admissionResources),
+      controller: resourceQuantities(path, props.resources),
+      scheduler: resourceQuantities(path, props.schedulerResources),
     };
-    this._install(VOLCANO, props, (asked) => {
-      const watched = chosenNamespaces(asked.path, props, asked.namespaceName);
+    this._install(VOLCANO, props, (request) => {
+      const watched = requireWatchedNamespaces(request.path, props, request.namespaceName);
       return {
         watched,
         environment: {},
         controllers: {},
-        values: (inherited) => volcanoValues(asked, { ...props, ...inherited }, [asked.installer], watched, resources),
+        values: (inherited) =>
+          volcanoValues(request, { ...props, ...inherited }, [request.gitOpsNamespace], watched, resources),
       };
     });
   }
@@ -79,16 +86,16 @@ export class Volcano extends InstalledOperator implements IVolcano {
 
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site, this.exactAttempts);
+    return createRenderer(this, path, namespaceName, site, this.exactAttempts);
   }
 }
 
 class ExistingVolcano extends ExistingOperator implements IVolcano {
   constructor(
-    inCharge: InCharge,
+    instance: OperatorInstance,
     private readonly exactAttempts?: boolean,
   ) {
-    super(inCharge);
+    super(instance);
   }
 
   public queue(name: string): IWorkQueue {
@@ -96,18 +103,22 @@ class ExistingVolcano extends ExistingOperator implements IVolcano {
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return mechanismOf(this, path, namespaceName, site, this.exactAttempts);
+    return createRenderer(this, path, namespaceName, site, this.exactAttempts);
   }
 }
 
-function mechanismOf(
+function createRenderer(
   operator: IInstalledOperator,
   path: string,
   namespaceName: string,
   site: SitePlan,
   exactAttempts?: boolean,
 ): Renderer {
-  checkSees(operator, path, namespaceName, site);
-  const counting = { exactAttempts, warn: warningOnce() };
-  return customRenderer(operator, (jobPath, plan, name) => volcanoJob(jobPath, plan, name, counting), true);
+  checkOperatorUsable(operator, path, namespaceName, site);
+  const retryOptions = { exactAttempts, warn: createWarnOnce() };
+  return trainingOperatorRenderer(
+    operator,
+    (jobPath, plan, name) => volcanoJob(jobPath, plan, name, retryOptions),
+    true,
+  );
 }

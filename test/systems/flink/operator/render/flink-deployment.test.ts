@@ -12,7 +12,10 @@ import {
   StreamProcessor,
   WorkloadPlan,
 } from '../../../../../src';
-import { flinkDeployment, FlinkWay } from '../../../../../src/systems/flink/operator/render/flink-deployment';
+import {
+  flinkDeployment,
+  FlinkOperatorConfig,
+} from '../../../../../src/systems/flink/operator/render/flink-deployment';
 
 const main = (part: any) => part.podTemplate.spec.containers[0];
 
@@ -391,7 +394,12 @@ describe('the processor is refused', () => {
 
 /** These plans can't be declared with the constructs of this library. */
 describe("a plan that the operator's validator would reject is refused", () => {
-  const WAY: FlinkWay = { version: '1.15.0', operatorNamespace: 'flink-operator', standalone: false, settings: {} };
+  const WAY: FlinkOperatorConfig = {
+    version: '1.15.0',
+    operatorNamespace: 'flink-operator',
+    standalone: false,
+    settings: {},
+  };
   const planned = (props = {}) => (processor(props).node.findChild('fraud') as StreamProcessor).plan;
   const changed = (plan: WorkloadPlan, leader: (component: ComponentPlan) => Partial<ComponentPlan>): WorkloadPlan => {
     const [first, ...others] = plan.components;

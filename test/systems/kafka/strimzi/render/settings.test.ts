@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { checkedSettings } from '../../../../../src/systems/kafka/strimzi/render/settings';
+import { resolveStrimziConfig } from '../../../../../src/systems/kafka/strimzi/render/settings';
 
 /** The constants of KafkaClusterSpec in io.strimzi:api, from Strimzi's release. */
 const [forbidden, allowed] = readFileSync(join(__dirname, '../recorded/1.2.0-settings.txt'), 'utf8')
@@ -10,7 +10,7 @@ const [forbidden, allowed] = readFileSync(join(__dirname, '../recorded/1.2.0-set
 
 const takes = (key: string) => {
   try {
-    checkedSettings('events', { [key]: 'x' });
+    resolveStrimziConfig('events', { [key]: 'x' });
     return true;
   } catch {
     return false;
@@ -28,7 +28,7 @@ test("Strimzi's exceptions are accepted, but not longer names that begin with on
 });
 
 test('other settings are accepted and sorted', () => {
-  expect(Object.keys(checkedSettings('events', { 'num.io.threads': '8', 'log.retention.ms': '1' }))).toEqual([
+  expect(Object.keys(resolveStrimziConfig('events', { 'num.io.threads': '8', 'log.retention.ms': '1' }))).toEqual([
     'log.retention.ms',
     'num.io.threads',
   ]);

@@ -8,15 +8,15 @@ import { Training } from '../../asked';
  * Returns how a job of the training-operator runs and ends. The operator counts restarts of containers, and the job fails when their number reaches
  * the limit: pkg/core/job.go at the tag v1.9.4. Finished jobs are kept, because a GitOps tool would create them again and repeat the training.
  */
-export function runPolicy(path: string, plan: WorkloadPlan, training: Training, gangs: boolean): object {
+export function runPolicy(path: string, plan: WorkloadPlan, training: Training, gangScheduling: boolean): object {
   const {
     component: { finish },
     ranks,
-    startOvers,
+    maxRestarts,
   } = training;
   const { queue } = plan;
   const byVolcano = queue?.scheduler === VOLCANO_SCHEDULER;
-  if (byVolcano && !gangs) {
+  if (byVolcano && !gangScheduling) {
     refuse({
       path,
       what: 'queue',
@@ -25,14 +25,16 @@ export function runPolicy(path: string, plan: WorkloadPlan, training: Training, 
       change: 'write volcano: true where the operator is declared, if it runs with this option',
     });
   }
-  const attempts = finish?.attempts ?? startOvers;
-  const fewest = ranks.elastic?.fewest ?? training.component.replicas;
+  const attempts = finish?.attempts ?? maxRestarts;
+  const minPods = ranks.elastic?.fewest ?? training.component.replicas;
   return {
     activeDeadlineSeconds: finish?.deadlineSeconds,
     backoffLimit: attempts === 0 ? 0 : attempts + 1,
     // Pods that still run when the job is done or has failed are deleted, because they would keep their devices. The others are kept with their logs.
     cleanPodPolicy: 'Running',
-    schedulingPolicy: gangs ? { minAvailable: fewest, queue: byVolcano ? queue!.name : undefined } : undefined,
+    schedulingPolicy: gangScheduling
+      ? { minAvailable: minPods, queue: byVolcano ? queue!.name : undefined }
+      : undefined,
     suspend: finish?.suspended || undefined,
   };
 }

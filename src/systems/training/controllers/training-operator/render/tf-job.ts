@@ -1,16 +1,16 @@
 import { runPolicy, withDeadline } from './run-policy';
 import { refuse } from '../../../../../core/guarantees/message';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../../core/plan';
-import { acceptedRisks } from '../../../../../render/builtin/accepted-risks';
-import { Manifest, metadata } from '../../../../../render/builtin/manifest';
+import { riskAnnotations } from '../../../../../render/builtin/accepted-risks';
+import { Manifest, objectMetadata } from '../../../../../render/builtin/manifest';
 import { withFlavors } from '../../../../../render/queue-flavors';
 import { queueLabels } from '../../../../../render/queued';
 import { TF_JOB } from '../../abilities';
-import { Training, trainingOf } from '../../asked';
-import { around, checkLength, rankTemplate } from '../../pods';
+import { Training, resolveTraining } from '../../asked';
+import { supportingObjects, checkDerivedNameLength, rolePodTemplate } from '../../pods';
 
 /** The roles in TFJob's notation. The operator sets TF_CONFIG, so the library does not. */
-const REPLICAS: Readonly<Record<string, string>> = {
+const REPLICA_TYPE_BY_ROLE: Readonly<Record<string, string>> = {
   chief: 'Chief',
   evaluator: 'Evaluator',
   ps: 'PS',
@@ -18,38 +18,38 @@ const REPLICAS: Readonly<Record<string, string>> = {
 };
 
 /** Renders a TFJob: kubeflow.org/v1, at the tag v1.9.4 of https://github.com/kubeflow/trainer. */
-export function tfJob(path: string, plan: WorkloadPlan, name: string, gangs: boolean): Manifest[] {
-  const training = trainingOf(path, TF_JOB, name, plan);
+export function tfJob(path: string, plan: WorkloadPlan, operatorName: string, gangScheduling: boolean): Manifest[] {
+  const training = resolveTraining(path, TF_JOB, operatorName, plan);
   const { component, ranks } = training;
   const longest = ranks.roles.reduce((a, b) => (b.name.length > a.name.length ? b : a));
-  checkLength(path, plan, 'pod', (of) => `${of}-${longest.name}-${longest.replicas - 1}`);
-  const chief = component.finish?.doneWhen === DoneWhen.FIRST;
-  const own = metadata(plan, plan.name, component.name, acceptedRisks(plan));
+  checkDerivedNameLength(path, plan, 'pod', (jobName) => `${jobName}-${longest.name}-${longest.replicas - 1}`);
+  const endsWithChief = component.finish?.doneWhen === DoneWhen.FIRST;
+  const baseMetadata = objectMetadata(plan, plan.name, component.name, riskAnnotations(plan));
   return [
-    ...around(path, plan, training),
+    ...supportingObjects(path, plan, training),
     withFlavors(path, plan, {
       apiVersion: 'kubeflow.org/v1',
       kind: 'TFJob',
-      metadata: { ...own, labels: { ...queueLabels(path, plan, TF_JOB.work), ...own.labels } },
+      metadata: { ...baseMetadata, labels: { ...queueLabels(path, plan, TF_JOB.queueKind), ...baseMetadata.labels } },
       spec: {
-        runPolicy: runPolicy(path, plan, training, gangs),
-        successPolicy: chief ? undefined : 'AllWorkers',
+        runPolicy: runPolicy(path, plan, training, gangScheduling),
+        successPolicy: endsWithChief ? undefined : 'AllWorkers',
         tfReplicaSpecs: Object.fromEntries(
-          ranks.roles.map((role) => [replicaOf(path, role), replicaSpec(path, plan, training, role)]),
+          ranks.roles.map((role) => [replicaType(path, role), replicaSpec(path, plan, training, role)]),
         ),
       },
     }),
   ];
 }
 
-function replicaOf(path: string, { name }: RolePlan): string {
+function replicaType(path: string, { name }: RolePlan): string {
   return (
-    REPLICAS[name] ??
+    REPLICA_TYPE_BY_ROLE[name] ??
     refuse({
       path,
       what: 'framework',
       got: `the role ${name} for a TFJob`,
-      expected: `one of ${Object.keys(REPLICAS).join(', ')}`,
+      expected: `one of ${Object.keys(REPLICA_TYPE_BY_ROLE).join(', ')}`,
       change: 'remove operator',
     })
   );
@@ -62,7 +62,7 @@ function replicaSpec(path: string, plan: WorkloadPlan, training: Training, role:
     restartPolicy: 'OnFailure',
     template: withDeadline(
       training,
-      rankTemplate(path, plan, training, role, { container: 'tensorflow', port: 'tfjob-port', told: {} }),
+      rolePodTemplate(path, plan, training, role, { container: 'tensorflow', port: 'tfjob-port', environment: {} }),
     ),
   };
 }
