@@ -6,16 +6,21 @@ import { releasedManifests, releasedPrograms } from '../released/releases';
 
 const ROOT = join(__dirname, '../..');
 
-test.each(['622ad5b', '2f5c2a9e'])('the package has each script and folder that the manifests of %s name', (commit) => {
-  const texts = releasedPrograms(commit)
-    .flatMap((program) => releasedManifests(commit, program))
-    .map(({ text }) => text);
-  const named = new Set(
-    texts.flatMap((text) => [...text.matchAll(/# Documented in cdk8s-data\/([-\w./]+)/g)].map(([, path]) => path)),
-  );
-  expect(named.size).toBeGreaterThan(40);
-  expect([...named].filter((path) => statSync(join(ROOT, path), { throwIfNoEntry: false }) === undefined)).toEqual([]);
-});
+test.each(['622ad5b', '2f5c2a9e', '57dafa72'])(
+  'the package has each script and folder that the manifests of %s name',
+  (commit) => {
+    const texts = releasedPrograms(commit)
+      .flatMap((program) => releasedManifests(commit, program))
+      .map(({ text }) => text);
+    const named = new Set(
+      texts.flatMap((text) => [...text.matchAll(/# Documented in cdk8s-data\/([-\w./]+)/g)].map(([, path]) => path)),
+    );
+    expect(named.size).toBeGreaterThan(40);
+    expect([...named].filter((path) => statSync(join(ROOT, path), { throwIfNoEntry: false }) === undefined)).toEqual(
+      [],
+    );
+  },
+);
 
 test.each(Object.entries(RELEASED_FOLDERS))(
   'the scripts of src/%s are in lib/%s, with their comments',

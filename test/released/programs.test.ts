@@ -1,18 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { releasedPath, releasedPrograms, RELEASES, withReleasedManifests } from './releases';
+import { releasedPrograms, RELEASES, withReleasedManifests } from './releases';
+import { synth } from './synth';
 import { run } from '../../src/cli/main';
-
-/** Runs a program in the same way as the CLI of cdk8s. */
-function synth(commit: string, name: string, outdir: string): void {
-  process.env.CDK8S_OUTDIR = outdir;
-  try {
-    jest.requireActual(releasedPath(commit, 'programs', name, 'main.ts'));
-  } finally {
-    delete process.env.CDK8S_OUTDIR;
-  }
-}
 
 /** Returns the findings of an update from the released manifests that are worse than a rolling restart. */
 async function harmOfUpdate(commit: string, name: string): Promise<{ object: { kind: string }; rule: string }[]> {

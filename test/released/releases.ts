@@ -6,7 +6,7 @@ import { gunzipSync } from 'zlib';
 import { parseAllDocuments } from 'yaml';
 
 /** The commits that count as released, oldest first. */
-export const RELEASES = ['7a4735d', '622ad5b', '2f5c2a9e'];
+export const RELEASES = ['7a4735d', '622ad5b', '2f5c2a9e', '57dafa72'];
 
 export function releasedPath(commit: string, ...path: string[]): string {
   return join(__dirname, '../fixtures/released', commit, ...path);
