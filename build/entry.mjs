@@ -21,6 +21,32 @@ function definitions() {
   });
 }
 
+/** Internals that the release 57dafa72 exports at run time. Programs may use them, so they stay. Never add one. */
+const RELEASED_INTERNALS = [
+  'OLDEST_FLINK',
+  'OLDEST_KAFKA',
+  'OLDEST_KAFKA_STREAMS',
+  'OLDEST_METADATA',
+  'OLDEST_POSTGRES',
+  'TESTED_FLINK_MINORS',
+  'TESTED_KAFKA_MINORS',
+  'TESTED_KAFKA_STREAMS_MINORS',
+  'TESTED_POSTGRES_MAJORS',
+  'resolveStreamGuarantees',
+  'storageOf',
+];
+
+/** jsii ignores functions, constants and `@internal` types, but `export *` publishes them to JavaScript programs. */
+function refuseLeakedInternals(exported) {
+  const isAllowed = (name) => typeOf(`cdk8s-data.${name}`) !== undefined || RELEASED_INTERNALS.includes(name);
+  const leaked = exported.filter(({ name }) => !isAllowed(name)).map(({ name, path }) => `${name} (${path})`);
+  if (leaked.length === 0) return;
+  throw new Error(
+    `lib/index.js exports names that are not in the jsii assembly: ${leaked.join(', ')}. ` +
+      'Move them to a file that src/index.ts does not re-export, or re-export only the public names.',
+  );
+}
+
 function index(exported) {
   return `"use strict";
 // Written by build/entry.mjs: a file is loaded when one of its exports is first read.
@@ -117,5 +143,7 @@ function shapes() {
   return { structs, required, enums, types };
 }
 
+const exported = definitions();
+refuseLeakedInternals(exported);
 writeFileSync('lib/core/prop-typos/shapes.json', JSON.stringify(shapes()));
-writeFileSync('lib/index.js', index(definitions()));
+writeFileSync('lib/index.js', index(exported));

@@ -1,6 +1,9 @@
 // Tests the compiled package, which programs load. Run `npm run compile` first.
-import { execFileSync } from 'child_process';
+import { execFileSync, spawnSync } from 'child_process';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
+import { tmpdir } from 'os';
 import { join } from 'path';
+import { releasedPath } from '../released/releases';
 
 const ROOT = join(__dirname, '..', '..');
 
@@ -48,4 +51,39 @@ test('a stack trace names the compiled file', () => {
   expect(run("try { require('./lib').KafkaVersion.of('four'); } catch (error) { return error.stack; }")).toContain(
     'lib/systems/kafka/kafka-version.js',
   );
+});
+
+test('the package has all run-time exports of 57dafa72', () => {
+  const released = readFileSync(releasedPath('57dafa72', 'exports.txt'), 'utf8').trim().split('\n');
+  const missing = run(`return ${JSON.stringify(released)}.filter((name) => require('./lib')[name] === undefined)`);
+  expect(missing).toEqual([]);
+});
+
+/** Runs build/entry.mjs on a package with these exports, whose assembly has only the class `Cluster`. */
+function buildEntry(names: string[]) {
+  const folder = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
+  try {
+    mkdirSync(join(folder, 'lib/core/prop-typos'), { recursive: true });
+    writeFileSync(join(folder, '.jsii'), JSON.stringify({ types: { 'cdk8s-data.Cluster': { kind: 'class' } } }));
+    writeFileSync(join(folder, 'lib/cluster.js'), names.map((name) => `exports.${name} = {};`).join('\n'));
+    const getters = names.map((name) => `get ${name}() { return cluster.${name}; }`);
+    writeFileSync(
+      join(folder, 'lib/index.js'),
+      `const cluster = require('./cluster'); module.exports = { ${getters.join()} };`,
+    );
+    return spawnSync(process.execPath, [join(ROOT, 'build/entry.mjs')], { cwd: folder, encoding: 'utf8' });
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+test('the build accepts public types and released internals', () => {
+  expect(buildEntry(['Cluster', 'storageOf'])).toMatchObject({ status: 0, stderr: '' });
+});
+
+test('the build refuses other exports, and names their files', () => {
+  expect(buildEntry(['Cluster', 'MAX_BYTES', 'formatValue'])).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining('not in the jsii assembly: MAX_BYTES (./cluster), formatValue (./cluster).'),
+  });
 });
