@@ -1,10 +1,7 @@
-// Writes docs/commands/what-charts-survive.md from the manifests in a folder, which are not part of this repository:
-//   npx tsx build/charts-md.ts --commands | (cd FOLDER && sh -e)    downloads and renders them, with helm and curl
-//   npx tsx build/charts-md.ts FOLDER
-import { writeFileSync } from 'fs';
-import { join } from 'path';
+// Generates docs/commands/what-charts-survive.md from the manifests in a folder, which are not part of this repository.
+// The page names the commands.
 import { filesOf, judge, Judged } from './charts/judged';
-import { SET_UPS, SetUp } from './charts/set-ups';
+import { SetUp } from './charts/set-ups';
 import { HELM_FLAGS, helmFlag, isChart } from './charts/source';
 import { head, row } from './markdown';
 import {
@@ -67,8 +64,8 @@ export function chartsMarkdown(setUps: Record<string, SetUp[]>, folder: string):
     'Helm 4.2 rendered each chart from its source at the tag of that version.',
     '',
     '```sh',
-    'mkdir ../charts && npx tsx build/charts-md.ts --commands | (cd ../charts && sh -e)',
-    'npx tsx build/charts-md.ts ../charts',
+    'npm run generate -- charts-script ../charts && (cd ../charts && sh -e render.sh)',
+    'npm run generate -- charts ../charts',
     '```',
     '',
     ...chapters.flatMap(({ title, judged }) => [`## ${title}`, '', ...judged.flatMap(section)]),
@@ -136,13 +133,4 @@ function settings({ events }: SystemReport): string {
 
 function block(language: string, lines: string[]): string[] {
   return ['```' + language, ...lines, '```', ''];
-}
-
-if (require.main === module) {
-  const [argument] = process.argv.slice(2);
-  if (argument === undefined) {
-    throw new Error('Name the folder with the manifests, or --commands for a script that fills it.');
-  }
-  if (argument === '--commands') process.stdout.write(commands(SET_UPS));
-  else writeFileSync(join(__dirname, '../docs/commands/what-charts-survive.md'), chartsMarkdown(SET_UPS, argument));
 }

@@ -1,11 +1,7 @@
-// Updates the tables in docs/reference/images.md from src/core/props/known-images.ts: `npx tsx build/images-md.ts`. A test compares the committed file with the output.
-import { readFileSync, writeFileSync } from 'fs';
-import { join } from 'path';
+// Updates the tables in docs/reference/images.md from src/core/props/known-images.ts.
 import { namesOf } from './images/tags';
 import { head, row } from './markdown';
 import { IMAGES, KnownImage } from '../src/core/props/known-images';
-
-const FILE = join(__dirname, '../docs/reference/images.md');
 
 function rowOf(image: KnownImage): string {
   const { use, build } = image;
@@ -35,5 +31,3 @@ export function imagesMarkdown(page: string): string {
   const tables = ['## Defaults', '', ...table(false), '', '## Recommended images', '', ...table(true), ''].join('\n');
   return page.replace(/(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/, () => tables);
 }
-
-if (require.main === module) writeFileSync(FILE, imagesMarkdown(readFileSync(FILE, 'utf8')));

@@ -1,5 +1,5 @@
-// Reads the definitions of settings from released Kafka versions, and writes them to src/systems/kafka/setting-definitions.ts: `npx tsx build/kafka-settings.ts`.
-// Needs a JDK and Maven. A test compares the committed file with the recorded definitions. To support another version, add it to VERSIONS.
+// Generates src/systems/kafka/setting-definitions.ts from the recorded definitions of released Kafka versions. To
+// support another version, add it to VERSIONS, and record it with `npm run generate -- kafka-settings`.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { runWithJars } from './kafka-jars';
@@ -73,7 +73,6 @@ export function settingDefinitions(): string {
   ].join('\n');
 }
 
-if (require.main === module) {
+export function recordSettings(): void {
   VERSIONS.forEach(record);
-  writeFileSync(join(__dirname, '../src/systems/kafka/setting-definitions.ts'), settingDefinitions());
 }

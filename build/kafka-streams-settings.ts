@@ -1,5 +1,5 @@
-// Reads the names of settings from released versions of Kafka Streams, and writes them to src/systems/kafka-streams/setting-names.ts:
-// `npx tsx build/kafka-streams-settings.ts`. Needs a JDK and Maven. A test compares the committed file with the recorded names.
+// Generates src/systems/kafka-streams/setting-names.ts from the recorded settings of released versions of Kafka
+// Streams. `npm run generate -- kafka-streams-settings` records them again.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { runWithJars } from './kafka-jars';
@@ -38,9 +38,8 @@ export function settingNames(): string {
   ].join('\n');
 }
 
-if (require.main === module) {
+export function recordSettingNames(): void {
   for (const version of VERSIONS) {
     writeFileSync(recording(version), runWithJars('kafka-streams', version, [join(RECORDED, 'Names.java')])[0]);
   }
-  writeFileSync(join(__dirname, '../src/systems/kafka-streams/setting-names.ts'), settingNames());
 }

@@ -1,7 +1,7 @@
-// Writes src/cli/check/schema/kubernetes-fields.json, the types of all fields of Kubernetes' own kinds: `npx tsx build/kubernetes-fields.ts`.
-// Needs Go, which downloads the sources of Kubernetes as a module. For a newer Kubernetes, change VERSION.
+// Generates the table with the types of all fields of Kubernetes' own kinds. Go downloads the sources of Kubernetes as
+// a module. For a newer Kubernetes, change VERSION, and run `npm run generate -- kubernetes-fields`.
 import { execFileSync } from 'child_process';
-import { readFileSync, writeFileSync } from 'fs';
+import { readFileSync } from 'fs';
 import { join } from 'path';
 
 const VERSION = 'v1.37.3';
@@ -76,7 +76,7 @@ function fieldTable(definitions: Record<string, Schema>): {
   return { kinds: sorted(kinds as [string, string][]), types: sorted(Object.entries(types)) };
 }
 
-if (require.main === module) {
+export function kubernetesFieldsJson(): string {
   const { Dir: sources } = JSON.parse(
     execFileSync('go', ['mod', 'download', '-json', `k8s.io/kubernetes@${VERSION}`], {
       encoding: 'utf8',
@@ -85,8 +85,5 @@ if (require.main === module) {
   );
   const { definitions } = JSON.parse(readFileSync(join(sources, 'api/openapi-spec/swagger.json'), 'utf8'));
   const table = { source: `Kubernetes ${VERSION}, api/openapi-spec/swagger.json`, ...fieldTable(definitions) };
-  writeFileSync(
-    join(__dirname, '../src/cli/check/schema/kubernetes-fields.json'),
-    `${JSON.stringify(table, undefined, 1)}\n`,
-  );
+  return `${JSON.stringify(table, undefined, 1)}\n`;
 }

@@ -1,6 +1,5 @@
-// Updates the tables in docs/kafka/strimzi.md, docs/kafka/confluent.md and docs/cassandra/README.md: `npx tsx build/mechanisms-md.ts`.
-// Tests compare the committed files with the output.
-import { readFileSync, writeFileSync } from 'fs';
+// Updates the tables in docs/kafka/strimzi.md, docs/kafka/confluent.md and docs/cassandra/README.md.
+import { readFileSync } from 'fs';
 import { join } from 'path';
 import { address, head, row } from './markdown';
 import { withProofMarks } from './proof-marks';
@@ -51,10 +50,4 @@ export function cassandraMarkdown(page = readFileSync(CASSANDRA_FILE, 'utf8')): 
 
 function withTable(page: string, rows: string[]): string {
   return `${page.split(BEGIN)[0]}${BEGIN}${rows.join('\n')}${END}${page.split(END)[1]}`;
-}
-
-if (require.main === module) {
-  writeFileSync(FILE, mechanismsMarkdown());
-  writeFileSync(CONFLUENT_FILE, confluentMarkdown());
-  writeFileSync(CASSANDRA_FILE, cassandraMarkdown());
 }

@@ -1,15 +1,11 @@
-// Updates docs/kafka/operations.md: `npx tsx build/operations-md.ts`. It generates the table of operations and the quoted line of each alert. The other
-// text is written manually. A test compares the committed file with the output.
-import { readFileSync, writeFileSync } from 'fs';
-import { join } from 'path';
+// Updates docs/kafka/operations.md. It generates the table of operations and the quoted line of each alert. The other
+// text is written manually.
 import { App, Chart, Size } from 'cdk8s';
 import { held } from './alerts-md';
 import { head, row, ruleLink } from './markdown';
 import { DataStorage, KafkaCluster, KafkaVersion } from '../src';
 import { RULES } from '../src/core/guarantees/rules';
 import { AlertDefinition, ALERTS } from '../src/systems/kafka/alerts';
-
-const FILE = join(__dirname, '../docs/kafka/operations.md');
 
 /** An operation on a cluster, or an event. */
 interface Operation {
@@ -173,8 +169,4 @@ export function operationsMarkdown(page: string): string {
       ),
     page.replace(between, operationsTable),
   );
-}
-
-if (require.main === module) {
-  writeFileSync(FILE, operationsMarkdown(readFileSync(FILE, 'utf8')));
 }

@@ -1,11 +1,7 @@
-// Updates the tables of docs/operators/README.md from the catalogue: `npx tsx build/operators-md.ts`. A test compares the committed file with the output.
-import { readFileSync, writeFileSync } from 'fs';
-import { join } from 'path';
+// Updates the tables of docs/operators/README.md from the catalogue.
 import { head, row } from './markdown';
 import { CATALOGUE } from '../src/catalogue/operators';
 import { CatalogueEntry, oldestVersion } from '../src/operators/vendor/entry';
-
-const FILE = join(__dirname, '../docs/operators/README.md');
 
 function tables(): string {
   return [
@@ -53,8 +49,4 @@ function installedFrom({ chart, kustomization }: CatalogueEntry): string {
 /** Returns the page with updated tables. */
 export function operatorsMarkdown(page: string): string {
   return page.replace(/(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/, () => `${tables()}\n`);
-}
-
-if (require.main === module) {
-  writeFileSync(FILE, operatorsMarkdown(readFileSync(FILE, 'utf8')));
 }

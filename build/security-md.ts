@@ -1,6 +1,5 @@
-// Updates the RBAC permissions in SECURITY.md from the manifests of the examples and of security/variants.ts:
-// `npx tsx --tsconfig test/tsconfig.json build/security-md.ts`. A test compares the committed file with the output.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'fs';
+// Updates the RBAC permissions in SECURITY.md from the manifests of the examples and of security/variants.ts.
+import { existsSync, readdirSync } from 'fs';
 import { delimiter, join } from 'path';
 import { App } from 'cdk8s';
 import { head, row } from './markdown';
@@ -8,7 +7,6 @@ import { Account, Permission, serviceAccounts } from './security/accounts';
 import { variants } from './security/variants';
 import { indexed } from '../src/core/manifests/once';
 
-const FILE = join(__dirname, '../SECURITY.md');
 const EXAMPLES = join(__dirname, '../examples');
 
 function grouped<T>(items: T[], keyOf: (item: T) => string): [string, T[]][] {
@@ -43,15 +41,15 @@ export function securityMarkdown(page: string, examples: App[]): string {
 }
 
 /** Runs the examples without writing their files. */
-function runExamples(): App[] {
+export function runExamples(): App[] {
   process.env.PATH += delimiter + join(__dirname, 'stand-ins');
   const apps: App[] = [];
+  const { synth } = App.prototype;
   App.prototype.synth = function (this: App) {
     apps.push(this);
   };
   const programs = readdirSync(EXAMPLES).map((name) => join(EXAMPLES, name, 'main.ts'));
   for (const program of programs.filter(existsSync)) module.require(program);
+  App.prototype.synth = synth;
   return apps;
 }
-
-if (require.main === module) writeFileSync(FILE, securityMarkdown(readFileSync(FILE, 'utf8'), runExamples()));

@@ -1,5 +1,5 @@
-// Writes docs/commands/survives.png, the page of `survives` for the quickstart with a lost zone: `npx cdk8s synth && npx tsx build/survives-png.ts`.
-// It needs Chromium. The committed picture has the font Inter (Debian: fonts-inter).
+// Draws docs/commands/survives.png, the page of `survives` for the quickstart with a lost zone. The committed picture
+// has the font Inter (Debian: fonts-inter). Run `npx cdk8s synth && npm run generate -- survives-png`.
 import { join } from 'path';
 import { startChromium } from './chromium';
 import { surveyRepository } from '../src/cli/survives/environments';
@@ -8,7 +8,7 @@ import { htmlPage } from '../src/cli/survives/page/page';
 
 const ROOT = join(__dirname, '..');
 
-async function main(): Promise<void> {
+export async function survivesPng(): Promise<Buffer> {
   const content = htmlPage(surveyRepository(readInputs([join(ROOT, 'dist/quickstart')])), 'dist');
   const browser = await startChromium();
   try {
@@ -18,10 +18,8 @@ async function main(): Promise<void> {
       .getByRole('button', { name: /^Lose zone/ })
       .nth(1)
       .click();
-    await page.getByRole('article').screenshot({ path: join(ROOT, 'docs/commands/survives.png') });
+    return await page.getByRole('article').screenshot();
   } finally {
     await browser.close();
   }
 }
-
-void main();

@@ -1,12 +1,8 @@
-// Updates the tables of docs/training/controllers.md from the data of the renderers: `npx tsx build/training-controllers-md.ts`. A test compares the committed file with the output.
-import { readFileSync, writeFileSync } from 'fs';
-import { join } from 'path';
+// Updates the tables of docs/training/controllers.md from the data of the renderers.
 import { head, row } from './markdown';
 import { INTEGRATIONS } from '../src/operators/kueue/frameworks';
 import { RUNNERS } from '../src/systems/training/controllers/abilities';
 import { Ability } from '../src/workloads/training/needs';
-
-const FILE = join(__dirname, '../docs/training/controllers.md');
 
 function tables(): string {
   return [
@@ -50,8 +46,4 @@ function heldBack(work: string): string {
 /** Returns the page with updated tables. */
 export function trainingControllersMarkdown(page: string): string {
   return page.replace(/(?<=<!-- made -->\n)[^]*?(?=<!-- \/made -->)/, () => `${tables()}\n`);
-}
-
-if (require.main === module) {
-  writeFileSync(FILE, trainingControllersMarkdown(readFileSync(FILE, 'utf8')));
 }

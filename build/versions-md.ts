@@ -1,6 +1,4 @@
-// Updates the tables in docs/reference/versions.md from the versions in the source: `npx tsx build/versions-md.ts`. A test compares the committed file with the output.
-import { readFileSync, writeFileSync } from 'fs';
-import { join } from 'path';
+// Updates the tables in docs/reference/versions.md from the versions in the source.
 import { head, row } from './markdown';
 import { API_SERVER_VERSIONS, KUBERNETES_VERSION } from '../conformance/harness/artifacts';
 import { PYTORCH_IMAGE } from '../conformance/images/pytorch/recipe';
@@ -15,8 +13,6 @@ import { OLDEST_KAFKA_STREAMS, TESTED_KAFKA_STREAMS_MINORS } from '../src/system
 import { OLDEST_POSTGRES, TESTED_POSTGRES_MAJORS } from '../src/systems/postgresql/postgres-version';
 import { OLDEST_SPARK, TESTED_SPARK_MINORS } from '../src/systems/spark/spark-version';
 import { OLDEST_VALKEY, TESTED_VALKEY_MINORS } from '../src/systems/valkey/valkey-version';
-
-const FILE = join(__dirname, '../docs/reference/versions.md');
 
 function systemsTable(): string {
   const tag = (image: string) => image.split(':')[1];
@@ -55,5 +51,3 @@ export function versionsMarkdown(page: string): string {
     () => `${systemsTable()}\n\n${operatorsTable()}\n`,
   );
 }
-
-if (require.main === module) writeFileSync(FILE, versionsMarkdown(readFileSync(FILE, 'utf8')));

@@ -37,7 +37,7 @@ describe.each(CATALOGUE.map((entry) => [entry.name, entry] as const))('%s', (nam
   });
 });
 
-test('the tables of docs/operators/README.md are up to date: npx tsx build/operators-md.ts', () => {
+test('the tables of docs/operators/README.md are up to date: npm run generate', () => {
   const page = readFileSync(join(ROOT, 'docs/operators/README.md'), 'utf8');
   expect(page).toContain('`strimzi`');
   expect(page).toBe(operatorsMarkdown(page));

@@ -70,7 +70,7 @@ test('each page and heading that released manifests name exists', () => {
 });
 
 test.each(Object.entries(forwardingPages()).map(([file, page]) => [relative(root, file), page]))(
-  '%s is up to date: npx tsx build/forwarding-md.ts',
+  '%s is up to date: npm run generate',
   (file, page) => {
     expect(readFileSync(join(root, file), 'utf8')).toBe(page);
   },

@@ -6,12 +6,9 @@ import { FOLDER, referencePages } from '../../build/reference-md';
 
 const pages = referencePages();
 
-test.each(Object.keys(pages))(
-  'docs/reference/api/%s is up to date: npm run compile && npx tsx build/reference-md.ts',
-  (file) => {
-    expect(readFileSync(join(FOLDER, file), 'utf8')).toBe(pages[file]);
-  },
-);
+test.each(Object.keys(pages))('docs/reference/api/%s is up to date: npm run generate', (file) => {
+  expect(readFileSync(join(FOLDER, file), 'utf8')).toBe(pages[file]);
+});
 
 test('each system has a page, and no page is left over', () => {
   const systems = readdirSync(join(__dirname, '../../src/systems'), { withFileTypes: true }).filter((entry) =>

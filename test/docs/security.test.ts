@@ -9,7 +9,7 @@ import { warningsOf } from '../warnings';
 
 const examples = NAMES.flatMap(appsOf);
 
-test('SECURITY.md is up to date (npx tsx --tsconfig test/tsconfig.json build/security-md.ts updates it)', () => {
+test('SECURITY.md is up to date (npm run generate updates it)', () => {
   const page = readFileSync(join(__dirname, '../../SECURITY.md'), 'utf8');
   expect(page).toContain('<!-- made -->');
   expect(page).toBe(securityMarkdown(page, examples));

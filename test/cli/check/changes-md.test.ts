@@ -5,7 +5,7 @@ import { RULES } from '../../../src/cli/check/rules';
 
 const COMMITTED = readFileSync(join(__dirname, '../../../docs/commands/check.md'), 'utf8');
 
-test('docs/commands/check.md is up to date (npx tsx build/changes-md.ts updates it)', () => {
+test('docs/commands/check.md is up to date (npm run generate updates it)', () => {
   expect(COMMITTED).toBe(changesMarkdown());
 });
 

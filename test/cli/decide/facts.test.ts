@@ -15,7 +15,7 @@ const MECHANISMS = SYSTEMS.flatMap((system) =>
   system.mechanisms(withDefaults(system, {})).map((mechanism) => ({ system, mechanism })),
 );
 
-test('the pages about deciding are up to date (npx tsx build/deciding-md.ts updates them)', () => {
+test('the pages about deciding are up to date (npm run generate updates them)', () => {
   for (const [file, page] of Object.entries(decidingPages())) expect(readFileSync(file, 'utf8')).toBe(page);
 });
 

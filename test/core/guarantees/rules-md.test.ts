@@ -5,7 +5,7 @@ import { RULES } from '../../../src/core/guarantees/rules';
 
 const COMMITTED = readFileSync(join(__dirname, '../../../docs/reference/rules.md'), 'utf8');
 
-test('docs/reference/rules.md is up to date (npx tsx build/rules-md.ts updates it)', () => {
+test('docs/reference/rules.md is up to date (npm run generate updates it)', () => {
   expect(COMMITTED).toBe(rulesMarkdown());
 });
 

@@ -66,7 +66,7 @@ test('a change between the images with PostgreSQL keeps the C library', () => {
   expect(new Set(images.map(({ build }) => `${build.base} ${build.libc}`)).size).toBe(1);
 });
 
-test('docs/reference/images.md is up to date (npx tsx build/images-md.ts updates it)', () => {
+test('docs/reference/images.md is up to date (npm run generate updates it)', () => {
   const page = read('docs/reference/images.md');
   expect(page).toContain(namesOf(IMAGES.kafka)[0]);
   expect(page).toBe(imagesMarkdown(page));

@@ -7,7 +7,7 @@ import { isKnown } from '../../../src/systems/kafka-streams/known-settings';
 const warningsOf = (...keys: string[]) =>
   warnings(() => declare({ options: { config: Object.fromEntries(keys.map((key) => [key, '1'])) } }));
 
-test('the list of names is the recorded one; run `npx tsx build/kafka-streams-settings.ts`', () => {
+test('the list of names is the recorded one; run `npm run generate`', () => {
   expect(readFileSync(join(__dirname, '../../../src/systems/kafka-streams/setting-names.ts'), 'utf8')).toBe(
     settingNames(),
   );

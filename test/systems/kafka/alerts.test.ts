@@ -83,7 +83,7 @@ test('every section of docs/kafka/operations.md belongs to an alert', () => {
   expect(sections).toEqual(ALERTS.map(({ name }) => name));
 });
 
-test('docs/kafka/operations.md is up to date (npx tsx build/operations-md.ts updates it)', () => {
+test('docs/kafka/operations.md is up to date (npm run generate updates it)', () => {
   expect(operationsMarkdown(OPERATIONS_PAGE)).toBe(OPERATIONS_PAGE);
   const stale = OPERATIONS_PAGE.replace(/<!-- made -->[^]*<!-- \/made -->/, '<!-- made -->\n\n<!-- /made -->').replace(
     /^> (critical|warning).*$/gm,
@@ -106,7 +106,7 @@ test('alerts that must not fire during maintenance have a delay that is longer t
   }
 });
 
-test('docs/kafka/alerts.md is up to date (npx tsx build/alerts-md.ts updates it)', () => {
+test('docs/kafka/alerts.md is up to date (npm run generate updates it)', () => {
   expect(readFileSync(join(docs, 'alerts.md'), 'utf8')).toBe(alertsMarkdown());
 });
 

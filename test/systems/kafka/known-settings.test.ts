@@ -189,7 +189,7 @@ describe('topic settings', () => {
   });
 });
 
-test('setting-definitions.ts matches the recorded settings', () => {
+test('setting-definitions.ts matches the recorded settings (npm run generate updates it)', () => {
   expect(readFileSync(join(__dirname, '../../../src/systems/kafka/setting-definitions.ts'), 'utf8')).toBe(
     settingDefinitions(),
   );

@@ -226,7 +226,7 @@ describe('with metrics', () => {
   });
 });
 
-test('the table of docs/cassandra/README.md is up to date: npx tsx build/mechanisms-md.ts', () => {
+test('the table of docs/cassandra/README.md is up to date: npm run generate', () => {
   const page = readFileSync(join(__dirname, '../../../../docs/cassandra/README.md'), 'utf8');
   expect(page).toContain('| repair |');
   expect(cassandraMarkdown(page)).toBe(page);

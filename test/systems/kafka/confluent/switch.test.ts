@@ -96,7 +96,7 @@ test('clients on Confluent get the same objects as on built-in objects', () => {
   expect(confluent).toEqual(builtin);
 });
 
-test('the table of docs/kafka/confluent.md is up to date: npx tsx build/mechanisms-md.ts', () => {
+test('the table of docs/kafka/confluent.md is up to date: npm run generate', () => {
   const page = readFileSync(join(__dirname, '../../../../docs/kafka/confluent.md'), 'utf8');
   expect(confluentMarkdown(page)).toBe(page);
 });

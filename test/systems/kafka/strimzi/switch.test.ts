@@ -85,7 +85,7 @@ test('Strimzi and built-in objects list the same operations, each with its sourc
   }
 });
 
-test('the table of docs/kafka/strimzi.md is up to date: npx tsx build/mechanisms-md.ts', () => {
+test('the table of docs/kafka/strimzi.md is up to date: npm run generate', () => {
   const page = readFileSync(join(__dirname, '../../../../docs/kafka/strimzi.md'), 'utf8');
   expect(mechanismsMarkdown(page)).toBe(page);
 });
