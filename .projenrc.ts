@@ -128,10 +128,20 @@ project.addTask('conformance', {
   env: { TSX_TSCONFIG_PATH: 'conformance/tsconfig.json' }, // it resolves the import 'cdk8s-data'
   receiveArgs: true,
 });
-project.addTask('proof', {
+const proof = project.addTask('proof', {
   description: 'Write docs/reference/proof.md, and mark the proofs that are out of date (CONTRIBUTING.md)',
   execArgs: ['tsx', '--tsconfig', 'conformance/tsconfig.json', 'conformance/proof/command.ts'],
   receiveArgs: true,
+});
+project.addTask('generate', {
+  description: 'Write all generated files',
+  steps: [
+    { spawn: project.defaultTask!.name },
+    { spawn: project.compileTask.name },
+    { spawn: 'docgen' },
+    { execArgs: ['tsx', '--tsconfig', 'build/tsconfig.json', 'build/generate.ts'], receiveArgs: true },
+    { spawn: proof.name },
+  ],
 });
 project.addTask('lint:scripts', {
   description: 'Check the shell and Python scripts (needs micromamba and Python)',

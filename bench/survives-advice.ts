@@ -6,7 +6,7 @@
 
 import { readFolder } from '../src/core/manifests/read/folder';
 import { readManifests } from '../src/core/manifests/read/manifests';
-import { followAll } from '../test/cli/survives/advice';
+import { followAll } from '../test/cli/model/advice';
 
 function measure(folder: string): boolean {
   const all = readFolder(folder, 'manifests').flatMap((file) =>
@@ -18,7 +18,7 @@ function measure(folder: string): boolean {
   const followed = all.filter(({ is }) => is !== undefined);
   const improved = followed.filter(({ improves }) => improves).length;
   console.log(
-    `${improved} of ${followed.length} verdicts improve; ${all.length - followed.length} more have advice that test/cli/survives/advice.ts can't follow`,
+    `${improved} of ${followed.length} verdicts improve; ${all.length - followed.length} more have advice that test/cli/model/advice.ts can't follow`,
   );
   return improved === followed.length;
 }

@@ -7,9 +7,9 @@
 
 import { readFileSync } from 'fs';
 import { join } from 'path';
+import { readInputs } from '../src/cli/model/input';
+import { EventName, Report } from '../src/cli/model/report';
 import { surveyRepository } from '../src/cli/survives/environments';
-import { readInputs } from '../src/cli/survives/input';
-import { EventName, Report } from '../src/cli/survives/report';
 
 const GOAL = 0.85;
 

@@ -8,7 +8,7 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { stringify } from 'yaml';
 import { run } from '../src/cli/survives/cli';
-import { budget, configMap, deployment, resource, spread, statefulSet, ZONE } from '../test/cli/survives/manifests';
+import { budget, configMap, deployment, resource, spread, statefulSet, ZONE } from '../test/cli/model/manifests';
 
 const SYSTEMS = 1000;
 const IMAGES = [

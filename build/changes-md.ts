@@ -1,8 +1,8 @@
 // Writes docs/commands/check.md from the rules.
 import { anchor, head, row } from './markdown';
-import { ACCEPTED_FILE } from '../src/cli/check/accepted';
 import { USAGE } from '../src/cli/check/arguments';
-import { CLASSES_BY_SEVERITY, ChangeClass, isFailingClass } from '../src/cli/check/change-class';
+import { ACCEPTED_FILE } from '../src/cli/check/input/accepted';
+import { CLASSES_BY_SEVERITY, ChangeClass, isFailingClass } from '../src/cli/check/risk/change-class';
 import { RULES } from '../src/cli/check/rules';
 
 const MEANING: Record<ChangeClass, string> = {
@@ -95,7 +95,7 @@ export function changesMarkdown(): string {
       '0; 1 with `--strict`',
     ),
     '',
-    'The comparison ignores differences that change nothing in the cluster: [defaults of the API server](../../src/cli/check/api-defaults.ts), equal quantities such as `1Gi` and `1024Mi`, and',
+    'The comparison ignores differences that change nothing in the cluster: [defaults of the API server](../../src/cli/check/diff/api-defaults.ts), equal quantities such as `1Gi` and `1024Mi`, and',
     'fields and objects that only the cluster adds. So `--previous` can also be the output of `kubectl get --output yaml`.',
     '',
     '## Topics, users and streams',

@@ -12,7 +12,7 @@ import {
   Judgement,
   SystemReport,
   VERDICT_LABELS,
-} from '../src/cli/survives/report';
+} from '../src/cli/model/report';
 
 /** A shell script that writes the manifests of all set-ups to the current folder. */
 export function commands(setUps: Record<string, SetUp[]>): string {

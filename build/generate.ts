@@ -27,7 +27,7 @@ const ROOT = join(__dirname, '..');
 
 /** The generators that need only the checkout. For each, a test compares the committed files with its output. */
 const GENERATORS: readonly (() => void)[] = [
-  () => write('src/systems/kafka/setting-definitions.ts', settingDefinitions()),
+  () => write('src/systems/kafka/settings/setting-definitions.ts', settingDefinitions()),
   () => write('src/systems/kafka-streams/setting-names.ts', settingNames()),
   () => write('docs/commands/check.md', changesMarkdown()),
   () => write('docs/kafka/alerts.md', alertsMarkdown()),

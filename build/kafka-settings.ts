@@ -1,10 +1,10 @@
-// Generates src/systems/kafka/setting-definitions.ts from the recorded definitions of released Kafka versions. To
+// Generates src/systems/kafka/settings/setting-definitions.ts from the recorded definitions of released Kafka versions. To
 // support another version, add it to VERSIONS, and record it with `npm run generate -- kafka-settings`.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { runWithJars } from './kafka-jars';
 import { minorOf } from '../src/core/props/version';
-import { isReservedSetting } from '../src/systems/kafka/settings';
+import { isReservedSetting } from '../src/systems/kafka/settings/settings';
 
 /** Oldest first. If two versions differ, the newer one counts. */
 const VERSIONS = ['4.2.0', '4.3.1', '4.4.0'];
@@ -57,7 +57,7 @@ function constant(name: string, description: string, lines: string[]): string {
 
 export function settingDefinitions(): string {
   return [
-    '// Made by `npx tsx build/kafka-settings.ts`; do not edit.',
+    '// Made by `npm run generate`; do not edit.',
     '',
     constant(
       'BROKER_SETTINGS',

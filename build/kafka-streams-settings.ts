@@ -22,7 +22,7 @@ export function settingNames(): string {
   );
   const list = (owner: string, names: string[]) => [`  ${owner}: [`, ...names.map((name) => `    '${name}',`), '  ],'];
   return [
-    '// Made by `npx tsx build/kafka-streams-settings.ts`; do not edit.',
+    '// Made by `npm run generate`; do not edit.',
     '',
     `/** The settings of Kafka Streams ${VERSIONS.join(' and ')}, of its clients and of topics. \`clients\`: those that all three clients have. */`,
     'export const SETTING_NAMES = {',

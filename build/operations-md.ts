@@ -5,7 +5,7 @@ import { held } from './alerts-md';
 import { head, row, ruleLink } from './markdown';
 import { DataStorage, KafkaCluster, KafkaVersion } from '../src';
 import { RULES } from '../src/core/guarantees/rules';
-import { AlertDefinition, ALERTS } from '../src/systems/kafka/alerts';
+import { AlertDefinition, ALERTS } from '../src/systems/kafka/monitoring/alerts';
 
 /** An operation on a cluster, or an event. */
 interface Operation {

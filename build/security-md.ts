@@ -5,7 +5,7 @@ import { App } from 'cdk8s';
 import { head, row } from './markdown';
 import { Account, Permission, serviceAccounts } from './security/accounts';
 import { variants } from './security/variants';
-import { groupByKeys } from '../src/core/manifests/once';
+import { groupByKeys } from '../src/core/manifests/lookups';
 
 const EXAMPLES = join(__dirname, '../examples');
 

@@ -2,8 +2,8 @@
 // has the font Inter (Debian: fonts-inter). Run `npx cdk8s synth && npm run generate -- survives-png`.
 import { join } from 'path';
 import { startChromium } from './chromium';
+import { readInputs } from '../src/cli/model/input';
 import { surveyRepository } from '../src/cli/survives/environments';
-import { readInputs } from '../src/cli/survives/input';
 import { htmlPage } from '../src/cli/survives/page/page';
 
 const ROOT = join(__dirname, '..');

@@ -8,7 +8,7 @@ const LINTED = ['src', 'test', ...DEVELOPMENT_FOLDERS, '.projenrc.ts'];
 
 /** Programs and manifests of released versions must not change. */
 const RELEASED = '/test/fixtures/released/';
-const GENERATED = ['/src/systems/kafka/setting-definitions.ts', '/src/systems/kafka-streams/setting-names.ts'];
+const GENERATED = ['/src/systems/kafka/settings/setting-definitions.ts', '/src/systems/kafka-streams/setting-names.ts'];
 
 /** Defines the tasks `lint` and `format`, and returns ESLint's configuration. */
 export function configureLint(project: cdk8s.ConstructLibraryCdk8s): javascript.Eslint {

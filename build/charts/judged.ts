@@ -4,9 +4,9 @@ import { join } from 'path';
 import { parse, parseAllDocuments } from 'yaml';
 import { SetUp } from './set-ups';
 import { curlCommand, helmCommand, isChart } from './source';
-import { isWorseVerdict } from '../../src/cli/survives/judge/explain';
-import { EVENTS, SystemReport } from '../../src/cli/survives/report';
-import { surveyManifests } from '../../src/cli/survives/survey';
+import { isWorseVerdict } from '../../src/cli/model/judge/explain';
+import { EVENTS, SystemReport } from '../../src/cli/model/report';
+import { surveyManifests } from '../../src/cli/model/survey';
 import { readManifests } from '../../src/core/manifests/read/manifests';
 
 export interface Judged {

@@ -1,9 +1,9 @@
 // Compares a live object with the applied one. Each applied field must have the same value, and each additional field must be a known default.
-import { diffManifests } from '../../src/cli/check/change';
+import { diffManifests } from '../../src/cli/check/diff/change';
 import { KubeObject } from '../../src/core/manifests/kube-object';
 import { isMap, isDeepEqual } from '../../src/core/manifests/value';
 
-/** A default in a CRD. The defaults of built-in kinds are in src/cli/check/api-defaults.ts. */
+/** A default in a CRD. The defaults of built-in kinds are in src/cli/check/diff/api-defaults.ts. */
 export interface Default {
   readonly kinds: readonly string[];
   /** The path of the field, with dots. */

@@ -2,7 +2,7 @@
 import { dirname } from 'path';
 import { LocalCluster } from './cluster/cluster';
 import { processHost } from '../../src/cli/cluster/host';
-import { CommandResult } from '../../src/cli/command/answer';
+import { CommandResult } from '../../src/cli/command/result';
 import * as preflightCommand from '../../src/cli/preflight/cli';
 import * as statusCommand from '../../src/cli/status/cli';
 

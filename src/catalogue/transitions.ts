@@ -1,7 +1,7 @@
 import { DATABASE_TRANSITIONS } from './database-transitions';
 import { Transition } from '../core/changes/transition';
 import { cassandraTransition } from '../systems/cassandra/changes/transition';
-import { kafkaTransition } from '../systems/kafka/transition';
+import { kafkaTransition } from '../systems/kafka/changes/transition';
 import { valkeyTransition } from '../systems/valkey/changes';
 
 /** The upgrade checks of each system, by the system's name in object labels. */

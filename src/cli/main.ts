@@ -1,9 +1,9 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import * as check from './check/cli';
-import { CommandResult, errorResult } from './command/answer';
 import { isHelp } from './command/help';
 import { withProgress } from './command/progress';
+import { CommandResult, errorResult } from './command/result';
 import * as cost from './cost/cli';
 import { COST_SECTION } from './cost/output/bars';
 import * as decide from './decide/cli';

@@ -1,9 +1,9 @@
 import { ApiObject, ApiObjectProps } from 'cdk8s';
+import { DeployedChart, GitOpsAdapter } from './adapter';
 import { argoCdHealthChecks } from './argo-cd-health';
 import { ArgoCdOptions } from './argo-cd-options';
-import { DeployedChart, GitOpsAdapter } from './delivery';
 import { isEndlessJob } from './endless-jobs';
-import { findUnpatchedAnnotation, isCrd, isProtectedFromDeletion } from './marks';
+import { findUnpatchedAnnotation, isCrd, isProtectedFromDeletion } from './kinds';
 import { checkGitOpsName } from './names';
 import { STAGES } from './stage';
 import { refuse } from '../core/guarantees/message';
@@ -81,8 +81,9 @@ export function argoCdAdapter(options: ArgoCdOptions): GitOpsAdapter {
       ...(options.healthChecks && { 'health-checks': healthChecksConfigMap(namespaceName, charts) }),
     }),
     annotate: (object) => {
-      if (isProtectedFromDeletion(object))
+      if (isProtectedFromDeletion(object)) {
         addSyncOptions(object, [...(isCrd(object) ? [SERVER_SIDE_APPLY] : []), ...NEVER_DELETE_OPTIONS]);
+      }
       if (isEndlessJob(object) && findUnpatchedAnnotation(object, IGNORE_HEALTH_ANNOTATION) === undefined) {
         object.metadata.addAnnotation(IGNORE_HEALTH_ANNOTATION, 'true');
       }

@@ -1,6 +1,6 @@
 import { App, Chart, YamlOutputType } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { isCrd, isNamespace, groupAndKind } from './marks';
+import { isCrd, isNamespace, groupAndKind } from './kinds';
 import { chartApiObjects } from './objects';
 import { Stage, STAGES } from './stage';
 import { formatMessage } from '../core/guarantees/message';

@@ -1,6 +1,6 @@
 /* Both tools consider a Job healthy only when it is complete, so a chart with a Job that runs a server would never become healthy. */
 import { ApiObject } from 'cdk8s';
-import { groupAndKind } from './marks';
+import { groupAndKind } from './kinds';
 import { ResourceHealth } from './resource-health';
 
 /** The labels of the Job with Flink's JobManagers. */

@@ -1,6 +1,6 @@
 import { App, Chart, Names, YamlOutputType } from 'cdk8s';
 import { refuse } from '../core/guarantees/message';
-import { suggestValidSpelling } from '../core/props/typed-values';
+import { suggestValidSpelling } from '../core/props/hint-code';
 
 const FOLDER_PATTERN = /^(\.|[\w.-]+(\/[\w.-]+)*)$/;
 

@@ -4,9 +4,9 @@
  * Source: ApplyAll in ssa/manager_apply.go of https://github.com/fluxcd/pkg.
  */
 import { ApiObject } from 'cdk8s';
-import { groupAndKind } from './marks';
+import { groupAndKind } from './kinds';
 import { MAX_NAME_LENGTH } from './names';
-import { embeddedYaml } from '../core/manifests/write/yaml-texts';
+import { embeddedYaml } from '../core/manifests/write/yaml-quoting';
 import { contentHash } from '../render/builtin/content-hash';
 
 /** Marks the earlier Kustomization, and the objects that it creates. */

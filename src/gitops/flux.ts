@@ -1,5 +1,5 @@
 import { ApiObject, ApiObjectMetadata, ApiObjectProps, Duration, Lazy } from 'cdk8s';
-import { DeployedChart, GitOpsAdapter } from './delivery';
+import { DeployedChart, GitOpsAdapter } from './adapter';
 import { fluxHealthChecks, isEndlessJob } from './endless-jobs';
 import { FluxOptions } from './flux-options';
 import {
@@ -9,13 +9,13 @@ import {
   runtimesKustomizationName,
 } from './flux-runtimes';
 import { FluxSource } from './flux-source';
-import { findUnpatchedAnnotation, isProtectedFromDeletion } from './marks';
+import { findUnpatchedAnnotation, isProtectedFromDeletion } from './kinds';
 import { checkGitOpsName } from './names';
 import { ResourceHealth } from './resource-health';
 import { StatusCheck } from './status-check';
 import { refuse } from '../core/guarantees/message';
 import { orNone } from '../core/plan/absent';
-import { exampleWithValue, nearestDurationCode } from '../core/props/typed-values';
+import { exampleWithValue, nearestDurationCode } from '../core/props/hint-code';
 
 const GROUP = 'kustomize.toolkit.fluxcd.io';
 const PRUNE_ANNOTATION = `${GROUP}/prune`;

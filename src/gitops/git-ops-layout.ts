@@ -1,11 +1,11 @@
 import { ApiObject, ApiObjectProps, App, Chart, Names } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
+import { DeployedChart, GitOpsAdapter } from './adapter';
 import { StagedChart, validateLayout } from './checks';
-import { DeployedChart, GitOpsAdapter } from './delivery';
 import { checkRepositoryFolder, checkYamlOutputType, chartFiles } from './files';
 import { GitOpsTool } from './git-ops-tool';
+import { groupAndKind } from './kinds';
 import { KNOWN_HEALTH } from './known-health';
-import { groupAndKind } from './marks';
 import { checkGitOpsName } from './names';
 import { chartApiObjects } from './objects';
 import { ResourceHealth } from './resource-health';
@@ -174,8 +174,9 @@ export class GitOpsLayout extends Chart {
   private finalizeAndValidate(): string[] {
     const objects = this.node.root.node.findAll().length;
     if (this.lastValidation?.objects !== objects) {
-      for (const { chart } of this.stagedCharts)
+      for (const { chart } of this.stagedCharts) {
         chartApiObjects(chart).forEach((object) => this.adapter.annotate(object));
+      }
       this.addMissingObjects(this.adapter.lateObjects?.(this.deployedCharts) ?? {});
       warnOfUndeployedCharts(this.node.root);
       this.lastValidation = { objects, errors: validateLayout(this, this.stagedCharts, this.existingNamespaces) };

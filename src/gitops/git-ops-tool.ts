@@ -1,6 +1,6 @@
+import { GitOpsAdapter } from './adapter';
 import { argoCdAdapter } from './argo-cd';
 import { ArgoCdOptions } from './argo-cd-options';
-import { GitOpsAdapter } from './delivery';
 import { fluxAdapter } from './flux';
 import { FluxOptions } from './flux-options';
 

@@ -1,5 +1,5 @@
 import { refuse } from '../core/guarantees/message';
-import { suggestValidSpelling } from '../core/props/typed-values';
+import { suggestValidSpelling } from '../core/props/hint-code';
 import { formatValue } from '../core/props/values';
 
 /** A SparkApplication as a kind of work in a queue. */

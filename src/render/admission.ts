@@ -1,5 +1,5 @@
-import { nodeDiskVolumeBytes } from './builtin/limits';
-import { hasAntiAffinity } from './builtin/placement';
+import { nodeDiskVolumeBytes } from './builtin/pods/limits';
+import { hasAntiAffinity } from './builtin/pods/placement';
 import { Problem } from '../core/guarantees/message';
 import { formatMiBOrGiB as inWords } from '../core/guarantees/words';
 import { ComponentLife, ComponentPlan, WorkloadPlan } from '../core/plan';

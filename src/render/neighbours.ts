@@ -1,6 +1,6 @@
 import { IConstruct } from 'constructs';
 import { Problem } from '../core/guarantees/message';
-import { memoize } from '../core/manifests/once';
+import { memoize } from '../core/manifests/lookups';
 import { WorkloadPlan } from '../core/plan';
 
 /** The paths of an app's workloads that store data, by namespace. */

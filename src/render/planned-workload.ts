@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 import { admissionWarnings, withPlatformMinCpu } from './admission';
 import { BUILTIN_RENDERER } from './builtin/builtin-renderer';
-import { volumeOwnerWarnings } from './builtin/volume-check';
+import { volumeOwnerWarnings } from './builtin/init-containers/volume-check';
 import { registerDataSystem, findPodDeletionRisk } from './neighbours';
 import { withPodOptions } from './pod-options';
 import { Renderer, Rendering } from './renderer';

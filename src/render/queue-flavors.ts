@@ -4,7 +4,7 @@
  * immutable template. Source: pkg/podset/podset.go at the tag v0.19.2 of https://github.com/kubernetes-sigs/kueue.
  */
 import { sortedJson } from './builtin/content-hash';
-import { toleration } from './builtin/pod-additions';
+import { toleration } from './builtin/pods/pod-additions';
 import { refuse } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { mapPodSpecs, podSpecsIn } from '../core/manifests/pod-specs';

@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { formatMessage, Problem, createWarnOnce } from '../core/guarantees/message';
-import { groupByKeys, memoize } from '../core/manifests/once';
+import { groupByKeys, memoize } from '../core/manifests/lookups';
 import { at, unionOfKeys, asMap } from '../core/manifests/value';
 
 /** A Secret, or one of its keys, with the source of its content. */

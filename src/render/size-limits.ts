@@ -1,6 +1,6 @@
 import { Lazy } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { unescapeDollars } from './builtin/command';
+import { unescapeDollars } from './builtin/pods/variable-expansion';
 import { formatMessage } from '../core/guarantees/message';
 import { Verdict } from '../core/guarantees/verify';
 import { annotationOf, KubeObject } from '../core/manifests/kube-object';

@@ -6,7 +6,7 @@ import { InvalidValue, formatMessage, warn } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { PlainObject } from '../core/manifests/write/plain-object';
 import type { PlannedObject } from '../core/manifests/write/planned-object';
-import { enableSafeYamlQuoting } from '../core/manifests/write/yaml-texts';
+import { enableSafeYamlQuoting } from '../core/manifests/write/yaml-quoting';
 import { Platform } from '../core/platform/platform';
 
 /** The declaration from which the names of a workload's objects follow, for messages. */
@@ -120,9 +120,11 @@ function findCollisionErrors(root: IConstruct): ErrorsByConstruct {
     reported.add(owner);
     const problem = { path: owner.node.path, ...complaint };
     // If neither object is the library's, this is only a warning, because the program may have run for a long time without the overwritten one. cdk8s makes instanceof true for every ApiObject.
-    if ([first, second].some((object) => PlainObject.prototype.isPrototypeOf(object)))
+    if ([first, second].some((object) => PlainObject.prototype.isPrototypeOf(object))) {
       addError(root, formatMessage(problem));
-    else warn(problem);
+    } else {
+      warn(problem);
+    }
   }
   for (const { owner, complaint } of ports.complaints()) {
     if (namings.has(owner)) addError(owner, messageWithoutPath(complaint));
@@ -232,8 +234,9 @@ function describeWorkloadCollision(owner: IConstruct, collision: NameCollision):
     });
   }
   // names that consist of several parts can be equal by coincidence
-  if (shared === undefined || shared.work !== otherShared?.work)
+  if (shared === undefined || shared.work !== otherShared?.work) {
     return messageWithoutPath({ ...duplicateNameComplaint(collision), change });
+  }
   if (kind === 'PersistentVolumeClaim') {
     return messageWithoutPath({
       what: `PVC ${name}`,

@@ -4,8 +4,8 @@ import { createServer, Server } from 'http';
 import { AddressInfo } from 'net';
 import { join } from 'path';
 import { parse } from 'yaml';
+import { deployment, resource, statefulSet } from '../cli/model/manifests';
 import { Checkout, TOOLS } from '../cli/repository/checkout';
-import { deployment, resource, statefulSet } from '../cli/survives/manifests';
 
 const ROOT = join(__dirname, '../..');
 const ACTION = parse(readFileSync(join(ROOT, 'action.yml'), 'utf8'));

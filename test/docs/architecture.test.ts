@@ -14,8 +14,8 @@ function foldersIn(folder: string): string[] {
     .map(({ name }) => name);
 }
 
-/** Returns the imports of each file in src/, without those of types only. */
-function importsOfFiles(): Map<string, string[]> {
+/** Returns the imports of each file in src/, by default without those of types only. */
+function importsOfFiles({ withTypes = false } = {}): Map<string, string[]> {
   const files = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' }).filter((name) =>
     name.endsWith('.ts'),
   );
@@ -23,10 +23,12 @@ function importsOfFiles(): Map<string, string[]> {
     files.map((file) => {
       const paths = [
         ...readFileSync(join(ROOT, 'src', file), 'utf8').matchAll(
-          /^(?:import|export) (?!type )(?:[^;']* from )?'(\.[^']*)';/gm,
+          /^(?:import|export) (type )?(?:[^;']* from )?'(\.[^']*)';/gm,
         ),
       ];
-      const imported = paths.map(([, path]) => join(dirname(file), path));
+      const imported = paths
+        .filter(([, typeOnly]) => withTypes || !typeOnly)
+        .map(([, , path]) => join(dirname(file), path));
       return [
         file,
         imported.map((path) => [`${path}.ts`, join(path, 'index.ts')].find((name) => files.includes(name))!),
@@ -80,6 +82,17 @@ test('no subfolder imports itself through other subfolders', () => {
 
 test('no file imports itself through other files', () => {
   expect(inCycles(importsOfFiles())).toEqual([]);
+});
+
+test('the files of check have no cycle of types either', () => {
+  const ofCheck = [...importsOfFiles({ withTypes: true })].filter(([file]) => file.startsWith('cli/check/'));
+  expect(ofCheck.length).toBeGreaterThan(100);
+  expect(inCycles(new Map(ofCheck))).toEqual([]);
+});
+
+test('other commands use the model of systems, and not the command survives', () => {
+  const users = IMPORTS.filter(([, other]) => other.startsWith('cli/survives/')).map(([file]) => file);
+  expect(users.filter((file) => !file.startsWith('cli/survives/'))).toEqual(['cli/main.ts']);
 });
 
 test('each file and folder that the page names exists', () => {

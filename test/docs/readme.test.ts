@@ -10,8 +10,8 @@ import { KubeObject } from '../../src/core/manifests/kube-object';
 import { Folders } from '../cli/check/folders';
 import { FakeCluster } from '../cli/cluster/fake-cluster';
 import { installed, stored } from '../cli/cluster/installed';
+import { node } from '../cli/model/running';
 import { crash, statusOf } from '../cli/status/programs';
-import { node } from '../cli/survives/running';
 
 const FILE = join(__dirname, '../../README.md');
 const README = readFileSync(FILE, 'utf8');

@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { appsOf, NAMES, podTemplates } from './programs';
 import { Platform, ServiceMesh } from '../../src';
 import { PlannedObject } from '../../src/core/manifests/write/planned-object';
-import { allows, mayConnect, Pod, selects } from '../render/builtin/egress/policies';
+import { allows, mayConnect, Pod, selects } from '../render/builtin/networking/egress/policies';
 
 const OPTIONS = { egress: {}, fullDnsNames: true, serviceMesh: ServiceMesh.ISTIO };
 const { egress, fullDnsNames, serviceMesh, pods: outsideOfMesh } = Platform.onPrem(OPTIONS).toSite();

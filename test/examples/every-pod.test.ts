@@ -4,7 +4,7 @@ import { ApiObject, JsonPatch } from 'cdk8s';
 import { appsOf, NAMES, podTemplates } from './programs';
 import { EXAMPLES } from './snapshot';
 import { Platform } from '../../src';
-import { listImages } from '../../src/cli/images/found';
+import { listImages } from '../../src/cli/images/list-images';
 import { PlannedObject } from '../../src/core/manifests/write/planned-object';
 
 const MIRROR = 'mirror.example.com/all';

@@ -2,7 +2,7 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { releasedPath, releasedText, withReleasedManifests } from './releases';
 import { FORBIDDEN } from '../../src/cli/cluster/kubectl';
-import { Answer } from '../../src/cli/command/answer';
+import { CommandResult } from '../../src/cli/command/result';
 import { run as preflight } from '../../src/cli/preflight/cli';
 import { run as status } from '../../src/cli/status/cli';
 import { FakeCluster } from '../cli/cluster/fake-cluster';
@@ -20,7 +20,7 @@ function loadCluster(name: string): FakeCluster {
   return cluster;
 }
 
-function expectReleasedJson(answer: Answer, name: string, exitCode: number): void {
+function expectReleasedJson(answer: CommandResult, name: string, exitCode: number): void {
   expect(answer).toMatchObject({ exitCode, err: '' });
   expect(JSON.parse(answer.out)).toMatchObject(JSON.parse(readFileSync(releasedPath(RELEASE, `${name}.json`), 'utf8')));
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'fs';
-import { ACCEPTED_FILE } from './accepted';
+import { ACCEPTED_FILE } from './input/accepted';
 import { OutputFormat, resolveOutputFormat, parseCommandLine, refuse } from '../command/arguments';
 
 /** The parsed command line. */

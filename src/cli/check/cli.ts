@@ -1,19 +1,20 @@
-import { readAcceptedFindings } from './accepted';
 import { Arguments, parseArguments, USAGE } from './arguments';
 import { compareSides } from './environments';
-import { formatGithubReport } from './github';
-import { formatJsonReport } from './json';
-import { isUnlisted, needsNoComment } from './listed';
-import { formatMarkdownReport } from './markdown';
-import { readSides, Side } from './sides';
-import { formatTextReport } from './text';
+import { readAcceptedFindings } from './input/accepted';
+import { readSides } from './input/read-sides';
+import { Side } from './input/sides';
+import { formatGithubReport } from './output/github';
+import { formatJsonReport } from './output/json';
+import { formatMarkdownReport } from './output/markdown';
+import { formatTextReport } from './output/text';
+import { isUnlisted, needsNoComment } from './output/unlisted';
 import { decideVerdict } from './verdict';
 import { stringifyJson } from '../../core/manifests/json-text';
 import { Note } from '../../core/manifests/read/manifests';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
-import { CommandResult } from '../command/answer';
 import { OutputFormat } from '../command/arguments';
 import { isHelp } from '../command/help';
+import { CommandResult } from '../command/result';
 import { notesOfReadFiles } from '../repository/repository';
 
 /** The text of `--help`. */

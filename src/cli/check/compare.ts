@@ -1,18 +1,18 @@
-import { diffManifests } from './change';
-import { classSeverity, ChangeClass, isFailingClass } from './change-class';
-import { Difference } from './difference';
-import { groupByKeys } from './once';
-import { pathPrefixKeys, Path, pathKey, formatFieldPath } from './path';
+import { diffManifests } from './diff/change';
+import { Difference } from './diff/difference';
+import { Change, ManifestDiff } from './diff/manifest-diff';
+import { groupByKeys } from './diff/memoize';
+import { pathPrefixKeys, Path, pathKey, formatFieldPath } from './diff/path';
+import { classSeverity, ChangeClass, isFailingClass } from './risk/change-class';
+import { dataSignOfChange } from './risk/touched-data';
 import { RULES, TASK_RULES } from './rules';
 import { ADDED } from './rules/added';
 import { Judgement, RuleDefinition } from './rules/rule-definition';
-import { isReplacedTask } from './tasks';
-import { dataSignOfChange } from './touched-data';
-import { Change, ManifestDiff } from './world';
+import { isReplacedTask } from './workloads/tasks';
 import { KubeObject, formatObjectName, ObjectName } from '../../core/manifests/kube-object';
 import { reportProgress } from '../command/progress';
-import { SourceLocation } from '../repository/places';
-import { compareSigns, DataSign, strongestSign } from '../survives/signs/sign';
+import { compareSigns, DataSign, strongestSign } from '../model/signs/sign';
+import { SourceLocation } from '../repository/source-locations';
 
 /** A change and its effect. */
 export interface Finding {

@@ -3,17 +3,17 @@
  */
 
 import { compareManifests, Finding, sortFindings } from './compare';
-import { groupByKeys } from './once';
-import { sameClusterTest, relativeSourceFile, linkOwners } from './owners';
-import { Side, Sides } from './sides';
-import { skippedFileObject } from './skipped-files';
+import { sameClusterTest, relativeSourceFile, linkOwners } from './delivery/owners';
+import { groupByKeys } from './diff/memoize';
+import { Side, Sides } from './input/sides';
+import { skippedFileObject } from './input/skipped-files';
 import { objectKeyOf, KubeObject, labelOf, objectNameOf, ObjectName } from '../../core/manifests/kube-object';
 import { isDeepEqual } from '../../core/manifests/value';
 import { INSTANCE_LABEL } from '../../render/builtin/names';
 import { reportProgress } from '../command/progress';
+import { fileDataSign } from '../model/signs/files';
 import { Owner, ownerOf } from '../repository/delivery/owner';
-import { originsOf, SourceLocation, locateField } from '../repository/places';
-import { fileDataSign } from '../survives/signs/files';
+import { originsOf, SourceLocation, locateField } from '../repository/source-locations';
 
 /** The objects of each environment by their keys. */
 type Environments = Map<string, Map<string, KubeObject>>;

@@ -1,7 +1,7 @@
-import { Difference } from './difference';
-import { isLibraryObject } from './ours';
-import { isUnder, Path, parseFieldPath } from './path';
-import { Change } from './world';
+import { Difference } from './diff/difference';
+import { Change } from './diff/manifest-diff';
+import { isUnder, Path, parseFieldPath } from './diff/path';
+import { isLibraryObject } from './systems/library-objects';
 import { at } from '../../core/manifests/value';
 
 /*
@@ -118,11 +118,12 @@ export function isHarmless({ kind, after }: Pick<Change, 'after' | 'kind'>, { pa
   // all versions of an API represent the same stored object: https://kubernetes.io/docs/concepts/overview/kubernetes-api/#api-groups-and-versioning
   if (top === 'apiVersion') return true;
   if (top === 'metadata' && key !== undefined && kind !== 'Pod') {
-    if (map === 'labels')
+    if (map === 'labels') {
       return (
         [...HARMLESS_LABEL_KINDS, ...HARMLESS_METADATA_KINDS].includes(kind) ||
         INFORMATIONAL_KEYS.some((name) => name.test(key))
       );
+    }
     if (map === 'annotations') {
       return (
         (HARMLESS_METADATA_KINDS.includes(kind) && !isReplaceAnnotation(key, is)) ||

@@ -1,7 +1,7 @@
-import { Acceptance, acceptsFinding } from './accepted';
-import { classSeverity, ChangeClass, isFailingClass } from './change-class';
 import { Finding } from './compare';
-import { groupByKeys } from './once';
+import { groupByKeys } from './diff/memoize';
+import { Acceptance, acceptsFinding } from './input/accepted';
+import { classSeverity, ChangeClass, isFailingClass } from './risk/change-class';
 import { RULES } from './rules';
 import { stringifyJson } from '../../core/manifests/json-text';
 import { throwUsageError } from '../../core/manifests/read/usage-error';

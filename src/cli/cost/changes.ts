@@ -1,7 +1,7 @@
 import { Estimate, CostReport } from './estimate';
 import { CostKind, COST_KINDS, sum, sumOfKnown } from './model';
 import { costItemKey } from './names';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { isDeepEqual } from '../../core/manifests/value';
 
 /** An item that is added or removed, or whose usage changes. */

@@ -15,10 +15,10 @@ import { formatCostMarkdown, formatCostText } from './output/text';
 import { relativeToInput, readRepositoryUsage } from './read/usage';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { checkHasManifests } from '../check/cli';
-import { readSides } from '../check/sides';
-import { CommandResult } from '../command/answer';
+import { readSides } from '../check/input/read-sides';
 import { isHelp } from '../command/help';
-import { formatInputNames, readInputs } from '../survives/input';
+import { CommandResult } from '../command/result';
+import { formatInputNames, readInputs } from '../model/input';
 
 /** The text of `--help`. */
 export const usage = USAGE;

@@ -4,7 +4,7 @@
 
 import { CostItem } from './model';
 import { UsageFacts, GivenFact } from './options';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { refuse } from '../command/arguments';
 import { formatShortList } from '../command/lines';
 

@@ -5,9 +5,9 @@ import { checkRecords, editedWarnings, RecordState, formatRecordState, writeReco
 import { DecisionReport, decisionReport } from './report';
 import { loadSubjects } from './subjects';
 import { formatDecisionText, TERMS_TEXT } from './text';
-import { CommandResult } from '../command/answer';
 import { isHelp } from '../command/help';
 import { joinBlocks } from '../command/lines';
+import { CommandResult } from '../command/result';
 
 /** The text of `--help`. */
 export const usage = USAGE;

@@ -4,7 +4,7 @@ import { Rule } from '../../core/guarantees/rule';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
 import { WorkloadKind } from '../../core/props/decision-object';
-import { parseDurationMillis } from '../../core/props/typed-values';
+import { parseDurationMillis } from '../../core/props/hint-code';
 
 /** The input of a decision. Durations are seconds, or Infinity without a guarantee. */
 export interface Answers {

@@ -1,8 +1,8 @@
-import { listImages, unlistedImages } from './found';
-import { CommandResult } from '../command/answer';
+import { listImages, unlistedImages } from './list-images';
 import { parseCommandLine, refuse } from '../command/arguments';
 import { isHelp } from '../command/help';
 import { joinBlocks } from '../command/lines';
+import { CommandResult } from '../command/result';
 import { asOwner } from '../repository/delivery/owner';
 import { readRepository } from '../repository/repository';
 

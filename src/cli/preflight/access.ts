@@ -12,12 +12,12 @@ import {
   findingsOrPassed,
   unreadableFinding,
 } from './finding';
-import { namespaceOf, ManifestRequirements } from './wanted';
+import { namespaceOf, ManifestRequirements } from './requirements';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { asMaps } from '../../core/manifests/value';
 import { groupOfVersion, ApiResource, valueOrUndefined } from '../cluster/lists';
-import { isBeingDeleted } from '../survives/read/health';
+import { isBeingDeleted } from '../model/read/health';
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io';
 

@@ -11,25 +11,25 @@ import {
   findingsOrPassed,
   unreadableFinding,
 } from './finding';
-import { initAndMainContainers, CRD_KIND, namespaceOf, RequiredPodSet, ManifestRequirements } from './wanted';
+import { initAndMainContainers, CRD_KIND, namespaceOf, RequiredPodSet, ManifestRequirements } from './requirements';
 import { OPERATOR_CATALOGUE } from '../../catalogue/operators';
 import { formatCount } from '../../core/guarantees/words';
 import { isStandardKind } from '../../core/manifests/kinds';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMaps } from '../../core/manifests/value';
 import { MIN_KUBERNETES_MINOR } from '../../core/platform/kubernetes-version';
 import { ZONE_LABEL } from '../../core/platform/site';
 import { CERT_MANAGER } from '../../operators/cert-manager/release';
 import { PROMETHEUS_OPERATOR } from '../../operators/prometheus/release';
 import { CatalogueEntry, isVersion, findVersionProblem } from '../../operators/vendor/entry';
-import { MINOR_WITH_SUCCESS_POLICY } from '../../render/builtin/job';
+import { MINOR_WITH_ZONE_ON_POD } from '../../render/builtin/init-containers/prepare-container';
+import { MINOR_WITH_SUCCESS_POLICY } from '../../render/builtin/jobs/job';
+import { MINOR_WITH_LIMIT_PER_INDEX } from '../../render/builtin/jobs/sweep';
 import { NAME_LABEL } from '../../render/builtin/names';
-import { MINOR_WITH_ZONE_ON_POD } from '../../render/builtin/prepare-container';
-import { MINOR_WITH_LIMIT_PER_INDEX } from '../../render/builtin/sweep';
 import { MINOR_WITH_NATIVE_SIDECARS } from '../../render/pod-options';
 import { groupOfVersion } from '../cluster/lists';
-import { podSpecOf } from '../survives/read/workload';
+import { podSpecOf } from '../model/read/workload';
 
 /** Returns 34 for `v1.34.2-gke.1500`. */
 export function parseKubernetesMinor(version: string): number {

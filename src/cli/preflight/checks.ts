@@ -6,11 +6,11 @@ import { checkNodes, checkZones } from './nodes';
 import { checkPodSecurity } from './pod-security';
 import { checkQuotas } from './quotas';
 import { checkIssuers, checkSecrets } from './references';
+import { ManifestRequirements } from './requirements';
 import { checkStorage } from './storage';
-import { ManifestRequirements } from './wanted';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { labelOf } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 
 const CHECKS: Readonly<Record<string, PreflightCheck>> = {
   'version': checkVersion,

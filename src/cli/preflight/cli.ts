@@ -2,17 +2,17 @@ import { PreflightResult, runPreflightChecks, uncheckedAspects } from './checks'
 import { readPreflightFacts, readClusterFacts } from './collect';
 import { Outcome } from './finding';
 import { suggestPlatform } from './platform';
-import { readRequirements } from './wanted';
+import { readRequirements } from './requirements';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { readInput } from '../../core/manifests/read/folder';
 import { readManifests, TEMPLATE_NOTE } from '../../core/manifests/read/manifests';
 import { CLUSTER_OPTIONS, Host, resolveClusterTarget, processHost } from '../cluster/host';
 import { Kubectl } from '../cluster/kubectl';
-import { CommandResult } from '../command/answer';
 import { parseCommandLine, refuse } from '../command/arguments';
 import { isHelp } from '../command/help';
 import { joinBlocks, formatShortList } from '../command/lines';
+import { CommandResult } from '../command/result';
 import { textTable } from '../command/table';
 
 /** The version of the format of `--json`. It changes only if programs that read the former one would misread the new one. */

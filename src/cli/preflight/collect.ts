@@ -3,7 +3,7 @@
  */
 
 import { Permission, permissionKey, requiredPermissions } from './access';
-import { ManifestRequirements } from './wanted';
+import { ManifestRequirements } from './requirements';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { Kubectl, KubectlResult } from '../cluster/kubectl';
 import * as lists from '../cluster/lists';

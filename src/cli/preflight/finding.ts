@@ -1,5 +1,5 @@
 import type { PreflightFacts } from './collect';
-import type { ManifestRequirements } from './wanted';
+import type { ManifestRequirements } from './requirements';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { formatShortList } from '../command/lines';
 

@@ -12,17 +12,17 @@ import {
   findingsOrPassed,
   unreadableFinding,
 } from './finding';
-import { initAndMainContainers, existingPods, RequiredPodSet } from './wanted';
+import { initAndMainContainers, existingPods, RequiredPodSet } from './requirements';
 import { formatMiBOrGiB, formatCount } from '../../core/guarantees/words';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
-import { memoize } from '../../core/manifests/once';
+import { memoize } from '../../core/manifests/lookups';
 import { at, Fields, asMap, asMaps } from '../../core/manifests/value';
 import { parseQuantity } from '../../render/builtin/quantity';
 import { valueOrUndefined } from '../cluster/lists';
 import { effectivePodRequest } from '../cost/read/pods';
-import { isZoneKey, permittedLabelValues } from '../survives/judge/rules';
-import { isNodeLost } from '../survives/read/health';
-import { toLabels, selectorMatches } from '../survives/read/selectors';
+import { isZoneKey, permittedLabelValues } from '../model/judge/scheduling-rules';
+import { isNodeLost } from '../model/read/health';
+import { toLabels, selectorMatches } from '../model/read/selectors';
 
 const REQUIRED_TERMS_KEY = 'requiredDuringSchedulingIgnoredDuringExecution';
 
@@ -214,8 +214,9 @@ function setsWithoutCapacity(
 ): RequiredPodSet[] {
   const free = new Map(nodes.map((node) => [node, allocatableOf(node)]));
   const byName = new Map(nodes.map((node) => [objectNameOf(node).name, free.get(node)]));
-  for (const { spec } of valueOrUndefined(facts.pods) ?? [])
+  for (const { spec } of valueOrUndefined(facts.pods) ?? []) {
     reserveResources(byName.get(spec?.nodeName), requestsOf(asMap(spec)));
+  }
   const memoryOf = ({ spec }: RequiredPodSet) => effectivePodRequest(spec, 'memory') ?? 0;
   return [...sets]
     .sort((a, b) => memoryOf(b) - memoryOf(a))

@@ -37,8 +37,9 @@ function detectPlatformFactory(
   if (valueOrUndefined(version)?.includes('-eks-')) {
     return ['eks', { autoMode: hasNodeLabel('eks.amazonaws.com/compute-type', 'auto') || undefined }];
   }
-  if (valueOrUndefined(version)?.includes('-gke.'))
+  if (valueOrUndefined(version)?.includes('-gke.')) {
     return ['gke', { autopilot: nodes.some(isAutopilotNode) || undefined }];
+  }
   return hasNodeLabel('kubernetes.azure.com/cluster') ? ['aks', {}] : ['onPrem', {}];
 }
 
@@ -70,8 +71,9 @@ export function suggestPlatform(cluster: ClusterFacts): PlatformSuggestion {
     'the nodes': cluster.nodes,
     'the StorageClasses': cluster.storageClasses,
   }).flatMap(([what, read]) => ('failure' in read ? [`${what} can't be read: ${read.failure}`] : []));
-  if (classes.length > 1)
+  if (classes.length > 1) {
     remarks.push(`the StorageClasses are ${classes.map((one) => objectNameOf(one).name).join(', ')}`);
+  }
   if (factory === 'aks') remarks.push('add automatic: true for AKS Automatic');
   return { line: `Platform.${factory}(${formatPropsLiteral(props)}).applyTo(app);`, remarks };
 }

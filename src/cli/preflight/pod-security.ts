@@ -11,7 +11,7 @@ import {
   findingsOrPassed,
   unreadableFinding,
 } from './finding';
-import { initAndMainContainers } from './wanted';
+import { initAndMainContainers } from './requirements';
 import { labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps } from '../../core/manifests/value';
 

@@ -13,15 +13,15 @@ import {
   findingsOrPassed,
   unreadableFinding,
 } from './finding';
+import { initAndMainContainers, existingPods, namespaceOf, RequiredPodSet, ManifestRequirements } from './requirements';
 import { findDefaultStorageClass } from './storage';
-import { initAndMainContainers, existingPods, namespaceOf, RequiredPodSet, ManifestRequirements } from './wanted';
 import { formatMiBOrGiB } from '../../core/guarantees/words';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps } from '../../core/manifests/value';
 import { parseQuantity } from '../../render/builtin/quantity';
 import { qualifiedResourceName, valueOrUndefined } from '../cluster/lists';
 import { effectivePodRequest } from '../cost/read/pods';
-import { toLabels } from '../survives/read/selectors';
+import { toLabels } from '../model/read/selectors';
 
 /** A quota on one of these refuses each container that does not declare it. */
 const MANDATORY_QUOTA_KEY = /^(?:(requests|limits)\.)?(cpu|memory)$/;

@@ -10,15 +10,15 @@ import {
   findingsOrPassed,
   unreadableFinding,
 } from './finding';
-import { CRD_KIND, namespaceOf, ManifestRequirements } from './wanted';
+import { CRD_KIND, namespaceOf, ManifestRequirements } from './requirements';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { isStandardKind } from '../../core/manifests/kinds';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { at, isMap, asMap, asMaps } from '../../core/manifests/value';
 import { INSTANCE_LABEL, MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
-import { findSecretCreator } from '../survives/read/created-secrets';
-import { findCondition, isConditionTrue } from '../survives/read/health';
+import { findSecretCreator } from '../model/read/created-secrets';
+import { findCondition, isConditionTrue } from '../model/read/health';
 
 /** The fields of pods and of the supported operators that name a Secret, as a text or as a map with `name` or `secretName`. */
 const SECRET_FIELD = /(^s|S)ecret(Name|Ref|KeyRef)?$|^(accessKeyId|secretAccessKey|endpointCA)$/;
@@ -85,8 +85,9 @@ export const checkSecrets: PreflightCheck = (requirements, facts) => {
       const [{ name, object }] = references;
       const { secretNames } = facts.namespaces.get(namespaceOf(object)) ?? {};
       if (!secretNames) return [];
-      if ('failure' in secretNames)
+      if ('failure' in secretNames) {
         return [unreadableFinding(`the names of the Secrets in ${namespaceOf(object)}`, secretNames)];
+      }
       if (secretNames.value.includes(name)) return [];
       const users = references.map((one) => one.object);
       const isCertain = references.some(

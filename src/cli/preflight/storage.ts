@@ -12,12 +12,12 @@ import {
   findingsOrPassed,
   unreadableFinding,
 } from './finding';
-import { ManifestRequirements } from './wanted';
+import { ManifestRequirements } from './requirements';
 import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { Fields, asMap } from '../../core/manifests/value';
 import { valueOrUndefined } from '../cluster/lists';
-import { isZoneKey, permittedLabelValues } from '../survives/judge/rules';
+import { isZoneKey, permittedLabelValues } from '../model/judge/scheduling-rules';
 
 /** The drivers to which Kubernetes passes the claims of its former built-in provisioners. */
 const CSI_MIGRATION_DRIVERS: Readonly<Record<string, string>> = {
@@ -64,8 +64,9 @@ export const checkStorage: PreflightCheck = (requirements, facts) => {
   const findings = [...byClass].flatMap(([name, classClaims]): Finding[] => {
     const objects = objectReferences(...classClaims.map(({ source }) => source));
     const storageClass = classes[names.indexOf(name)];
-    if (storageClass)
+    if (storageClass) {
       return classFindings(storageClass, classClaims, facts).map((finding) => ({ ...finding, objects }));
+    }
     const text = name === '' ? 'no StorageClass is the default' : `the StorageClass ${name} does not exist`;
     const fix =
       names.length === 0

@@ -126,9 +126,11 @@ class KustomizationReader {
 
   private addResource(name: string): void {
     const path = this.resolveLocalPath(name);
-    if (path === undefined)
+    if (path === undefined) {
       this.recordObstacle(`it names ${name}, which does not exist`, 'add it, or correct the name');
-    else (tryStat(path)?.isDirectory() ? this.folders : this.resources).push(path);
+    } else {
+      (tryStat(path)?.isDirectory() ? this.folders : this.resources).push(path);
+    }
   }
 
   private addFiles(key: string, value: unknown): void {
@@ -144,8 +146,9 @@ class KustomizationReader {
   /** The configuration of a plugin is a file, or is written in place. */
   private addPlugin(name: string): void {
     const path = this.resolveLocalPath(name);
-    if (path !== undefined && !tryStat(path)?.isFile())
+    if (path !== undefined && !tryStat(path)?.isFile()) {
       return this.recordObstacle(`it builds its plugins from ${name}`);
+    }
     if (path !== undefined) this.others.push(path);
     for (const plugin of this.parseDocuments(path === undefined ? name : readTextFile(path))) {
       const kind = at(plugin, 'kind');

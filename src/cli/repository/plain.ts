@@ -5,11 +5,11 @@
 import { basename, join, relative, sep } from 'path';
 import { ownerOf } from './delivery/owner';
 import { Environment, SkippedFile, STAGE_FOLDER } from './model';
-import { setOrigins } from './places';
+import { setOrigins } from './source-locations';
 import { hashTexts } from './tools';
 import { stringifyJson } from '../../core/manifests/json-text';
 import { objectKeyOf, KubeObject, objectNameOf, formatObjectName } from '../../core/manifests/kube-object';
-import { groupByKeys, memoize } from '../../core/manifests/once';
+import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { FileContent, ManifestFile, Note, readObjects, TEMPLATE_NOTE } from '../../core/manifests/read/manifests';
 import { UsageError } from '../../core/manifests/read/usage-error';
 import { isDeepEqual } from '../../core/manifests/value';

@@ -8,12 +8,12 @@ import { CHART_FILE_NAME, renderCharts } from './helm';
 import { KUSTOMIZATION_NAMES } from './kustomization';
 import { renderKustomizations, KustomizationTree, unreferencedFileTest } from './kustomize';
 import { Repository, SkippedFile } from './model';
-import { originsOf } from './places';
 import { PlainManifests } from './plain';
 import { RenderCollector, RenderOptions } from './rendering';
+import { originsOf } from './source-locations';
 import { hashTexts } from './tools';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { decodeLikeKubectl, findEncryptionTool } from '../../core/manifests/read/encoding';
 import {
   readFileBytes,

@@ -1,4 +1,4 @@
-import { parseDurationMillis } from '../../core/props/typed-values';
+import { parseDurationMillis } from '../../core/props/hint-code';
 import { CLUSTER_OPTIONS, resolveClusterTarget } from '../cluster/host';
 import { ClusterTarget } from '../cluster/kubectl';
 import { parseCommandLine, refuse } from '../command/arguments';

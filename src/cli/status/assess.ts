@@ -6,12 +6,12 @@ import { StatusEntry, isPassingState, Problem, Status } from './report';
 import { systemEntry } from './system';
 import { ClusterView } from './view';
 import { objectNameOf } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { Kubectl } from '../cluster/kubectl';
 import { NODES } from '../cluster/lists';
-import { UnjudgedObject } from '../survives/read/not-judged';
-import { podsOfWorkload } from '../survives/read/running';
-import { prepareSurvey, PreparedSurvey } from '../survives/survey';
+import { UnjudgedObject } from '../model/read/not-judged';
+import { podsOfWorkload } from '../model/read/running';
+import { prepareSurvey, PreparedSurvey } from '../model/survey';
 
 const ENTRY_TYPE_ORDER: readonly StatusEntry['type'][] = ['system', 'external', 'work', 'workload'];
 

@@ -9,10 +9,10 @@ import { formatRoundedDuration } from './view';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { Host, processHost } from '../cluster/host';
 import { Kubectl } from '../cluster/kubectl';
-import { CommandResult } from '../command/answer';
 import { refuse } from '../command/arguments';
 import { isHelp } from '../command/help';
 import { joinBlocks } from '../command/lines';
+import { CommandResult } from '../command/result';
 
 const POLL_INTERVAL_SECONDS = 5;
 
@@ -44,8 +44,9 @@ export async function run(args: string[], host: Host = processHost()): Promise<C
     }
     const lines = progressLines(status, conclusion);
     const newLines = lines.filter((line) => !previousLines.includes(line));
-    if (newLines.length > 0)
+    if (newLines.length > 0) {
       host.report(joinBlocks([newLines.map((line) => `${formatRoundedDuration(waited).padStart(7)}  ${line}`)]));
+    }
     previousLines = lines;
     await host.sleep(POLL_INTERVAL_SECONDS * 1000);
   }

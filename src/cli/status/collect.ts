@@ -18,7 +18,7 @@ import {
   servedVersions,
   valueOrUndefined,
 } from '../cluster/lists';
-import { OPERATORS } from '../survives/operators';
+import { OPERATORS } from '../model/operators';
 
 const REQUIRED_RESOURCES = [
   lists.PODS,

@@ -28,8 +28,9 @@ export function statusConclusion(status: Status, { names, draining, waitSeconds 
     const blockingSystems = entries
       .filter((entry) => !drainVerdict(entry, draining).isSafe)
       .map((entry) => entryDisplayName(entry, status));
-    if (blockingSystems.length > 0)
+    if (blockingSystems.length > 0) {
       return failed(`do not drain ${draining}, because of ${formatShortList(blockingSystems)}`);
+    }
     if (entries.length === 0 && !status.nodes) return failed(`unknown, because nothing shows that ${draining} exists`);
     return passed(`${draining} can be drained${entries.length === 0 ? '; no data system has a member there' : ''}`);
   }

@@ -5,8 +5,8 @@ import { findLiveDefinition, findMembers } from './system';
 import { namespaceOf, ClusterView } from './view';
 import { FORBIDDEN, Kubectl, KubectlResult } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
-import { Fault, HealthCheck, CheckOutput, RunningPod, serverContainerName } from '../survives/live';
-import { System } from '../survives/model';
+import { Fault, HealthCheck, CheckOutput, RunningPod, serverContainerName } from '../model/live';
+import { System } from '../model/system';
 
 /** The result of a system's health checks. */
 export interface DeepResult {

@@ -3,10 +3,10 @@
 import { isOurs, namespaceOf, ClusterView } from './view';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
-import { System } from '../survives/model';
-import { resourceHealth } from '../survives/read/health';
+import { resourceHealth } from '../model/read/health';
+import { System } from '../model/system';
 
 /** The objects of one entry. It has no pods, apart from those with the labels of this library. */
 export interface ObjectGroup {

@@ -12,10 +12,10 @@ import { isOurs, newestFirst, ClusterView } from './view';
 import { jobState, readyPodCount, desiredReplicas, workloadProblems } from './workloads';
 import { ExistingMarker } from '../../core/manifests/existing';
 import { annotationOf, KubeObject, labelOf } from '../../core/manifests/kube-object';
+import { SUSPENDED_ANNOTATION } from '../../render/builtin/annotations/member-state';
 import { COMPONENT_LABEL, NAME_LABEL } from '../../render/builtin/names';
-import { SUSPENDED_ANNOTATION } from '../../render/builtin/remembered';
-import { hasEnded, isBeingDeleted, resourceHealth } from '../survives/read/health';
-import { isPodReady } from '../survives/read/running';
+import { hasEnded, isBeingDeleted, resourceHealth } from '../model/read/health';
+import { isPodReady } from '../model/read/running';
 
 const TITLES: Readonly<Record<string, string>> = {
   'cassandra': 'Cassandra',

@@ -3,15 +3,15 @@
  */
 
 import { DrainVerdict, Outlook } from './report';
-import { groupByKeys } from '../../core/manifests/once';
-import { judgeEvent, judgeIncident, judgePresent } from '../survives/judge/events';
-import { isWorseVerdict } from '../survives/judge/explain';
-import { healthyState, partsToJudge, runningState, Surroundings } from '../survives/judge/setup';
-import { SystemState } from '../survives/judge/subject';
-import { RunningPod } from '../survives/live';
-import { SystemDesign, Part, System } from '../survives/model';
-import { runningPositions } from '../survives/read/running';
-import { Judgement } from '../survives/report';
+import { groupByKeys } from '../../core/manifests/lookups';
+import { judgeEvent, judgeIncident, judgePresent } from '../model/judge/events';
+import { isWorseVerdict } from '../model/judge/explain';
+import { healthyState, partsToJudge, runningState, Surroundings } from '../model/judge/setup';
+import { SystemState } from '../model/judge/system-state';
+import { RunningPod } from '../model/live';
+import { runningPositions } from '../model/read/running';
+import { Judgement } from '../model/report';
+import { SystemDesign, Part, System } from '../model/system';
 
 export type Loss = 'node' | 'zone';
 

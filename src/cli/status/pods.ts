@@ -10,11 +10,11 @@ import { at, Fields, asMaps } from '../../core/manifests/value';
 import { NAME_LABEL } from '../../render/builtin/names';
 import { NODES, STORAGE_CLASSES } from '../cluster/lists';
 import { formatShortList } from '../command/lines';
-import { isZoneKey, permittedLabelValues } from '../survives/judge/rules';
-import { findSecretCreator } from '../survives/read/created-secrets';
-import { findCondition, isBeingDeleted, isNodeLost, isConditionTrue } from '../survives/read/health';
-import { findNodeOfPod } from '../survives/read/running';
-import { toLabels } from '../survives/read/selectors';
+import { isZoneKey, permittedLabelValues } from '../model/judge/scheduling-rules';
+import { findSecretCreator } from '../model/read/created-secrets';
+import { findCondition, isBeingDeleted, isNodeLost, isConditionTrue } from '../model/read/health';
+import { findNodeOfPod } from '../model/read/running';
+import { toLabels } from '../model/read/selectors';
 
 /** The systems whose containers run only servers and scripts that this library has chosen. */
 const SYSTEMS_WITH_SAFE_LOGS = ['postgresql', 'kafka', 'valkey', 'cassandra'];

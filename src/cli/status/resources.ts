@@ -6,7 +6,7 @@ import { Findings, NO_FINDINGS, Problem } from './report';
 import { createdAt, HOUR, MINUTE, ClusterView } from './view';
 import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { at, asMap, asMaps } from '../../core/manifests/value';
-import { findCondition, isStatusOutdated, isConditionTrue, resourceHealth } from '../survives/read/health';
+import { findCondition, isStatusOutdated, isConditionTrue, resourceHealth } from '../model/read/health';
 
 export const CERTIFICATE = 'cert-manager.io/Certificate';
 
@@ -92,8 +92,9 @@ export function resourceProblems(resource: KubeObject, view: ClusterView): Probl
       },
     ];
   }
-  if (isStatusOutdated(resource))
+  if (isStatusOutdated(resource)) {
     return [{ ...baseProblem, text: 'has a change that its operator has not applied yet' }];
+  }
   if (health === 'pending' && runsToCompletion(resource)) return [];
   const reason = findFailureReason(resource);
   const text = `${health === 'failed' ? 'has failed' : 'is not ready'}${reason ? `: ${reason}` : ''}`;

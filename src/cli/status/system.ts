@@ -23,15 +23,15 @@ import { isRollingOut, desiredReplicas, workloadProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
 import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { Failure } from '../../core/plan';
-import { RISKS_ANNOTATION } from '../../render/builtin/accepted-risks';
+import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
 import { PODS } from '../cluster/lists';
-import { findReasonNotToJudge, Surroundings } from '../survives/judge/setup';
-import { LiveDefinition, RunningPod } from '../survives/live';
-import { System } from '../survives/model';
-import { readDeclaredGroups } from '../survives/read/declared-groups';
-import { readDeclaredGuarantees } from '../survives/read/declared-guarantees';
-import { isBeingDeleted } from '../survives/read/health';
-import { hasKnownZones, runningPods } from '../survives/read/running';
+import { findReasonNotToJudge, Surroundings } from '../model/judge/setup';
+import { LiveDefinition, RunningPod } from '../model/live';
+import { readDeclaredGroups } from '../model/read/declared-groups';
+import { readDeclaredGuarantees } from '../model/read/declared-guarantees';
+import { isBeingDeleted } from '../model/read/health';
+import { hasKnownZones, runningPods } from '../model/read/running';
+import { System } from '../model/system';
 
 const DECLARED_LOSSES: Readonly<Record<string, readonly Loss[]>> = {
   [Failure.NODE]: ['node'],

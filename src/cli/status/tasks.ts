@@ -7,15 +7,15 @@ import { createdAt, formatRoundedDuration, HOUR, isOurs, MINUTE, newestFirst, Cl
 import { jobState, pendingJobProblems, longRunningJobProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { at } from '../../core/manifests/value';
 import { maxCronIntervalSeconds } from '../../core/props/schedule';
 import { COMPONENT_LABEL, TASK_HASH_LENGTH } from '../../render/builtin/names';
 import { BACKUP_TASK } from '../../workloads/cluster/backup-tasks';
 import { DRILL_TASK } from '../../workloads/cluster/drill';
 import { formatShortList } from '../command/lines';
-import { BackupRun, Backups, LiveDefinition } from '../survives/live';
-import { readJobListVariable } from '../survives/read/created-secrets';
+import { BackupRun, Backups, LiveDefinition } from '../model/live';
+import { readJobListVariable } from '../model/read/created-secrets';
 
 type RunbookPages = Partial<LiveDefinition['pages']>;
 

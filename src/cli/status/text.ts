@@ -1,7 +1,7 @@
 import { Arguments } from './arguments';
 import { Conclusion, drainVerdict, entryDisplayName, STATE_LABELS } from './conclusion';
 import { StatusEntry, isPassingState, Problem, Status, UnreadResource } from './report';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { formatShellCommand } from '../cluster/kubectl';
 import { joinBlocks, formatShortList } from '../command/lines';
 import { textTable } from '../command/table';
@@ -105,8 +105,9 @@ function remarkLines(status: Status, { deep, draining }: Arguments): string[] {
     unreadLine(reason, resources),
   );
   const unjudged = status.notJudged.filter(({ nodes }) => draining !== undefined && nodes.includes(draining));
-  if (unjudged.length > 0)
+  if (unjudged.length > 0) {
     lines.push(`not judged, but may hold data: ${formatShortList(unjudged.map(({ name }) => name))}`);
+  }
   const unchecked = status.entries.filter(({ type, wasAsked }) => type === 'system' && !wasAsked);
   if (unchecked.length === 0) return lines;
   const names = formatShortList(unchecked.map((entry) => entryDisplayName(entry, status)));

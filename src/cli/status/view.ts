@@ -1,11 +1,11 @@
 import { UnreadResource } from './report';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMaps } from '../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
 import { qualifiedResourceName, ApiResource } from '../cluster/lists';
-import { Inventory } from '../survives/read/inventory';
+import { Inventory } from '../model/read/inventory';
 
 export const [MINUTE, HOUR, DAY] = [60, 3600, 86400];
 

@@ -8,8 +8,8 @@ import { ClusterView } from './view';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { at, asMaps } from '../../core/manifests/value';
-import { findCondition, hasEnded, isBeingDeleted, isStatusOutdated, isConditionTrue } from '../survives/read/health';
-import { isPodReady, podsOfWorkload } from '../survives/read/running';
+import { findCondition, hasEnded, isBeingDeleted, isStatusOutdated, isConditionTrue } from '../model/read/health';
+import { isPodReady, podsOfWorkload } from '../model/read/running';
 
 export function desiredReplicas(workload: KubeObject): number {
   return Number(at(workload, 'spec', 'replicas') ?? 1);
@@ -27,10 +27,12 @@ export function workloadProblems(workload: KubeObject, view: ClusterView): Probl
   const problems = pods
     .filter((pod) => !isPodReady(pod, view.inventory) && (lacksReadyPods || !isBeingDeleted(pod)))
     .map((pod) => objectProblem(pod, diagnosePod(pod, view)));
-  if (missing > 0)
+  if (missing > 0) {
     problems.push(objectProblem(workload, creationCause(workload, `lacks ${formatCount(missing, 'pod')}`, view)));
-  if (problems.length === 0 && isRollingOut(workload))
+  }
+  if (problems.length === 0 && isRollingOut(workload)) {
     problems.push(objectProblem(workload, { text: 'is being updated' }));
+  }
   return problems;
 }
 
@@ -94,8 +96,9 @@ export function pendingJobProblems(job: KubeObject, view: ClusterView, effect: s
   }
   const pending = { ...baseProblem, text: `has not completed${effect}` };
   const failed = findLastPodFailure(job, view);
-  if (podProblems.length > 0 || failed)
+  if (podProblems.length > 0 || failed) {
     return [pending, ...(podProblems.length > 0 ? podProblems : [failed as Problem])];
+  }
   const running = view.ownedBy(job, 'Pod').find(({ status }) => status?.phase === 'Running');
   return [{ ...pending, log: running && logSource(running, asMaps(running.spec.containers)[0]) }];
 }

@@ -1,11 +1,11 @@
 import { existsSync } from 'fs';
-import { isWorseVerdict } from './judge/explain';
-import { EventName, EVENTS, Report, SystemReport, Verdict, VERDICTS } from './report';
 import { stringifyJson } from '../../core/manifests/json-text';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { isMap } from '../../core/manifests/value';
 import { readAcceptedFile } from '../command/accepted-file';
+import { isWorseVerdict } from '../model/judge/explain';
+import { EventName, EVENTS, Report, SystemReport, Verdict, VERDICTS } from '../model/report';
 
 /** The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps tools ignore it. */
 export const ACCEPTED_FILE = 'cdk8s-data.survives';

@@ -1,7 +1,7 @@
 import { ACCEPTED_FILE } from './accepted';
-import { EventName, EVENTS, Incident, EVENT_SHORT_NAMES, Verdict } from './report';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { OutputFormat, resolveOutputFormat, Option, parseCommandLine, refuse } from '../command/arguments';
+import { EventName, EVENTS, Incident, EVENT_SHORT_NAMES, Verdict } from '../model/report';
 
 export interface Arguments {
   readonly inputs: readonly string[];

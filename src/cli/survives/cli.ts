@@ -1,16 +1,17 @@
 import { writeFileSync } from 'fs';
 import { parseArguments, USAGE } from './arguments';
 import { formatAnnotations } from './github';
-import { formatInputNames } from './input';
 import { formatJson } from './json';
 import { formatMarkdown } from './markdown';
-import { CostSection, htmlPage } from './page/page';
+import { CostSection } from '../model/cost-section';
+import { htmlPage } from './page/page';
 import { judgeInputs } from './result';
 import { formatText } from './text';
 import { judgeWhatIfs } from './what-if';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
-import { CommandResult } from '../command/answer';
 import { isHelp } from '../command/help';
+import { CommandResult } from '../command/result';
+import { formatInputNames } from '../model/input';
 
 /** The text of `--help`. */
 export const usage = USAGE;

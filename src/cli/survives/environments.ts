@@ -1,14 +1,14 @@
 import { relative } from 'path';
-import { Inventory } from './read/inventory';
-import { NotJudged, Report } from './report';
-import { fileDataSign } from './signs/files';
-import { compareSigns } from './signs/sign';
-import { surveyManifests } from './survey';
-import { kindAndName } from './words';
 import { objectKeyOf, KubeObject } from '../../core/manifests/kube-object';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { isDeepEqual } from '../../core/manifests/value';
 import { readExternalSystems } from '../command/external';
+import { Inventory } from '../model/read/inventory';
+import { NotJudged, Report } from '../model/report';
+import { fileDataSign } from '../model/signs/files';
+import { compareSigns } from '../model/signs/sign';
+import { surveyManifests } from '../model/survey';
+import { kindAndName } from '../model/words';
 import { asOwner } from '../repository/delivery/owner';
 import { Repository } from '../repository/model';
 

@@ -1,10 +1,10 @@
 import { qualifiedSystemName } from './accepted';
-import { groupByReason, suggestedChanges, environmentSuffix, SystemRow, systemRows } from './alike';
-import { EVENT_LABELS, EventName, SystemReport, VERDICT_LABELS } from './report';
+import { groupByReason, suggestedChanges, environmentSuffix, SystemRow, systemRows } from './grouping';
 import { describeConclusion, SurvivesResult } from './result';
 import { formatProblemAndFix } from '../../core/guarantees/message';
-import { groupByKeys } from '../../core/manifests/once';
+import { groupByKeys } from '../../core/manifests/lookups';
 import { GithubAnnotation, formatGithubAnnotations } from '../command/annotations';
+import { EVENT_LABELS, EventName, SystemReport, VERDICT_LABELS } from '../model/report';
 
 /** Formats the result as annotations of GitHub Actions: errors for failures, and warnings for lost data and for what was not judged. */
 export function formatAnnotations(result: SurvivesResult): string {

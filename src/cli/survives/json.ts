@@ -1,8 +1,8 @@
 import { qualifiedSystemName } from './accepted';
-import { EVENTS, Finding, SystemReport } from './report';
 import { SurvivesResult } from './result';
 import { WhatIf } from './what-if';
 import { stringifyJson } from '../../core/manifests/json-text';
+import { EVENTS, Finding, SystemReport } from '../model/report';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT_VERSION = 1;

@@ -1,5 +1,11 @@
 import { qualifiedSystemName } from './accepted';
-import { groupByReason, suggestedChanges, environmentSuffix, SystemRow, systemRows, groupByFindings } from './alike';
+import { groupByReason, suggestedChanges, environmentSuffix, SystemRow, systemRows, groupByFindings } from './grouping';
+import { describeConclusion, SurvivesResult, describeUnlisted } from './result';
+import { formatCount } from '../../core/guarantees/words';
+import { formatExternalSystem } from '../command/external';
+import { formatShortList } from '../command/lines';
+import { markdownCode, escapeHtmlText, escapeMarkdown } from '../command/markdown';
+import { markdownHeader, markdownRow } from '../command/table';
 import {
   EVENT_LABELS,
   EventName,
@@ -8,13 +14,7 @@ import {
   NotJudged,
   SystemReport,
   VERDICT_LABELS,
-} from './report';
-import { describeConclusion, SurvivesResult, describeUnlisted } from './result';
-import { formatCount } from '../../core/guarantees/words';
-import { formatExternalSystem } from '../command/external';
-import { formatShortList } from '../command/lines';
-import { markdownCode, escapeHtmlText, escapeMarkdown } from '../command/markdown';
-import { markdownHeader, markdownRow } from '../command/table';
+} from '../model/report';
 
 /** GitHub accepts at most 65,536 characters in a comment. */
 const MAX_ROWS = 40;

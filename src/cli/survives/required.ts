@@ -1,5 +1,5 @@
-import { isWorseVerdict } from './judge/explain';
-import { EventName, Report, SystemReport, Verdict } from './report';
+import { isWorseVerdict } from '../model/judge/explain';
+import { EventName, Report, SystemReport, Verdict } from '../model/report';
 
 /** A finding that makes `--require` fail. */
 export interface UnmetRequirement {

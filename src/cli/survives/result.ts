@@ -1,14 +1,14 @@
 import { readAcceptedFindings, withAcceptedFindings } from './accepted';
 import { Arguments } from './arguments';
 import { surveyRepository } from './environments';
-import { readInputs, refuseTemplates, refuseWithoutSystem } from './input';
-import { NotJudged, Report } from './report';
 import { UnmetRequirement, unmetRequirements } from './required';
 import { formatCount } from '../../core/guarantees/words';
 import { isStandardKind } from '../../core/manifests/kinds';
 import { groupKindOf } from '../../core/manifests/kube-object';
 import { Note } from '../../core/manifests/read/manifests';
-import { isLibraryObject } from '../command/ours';
+import { isLibraryObject } from '../command/library-objects';
+import { readInputs, refuseTemplates, refuseWithoutSystem } from '../model/input';
+import { NotJudged, Report } from '../model/report';
 import { Repository } from '../repository/model';
 import { notesOfReadFiles } from '../repository/repository';
 
@@ -79,8 +79,9 @@ export function describeConclusion({ report, failures, unreviewed, isGate, stric
   const external = report.external?.length
     ? `; ${formatCount(report.external.length, 'external system')} not judged`
     : '';
-  if (!isGate)
+  if (!isGate) {
     return `${formatCount(report.systems.length, 'data system')}${external}${unreviewedCount > 0 ? `; ${notJudgedText}` : ''}`;
+  }
   if (passed) {
     return unreviewedCount === 0
       ? `passed: no finding is worse than required${external}`

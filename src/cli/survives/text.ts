@@ -1,5 +1,12 @@
 import { ACCEPTED_FILE, qualifiedSystemName } from './accepted';
-import { groupByReason, suggestedChanges, environmentSuffix, SystemRow, systemRows, groupByFindings } from './alike';
+import { groupByReason, suggestedChanges, environmentSuffix, SystemRow, systemRows, groupByFindings } from './grouping';
+import { describeConclusion, SurvivesResult, describeUnlisted } from './result';
+import { WhatIf } from './what-if';
+import { formatCount } from '../../core/guarantees/words';
+import { stringifyJson } from '../../core/manifests/json-text';
+import { ExternalSystem, formatExternalSystem } from '../command/external';
+import { joinBlocks, formatShortList } from '../command/lines';
+import { textTable } from '../command/table';
 import {
   DecidingField,
   EVENT_LABELS,
@@ -14,14 +21,7 @@ import {
   SystemReport,
   Verdict,
   VERDICT_LABELS,
-} from './report';
-import { describeConclusion, SurvivesResult, describeUnlisted } from './result';
-import { WhatIf } from './what-if';
-import { formatCount } from '../../core/guarantees/words';
-import { stringifyJson } from '../../core/manifests/json-text';
-import { ExternalSystem, formatExternalSystem } from '../command/external';
-import { joinBlocks, formatShortList } from '../command/lines';
-import { textTable } from '../command/table';
+} from '../model/report';
 
 /** Further fields and notes are counted but not listed. */
 const MAX_LISTED_FIELDS = 4;

@@ -5,10 +5,10 @@
 
 import { qualifiedSystemName } from './accepted';
 import { parseArguments } from './arguments';
-import { EVENT_LABELS, VERDICT_LABELS } from './report';
 import { describeConclusion, SurvivesResult, judgeInputs } from './result';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
-import { SourceLocation } from '../repository/places';
+import { EVENT_LABELS, VERDICT_LABELS } from '../model/report';
+import { SourceLocation } from '../repository/source-locations';
 
 /** The `properties` in cdk8s.yaml. They are the options of the command. */
 interface Properties {

@@ -1,5 +1,5 @@
-import { IncidentResult, Incident, Placement, Report, SystemReport } from './report';
 import { refuse } from '../command/arguments';
+import { IncidentResult, Incident, Placement, Report, SystemReport } from '../model/report';
 
 /** The result of `--without` and `--draining` for one system. */
 export interface WhatIf extends IncidentResult {

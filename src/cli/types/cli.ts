@@ -3,12 +3,12 @@ import { basename, dirname, resolve } from 'path';
 import { generateGoFile } from './go';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { ResolvedResource } from '../../operators/own/definition';
-import { readDefinitions } from '../../operators/own/given-definition';
+import { readDefinitions } from '../../operators/own/read-definitions';
 import { TypedKind } from '../../operators/own/typed-kind';
 import { typescriptModule } from '../../operators/own/typescript';
-import { CommandResult } from '../command/answer';
 import { parseCommandLine, refuse } from '../command/arguments';
 import { isHelp } from '../command/help';
+import { CommandResult } from '../command/result';
 
 /** The help text of the command. */
 export const usage = `cdk8s-data types <crds>... --to <file>
@@ -95,8 +95,9 @@ function selectVersion(resources: ResolvedResource[], requestedVersion: string |
   const versions =
     kinds.length > 0 ? kinds.map(({ version }) => version) : resources.flatMap((resource) => resource.versions);
   const names = [...new Set(versions.map(({ name }) => name))];
-  if (kinds.length === 0)
+  if (kinds.length === 0) {
     refuse(`--version ${requestedVersion}`, `one of ${names.join(', ')}`, `write --version ${names[0]}`);
+  }
   if (names.length > 1) {
     refuse(
       `kinds that are stored as ${names.join(' and ')}`,

@@ -1,6 +1,6 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../guarantees/message';
-import { nearestDurationCode } from '../props/typed-values';
+import { nearestDurationCode } from '../props/hint-code';
 
 /**
  * The lifetime of certificates.

@@ -4,7 +4,7 @@ import { checkExternalName } from './external';
 import { FlowClient, FlowConnection, SinkUse } from './flow-client';
 import { refuse } from '../guarantees/message';
 import { FlowDirection, FlowEnd } from '../plan';
-import { nearestDurationCode } from '../props/typed-values';
+import { nearestDurationCode } from '../props/hint-code';
 import { checkInstance } from '../props/values';
 
 /**

@@ -36,8 +36,9 @@ export function at(value: unknown, ...keys: string[]): any {
 /** Whether two values are equal. Kubernetes treats null as absent. */
 export function isDeepEqual(a: unknown, b: unknown): boolean {
   if (a === b || (a ?? undefined) === (b ?? undefined)) return true;
-  if (Array.isArray(a) && Array.isArray(b))
+  if (Array.isArray(a) && Array.isArray(b)) {
     return a.length === b.length && a.every((item, i) => isDeepEqual(item, b[i]));
+  }
   if (!isMap(a) || !isMap(b)) return false;
   return unionOfKeys(a, b).every((key) => isDeepEqual(at(a, key), at(b, key)));
 }

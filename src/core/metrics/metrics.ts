@@ -2,8 +2,8 @@ import { PUBLISHED_AGENT } from './published-agent';
 import { Scrape } from './scrape';
 import { refuse } from '../guarantees/message';
 import { ScrapePlan } from '../plan';
+import { suggestValidSpelling } from '../props/hint-code';
 import { isNamespaceName } from '../props/namespace';
-import { suggestValidSpelling } from '../props/typed-values';
 
 const URL_WITHOUT_FRAGMENT = /^https?:\/\/[^\s#]+$/;
 

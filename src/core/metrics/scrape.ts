@@ -1,7 +1,7 @@
 import { Duration } from 'cdk8s';
 import { refuse } from '../guarantees/message';
 import { ScrapePlan, ScrapeWay } from '../plan';
-import { nearestDurationCode } from '../props/typed-values';
+import { nearestDurationCode } from '../props/hint-code';
 
 /**
  * Options for scraping with the Prometheus operator.

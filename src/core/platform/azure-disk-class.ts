@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import type * as k8s from '../manifests/k8s';
 import { PlannedObject } from '../manifests/write/planned-object';
-import { enableSafeYamlQuoting } from '../manifests/write/yaml-texts';
+import { enableSafeYamlQuoting } from '../manifests/write/yaml-quoting';
 
 /**
  * Properties of an `AzureDiskClass`.

@@ -2,9 +2,9 @@ import { PlatformOptions } from './options';
 import { AUTOSCALER_DRAIN_SECONDS, checkOptionalBoolean, PlatformFacts, buildSitePlan } from './site';
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
+import { suggestValidSpelling } from '../props/hint-code';
 import { KARPENTER_SPOT } from '../props/nodes';
 import { registerIfToken } from '../props/tokens';
-import { suggestValidSpelling } from '../props/typed-values';
 
 const REGION = /^[a-z]{2,}(-[a-z]+)+-[0-9]+$/;
 

@@ -3,8 +3,8 @@ import { AUTOSCALER_DRAIN_SECONDS, checkOptionalBoolean, PlatformFacts, buildSit
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 import { GIB } from '../props/bytes';
+import { suggestValidSpelling } from '../props/hint-code';
 import { registerIfToken } from '../props/tokens';
-import { suggestValidSpelling } from '../props/typed-values';
 
 const REGION = /^[a-z]+-[a-z]+[0-9]+$/;
 

@@ -14,9 +14,9 @@ import {
   StorageSitePlan,
 } from '../plan';
 import { withoutUndefined } from '../plan/absent';
+import { nearestDurationCode } from '../props/hint-code';
 import { isObjectName } from '../props/object-name';
 import { registerIfToken, hasToken } from '../props/tokens';
-import { nearestDurationCode } from '../props/typed-values';
 import { formatValue } from '../props/values';
 
 /**

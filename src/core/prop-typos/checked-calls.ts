@@ -1,5 +1,5 @@
 import { formatAbbreviated, coerceToCode } from './code';
-import { DECLARATION_EXAMPLES } from './first-guesses';
+import { DECLARATION_EXAMPLES } from './declaration-examples';
 import { Library } from './library';
 import { errorWithAllMistakes, Call, prefixWithMethod } from './mistakes';
 import { privateConstructorMessage } from './private-constructor';

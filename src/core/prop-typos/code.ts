@@ -1,6 +1,6 @@
 import { Library } from './library';
 import { Shapes } from './shapes';
-import { stringLiteralCode, codeForType } from '../props/typed-values';
+import { stringLiteralCode, codeForType } from '../props/hint-code';
 import { formatValue } from '../props/values';
 
 /** The maximum depth of an example, because structs may contain themselves. */

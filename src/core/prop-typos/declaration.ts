@@ -1,11 +1,11 @@
 import { Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 import { Code, coerceToCode, isObjectLiteral } from './code';
-import { existingClusterExtraProps, DECLARATION_EXAMPLES, FactoryResult } from './first-guesses';
+import { existingClusterExtraProps, DECLARATION_EXAMPLES, FactoryResult } from './declaration-examples';
 import { Invocation, Library, findPropsParameter } from './library';
 import { correctPropNames, withValueAtPath } from './unknown-names';
 import { chartNamespace, namespaceExample } from '../props/construct';
-import { commandCode, stringLiteralCode, codeForType } from '../props/typed-values';
+import { commandCode, stringLiteralCode, codeForType } from '../props/hint-code';
 
 /** Longer texts are not repeated in a message. Nor are maps, whose values may be secret. */
 const MAX_TEXT_LENGTH = 200;
@@ -130,8 +130,9 @@ function valueCode(library: Library, type: string, value: any): string | undefin
     const items = value.map((item) => valueCode(library, type.slice(0, -2), item));
     return items.includes(undefined) ? undefined : `[${items.join(', ')}]`;
   }
-  if (Object.hasOwn(shapes.structs, type) && isObjectLiteral(value))
+  if (Object.hasOwn(shapes.structs, type) && isObjectLiteral(value)) {
     return objectCode(structEntriesCode(library, type, value));
+  }
   if (origins.has(value)) return callCode(library, origins.get(value)!);
   const code = constantCode(library, type, value) ?? codeForType(type, value) ?? tryCoerceToCode(library, type, value);
   return code?.includes('...') && type !== 'string' ? undefined : code;

@@ -26,8 +26,9 @@ export function defineExports(exports: object, loaders: Record<string, () => unk
     const get = () => {
       if (value === undefined) {
         value = load();
-        if (typeof value === 'function')
+        if (typeof value === 'function') {
           value = (calls ??= new CheckedCalls(shapes(), exported)).wrapClass(name, value);
+        }
         if (Object.getOwnPropertyDescriptor(exports, name)?.get === get) {
           Object.defineProperty(exports, name, { configurable: true, enumerable: true, value }); // reading a value is faster
         }

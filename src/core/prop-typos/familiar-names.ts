@@ -1,5 +1,5 @@
 import { Code } from './code';
-import { parseDurationMillis } from '../props/typed-values';
+import { parseDurationMillis } from '../props/hint-code';
 
 /** A prop of this library with an example of its value. Its path begins at the struct that contains the other name. */
 interface FamiliarName {

@@ -1,6 +1,6 @@
 import { Code, isObjectLiteral } from './code';
 import { findChartOfScope, neededProps, suggestDeclaration } from './declaration';
-import { DECLARATION_EXAMPLES } from './first-guesses';
+import { DECLARATION_EXAMPLES } from './declaration-examples';
 import { Invocation, Library, findPropsParameter } from './library';
 import { correctPropNames, withValueAtPath } from './unknown-names';
 import { WrongValue, validateArgumentTypes } from './wrong-values';

@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 import { isObjectLiteral } from './code';
 import { enclosingConstructCall, suggestDeclaration } from './declaration';
-import { DECLARATION_EXAMPLES } from './first-guesses';
+import { DECLARATION_EXAMPLES } from './declaration-examples';
 import { Library, findPropsParameter } from './library';
 import { Call, withDeclaration } from './mistakes';
 import { formatMessage } from '../guarantees/message';

@@ -2,7 +2,7 @@ import { formatAbbreviated, Code, coerceToCode, formatWithType, exampleCode, isO
 import { Invocation, Library } from './library';
 import { Shapes } from './shapes';
 import { InvalidValue, findErrorParts } from '../guarantees/message';
-import { commandCode } from '../props/typed-values';
+import { commandCode } from '../props/hint-code';
 import { formatPropCode } from '../props/values';
 
 /** A value in a call that has a different type than declared, or a required value that is missing. */

@@ -82,8 +82,9 @@ export function cronWithSeconds(schedule: string): string {
   if (isIntervalSchedule(schedule)) return normalizeCronSpaces(schedule);
   const fields = splitCronFields(schedule);
   if (restrictsBothDays(fields)) {
-    for (const index of DAY_FIELDS)
+    for (const index of DAY_FIELDS) {
       fields[index] = fields[index].replace(/[*?]/g, `${FIELDS[index].lowest}-${FIELDS[index].highest}`);
+    }
   }
   return ['0', ...fields].join(' ');
 }

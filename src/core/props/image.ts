@@ -1,6 +1,6 @@
+import { suggestValidSpelling } from './hint-code';
 import { KnownImage } from './known-images';
 import { registerIfToken, hasToken, hasUndeployedValue } from './tokens';
-import { suggestValidSpelling } from './typed-values';
 import { formatValue, formatPropCode } from './values';
 import { refuse, warn } from '../guarantees/message';
 

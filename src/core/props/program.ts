@@ -1,4 +1,4 @@
-import { suggestValidSpelling, stringListCode } from './typed-values';
+import { suggestValidSpelling, stringListCode } from './hint-code';
 import { formatValue } from './values';
 import { refuse } from '../guarantees/message';
 

@@ -1,7 +1,7 @@
 import { ApiObject, App, ResolutionContext } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
 import { warn } from '../guarantees/message';
-import { memoize } from '../manifests/once';
+import { memoize } from '../manifests/lookups';
 import { hasCustomResolvers } from '../manifests/write/resolvers';
 
 /*
@@ -50,8 +50,9 @@ export function withResolvedTokens<T>(scope: Construct, data: T): T {
 function resolveTokensInData(scope: Construct, data: any): any {
   if (typeof data === 'string') return hasToken(data) ? resolveTokensInText(scope, data) : data;
   if (Array.isArray(data)) return data.map((item) => resolveTokensInData(scope, item));
-  if (typeof data?._withData === 'function')
+  if (typeof data?._withData === 'function') {
     return data._withData((inner: unknown) => resolveTokensInData(scope, inner));
+  }
   if (data?.constructor !== Object) return data;
   return Object.fromEntries(
     Object.entries(data).map(([key, value]) => [resolveTokensInData(scope, key), resolveTokensInData(scope, value)]),
@@ -70,8 +71,9 @@ function resolveTokensInText(scope: Construct, original: string): string {
     }
   };
   let text = original;
-  for (const value of [...declaredTokenValues].sort((a, b) => b.length - a.length))
+  for (const value of [...declaredTokenValues].sort((a, b) => b.length - a.length)) {
     text = text.replaceAll(value, tryResolve);
+  }
   text = text.replace(TOKEN, tryResolve);
   if (!hasToken(text)) return text;
   text = tryResolve(original);

@@ -1,5 +1,5 @@
 import type { Duration } from 'cdk8s';
-import { exampleWithValue, nearestDurationCode, nearestWholeNumber, suggestValidSpelling } from './typed-values';
+import { exampleWithValue, nearestDurationCode, nearestWholeNumber, suggestValidSpelling } from './hint-code';
 import { refuse } from '../guarantees/message';
 
 const NAME_PART = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/;

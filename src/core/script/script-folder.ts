@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join, relative, sep } from 'path';
 import { RELEASED_FOLDERS } from './released-folders';
-import { markForeignTemplate } from '../manifests/write/yaml-texts';
+import { markForeignTemplate } from '../manifests/write/yaml-quoting';
 
 /** The folder of the compiled library (`lib`), or `src` if the program runs from the sources. */
 const ROOT = join(__dirname, '../..');

@@ -28,8 +28,9 @@ export function caFile({ path, key }: SecretMountPlan): string {
  */
 export function commonKmsKey(path: string, writtenStores: ObjectStoreRequest[]): string | undefined {
   const [first, ...others] = writtenStores.filter(({ kind }) => kind === ObjectStoreKind.S3);
-  for (const { kmsKeyArn } of others)
+  for (const { kmsKeyArn } of others) {
     checkSameInAllStores(path, 'kmsKeyArn', first.kmsKeyArn ?? NO_KEY, kmsKeyArn ?? NO_KEY);
+  }
   return first?.kmsKeyArn;
 }
 

@@ -5,8 +5,8 @@ import { CERT_MANAGER } from './release';
 import { certManagerValues } from './values';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { resolveExistingOperator, ExistingOperator } from '../install/existing-operator';
-import { checkKubernetes, checkWatches } from '../install/in-charge';
 import { Installation } from '../install/installation';
+import { checkKubernetes, checkWatches } from '../install/operator-instance';
 import { ExistingOperatorOptions } from '../install/operator-props';
 import { resourceQuantities } from '../install/resources';
 

@@ -3,7 +3,7 @@ import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { podChartValues, pullSecretValues, podEnvVars } from '../install/helm';
 import { InstallRequest } from '../install/installation';
 import { softSpreadConstraints } from '../vendor/controller';
-import { Quantities } from '../vendor/controller-choice';
+import { Quantities } from '../vendor/controller-settings';
 
 /** The components of cert-manager, by their chart labels and their keys in the values. The controller's values are at the top level. */
 const COMPONENTS = { controller: 'controller', webhook: 'webhook', cainjector: 'cainjector' };

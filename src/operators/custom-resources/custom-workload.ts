@@ -8,10 +8,10 @@ import { podSpecsIn } from '../../core/manifests/pod-specs';
 import { at } from '../../core/manifests/value';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 import { ContentPlan, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
-import { componentEgressSource, EgressSource, egressPolicy } from '../../render/builtin/egress/policy';
 import { Manifest } from '../../render/builtin/manifest';
+import { componentEgressSource, EgressSource, egressPolicy } from '../../render/builtin/networking/egress/policy';
 import { RenderedObjects } from '../../render/builtin/rendered-objects';
-import { TaskJobs } from '../../render/builtin/task-jobs';
+import { TaskJobs } from '../../render/builtin/tasks/task-jobs';
 import { Rendering } from '../../render/renderer';
 import {
   addedContainers,

@@ -1,6 +1,6 @@
 import { Fields, asMap } from '../../core/manifests/value';
 import { SitePlan } from '../../core/plan';
-import { withContainerLimits, withDiskLimit } from '../../render/builtin/limits';
+import { withContainerLimits, withDiskLimit } from '../../render/builtin/pods/limits';
 import { cpuQuantity, parseQuantity } from '../../render/builtin/quantity';
 import { ChartSource } from '../vendor/entry';
 

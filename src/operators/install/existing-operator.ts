@@ -5,7 +5,7 @@ import {
   OperatorInstance,
   watchedNamespaceNames,
   flagUntestedVersion,
-} from './in-charge';
+} from './operator-instance';
 import { checkNamespaceName } from './watches';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { CatalogueEntry } from '../vendor/entry';

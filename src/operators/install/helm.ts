@@ -5,8 +5,8 @@ import type * as k8s from '../../core/manifests/k8s';
 import { PodPlan, SitePlan } from '../../core/plan';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { refusePodFields } from '../../core/props/pod';
-import { addedSecretVariables } from '../../render/builtin/environment';
-import { podSpecAdditions } from '../../render/builtin/pod-additions';
+import { addedSecretVariables } from '../../render/builtin/pods/environment';
+import { podSpecAdditions } from '../../render/builtin/pods/pod-additions';
 import { ChartSource } from '../vendor/entry';
 
 /** A Helm chart that a GitOps tool installs. */

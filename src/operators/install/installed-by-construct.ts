@@ -1,7 +1,7 @@
 import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
-import { checkKubernetes, checkWatches, OperatorInstance, watchedNamespaceNames } from './in-charge';
 import { InstallRequest, InstallSettings, Installation } from './installation';
+import { checkKubernetes, checkWatches, OperatorInstance, watchedNamespaceNames } from './operator-instance';
 import { InstalledOperatorProps } from './operator-props';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { CatalogueEntry } from '../vendor/entry';

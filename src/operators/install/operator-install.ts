@@ -1,7 +1,7 @@
 import { Chart, Duration } from 'cdk8s';
 import { checkNamespaceName } from './watches';
 import { refuse } from '../../core/guarantees/message';
-import { nearestDurationCode } from '../../core/props/typed-values';
+import { nearestDurationCode } from '../../core/props/hint-code';
 import { VENDOR_FOLDER } from '../vendor/release';
 
 /**

@@ -1,7 +1,7 @@
 import { ContainerResources } from 'cdk8s-plus-27';
 import { resolveResources } from '../../core/props/resources';
 import { byteQuantity, cpuQuantity } from '../../render/builtin/quantity';
-import { Quantities } from '../vendor/controller-choice';
+import { Quantities } from '../vendor/controller-settings';
 
 /** Formats the resources of a container for manifests. */
 export function resourceQuantities(path: string, resources: ContainerResources | undefined): Quantities | undefined {

@@ -8,9 +8,9 @@ import { refuse } from '../../core/guarantees/message';
 import { IInstalledOperator } from '../../render/operator/installed-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 import { resolveExistingOperator, ExistingOperator } from '../install/existing-operator';
-import { OperatorInstance } from '../install/in-charge';
 import { InstalledOperator } from '../install/installed-by-construct';
 import { requireWatchedNamespaces } from '../install/namespace-choice';
+import { OperatorInstance } from '../install/operator-instance';
 import { resourceQuantities } from '../install/resources';
 import { checkNamespaceName, resolveWatchedNamespaces } from '../install/watches';
 

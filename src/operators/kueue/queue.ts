@@ -55,8 +55,9 @@ export class KueueQueue implements IWorkQueue {
   public _attach(scope: Construct): void {
     const objects = scope.node.children.filter((child): child is PlannedObject => 'renderedAnnotations' in child);
     const { path } = scope.node;
-    if (objects.some(({ renderedAnnotations }) => FLUX_APPLY_ANNOTATION in renderedAnnotations))
+    if (objects.some(({ renderedAnnotations }) => FLUX_APPLY_ANNOTATION in renderedAnnotations)) {
       this.warnOfUnknownFlavors(path);
+    }
     const runtime = objects.find(({ kind }) => kind === 'TrainingRuntime');
     if (runtime) this.warnOfReplacedTolerations(path, runtime);
   }

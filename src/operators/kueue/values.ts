@@ -1,12 +1,12 @@
 import { requiredFeatureGates } from './frameworks';
 import { KueueProps } from './props';
-import { embeddedYaml } from '../../core/manifests/write/yaml-texts';
+import { embeddedYaml } from '../../core/manifests/write/yaml-quoting';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { imageRepositoryValues, refuseUnsupportedByChart, podChartValues, pullSecretValues } from '../install/helm';
 import { InstallRequest } from '../install/installation';
 import { namespaceSelectorTerms } from '../install/namespace-choice';
 import { softSpreadConstraints } from '../vendor/controller';
-import { Quantities } from '../vendor/controller-choice';
+import { Quantities } from '../vendor/controller-settings';
 import { WatchedNamespaces } from '../vendor/watched';
 
 /** Returns the values for the chart: charts/kueue/values.yaml at the tag v0.19.2. */

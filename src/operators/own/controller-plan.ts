@@ -1,7 +1,7 @@
 import { ResolvedResource } from './definition';
 import { grantWarnings } from './grants';
 import { OperatorController, OperatorWebhook } from './operator-props';
-import { controllerPermissions } from './rights';
+import { controllerPermissions } from './permissions';
 import { refuse, warn } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { Scrape } from '../../core/metrics';

@@ -1,10 +1,10 @@
 import { PrinterColumn, PrinterColumnType, ResourceScope } from './custom-resource';
 import { ResolvedResource, ResourceVersion, schemaVisibleToRules } from './definition';
-import { formatSchemaValue } from './fit';
 import { findNameConflict } from './names';
 import { Schema, SchemaKind } from './schema';
 import { validateSchema } from './schema-check';
 import { findPathTarget, PathTarget } from './schema-path';
+import { formatSchemaValue } from './validate-value';
 import { walkSchema } from './walk';
 import { formatMessage } from '../../core/guarantees/message';
 import { isObjectName } from '../../core/props/object-name';
@@ -337,7 +337,7 @@ function validateSelectableField(root: Schema, path: string, ofVersion: string):
 function validateScalePath(root: Schema, what: string, path: string, prefixes: string[], kind: SchemaKind): Finding[] {
   const target =
     prefixes.some((prefix) => path.startsWith(prefix)) && !path.includes('[') ? findPathTarget(root, path) : undefined;
-  if (!target)
+  if (!target) {
     return [
       invalidPathFinding(
         root,
@@ -347,6 +347,7 @@ function validateScalePath(root: Schema, what: string, path: string, prefixes: s
         prefixes,
       ),
     ];
+  }
   return target.schema!._shape.kind === kind
     ? []
     : [

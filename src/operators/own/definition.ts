@@ -10,7 +10,7 @@ import { Schema } from './schema';
 import { resolveStatusSchema } from './status';
 import type * as k8s from '../../core/manifests/k8s';
 import { KubeObject } from '../../core/manifests/kube-object';
-import { NO_PRUNE_ANNOTATIONS } from '../vendor/keep';
+import { NO_PRUNE_ANNOTATIONS } from '../vendor/no-prune';
 
 /** A version with every default filled in. */
 export interface ResourceVersion {

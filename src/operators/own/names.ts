@@ -1,6 +1,6 @@
 import { IConstruct } from 'constructs';
 import { ResolvedResource } from './definition';
-import { formatSchemaValue } from './fit';
+import { formatSchemaValue } from './validate-value';
 import { refuse } from '../../core/guarantees/message';
 
 /*

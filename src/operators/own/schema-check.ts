@@ -1,6 +1,6 @@
-import { validateValue, re2ToRegExp, formatSchemaValue } from './fit';
 import { celFieldName, isTransitionRule } from './rules';
 import { isRequired, Schema, SchemaKind } from './schema';
+import { validateValue, re2ToRegExp, formatSchemaValue } from './validate-value';
 import { walkSchema, SchemaNode } from './walk';
 import { formatMessage } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';

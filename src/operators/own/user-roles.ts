@@ -1,7 +1,7 @@
 import { ResourceScope } from './custom-resource';
 import { ResolvedResource } from './definition';
 import type * as k8s from '../../core/manifests/k8s';
-import { policyRule } from '../../render/builtin/role';
+import { policyRule } from '../../render/builtin/rbac/role';
 
 /*
  * The RBAC permissions of users. Kubernetes adds these rules to its roles view, edit and admin, each of which includes the previous one:

@@ -3,8 +3,8 @@ import { Construct } from 'constructs';
 import { PROMETHEUS_OPERATOR } from './release';
 import { Platform } from '../../core/platform/platform';
 import { addUniqueNameValidation } from '../../render/unique-names';
-import { resolveOperatorVersion, checkKubernetes } from '../install/in-charge';
 import { installCrds } from '../install/installation';
+import { resolveOperatorVersion, checkKubernetes } from '../install/operator-instance';
 import { VENDOR_FOLDER } from '../vendor/release';
 
 /**

@@ -1,36 +1,4 @@
 import { Construct } from 'constructs';
-import { sharedClaims } from './claim';
-import { configMap, hasConfigMap } from './config-map';
-import { unwrapCronJob, wrapInCronJob } from './cron-job';
-import { deployment } from './deployment';
-import { checkBudgets, disruptionBudget } from './disruption-budget';
-import { drainGuard } from './drain-guard';
-import { exposedServices } from './exposed-service';
-import { componentJob } from './job';
-import { launchedPodTemplate, withLaunchedPods } from './launched';
-import { Manifest } from './manifest';
-import { monitoringObjects } from './monitoring';
-import { checkPlanNames, partName, zoneReaderName } from './names';
-import { networkPolicy } from './network-policy';
-import { hasPermissions } from './pod';
-import { needsBootstrapDecision, hasFiles, readsZoneFromNode } from './prepare-container';
-import { readPlanFromObjects } from './read-back';
-import { RenderedObjects } from './rendered-objects';
-import { componentRoles, bootstrapRole, zoneReaderRole } from './role';
-import { rolloutGuard } from './rollout-guard';
-import { scaleInGuard } from './scale-in-guard';
-import { clientServices, headlessService, memberServices, needsHeadlessService } from './service';
-import { componentServiceAccounts } from './service-account';
-import { jobWithStarter } from './starter';
-import { statefulSet } from './stateful-set';
-import { TaskJobs } from './task-jobs';
-import { withUniqueSelectors } from './unique-selectors';
-import { unverifiablePatchConflicts } from './unread';
-import { refuse } from '../../core/guarantees/message';
-import type * as k8s from '../../core/manifests/k8s';
-import { asItems } from '../../core/manifests/value';
-import { PlannedObject } from '../../core/manifests/write/planned-object';
-import { ComponentLife, ComponentPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 import { withFlavors } from '../queue-flavors';
 import { Rendering } from '../renderer';
 import {
@@ -39,7 +7,39 @@ import {
   PodVolumeUsage,
   readContainersAndVolumes,
 } from '../volume-references';
-import { componentEgressSource, egressPolicy } from './egress/policy';
+import { drainGuard } from './admission-policies/drain-guard';
+import { rolloutGuard } from './admission-policies/rollout-guard';
+import { scaleInGuard } from './admission-policies/scale-in-guard';
+import { deployment } from './controllers/deployment';
+import { checkBudgets, disruptionBudget } from './controllers/disruption-budget';
+import { statefulSet } from './controllers/stateful-set';
+import { needsBootstrapDecision, hasFiles, readsZoneFromNode } from './init-containers/prepare-container';
+import { unwrapCronJob, wrapInCronJob } from './jobs/cron-job';
+import { componentJob } from './jobs/job';
+import { jobWithStarter } from './jobs/starter-job';
+import { Manifest } from './manifest';
+import { monitoringObjects } from './monitoring/monitoring';
+import { checkPlanNames, partName, zoneReaderName } from './names';
+import { componentEgressSource, egressPolicy } from './networking/egress/policy';
+import { exposedServices } from './networking/exposed-service';
+import { networkPolicy } from './networking/network-policy';
+import { clientServices, headlessService, memberServices, needsHeadlessService } from './networking/service';
+import { withUniqueSelectors } from './networking/unique-selectors';
+import { readPlanFromObjects } from './patches/read-back';
+import { unverifiablePatchConflicts } from './patches/unverifiable-patches';
+import { launchedPodTemplate, withLaunchedPods } from './pods/launched-pods';
+import { hasPermissions } from './pods/pod';
+import { componentRoles, bootstrapRole, zoneReaderRole } from './rbac/role';
+import { componentServiceAccounts } from './rbac/service-account';
+import { RenderedObjects } from './rendered-objects';
+import { TaskJobs } from './tasks/task-jobs';
+import { configMap, hasConfigMap } from './volumes/config-map';
+import { sharedClaims } from './volumes/persistent-volume-claim';
+import { refuse } from '../../core/guarantees/message';
+import type * as k8s from '../../core/manifests/k8s';
+import { asItems } from '../../core/manifests/value';
+import { PlannedObject } from '../../core/manifests/write/planned-object';
+import { ComponentLife, ComponentPlan, TaskPlan, WorkloadPlan } from '../../core/plan';
 
 /**
  * Renders a plan as built-in Kubernetes objects, in the order in which they are needed.

@@ -79,8 +79,9 @@ export function canonicalQuantity(text: string): string | undefined {
   const nanosPerUnit = 10n ** BigInt(NANO_DIGITS);
   if (binary && nanos > MAX_BINARY_QUANTITY * nanosPerUnit) return undefined;
   const minus = sign === '-' ? '-' : '';
-  if (binary && nanos % nanosPerUnit === 0n && nanos / nanosPerUnit >= 1024n)
+  if (binary && nanos % nanosPerUnit === 0n && nanos / nanosPerUnit >= 1024n) {
     return minus + formatBigIntInLargestUnit(nanos / nanosPerUnit, 1024n, BINARY_SUFFIXES);
+  }
   if (!exponential) return minus + formatBigIntInLargestUnit(nanos, 1000n, Object.keys(DECIMAL_EXPONENTS));
   const units = Object.values(DECIMAL_EXPONENTS).map((each) => (each === 0 ? '' : `e${each}`));
   return minus + formatBigIntInLargestUnit(nanos, 1000n, units);

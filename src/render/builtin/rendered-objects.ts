@@ -3,7 +3,7 @@ import { Construct, IConstruct } from 'constructs';
 import { sortedJson } from './content-hash';
 import { Manifest } from './manifest';
 import { refuse } from '../../core/guarantees/message';
-import { memoize } from '../../core/manifests/once';
+import { memoize } from '../../core/manifests/lookups';
 import { PlannedObject } from '../../core/manifests/write/planned-object';
 
 /** The kinds of objects that outlive a run and are shared by all runs of the same job. */

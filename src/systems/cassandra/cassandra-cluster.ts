@@ -6,7 +6,7 @@ import { CassandraOptions } from './cassandra-options';
 import { CassandraUser, CassandraUserOptions } from './cassandra-user';
 import { ADMIN, adminSecret, CQL_PORT, DATACENTER, MANAGEMENT, memberHosts, NODE, SETUP } from './identity';
 import { resolveSchema, checkKeyspaceName } from './keyspace-check';
-import { withOperatorLogin, operatorRoles } from './operated';
+import { withOperatorLogin, operatorRoles } from './operator-plan';
 import { script } from './scripts';
 import { setupTask } from './setup-task';
 import { refuse } from '../../core/guarantees/message';

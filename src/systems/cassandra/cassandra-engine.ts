@@ -4,8 +4,8 @@ import { adminSecret, CQL_PORT, MEMBER_LOGIN, memberHosts, NODE, SYSTEM } from '
 import { KNOWN_VERSIONS } from './known-settings';
 import { memberResources } from './memory';
 import { checkJvmOptions, nodeComponent } from './node';
-import { checkWithoutOperator, planForOperator } from './operated';
 import { OPERATIONS } from './operations';
+import { checkWithoutOperator, planForOperator } from './operator-plan';
 import { resolveDecommissioned, ringGroup, resolveRing } from './ring';
 import { resolveSettings } from './settings';
 import { agentSetup, monitoring } from './watching';
@@ -17,7 +17,7 @@ import { checkImage, warnOfImageVersionMismatch } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { checkInstance } from '../../core/props/values';
 import { serviceDnsNames } from '../../render/builtin/names';
-import { passwordsTask } from '../../render/builtin/passwords';
+import { passwordsTask } from '../../render/builtin/tasks/passwords';
 import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
 import { memberDnsNames } from '../../workloads/cluster/members/addresses';

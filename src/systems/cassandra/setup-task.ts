@@ -15,7 +15,7 @@ import {
 import { script } from './scripts';
 import { TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
-import { jobReplacement } from '../../render/builtin/replace-jobs';
+import { jobReplacement } from '../../render/builtin/tasks/replace-jobs';
 
 /** The keyspaces and roles in contents.json. */
 export interface KeyspacesAndUsers {

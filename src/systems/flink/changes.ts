@@ -23,7 +23,7 @@ import {
   incompatibleStateChanges,
   judgeUnclaimedState,
   judgeUnreadableCheckpoint,
-} from './state-fit';
+} from './state-compatibility';
 import { Effect } from '../../core/changes/known-kind';
 import {
   CompareSystems,
@@ -78,10 +78,11 @@ function builtinRunChanges(before: DeclaredRun, after: DeclaredRun): (ProcessorC
       'it restarts without its state, and stores no state from now on. Keep `state`; if the state is not needed, let this rule through';
     return [{ effect: Effect.STATE_LOST, path: ['state'], was: 'present', remedy }];
   }
-  if (after.byOperator)
+  if (after.byOperator) {
     return after.startsEmpty
       ? [judgeEmptyStart(before, after)]
       : [judgeMoveToOperator(before, after), ...incompatibleStateChanges(before, after, false)];
+  }
   if (after.release !== undefined) return releaseChanges(before, after);
   if (before.release !== undefined) return [judgeRemovedRelease(before)];
   if (before.name === after.name) {
@@ -164,14 +165,16 @@ function judgeReplacedState(before: DeclaredRun, after: DeclaredRun): ProcessorC
 }
 
 function judgeSuspension(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (before.suspended || !after.suspended || (after.upgrade !== undefined && before.name === after.name))
+  if (before.suspended || !after.suspended || (after.upgrade !== undefined && before.name === after.name)) {
     return undefined;
+  }
   return suspensionFinding(after.transactions && before.upgrade === undefined ? suggestRunName(after.name) : undefined);
 }
 
 function judgeResumeAfterUpgrade(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (!before.suspended || after.suspended || after.upgrade === undefined || after.upgrade !== before.upgrade)
+  if (!before.suspended || after.suspended || after.upgrade === undefined || after.upgrade !== before.upgrade) {
     return undefined;
+  }
   const remedy = `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.upgrade}') instead of upgrade`;
   return { effect: Effect.PREREQUISITE_MISSING, path: ['suspended'], was: true, remedy };
 }
@@ -312,8 +315,9 @@ function judgeStartFromCheckpoint(before: DeclaredRun, after: DeclaredRun): Proc
 
 /** Returns advice for the case that the `restoreFrom` of `before` never took effect. The store shows that a run has replaced the state only if its TaskManagers have recorded that. Otherwise the last checkpoint belongs to an earlier run. */
 function describeUnappliedRestore(before: DeclaredRun, after: DeclaredRun): string {
-  if (before.recordsStart || before.name === undefined || before.name === before.savepoint)
+  if (before.recordsStart || before.name === undefined || before.name === before.savepoint) {
     return describeNeverStartedCase(before, after);
+  }
   return `. If run ${before.name} has never completed a checkpoint, write ${formatRestoreFrom({ ...before, name: after.name })} instead`;
 }
 
@@ -321,8 +325,9 @@ function describeUnappliedRestore(before: DeclaredRun, after: DeclaredRun): stri
 function judgeStartFromSavepoint(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   if (after.path !== undefined) return judgeReplacedState(before, after);
   const hadOtherStart = before.name !== undefined && before.name !== before.savepoint;
-  if (!after.fallsBackToLastState || !hadOtherStart || before.folder !== after.folder)
+  if (!after.fallsBackToLastState || !hadOtherStart || before.folder !== after.folder) {
     return judgeStateFolder(before, after);
+  }
   return {
     effect: Effect.RESOURCES_CHANGED,
     path: ['restoreFrom'],
@@ -341,8 +346,9 @@ function judgeStateFolder(before: DeclaredRun, after: DeclaredRun): ProcessorCha
 
 /** An operator takes over. It starts the job from the declared path of a savepoint, and without a path it starts the job without state. */
 function judgeMoveToOperator(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (after.path !== undefined && before.upgrade !== undefined)
+  if (after.path !== undefined && before.upgrade !== undefined) {
     return judgeMaxParallelism(before, after) ?? judgeReplacedState(before, after);
+  }
   const savepoint = before.upgrade ?? suggestSavepointName(before);
   const firstStep =
     before.upgrade === undefined

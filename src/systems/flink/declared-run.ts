@@ -171,12 +171,13 @@ function readFacts(
   const uniqueMatches = (text: string, pattern: RegExp) => [
     ...new Set([...text.matchAll(pattern)].map(([, value]) => value)),
   ];
-  if (facts === undefined)
+  if (facts === undefined) {
     return {
       version: fallbackVersion,
       clusters: uniqueMatches(template, /"kafka-([^"]+)-config"/g),
       transactions: false,
     };
+  }
   return {
     version: uniqueMatches(facts, /^version: (.+)$/gm)[0],
     clusters: uniqueMatches(facts, /^reads: ([^/]+)\//gm),

@@ -273,8 +273,9 @@ const RESERVED_VARIABLES = [
 function checkEnvironment(path: string, { environment: plain = {}, secretEnvironment = [] }: FlinkOptions): void {
   const names = [...Object.keys(plain), ...secretEnvironment.map(({ name }) => name)];
   for (const [index, name] of names.entries()) {
-    if (/^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !RESERVED_VARIABLES.includes(name) && names.indexOf(name) === index)
+    if (/^[A-Za-z_][A-Za-z0-9_]*$/.test(name) && !RESERVED_VARIABLES.includes(name) && names.indexOf(name) === index) {
       continue;
+    }
     refuse({
       path,
       what: 'environment',

@@ -1,6 +1,6 @@
 import { refuse } from '../../core/guarantees/message';
 import { ProgressPlan } from '../../core/plan';
-import { parseDurationMillis } from '../../core/props/typed-values';
+import { parseDurationMillis } from '../../core/props/hint-code';
 
 /**
  * How long a checkpoint and the recovery from a failure may take: CheckpointingOptions, HeartbeatManagerOptions and RestartStrategyOptions of

@@ -6,7 +6,7 @@ import {
   incompatibleStateChanges,
   judgeUnclaimedState,
   judgeUnreadableCheckpoint,
-} from './state-fit';
+} from './state-compatibility';
 import { Effect } from '../../core/changes/known-kind';
 import { compareReleases } from '../../workloads/stream/release-number';
 
@@ -18,17 +18,19 @@ type OptionalChange = ProcessorChange | undefined;
 
 /** Returns the findings for a change from a release, a named run or the operator to a release. */
 export function releaseChanges(before: DeclaredRun, after: DeclaredRun): OptionalChange[] {
-  if (before.release !== undefined && compareReleases(after.release!, before.release) < 0)
+  if (before.release !== undefined && compareReleases(after.release!, before.release) < 0) {
     return [judgeLowerRelease(before, after)];
+  }
   const hasNewRestore = after.restore !== undefined && after.restore !== findRestoreCode(before);
   const stateFindings = hasNewRestore ? newRestoreChanges(before, after) : continuedStateChanges(before, after);
-  if (before.release === after.release)
+  if (before.release === after.release) {
     return [
       ...stateFindings,
       judgeStopWithSavepoint(before, after),
       judgeResumeAfterUpgrade(before, after),
       judgeSuspension(before, after),
     ];
+  }
   return [
     judgeNewRelease(before, after, hasNewRestore),
     ...stateFindings,

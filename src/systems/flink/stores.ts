@@ -5,7 +5,13 @@ import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVa
 import { resolveStoreCredentials, checkSameInAllStores } from '../../core/store/access';
 import { caMounts, hadoopKmsSettings } from '../../core/store/encryption';
 import { storeExample } from '../../core/store/example';
-import { sharedClaimPlans, dataMountPath, sharedVolumePlans, StoreMount, storeMount } from '../../core/store/places';
+import {
+  sharedClaimPlans,
+  dataMountPath,
+  sharedVolumePlans,
+  StoreMount,
+  storeMount,
+} from '../../core/store/store-mounts';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /** The access of leaders and workers to all stores: that of the state, and those in `reads` and `writes`. */

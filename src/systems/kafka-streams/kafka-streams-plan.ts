@@ -38,10 +38,10 @@ import {
 } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { GIB, MIB } from '../../core/props/bytes';
+import { commandCode, stringListCode } from '../../core/props/hint-code';
 import { checkImage } from '../../core/props/image';
 import { imageName, IMAGES } from '../../core/props/known-images';
 import { propertiesFile } from '../../core/props/properties-file';
-import { commandCode, stringListCode } from '../../core/props/typed-values';
 import { checkInstance, formatValue, checkWholeNumber } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 

@@ -4,8 +4,8 @@ import { FlowServer } from '../../core/flow';
 import { refuse, warn } from '../../core/guarantees/message';
 import { ResourcePlan } from '../../core/plan';
 import { GIB, MIB } from '../../core/props/bytes';
+import { stringListCode } from '../../core/props/hint-code';
 import { requestedCpuMillis, resolveResources } from '../../core/props/resources';
-import { stringListCode } from '../../core/props/typed-values';
 import { resolveRenamedProp, checkInstance, formatValue } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
@@ -88,8 +88,9 @@ export function warnOfRocksDbMemory(
   const { memoryBytes, heapBytes = 0 } = resources;
   const offHeapBytes = JVM_OVERHEAD_BYTES + storesPerPod * MAX_STORE_BYTES;
   // the rule memory/heap already reports a heap that leaves no other memory
-  if (storesPerPod === 0 || heapBytes + offHeapBytes <= memoryBytes || heapBytes + JVM_OVERHEAD_BYTES > memoryBytes)
+  if (storesPerPod === 0 || heapBytes + offHeapBytes <= memoryBytes || heapBytes + JVM_OVERHEAD_BYTES > memoryBytes) {
     return;
+  }
   warn({
     path: request.path,
     what: 'resources.memory',

@@ -2,7 +2,7 @@ import { WORKER } from './identity';
 import { KafkaStreamsHttpOptions } from './kafka-streams-options';
 import { refuse } from '../../core/guarantees/message';
 import { Audience, CheckPlan, ComponentPlan, UpdateOrder } from '../../core/plan';
-import { nearestWholeNumber, suggestValidSpelling } from '../../core/props/typed-values';
+import { nearestWholeNumber, suggestValidSpelling } from '../../core/props/hint-code';
 import { formatValue } from '../../core/props/values';
 
 const URL_PATH = /^\/\S*$/;

@@ -3,7 +3,7 @@ import { KafkaStreamsOptions } from './kafka-streams-options';
 import { FlowServer } from '../../core/flow';
 import { refuse } from '../../core/guarantees/message';
 import { Delivery, FlowEnd } from '../../core/plan';
-import { parseDurationMillis, nearestWholeNumber } from '../../core/props/typed-values';
+import { parseDurationMillis, nearestWholeNumber } from '../../core/props/hint-code';
 import { checkInstance, formatValue } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 

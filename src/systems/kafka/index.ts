@@ -1,4 +1,4 @@
-export type { KafkaClientOptions } from './client-properties';
+export type { KafkaClientOptions } from './clients/client-properties';
 export * from './existing/existing-options';
 export * from './existing/kafka-login-method';
 export * from './kafka-authentication';

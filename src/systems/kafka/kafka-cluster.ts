@@ -1,31 +1,35 @@
 import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { declaredClusterConnection, KafkaClientOptions, clientPropertiesWithOptions } from './client-properties';
+import {
+  declaredClusterConnection,
+  KafkaClientOptions,
+  clientPropertiesWithOptions,
+} from './clients/client-properties';
+import { KafkaClients } from './clients/kafka-clients';
 import { ExistingKafka } from './existing/existing-kafka';
 import { ExistingKafkaProps } from './existing/existing-options';
-import { warnOfUnmonitoredVolumes } from './full-volumes';
 import { BROKER, KAFKA_USER } from './identity';
 import { KafkaAuthentication } from './kafka-authentication';
-import { KafkaClients } from './kafka-clients';
 import { KafkaEngine } from './kafka-engine';
 import { KafkaExternalAccess } from './kafka-external-access';
 import { IKafkaCluster } from './kafka-interface';
 import { KafkaOptions } from './kafka-options';
 import { checkTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from './kafka-topic';
 import { KafkaUser, KafkaUserOptions } from './kafka-user';
-import { resolveKafkactlImage } from './kafkactl';
-import { checkTopicSettings, warnOfNewerSettings } from './known-settings';
-import { CLIENTS_LISTENER, EXTERNAL_LISTENER, Listener, SCRAM_LISTENER } from './listeners';
-import { resolveDrainingBrokers } from './rebalance';
-import { derivedReplication, replicationConflicts } from './replication';
+import { warnOfUnmonitoredVolumes } from './monitoring/full-volumes';
 import { script } from './scripts';
-import { RESERVED_USERS } from './subjects';
-import { loginsTask, TaskContext, topicsTask, usersTask } from './tasks';
+import { CLIENTS_LISTENER, EXTERNAL_LISTENER, Listener, SCRAM_LISTENER } from './server/listeners';
+import { RESERVED_USERS } from './server/subjects';
+import { checkTopicSettings, warnOfNewerSettings } from './settings/known-settings';
+import { derivedReplication, replicationConflicts } from './settings/replication';
+import { resolveKafkactlImage } from './setup/kafkactl';
+import { resolveDrainingBrokers } from './setup/rebalance';
+import { loginsTask, TaskContext, topicsTask, usersTask } from './setup/tasks';
 import { formatMessage, refuse, warn, createWarnOnce } from '../../core/guarantees/message';
 import { ConflictPlan, PromisePlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
+import { suggestValidSpelling } from '../../core/props/hint-code';
 import { propertiesFile } from '../../core/props/properties-file';
-import { suggestValidSpelling } from '../../core/props/typed-values';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
 import { GrantOptions } from '../../workloads/cluster/clients/grant-options';
@@ -174,8 +178,9 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     if (this.canCheckSettings) checkTopicSettings(this.node.path, `addTopic('${name}')`, options.config);
     warnOfNewerSettings(this.node.path, `addTopic('${name}').config`, this.plan.version, options.config);
     const topic = this._clients.addTopic(name, options);
-    if (this._clients.topicCount === 1)
+    if (this._clients.topicCount === 1) {
       this._addTask('topics', () => topicsTask(this.taskContext, this._clients.allTopics));
+    }
     this._addContent(() => topic._toPlan());
     this._addConflicts(this.topicConflicts(topic));
     return topic;

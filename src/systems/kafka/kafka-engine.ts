@@ -1,4 +1,3 @@
-import { ruleRemedies } from './fixes';
 import {
   BROKER,
   BROKER_ID_OFFSET,
@@ -7,16 +6,17 @@ import {
   CONTROLLER,
   CONTROLLER_ID_OFFSET,
 } from './identity';
-import { checkKafkaImage } from './image';
 import { checkExternalAccess, externalDnsNames } from './kafka-external-access';
 import { KafkaOptions } from './kafka-options';
 import { KafkaVersion, OLDEST_METADATA } from './kafka-version';
-import { clientEndpoints, QUORUM_LISTENER } from './listeners';
-import { configTask } from './live-settings';
-import { ResolvedCluster, memberComponent, MemberGroup } from './members';
-import { BROKER_DEFAULTS, CONTROLLER_DEFAULTS, memberResources } from './memory';
+import { agentSetup, monitoring } from './monitoring/watching';
 import { OPERATIONS } from './operations';
-import { resolveDrainingBrokers, rebalanceTask, resolveRebalanceSpeed } from './rebalance';
+import { checkKafkaImage } from './server/image';
+import { clientEndpoints, QUORUM_LISTENER } from './server/listeners';
+import { ResolvedCluster, memberComponent, MemberGroup } from './server/members';
+import { BROKER_DEFAULTS, CONTROLLER_DEFAULTS, memberResources } from './server/memory';
+import { ADMIN_CERTIFICATE, certificatePrincipal } from './server/subjects';
+import { configTask } from './settings/live-settings';
 import {
   declaredReplication,
   derivedReplication,
@@ -24,11 +24,11 @@ import {
   replicationConflicts,
   replicationSettings,
   weakenedSettings,
-} from './replication';
-import { checkBrokerConfig, commonSettings, RACK_SETTINGS } from './settings';
-import { ADMIN_CERTIFICATE, certificatePrincipal } from './subjects';
-import { featuresTask } from './tasks';
-import { agentSetup, monitoring } from './watching';
+} from './settings/replication';
+import { ruleRemedies } from './settings/rule-remedies';
+import { checkBrokerConfig, commonSettings, RACK_SETTINGS } from './settings/settings';
+import { resolveDrainingBrokers, rebalanceTask, resolveRebalanceSpeed } from './setup/rebalance';
+import { featuresTask } from './setup/tasks';
 import { refuse } from '../../core/guarantees/message';
 import { withJmxExporter } from '../../core/metrics/jmx-exporter';
 import {

@@ -1,7 +1,7 @@
 import { Chart } from 'cdk8s';
 import { IConstruct } from 'constructs';
-import { KafkaClientOptions } from './client-properties';
-import { KafkaClients } from './kafka-clients';
+import { KafkaClientOptions } from './clients/client-properties';
+import { KafkaClients } from './clients/kafka-clients';
 import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from './kafka-topic';
 import { KafkaUser, KafkaUserOptions } from './kafka-user';
 import { GrantOptions } from '../../workloads/cluster/clients/grant-options';

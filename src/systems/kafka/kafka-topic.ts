@@ -1,5 +1,5 @@
 import { IConstruct } from 'constructs';
-import { KafkaFlowClient } from './kafka-flow-client';
+import { KafkaFlowClient } from './clients/kafka-flow-client';
 import { KafkaUser } from './kafka-user';
 import { KafkaVariables } from './kafka-variables';
 import { ISink, ISource } from '../../core/flow';
@@ -7,7 +7,7 @@ import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client
 import { refuse } from '../../core/guarantees/message';
 import { ContentPlan, Delivery, FlowDirection, FlowEnd, UpstreamPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
-import { nearestWholeNumber, suggestValidSpelling } from '../../core/props/typed-values';
+import { nearestWholeNumber, suggestValidSpelling } from '../../core/props/hint-code';
 import { checkInstance } from '../../core/props/values';
 import { PasswordGrantOptions } from '../../workloads/cluster/clients/grant-options';
 

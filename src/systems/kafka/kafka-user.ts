@@ -1,9 +1,9 @@
 import { KafkaAuthentication } from './kafka-authentication';
 import { KafkaOperation, KafkaResource, WILDCARD } from './kafka-resource';
-import { certificatePrincipal } from './subjects';
+import { certificatePrincipal } from './server/subjects';
 import { refuse, warn } from '../../core/guarantees/message';
 import { RightPlan } from '../../core/plan';
-import { suggestValidSpelling } from '../../core/props/typed-values';
+import { suggestValidSpelling } from '../../core/props/hint-code';
 import { checkInstance, formatValue } from '../../core/props/values';
 import { UserCredentials } from '../../workloads/cluster/clients/credentials';
 import { LoginSecret } from '../../workloads/cluster/existing/existing-props';

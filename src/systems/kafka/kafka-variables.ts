@@ -1,4 +1,4 @@
-import { ClientConnection, clientProperties, withSpringEscapes, securityProtocol } from './client-properties';
+import { ClientConnection, clientProperties, withSpringEscapes, securityProtocol } from './clients/client-properties';
 import { ClientVariables } from '../../workloads/cluster/clients/client-variables';
 
 /**

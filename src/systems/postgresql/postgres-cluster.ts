@@ -1,10 +1,9 @@
 import { Chart } from 'cdk8s';
 import { Construct, IConstruct } from 'constructs';
-import { warnOfSuperuserAccess } from './admin-login';
+import { withDrillDatabase } from './backups/drill-tasks';
 import { Captures } from './capture/captures';
-import { ServerAddress, userUrl } from './connection';
-import { checkDatabase, checkDatabaseIsNew } from './database-check';
-import { withDrillDatabase } from './drill-tasks';
+import { warnOfSuperuserAccess } from './clients/admin-login';
+import { ServerAddress, userUrl } from './clients/connection';
 import { ExistingPostgres } from './existing/existing-postgres';
 import { ExistingPostgresProps } from './existing/existing-postgres-props';
 import {
@@ -21,14 +20,15 @@ import {
 } from './identity';
 import { resolveImportSource } from './import/source';
 import { importTask } from './import/task';
-import { checkDatabaseName, checkUserIsNotGroup, checkUserRole } from './names';
 import { IPostgresCluster } from './postgres-cluster-interface';
 import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
 import { PostgresEngine } from './postgres-engine';
 import { PostgresOptions } from './postgres-options';
 import { PostgresUser, PostgresUserOptions } from './postgres-user';
-import { grantedGroups, allUserGroups } from './setup-sql';
-import { setupTask } from './setup-task';
+import { checkDatabase, checkDatabaseIsNew } from './setup/database-check';
+import { checkDatabaseName, checkUserIsNotGroup, checkUserRole } from './setup/name-check';
+import { grantedGroups, allUserGroups } from './setup/setup-sql';
+import { setupTask } from './setup/setup-task';
 import { resolveSiteOptions } from './sites/pair-plan';
 import { PostgresSite } from './sites/postgres-sites';
 import { Credentials } from '../../core/plan';

@@ -1,9 +1,9 @@
 import { IConstruct } from 'constructs';
-import { ServerAddress, connection, supportedDialects } from './connection';
+import { ServerAddress, connection, supportedDialects } from './clients/connection';
 import { ownerRole, readerRole, writerRole } from './identity';
 import { PostgresImport } from './import/postgres-import';
-import { checkUserIsNotGroup } from './names';
 import { PostgresUser } from './postgres-user';
+import { checkUserIsNotGroup } from './setup/name-check';
 import { DatabaseFlow, ICaptureSource, ISink, ISource } from '../../core/flow';
 import { CaptureConnection, CaptureReader } from '../../core/flow/capture';
 import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client';
@@ -197,8 +197,9 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   }
 
   private addGroup(role: string): void {
-    for (const { userName } of this.context.users.all)
+    for (const { userName } of this.context.users.all) {
       checkUserIsNotGroup(this.context.path, userName, this.databaseName, [role]);
+    }
     this._roles.push(role);
     this.context.addGroup?.(role);
   }

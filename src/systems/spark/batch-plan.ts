@@ -1,7 +1,7 @@
-import { checkRunnerFeatures } from './abilities';
 import { Application, sparkPlan } from './components';
 import { DRIVER, EXECUTOR } from './identity';
 import { BATCH_OPERATIONS } from './operations';
+import { checkRunnerFeatures } from './runner-features';
 import { checkOverwriteMode, COMMITTER, warnOfS3Renames } from './s3-commits';
 import { batchMonitoring } from './watching';
 import { refuse } from '../../core/guarantees/message';

@@ -39,7 +39,13 @@ import { checkInstance, checkWholeNumber } from '../../core/props/values';
 import { resolveStoreCredentials } from '../../core/store/access';
 import { caMounts } from '../../core/store/encryption';
 import { storeExample } from '../../core/store/example';
-import { sharedClaimPlans, dataMountPath, sharedVolumePlans, StoreMount, storeMount } from '../../core/store/places';
+import {
+  sharedClaimPlans,
+  dataMountPath,
+  sharedVolumePlans,
+  StoreMount,
+  storeMount,
+} from '../../core/store/store-mounts';
 import { BatchRequest } from '../../workloads/batch';
 
 /*

@@ -4,7 +4,7 @@ import { ObjectStoreKind, ObjectStoreRequest, SitePlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { checkSameInAllStores } from '../../core/store/access';
 import { hadoopKmsSettings } from '../../core/store/encryption';
-import { StoreMount } from '../../core/store/places';
+import { StoreMount } from '../../core/store/store-mounts';
 
 const CREDENTIAL_PROVIDERS_KEY = 'aws.credentials.provider';
 

@@ -8,7 +8,7 @@ import { refuse } from '../../core/guarantees/message';
 import { ComponentLife, Failure, GroupPlan, LossEffect, Takeover, UpdateOrder, WorkloadPlan } from '../../core/plan';
 import { checkPodsProp } from '../../core/props/pod';
 import { storeExample } from '../../core/store/example';
-import { storeMount } from '../../core/store/places';
+import { storeMount } from '../../core/store/store-mounts';
 import { StreamProcessorProps, StreamRequest } from '../../workloads/stream';
 
 /** Platforms that delete the Node object of a machine that is gone. */

@@ -2,7 +2,7 @@ import { script } from './files';
 import { ADMIN, PASSWORD_ONLY_FILE, passwordSecret, USERS_FILE, VALKEY_USER } from './identity';
 import { PUBLISH_EXCEPT_TO_SENTINELS } from './sentinel-channel';
 import { TaskPlan } from '../../core/plan';
-import { basePasswordsTask } from '../../render/builtin/passwords';
+import { basePasswordsTask } from '../../render/builtin/tasks/passwords';
 import { CertificateOwner } from '../../workloads/cluster/clients/credentials';
 
 /** A user with its ACL rules. */

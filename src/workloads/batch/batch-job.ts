@@ -14,7 +14,7 @@ import { requireChartNamespace } from '../../core/props/construct';
 import { declareDecision } from '../../core/props/decision-object';
 import { checkInstance } from '../../core/props/values';
 import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
-import { checkOperatorProp } from '../../render/operator/checked-operator';
+import { checkOperatorProp } from '../../render/operator/check-operator';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 import { Naming } from '../../render/unique-names';

@@ -1,6 +1,6 @@
 import { IConstruct } from 'constructs';
 import { formatMessage, refuse, warn, createWarnOnce } from '../../core/guarantees/message';
-import { memoize } from '../../core/manifests/once';
+import { memoize } from '../../core/manifests/lookups';
 import { ObjectStoreRequest, WorkloadPlan } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { Renderer } from '../../render/renderer';

@@ -3,7 +3,7 @@ import { inlineSourcedScripts, sharedScriptFile } from './scripts';
 import { BackupPlan, ComponentPlan, FilePlan, RestorePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { contentHash } from '../../render/builtin/content-hash';
-import { OPENSSL_API_SCRIPT } from '../../render/builtin/replace-jobs';
+import { OPENSSL_API_SCRIPT } from '../../render/builtin/tasks/replace-jobs';
 
 /*
  * The pods that write, find and restore the backups of clusters that copy them with rclone.

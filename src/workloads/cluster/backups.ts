@@ -2,8 +2,8 @@ import { Duration, Size } from 'cdk8s';
 import { PlanRequest } from './engine';
 import { refuse, warn } from '../../core/guarantees/message';
 import { BackupPlan, ObjectStoreRequest, RestorePlan, WorkloadPlan } from '../../core/plan';
+import { suggestValidSpelling } from '../../core/props/hint-code';
 import { checkCron, maxCronIntervalSeconds } from '../../core/props/schedule';
-import { suggestValidSpelling } from '../../core/props/typed-values';
 import { checkInstance, formatValue, formatPropCode } from '../../core/props/values';
 import type { ObjectStore } from '../store/object-store';
 

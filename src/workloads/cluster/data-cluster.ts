@@ -52,8 +52,8 @@ import { checkInstance, checkWholeNumber } from '../../core/props/values';
 import { Access } from '../../render/access';
 import { BUILTIN_RENDERER } from '../../render/builtin/builtin-renderer';
 import { selectorLabels, workloadLabels } from '../../render/builtin/names';
-import { passwordsTask } from '../../render/builtin/passwords';
-import { checkOperatorProp } from '../../render/operator/checked-operator';
+import { passwordsTask } from '../../render/builtin/tasks/passwords';
+import { checkOperatorProp } from '../../render/operator/check-operator';
 import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 

@@ -1,7 +1,7 @@
 import { Size } from 'cdk8s';
 import { StorageRequest } from './engine';
 import { refuse } from '../../core/guarantees/message';
-import { suggestValidSpelling } from '../../core/props/typed-values';
+import { suggestValidSpelling } from '../../core/props/hint-code';
 import { checkInstance, formatValue } from '../../core/props/values';
 
 const CLASS_NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/;

@@ -2,9 +2,9 @@ import { IDataEngine, PlanRequest } from './engine';
 import { warn } from '../../core/guarantees/message';
 import { mapImages } from '../../core/manifests/image-fields';
 import { ComponentLife, TaskPlan, WorkloadPlan } from '../../core/plan';
+import { GROUPS_ANNOTATION } from '../../render/builtin/annotations/member-state';
 import { sortedJson } from '../../render/builtin/content-hash';
 import { podOwnerName } from '../../render/builtin/names';
-import { GROUPS_ANNOTATION } from '../../render/builtin/remembered';
 import { PlannedWorkload } from '../../render/planned-workload';
 
 /* The defaults, warnings and annotations that `DataCluster` adds for an engine that a user has written. */

@@ -4,7 +4,7 @@ import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grante
 import { ComponentPlan, PodPlan, SecretMountPlan, SitePlan } from '../../core/plan';
 import { withoutShadowedVariables } from '../../core/platform/defaults';
 import { variableNames } from '../../core/props/pod';
-import { publicRootsFile } from '../../render/builtin/ca-bundle';
+import { publicRootsFile } from '../../render/builtin/init-containers/ca-bundle';
 import { PlannedWorkload } from '../../render/planned-workload';
 
 /** A stream processor, a batch job or a training job. The main container of each component gets the grants, through the plan. */

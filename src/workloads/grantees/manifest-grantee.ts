@@ -5,12 +5,12 @@ import { changePodTemplates, PodTemplate, podTemplatesIn } from './pod-templates
 import type * as k8s from '../../core/manifests/k8s';
 import { asMap, asItems } from '../../core/manifests/value';
 import { chartNamespace } from '../../core/props/construct';
-import { MAX_CA_BYTES } from '../../render/builtin/ca-bundle';
-import { escapeDollars } from '../../render/builtin/command';
 import { contentHash } from '../../render/builtin/content-hash';
-import { secretVariable } from '../../render/builtin/environment';
+import { MAX_CA_BYTES } from '../../render/builtin/init-containers/ca-bundle';
+import { secretVariable } from '../../render/builtin/pods/environment';
+import { escapeDollars } from '../../render/builtin/pods/variable-expansion';
 import { byteQuantity } from '../../render/builtin/quantity';
-import { secretItems } from '../../render/builtin/volumes';
+import { secretItems } from '../../render/builtin/volumes/volumes';
 
 /** The label by which policies select pods that have no selector, such as those of a Job. Their other labels often contain a version. */
 const CLIENT_LABEL = 'cdk8s-data/client';
@@ -59,8 +59,9 @@ export class ManifestGrantee implements Grantee {
     const folders = new Map(
       containers.flatMap((container) => container.folders).map((folder) => [folder.volumeName, folder]),
     );
-    if (folders.size > 0)
+    if (folders.size > 0) {
       pod.spec.volumes = [...asItems(pod.spec.volumes), ...[...folders.values()].map(grantedVolume)];
+    }
   }
 }
 

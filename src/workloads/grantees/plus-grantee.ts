@@ -11,12 +11,12 @@ import {
 } from 'cdk8s-plus-27';
 import { Construct } from 'constructs';
 import { GrantedFolder, GrantedValue, Grantee, GranteeContainer } from './grantee';
-import { memoize } from '../../core/manifests/once';
+import { memoize } from '../../core/manifests/lookups';
 import { MIB } from '../../core/props/bytes';
 import { chartNamespace } from '../../core/props/construct';
-import { MAX_CA_BYTES } from '../../render/builtin/ca-bundle';
-import { escapeDollars } from '../../render/builtin/command';
-import { secretItems } from '../../render/builtin/volumes';
+import { MAX_CA_BYTES } from '../../render/builtin/init-containers/ca-bundle';
+import { escapeDollars } from '../../render/builtin/pods/variable-expansion';
+import { secretItems } from '../../render/builtin/volumes/volumes';
 
 /** Each version of cdk8s-plus is a separate package with its own classes. The members that this file uses are the same in all of them. */
 const WORKLOAD_MEMBERS = ['containers', 'metadata', 'toNetworkPolicyPeerConfig'];

@@ -6,8 +6,8 @@ import type { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-c
 import { refuse, warn } from '../../core/guarantees/message';
 import { ObjectStoreKind, ObjectStoreRequest, StoreCaRequest } from '../../core/plan';
 import { AZURE_CLIENT_ID, AZURE_POD_LABELS } from '../../core/platform/azure-identity';
+import { suggestValidSpelling } from '../../core/props/hint-code';
 import { registerIfToken, hasToken } from '../../core/props/tokens';
-import { suggestValidSpelling } from '../../core/props/typed-values';
 import { formatValue } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store/store';
 import { storeSink, storeSource } from '../../core/store/store-flow';

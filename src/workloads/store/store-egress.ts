@@ -4,8 +4,8 @@ import { ObjectStoreRequest } from '../../core/plan';
 import { Platform } from '../../core/platform/platform';
 import { withResolvedTokens } from '../../core/props/tokens';
 import { contentHash } from '../../render/builtin/content-hash';
-import { egressToDns, egressToStores } from '../../render/builtin/egress/rules';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
+import { egressToDns, egressToStores } from '../../render/builtin/networking/egress/rules';
 import { Grantee } from '../grantees/grantee';
 import { toKubeLabelSelector } from '../grantees/label-selector';
 

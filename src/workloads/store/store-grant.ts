@@ -4,7 +4,7 @@ import { StoreGrantOptions } from './store-grant-options';
 import { grantCloudIdentity } from './store-identity';
 import { refuse } from '../../core/guarantees/message';
 import { replaceImage } from '../../core/manifests/image-fields';
-import { memoize } from '../../core/manifests/once';
+import { memoize } from '../../core/manifests/lookups';
 import { ObjectStoreKind, ObjectStoreRequest, SecretMountPlan, StoreCaRequest } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { Platform } from '../../core/platform/platform';

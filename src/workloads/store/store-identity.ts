@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { formatMessage, refuse, createWarnOnce } from '../../core/guarantees/message';
 import type * as k8s from '../../core/manifests/k8s';
-import { groupByKeys, memoize } from '../../core/manifests/once';
+import { groupByKeys, memoize } from '../../core/manifests/lookups';
 import { PlainObject } from '../../core/manifests/write/plain-object';
 import { IdentityPlan } from '../../core/plan';
 import { chartNamespace } from '../../core/props/construct';
@@ -51,8 +51,9 @@ export function grantCloudIdentity(
       pod.metadata = { ...pod.metadata, labels: { ...pod.metadata?.labels, ...podLabels } };
     });
   }
-  if (Object.keys(annotations).length > 0)
+  if (Object.keys(annotations).length > 0) {
     annotationRequestsOfApp(object.node.root).push({ call, grantee, annotations });
+  }
 }
 
 /** Checks that a job already has the store's identity. A grant can't add it, because the job's ServiceAccounts are rendered from its plan, also with operators. The user must annotate an existing ServiceAccount. */

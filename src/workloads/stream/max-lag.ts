@@ -27,8 +27,9 @@ export function checkLagAlert(
   { path, maxLagSeconds, suspended }: StreamRequest,
   { system, monitoring }: WorkloadPlan,
 ): void {
-  if (maxLagSeconds === undefined || suspended || monitoring?.alerts.some(({ name }) => name === LAGGING_ALERT_NAME))
+  if (maxLagSeconds === undefined || suspended || monitoring?.alerts.some(({ name }) => name === LAGGING_ALERT_NAME)) {
     return;
+  }
   refuse({
     path,
     what: 'maxLag',

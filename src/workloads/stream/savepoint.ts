@@ -1,7 +1,7 @@
 import { parseReleaseNumber } from './release-number';
 import { MAX_SAVEPOINT_NAME_LENGTH } from './savepoint-name';
 import { refuse } from '../../core/guarantees/message';
-import { suggestValidSpelling } from '../../core/props/typed-values';
+import { suggestValidSpelling } from '../../core/props/hint-code';
 import { formatValue } from '../../core/props/values';
 
 /**

@@ -1,7 +1,7 @@
 import { DeviceSlice } from './framework';
 import { refuse } from '../../core/guarantees/message';
 import { PodPlan, SitePlan } from '../../core/plan';
-import { suggestValidSpelling } from '../../core/props/typed-values';
+import { suggestValidSpelling } from '../../core/props/hint-code';
 import { formatValue, checkWholeNumber } from '../../core/props/values';
 
 /**

@@ -1,4 +1,4 @@
-import { StoreLocation } from './places';
+import { StoreLocation } from './store-locations';
 import { AwaitedJob } from '../../render/after';
 
 /** The folder with the checkpoints or the output of a run. */

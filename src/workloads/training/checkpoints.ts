@@ -1,8 +1,8 @@
 import { Duration, Size } from 'cdk8s';
 import { refuse } from '../../core/guarantees/message';
 import { ClaimAccess } from '../../core/plan';
+import { nearestDurationCode } from '../../core/props/hint-code';
 import { checkMountAt } from '../../core/props/mount-path';
-import { nearestDurationCode } from '../../core/props/typed-values';
 import { checkInstance } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store';
 import { SharedVolume } from '../../core/store/shared-volume';

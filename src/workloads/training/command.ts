@@ -1,7 +1,7 @@
 import { TrainingRequest } from './framework';
 import { TrainingJobProps } from './training-props';
 import { refuse, warn } from '../../core/guarantees/message';
-import { commandCode, stringListCode } from '../../core/props/typed-values';
+import { commandCode, stringListCode } from '../../core/props/hint-code';
 import { formatValue } from '../../core/props/values';
 
 export const SHELL_PROGRAM = /(^|\/)(ba|da|a|z)?sh$/;

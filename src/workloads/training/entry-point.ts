@@ -54,8 +54,9 @@ function findScriptNeed(
     const alternative = 'write operator: JobSetController.existing({ ... })';
     return { what: 'framework', purpose: 'sets the variables of each role', alternative };
   }
-  if (finish?.stall)
+  if (finish?.stall) {
     return { what: 'stalledAfter', purpose: 'records the progress', alternative: 'remove stalledAfter' };
+  }
   if (startDeadline !== undefined && ranks && replicas > 1 && !finish?.schedule) {
     return { what: 'startDeadline', purpose: 'waits for the other pods', alternative: 'remove startDeadline' };
   }

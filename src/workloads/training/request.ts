@@ -5,16 +5,16 @@ import { resolveCommandOrArgs } from './command';
 import { DataSet } from './data-set';
 import { withoutOverriddenDefaults } from './defaults';
 import { TrainingRequest } from './framework';
-import { folderOrUrl, StoreLocation, storeAccessFields } from './places';
 import { resolvePodResources, resolveTmpBytes } from './scratch';
+import { folderOrUrl, StoreLocation, storeAccessFields } from './store-locations';
 import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
 import { formatMiBOrGiB as inWords } from '../../core/guarantees/words';
 import { Failure, FarewellPlan, PodPlan, QueuePlan, ResourcePlan, SitePlan, VolumePlan } from '../../core/plan';
 import { resolveAcceptedRisks } from '../../core/props/construct';
+import { suggestValidSpelling } from '../../core/props/hint-code';
 import { checkImage } from '../../core/props/image';
 import { spotNodePlacement, DO_NOT_DISRUPT } from '../../core/props/nodes';
-import { suggestValidSpelling } from '../../core/props/typed-values';
 import {
   checkInstance,
   formatValue,
@@ -23,7 +23,7 @@ import {
   checkNamePart,
 } from '../../core/props/values';
 import { IStore } from '../../core/store';
-import { JOB_PLACEHOLDER } from '../../render/builtin/job-name';
+import { JOB_PLACEHOLDER } from '../../render/builtin/jobs/job-name';
 import { Renderer } from '../../render/renderer';
 
 /** The time in addition to a checkpoint, until the signal arrives and until the process has ended. It is the default grace period of Kubernetes. */

@@ -6,7 +6,7 @@ import { configMap, deployment, object, ours, statefulSet } from './objects';
 import { USAGE } from '../../../src/cli/check/arguments';
 import * as command from '../../../src/cli/check/cli';
 import * as comparison from '../../../src/cli/check/environments';
-import { errorResult } from '../../../src/cli/command/answer';
+import { errorResult } from '../../../src/cli/command/result';
 
 let home: string;
 
@@ -265,8 +265,8 @@ describe('wrong usage', () => {
   });
 });
 
-jest.mock('../../../src/cli/check/compare', () => {
-  const actual = jest.requireActual('../../../src/cli/check/compare');
+jest.mock('../../../src/cli/check/environments', () => {
+  const actual = jest.requireActual('../../../src/cli/check/environments');
   return { ...actual, compareSides: jest.fn(actual.compareSides) };
 });
 

@@ -12,8 +12,8 @@ import {
   PostgresVersion,
   ServerCa,
 } from '../../../src';
-import { isFailingClass } from '../../../src/cli/check/change-class';
 import { compareManifests } from '../../../src/cli/check/compare';
+import { isFailingClass } from '../../../src/cli/check/risk/change-class';
 import { warningsOf } from '../../warnings';
 
 type Program = (chart: Chart, web: Deployment) => void;

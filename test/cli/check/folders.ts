@@ -3,7 +3,7 @@ import { tmpdir } from 'os';
 import { dirname, join } from 'path';
 import { stringify } from 'yaml';
 import * as command from '../../../src/cli/check/cli';
-import { CommandResult, errorResult } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/result';
 
 /** Two folders with manifests, and the command that compares them. */
 export class Folders {

@@ -1,7 +1,7 @@
 import { orders } from './orders';
 import { KafkaVersion } from '../../../src';
 import { compareManifests } from '../../../src/cli/check/compare';
-import { formatTextReport } from '../../../src/cli/check/text';
+import { formatTextReport } from '../../../src/cli/check/output/text';
 import { decideVerdict } from '../../../src/cli/check/verdict';
 
 expect.addSnapshotSerializer({ test: (value) => typeof value === 'string', print: (value) => value as string });

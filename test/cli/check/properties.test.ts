@@ -1,9 +1,9 @@
 import { orders } from './orders';
-import { diffManifests } from '../../../src/cli/check/change';
-import { ChangeClass } from '../../../src/cli/check/change-class';
 import { compareManifests, judgeChange } from '../../../src/cli/check/compare';
-import { isUnder, formatFieldPath } from '../../../src/cli/check/path';
-import { formatTextReport } from '../../../src/cli/check/text';
+import { diffManifests } from '../../../src/cli/check/diff/change';
+import { isUnder, formatFieldPath } from '../../../src/cli/check/diff/path';
+import { formatTextReport } from '../../../src/cli/check/output/text';
+import { ChangeClass } from '../../../src/cli/check/risk/change-class';
 import { decideVerdict } from '../../../src/cli/check/verdict';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { readManifests } from '../../../src/core/manifests/read/manifests';

@@ -1,8 +1,8 @@
 import { Case } from './cases';
-import { skippedFileObject } from '../../../src/cli/check/skipped-files';
+import { skippedFileObject } from '../../../src/cli/check/input/skipped-files';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
-import { configMap, deployment, resource, statefulSet, WorkloadOptions } from '../survives/manifests';
-import { SAMPLES, serverOf } from '../survives/servers';
+import { configMap, deployment, resource, statefulSet, WorkloadOptions } from '../model/manifests';
+import { SAMPLES, serverOf } from '../model/servers';
 
 const CONTAINER = 'spec.template.spec.containers[main]';
 const IMAGE = `${CONTAINER}.image`;

@@ -3,10 +3,12 @@ import { join } from 'path';
 
 const SRC = join(__dirname, '../../../src');
 
-test.each(['cli/check', 'core/manifests', 'core/manifests/read', 'core/manifests/write'])(
+test.each(['cli/check', 'core/manifests'])(
   'in src/%s, only the lists of known operators and systems contain names of systems',
   (room) => {
-    for (const file of readdirSync(join(SRC, room)).filter((name) => name.endsWith('.ts'))) {
+    const files = readdirSync(join(SRC, room), { recursive: true, encoding: 'utf8' });
+    // The rules cite systems as their sources. rules.test.ts reads their code.
+    for (const file of files.filter((name) => name.endsWith('.ts') && !name.startsWith('rules/'))) {
       expect([file, readFileSync(join(SRC, room, file), 'utf8')]).not.toEqual([
         file,
         expect.stringMatching(/kafka|cassandra|postgres|zookeeper|strimzi/i),
@@ -15,7 +17,7 @@ test.each(['cli/check', 'core/manifests', 'core/manifests/read', 'core/manifests
   },
 );
 
-test('src/cli/check uses jsonText, because JSON.stringify throws if a manifest has a number above 2^53', () => {
+test('src/cli/check uses stringifyJson, because JSON.stringify throws if a manifest has a number above 2^53', () => {
   for (const file of readdirSync(join(SRC, 'cli/check'), { recursive: true })
     .map(String)
     .filter((name) => name.endsWith('.ts'))) {

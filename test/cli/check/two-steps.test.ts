@@ -1,8 +1,8 @@
 import { App, Chart } from 'cdk8s';
 import { orders } from './orders';
 import { KafkaVersion } from '../../../src';
-import { ChangeClass } from '../../../src/cli/check/change-class';
 import { compareManifests } from '../../../src/cli/check/compare';
+import { ChangeClass } from '../../../src/cli/check/risk/change-class';
 import { decideVerdict } from '../../../src/cli/check/verdict';
 import { ComponentPlan } from '../../../src/core/plan';
 import { BuiltinWorkload } from '../../../src/render/builtin/builtin-workload';

@@ -1,6 +1,6 @@
 import { Host } from '../../../src/cli/cluster/host';
 import { KubectlCall, FORBIDDEN, KubectlResult } from '../../../src/cli/cluster/kubectl';
-import { CommandResult, errorResult } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/result';
 import { isClusterScoped } from '../../../src/core/manifests/kinds';
 import { groupKindOf, KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';

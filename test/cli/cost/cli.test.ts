@@ -1,7 +1,7 @@
 import { execFileSync } from 'child_process';
 import { writeFileSync } from 'fs';
 import { cost, inEmptyFolder, itemOf, jsonOf, kafka, postgres, textOf, web, write } from './command';
-import { configMap, resource } from '../survives/manifests';
+import { configMap, resource } from '../model/manifests';
 
 inEmptyFolder();
 

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from 'fs';
 import { dirname } from 'path';
-import { CommandResult, errorResult } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/result';
 import { run } from '../../../src/cli/cost/cli';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
-import { resource, statefulSet, WorkloadOptions } from '../survives/manifests';
+import { resource, statefulSet, WorkloadOptions } from '../model/manifests';
 
 export { inEmptyFolder } from '../decide/command';
 

@@ -1,5 +1,5 @@
 import { claim, inEmptyFolder, itemOf, jsonOf, kafka, postgres, requests, template, textOf, web } from './command';
-import { resource, statefulSet, ZONE } from '../survives/manifests';
+import { resource, statefulSet, ZONE } from '../model/manifests';
 
 inEmptyFolder();
 

@@ -1,7 +1,7 @@
 // The expected amounts are calculated here from the prices of whole machines, and not from the library's rates.
 import { writeFileSync } from 'fs';
 import { inEmptyFolder, itemOf, jsonOf, kafka, postgres, requests, template, textOf } from './command';
-import { resource } from '../survives/manifests';
+import { resource } from '../model/manifests';
 
 inEmptyFolder();
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
-import { CommandResult, errorResult } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/result';
 import { run } from '../../../src/cli/decide/cli';
 import { CHECKED_ON } from '../../../src/cli/decide/projects';
 

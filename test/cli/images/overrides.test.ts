@@ -1,6 +1,6 @@
 import { run } from '../../../src/cli/images/cli';
+import { deployment, resource } from '../model/manifests';
 import { Checkout, TOOLS } from '../repository/checkout';
-import { deployment, resource } from '../survives/manifests';
 
 let repo: Checkout;
 beforeEach(() => {

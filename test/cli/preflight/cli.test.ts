@@ -12,7 +12,7 @@ import {
 } from '../../../src';
 import { run } from '../../../src/cli/preflight/cli';
 import { checkSecrets } from '../../../src/cli/preflight/references';
-import { readRequirements } from '../../../src/cli/preflight/wanted';
+import { readRequirements } from '../../../src/cli/preflight/requirements';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
 import { appsOf, NAMES } from '../../examples/programs';
@@ -20,8 +20,8 @@ import { EXAMPLES } from '../../examples/snapshot';
 import { Folders } from '../check/folders';
 import { FakeCluster } from '../cluster/fake-cluster';
 import { condition, installed, manifestsOf, readyPod, site, stored } from '../cluster/installed';
+import { deployment } from '../model/manifests';
 import { CLOUDNATIVE_PG, KAFKA, POSTGRES, VALKEY } from '../status/programs';
-import { deployment } from '../survives/manifests';
 
 const folders = new Folders();
 afterAll(() => folders.remove());

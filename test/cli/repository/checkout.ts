@@ -2,7 +2,7 @@ import { execFileSync } from 'child_process';
 import { chmodSync, mkdirSync, readFileSync, symlinkSync } from 'fs';
 import { join } from 'path';
 import * as check from '../../../src/cli/check/cli';
-import { CommandResult, errorResult } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/result';
 import { findExecutable } from '../../../src/cli/repository/tools';
 import * as survives from '../../../src/cli/survives/cli';
 import { Folders } from '../check/folders';

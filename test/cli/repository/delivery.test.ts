@@ -4,7 +4,7 @@ import { join } from 'path';
 import { stringify } from 'yaml';
 import { Checkout, TOOLS } from './checkout';
 import { application, database, FINALIZED, helmRelease, kustomization, URL } from './owners';
-import { configMap, resource } from '../survives/manifests';
+import { configMap, resource } from '../model/manifests';
 
 let repo: Checkout;
 beforeEach(() => {

@@ -2,7 +2,7 @@ import { writeFileSync } from 'fs';
 import { join } from 'path';
 import { Checkout } from './checkout';
 import { decodeManifestFile } from '../../../src/core/manifests/read/folder';
-import { statefulSet } from '../survives/manifests';
+import { statefulSet } from '../model/manifests';
 
 const GIT_CRYPT = Buffer.from('\0GITCRYPT\0\xfe\xa0\xd6', 'latin1');
 

@@ -1,5 +1,5 @@
 import { KubeObject } from '../../../src/core/manifests/kube-object';
-import { resource } from '../survives/manifests';
+import { resource } from '../model/manifests';
 
 export const URL = 'https://git.example.com/shop.git';
 export const FINALIZED = { finalizers: ['resources-finalizer.argocd.argoproj.io'] };

@@ -2,7 +2,7 @@ import { rmSync, symlinkSync } from 'fs';
 import { join } from 'path';
 import { stringify } from 'yaml';
 import { Checkout } from './checkout';
-import { configMap, deployment, resource, statefulSet, ZONED } from '../survives/manifests';
+import { configMap, deployment, resource, statefulSet, ZONED } from '../model/manifests';
 
 let repo: Checkout;
 beforeEach(() => {

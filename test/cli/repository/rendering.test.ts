@@ -2,7 +2,7 @@ import { symlinkSync } from 'fs';
 import { join } from 'path';
 import { stringify } from 'yaml';
 import { Checkout, TOOLS } from './checkout';
-import { statefulSet, ZONED } from '../survives/manifests';
+import { statefulSet, ZONED } from '../model/manifests';
 
 let repo: Checkout;
 beforeEach(() => {

@@ -4,7 +4,7 @@ import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, crash, entryOf, KAFKA, POSTGRES
 import { run } from '../../../src/cli/status/cli';
 import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
 import { condition, installed, stored } from '../cluster/installed';
-import { apart, budget, deployment, NODE, statefulSet } from '../survives/manifests';
+import { apart, budget, deployment, NODE, statefulSet } from '../model/manifests';
 
 const ROOT = join(__dirname, '../../..');
 const ETCD = [statefulSet('locks', 'etcd', { replicas: 3, pod: apart(NODE, { app: 'locks' }) }), budget('locks')];

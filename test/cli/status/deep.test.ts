@@ -1,6 +1,6 @@
 import { spawnSync } from 'child_process';
 import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
-import { healthCheckScript } from '../../../src/cli/survives/live';
+import { healthCheckScript } from '../../../src/cli/model/live';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Folders } from '../check/folders';
 import { FakeCluster } from '../cluster/fake-cluster';

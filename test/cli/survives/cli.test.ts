@@ -1,9 +1,9 @@
 import { mkdirSync, readFileSync } from 'fs';
 import { join } from 'path';
-import { budget, configMap, resource, spread, statefulSet, ZONE, ZONED } from './manifests';
-import { CommandResult, errorResult } from '../../../src/cli/command/answer';
+import { CommandResult, errorResult } from '../../../src/cli/command/result';
 import { run } from '../../../src/cli/survives/cli';
 import { Folders } from '../check/folders';
+import { budget, configMap, resource, spread, statefulSet, ZONE, ZONED } from '../model/manifests';
 
 let folders: Folders;
 beforeEach(() => {

@@ -1,6 +1,6 @@
-import { deployment, statefulSet } from './manifests';
 import { Survives } from '../../../src/cli/survives/validation';
 import { Folders } from '../check/folders';
+import { deployment, statefulSet } from '../model/manifests';
 
 let folders: Folders;
 beforeEach(() => {

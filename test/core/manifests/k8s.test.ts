@@ -152,7 +152,7 @@ test('a built-in object without a type is found', () => {
 });
 
 test('the library writes no field that the API lacks', () => {
-  expect(builders).toContain(join(ROOT, 'src/render/builtin/pod.ts'));
+  expect(builders).toContain(join(ROOT, 'src/render/builtin/pods/pod.ts'));
   expect(builders.flatMap(unknownFields)).toEqual([]);
 });
 

@@ -16,7 +16,7 @@ import {
   StrimziOperator,
   VendoredOperator,
 } from '../../../src';
-import { listImages } from '../../../src/cli/images/found';
+import { listImages } from '../../../src/cli/images/list-images';
 import { run } from '../../../src/cli/main';
 import { podTemplates } from '../../examples/programs';
 import { broom, folderWith, strimzi, vendored } from '../../operators/vendor/stand-ins';

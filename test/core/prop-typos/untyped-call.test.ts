@@ -2,7 +2,7 @@ import { readFileSync } from 'fs';
 import { join } from 'path';
 import { Chart, Testing } from 'cdk8s';
 import { checked } from './checked-source';
-import { DECLARATION_EXAMPLES } from '../../../src/core/prop-typos/first-guesses';
+import { DECLARATION_EXAMPLES } from '../../../src/core/prop-typos/declaration-examples';
 
 // test/python/first_runs.py runs these calls in Python.
 const { UntypedCall, ValkeyVersion } = checked;

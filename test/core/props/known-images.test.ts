@@ -3,7 +3,7 @@ import { join } from 'path';
 import { namesOf } from '../../../build/images/tags';
 import { imagesMarkdown } from '../../../build/images-md';
 import { Metrics, ValkeyCluster, ValkeyVersion } from '../../../src';
-import { listImages } from '../../../src/cli/images/found';
+import { listImages } from '../../../src/cli/images/list-images';
 import { IMAGES, KnownImage } from '../../../src/core/props/known-images';
 import { chartOn, collectWarnings, DECLARATIONS, KINDS, manifestsOf, postgres } from '../platform/stack';
 

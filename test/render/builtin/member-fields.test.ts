@@ -3,7 +3,7 @@ import { compareManifests } from '../../../src/cli/check/compare';
 import { decideVerdict } from '../../../src/cli/check/verdict';
 import { ComponentPlan, WorkloadPlan } from '../../../src/core/plan';
 import { BuiltinWorkload } from '../../../src/render/builtin/builtin-workload';
-import { passwordsTask } from '../../../src/render/builtin/passwords';
+import { passwordsTask } from '../../../src/render/builtin/tasks/passwords';
 import { cassandra, training } from '../../fixtures/plans';
 
 function render(change: Partial<ComponentPlan>, plan: WorkloadPlan = cassandra()): any[] {

@@ -72,7 +72,9 @@ function fits(plan: WorkloadPlan) {
 
 test('the renderer names no engine', () => {
   const folder = path.join(__dirname, '../../../src/render/builtin');
-  for (const file of readdirSync(folder).filter((name) => name.endsWith('.ts'))) {
+  for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) =>
+    name.endsWith('.ts'),
+  )) {
     expect([file, readFileSync(path.join(folder, file), 'utf8')]).not.toEqual([
       file,
       expect.stringMatching(/kafka|cassandra|postgres|etcd\b|zookeeper|valkey|redis|flink|spark|torch/i),

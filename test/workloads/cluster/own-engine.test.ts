@@ -16,7 +16,7 @@ import {
 } from '../../../src';
 import { compareManifests } from '../../../src/cli/check/compare';
 import { decideVerdict } from '../../../src/cli/check/verdict';
-import { reportOf, SERVES, systemOf, verdictsOf } from '../../cli/survives/manifests';
+import { reportOf, SERVES, systemOf, verdictsOf } from '../../cli/model/manifests';
 import { chartOn, collectWarnings, postgres } from '../../core/platform/stack';
 import { LogEngine } from '../../fixtures/log-engine';
 

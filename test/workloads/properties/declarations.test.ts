@@ -3,7 +3,7 @@ import { parseAllDocuments } from 'yaml';
 import { unclear } from './complaint';
 import { Declaration, declarations, declare, externalSecrets, plausible } from './declarations';
 import { readProperties } from './java-properties';
-import { runWithSafeQuoting } from '../../../src/core/manifests/write/yaml-texts';
+import { runWithSafeQuoting } from '../../../src/core/manifests/write/yaml-quoting';
 import { serverProperties, structuralFindings } from '../../render/builtin/structure';
 import { fc } from '../../seeded';
 

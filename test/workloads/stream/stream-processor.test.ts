@@ -26,8 +26,8 @@ import {
   StreamProcessor,
   StreamProcessorProps,
 } from '../../../src';
-import { ChangeClass } from '../../../src/cli/check/change-class';
 import { compareManifests } from '../../../src/cli/check/compare';
+import { ChangeClass } from '../../../src/cli/check/risk/change-class';
 import { decideVerdict } from '../../../src/cli/check/verdict';
 import { structuralFindings } from '../../render/builtin/structure';
 

@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
 import { needsServerSideApply } from '../../../core/manifests/size';
-import { ChangeClass } from '../change-class';
+import { ChangeClass } from '../risk/change-class';
 
 export const ADDED: RuleDefinition = {
   id: 'change/added',

@@ -1,8 +1,8 @@
 import { RuleDefinition } from './rule-definition';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { dataBytes, MAX_DATA_BYTES, needsServerSideApply } from '../../../core/manifests/size';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
+import { Difference } from '../diff/difference';
+import { ChangeClass } from '../risk/change-class';
 
 export const APPLY_SIZE: RuleDefinition = {
   id: 'change/apply-size',

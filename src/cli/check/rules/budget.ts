@@ -1,12 +1,18 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { BUDGET_KIND, budgetsSelecting, Disruptions, calculateDisruptions, endangersMajority } from '../budget';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { findCounterpart } from '../lookup';
-import { ManifestDiff } from '../world';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { findCounterpart } from '../diff/lookup';
+import { ManifestDiff } from '../diff/manifest-diff';
+import { ChangeClass } from '../risk/change-class';
+import {
+  BUDGET_KIND,
+  budgetsSelecting,
+  Disruptions,
+  calculateDisruptions,
+  endangersMajority,
+} from '../workloads/budget';
 
 export const BUDGET: RuleDefinition = {
   id: 'change/budget',
@@ -68,8 +74,9 @@ function findNewProblem(
     const fix = suggestLooserBudget(budget, pods);
     return `none of the ${pods} selected pods may be evicted, so a drain of their nodes, also by an upgrade of the cluster, never ends: ${fix}`;
   }
-  if (!previousDisruptions || !endangersMajority(nextDisruptions) || endangersMajority(previousDisruptions))
+  if (!previousDisruptions || !endangersMajority(nextDisruptions) || endangersMajority(previousDisruptions)) {
     return undefined;
+  }
   return `drains may evict ${allowed} of ${pods} members at once, and a system that needs a majority then stops: write maxUnavailable: 1`;
 }
 

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { formatFieldPath } from '../path';
-import { changedChartValues } from '../releases';
+import { changedChartValues } from '../delivery/releases';
+import { formatFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 
 const STORAGE_KEY = /persisten|storage|volume|pvc/i;
 const IMMUTABLE_KEY = /^(size|storage|(storage|volume|requested)Size|storageClass(Name)?|class(Name)?|accessModes?)$/;

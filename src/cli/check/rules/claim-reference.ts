@@ -2,12 +2,12 @@ import { Judgement, RuleDefinition } from './rule-definition';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, Fields, asMaps } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { claimMountsOf } from '../mounts';
-import { Path } from '../path';
-import { findPodTemplate, templatePath } from '../workload';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { Path } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { claimMountsOf } from '../workloads/mounts';
+import { findPodTemplate, templatePath } from '../workloads/workload';
 
 export const CLAIM_REFERENCE: RuleDefinition = {
   id: 'change/claim-reference',

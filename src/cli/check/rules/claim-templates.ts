@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
 import { parseQuantity } from '../../../render/builtin/quantity';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { parseFieldPath } from '../path';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 
 export const CLAIM_TEMPLATES: RuleDefinition = {
   id: 'change/claim-templates',

@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
 import { parseQuantity } from '../../../render/builtin/quantity';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { isUnder, parseFieldPath } from '../path';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { isUnder, parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 
 const SIZE_PATH = parseFieldPath('spec.resources.requests.storage');
 const ATTRIBUTES_CLASS_PATH = parseFieldPath('spec.volumeAttributesClassName');

@@ -2,13 +2,13 @@ import { Judgement, RuleDefinition } from './rule-definition';
 import { CLUSTER_ID_VARIABLES } from '../../../catalogue/cluster-ids';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { configDataDifferences } from '../configuration';
-import { Difference } from '../difference';
-import { findCounterpart } from '../lookup';
-import { claimTemplatesOf, findPodTemplate, templatePath, workloadsReading } from '../workload';
-import { ManifestDiff } from '../world';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { findCounterpart } from '../diff/lookup';
+import { ManifestDiff } from '../diff/manifest-diff';
+import { ChangeClass } from '../risk/change-class';
+import { configDataDifferences } from '../workloads/configuration';
+import { claimTemplatesOf, findPodTemplate, templatePath, workloadsReading } from '../workloads/workload';
 
 const KEEP_ID_REMEDY =
   'the volumes contain the old id, and members refuse to start with another one: write the old id again. For a new cluster, use another name';

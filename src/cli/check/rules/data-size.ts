@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { dataBytes, MAX_DATA_BYTES } from '../../../core/manifests/size';
-import { ChangeClass } from '../change-class';
-import { isUnder } from '../path';
+import { isUnder } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 
 const DATA_FIELDS = ['data', 'binaryData', 'stringData'];
 

@@ -1,10 +1,10 @@
 import { RuleDefinition } from './rule-definition';
-import { DRAINING_ANNOTATION } from '../../../render/builtin/remembered';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { findManualScaling } from '../manual-scaling';
-import { parseFieldPath } from '../path';
-import { readDrainingOrdinals, formatMemberOrdinals } from '../scaling';
+import { DRAINING_ANNOTATION } from '../../../render/builtin/annotations/member-state';
+import { differencesUnder } from '../diff/change';
+import { parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { findManualScaling } from '../systems/manual-scaling';
+import { readDrainingOrdinals, formatMemberOrdinals } from '../workloads/scaling';
 
 export const DECOMMISSIONED: RuleDefinition = {
   id: 'change/decommissioned',

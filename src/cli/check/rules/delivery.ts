@@ -1,16 +1,16 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { asOwner, Owner, ownerOf } from '../../repository/delivery/owner';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
 import {
   changesCluster,
   DEPLOYED_BY,
   findPruningOutcome,
   outcomeOfOwnerDeletion,
   prunesAutomatically,
-} from '../owners';
-import { formatFieldPath } from '../path';
+} from '../delivery/owners';
+import { Difference } from '../diff/difference';
+import { formatFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 
 /** The settings of when and how long a controller works. */
 const TIMING_FIELDS =

@@ -2,18 +2,18 @@ import { Judgement, RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { objectKeyOf, KubeObject } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { isDurable } from '../../survives/read/storage';
-import { Verdict } from '../../survives/report';
-import { prepareSurvey } from '../../survives/survey';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { judgementsWithEffect } from '../known-kinds';
-import { groupByKeys, memoize } from '../once';
-import { isLibraryObject } from '../ours';
-import { rollsOutAutomatically } from '../rolling';
-import { inventoryOf, Server, serversOf, withRemedy } from '../servers';
-import { Change, ManifestDiff } from '../world';
+import { isDurable } from '../../model/read/storage';
+import { Verdict } from '../../model/report';
+import { prepareSurvey } from '../../model/survey';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { Change, ManifestDiff } from '../diff/manifest-diff';
+import { groupByKeys, memoize } from '../diff/memoize';
+import { ChangeClass } from '../risk/change-class';
+import { inventoryOf, Server, serversOf, withRemedy } from '../servers/servers';
+import { judgementsWithEffect } from '../systems/known-kinds';
+import { isLibraryObject } from '../systems/library-objects';
+import { rollsOutAutomatically } from '../workloads/rollout';
 
 export const EPHEMERAL_DATA: RuleDefinition = {
   id: 'change/ephemeral-data',
@@ -61,8 +61,9 @@ function restartFields({ after }: Change, remaining: Difference[]): Difference[]
 function judgeRestart(fields: Difference[], before: KubeObject, diff: ManifestDiff, server?: Server): Judgement[] {
   if (fields.length === 0) return [];
   const verdict = restartVerdict(before, diff) ?? (server && 'loses-data');
-  if (verdict === 'loses-data')
+  if (verdict === 'loses-data') {
     return withRemedy(fields, `${describeEphemeralStorage(server)}, so the restart deletes it: ${SAVE_DATA_REMEDY}`);
+  }
   const mayLose = verdict === 'unknown' && server !== undefined;
   return mayLose
     ? withRemedy(

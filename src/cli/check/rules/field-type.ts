@@ -1,10 +1,10 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { Path, formatFieldPath } from '../path';
+import { Difference } from '../diff/difference';
+import { Path, formatFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 import { typeAt, typeOfObject } from '../schema/field-types';
-import { TypeMismatch, findTypeMismatches } from '../schema/misfit';
+import { TypeMismatch, findTypeMismatches } from '../schema/type-mismatches';
 
 /** If a value has more errors, the others are only counted. */
 const MAX_LISTED_MISMATCHES = 3;

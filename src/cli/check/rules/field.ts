@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
 import { isHarmless } from '../harmless';
-import { dataSignOfChange } from '../touched-data';
+import { ChangeClass } from '../risk/change-class';
+import { dataSignOfChange } from '../risk/touched-data';
 
 export const FIELD: RuleDefinition = {
   id: 'change/field',

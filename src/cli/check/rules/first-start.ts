@@ -1,16 +1,16 @@
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { configDataDifferences } from '../configuration';
-import { Difference } from '../difference';
-import { ChangedVariable, changedFirstStartVariables } from '../server-variables';
+import { Difference } from '../diff/difference';
+import { Change } from '../diff/manifest-diff';
+import { ChangeClass } from '../risk/change-class';
+import { ChangedVariable, changedFirstStartVariables } from '../servers/server-variables';
 import {
   containerDifferences,
   ServerChange,
   affectedDurableServers,
   withRemedy,
   formatServerWorkload,
-} from '../servers';
-import { Change } from '../world';
+} from '../servers/servers';
+import { configDataDifferences } from '../workloads/configuration';
 
 export const FIRST_START: RuleDefinition = {
   id: 'change/first-start',

@@ -1,10 +1,10 @@
 import { RuleDefinition } from './rule-definition';
-import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/remembered';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { isLibraryObject } from '../ours';
-import { claimTemplatesOf } from '../workload';
+import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/annotations/member-state';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { ChangeClass } from '../risk/change-class';
+import { isLibraryObject } from '../systems/library-objects';
+import { claimTemplatesOf } from '../workloads/workload';
 
 /** The zones in which the library's init container lets a member start. */
 const ZONES_PATH = ['spec', 'template', 'spec', 'initContainers', '[prepare]', 'env', '[ZONES]', 'value'];

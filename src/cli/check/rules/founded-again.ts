@@ -2,11 +2,11 @@ import { RuleDefinition } from './rule-definition';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { KubeObject, labelOf, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
+import { BOOTSTRAP_MARKER_VARIABLE } from '../../../render/builtin/init-containers/prepare-container';
 import { INSTANCE_LABEL } from '../../../render/builtin/names';
-import { BOOTSTRAP_MARKER_VARIABLE } from '../../../render/builtin/prepare-container';
-import { ChangeClass } from '../change-class';
-import { isLibraryObject } from '../ours';
-import { findPodTemplate } from '../workload';
+import { ChangeClass } from '../risk/change-class';
+import { isLibraryObject } from '../systems/library-objects';
+import { findPodTemplate } from '../workloads/workload';
 
 export const FOUNDED_AGAIN: RuleDefinition = {
   id: 'change/founded-again',

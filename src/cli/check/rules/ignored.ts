@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { ChangeClass } from '../change-class';
-import { judgementsWithEffect } from '../known-kinds';
+import { ChangeClass } from '../risk/change-class';
+import { judgementsWithEffect } from '../systems/known-kinds';
 
 export const IGNORED: RuleDefinition = {
   id: 'change/ignored',

@@ -1,11 +1,11 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { cLibraryChanges } from '../databases';
-import { judgementsWithEffect } from '../known-kinds';
-import { findImageFamilyProblem } from '../server-images';
-import { containerDifferences, affectedDurableServers, withRemedy } from '../servers';
+import { differencesUnder } from '../diff/change';
+import { ChangeClass } from '../risk/change-class';
+import { cLibraryChanges } from '../servers/operator-databases';
+import { findImageFamilyProblem } from '../servers/server-images';
+import { containerDifferences, affectedDurableServers, withRemedy } from '../servers/servers';
+import { judgementsWithEffect } from '../systems/known-kinds';
 
 export const IMAGE_FAMILY: RuleDefinition = {
   id: 'change/image-family',

@@ -1,8 +1,8 @@
 import { RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { readChangeHint } from '../ours';
+import { differencesUnder } from '../diff/change';
+import { ChangeClass } from '../risk/change-class';
+import { readChangeHint } from '../systems/library-objects';
 
 export const IMMUTABLE_DATA: RuleDefinition = {
   id: 'change/immutable-data',

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { isUnder, parseFieldPath, formatFieldPath } from '../path';
+import { differencesUnder } from '../diff/change';
+import { isUnder, parseFieldPath, formatFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 
 /** The immutable fields of a kind: the listed fields, or all fields under a path except the listed ones. */
 interface ImmutableFields {

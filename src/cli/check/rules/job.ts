@@ -1,12 +1,12 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { ANOTHER_RUN_HINT, findTrainingRun } from '../../../systems/training/changes';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { isIgnoredHook } from '../marks';
-import { readChangeHint } from '../ours';
-import { parseFieldPath } from '../path';
-import { isNamedByContent } from '../tasks';
+import { isIgnoredHook } from '../delivery/lifecycle';
+import { differencesUnder } from '../diff/change';
+import { parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { readChangeHint } from '../systems/library-objects';
+import { isNamedByContent } from '../workloads/tasks';
 
 const IMMUTABLE_PATHS = [
   'template',

@@ -1,7 +1,7 @@
 import { hasSuccessor } from './removed-state';
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { findRetentionReason } from '../marks';
+import { findRetentionReason } from '../delivery/lifecycle';
+import { ChangeClass } from '../risk/change-class';
 
 export const KEPT: RuleDefinition = {
   id: 'change/kept',

@@ -1,8 +1,8 @@
 import { RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { templatePath } from '../workload';
+import { differencesUnder } from '../diff/change';
+import { ChangeClass } from '../risk/change-class';
+import { templatePath } from '../workloads/workload';
 
 export const ON_DELETE: RuleDefinition = {
   id: 'change/on-delete',

@@ -2,12 +2,12 @@ import { describeDataLoss } from './removed-state';
 import { RuleDefinition } from './rule-definition';
 import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { asOwner, Owner, ownerOf } from '../../repository/delivery/owner';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { changesCluster, DEPLOYED_BY, findPruningOutcome, outcomeOfOwnerDeletion } from '../owners';
-import { isReleaseWithData } from '../releases';
-import { claimRetentionPolicy } from '../workload';
-import { ManifestDiff } from '../world';
+import { changesCluster, DEPLOYED_BY, findPruningOutcome, outcomeOfOwnerDeletion } from '../delivery/owners';
+import { isReleaseWithData } from '../delivery/releases';
+import { differencesUnder } from '../diff/change';
+import { ManifestDiff } from '../diff/manifest-diff';
+import { ChangeClass } from '../risk/change-class';
+import { claimRetentionPolicy } from '../workloads/workload';
 
 const PROTECTIONS: Record<Owner['controller'], string> = {
   'Argo CD': 'argocd.argoproj.io/sync-options: Prune=false,Delete=false',

@@ -1,15 +1,15 @@
 import { RuleDefinition } from './rule-definition';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { objectsOfKind } from '../lookup';
-import { isLibraryObject } from '../ours';
-import { parseFieldPath } from '../path';
-import { isPodImageChange, rollsOutAutomatically, resumesRollout } from '../rolling';
-import { ordinalsOf, templatePath } from '../workload';
-import { ManifestDiff } from '../world';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { objectsOfKind } from '../diff/lookup';
+import { ManifestDiff } from '../diff/manifest-diff';
+import { parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { isLibraryObject } from '../systems/library-objects';
+import { isPodImageChange, rollsOutAutomatically, resumesRollout } from '../workloads/rollout';
+import { ordinalsOf, templatePath } from '../workloads/workload';
 
 export const POD_TEMPLATE: RuleDefinition = {
   id: 'change/pod-template',

@@ -2,13 +2,13 @@ import { Judgement, RuleDefinition } from './rule-definition';
 import { suggestsData } from '../../../catalogue/data-names';
 import { at } from '../../../core/manifests/value';
 import { asOwner, Owner, Release } from '../../repository/delivery/owner';
-import { addedObjects } from '../added-objects';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { changesCluster, findPruningOutcome, outcomeOfOwnerDeletion, isReinstalled } from '../owners';
-import { formatFieldPath } from '../path';
-import { changedChartValues, isReleaseWithData } from '../releases';
-import { Change, ManifestDiff } from '../world';
+import { changesCluster, findPruningOutcome, outcomeOfOwnerDeletion, isReinstalled } from '../delivery/owners';
+import { changedChartValues, isReleaseWithData } from '../delivery/releases';
+import { addedObjects } from '../diff/added-objects';
+import { Difference } from '../diff/difference';
+import { Change, ManifestDiff } from '../diff/manifest-diff';
+import { formatFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 
 export const RELEASE: RuleDefinition = {
   id: 'change/release',
@@ -22,8 +22,9 @@ export const RELEASE: RuleDefinition = {
     const [previous, next] = [asOwner(change.before), asOwner(change.after)];
     const releases = previous?.charts.filter(isReleaseWithData) ?? [];
     if (!previous || releases.length === 0 || remaining.length === 0) return [];
-    if (!change.after)
+    if (!change.after) {
       return releases.flatMap((release) => judgeRemovedRelease(release, previous, remaining[0], diff)).slice(0, 1);
+    }
     if (!next) return [];
     return [
       ...releases.flatMap((release) => judgeTargetChange(release, previous, next, remaining)),

@@ -1,11 +1,11 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { at } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { judgementsWithEffect } from '../known-kinds';
-import { parseFieldPath } from '../path';
-import { claimTemplatesOf } from '../workload';
+import { differencesUnder } from '../diff/change';
+import { parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { judgementsWithEffect } from '../systems/known-kinds';
+import { claimTemplatesOf } from '../workloads/workload';
 
 const TEMPLATES_PATH = parseFieldPath('spec.volumeClaimTemplates');
 

@@ -2,11 +2,11 @@ import { RuleDefinition } from './rule-definition';
 import { isClusterScoped } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { ChangeClass } from '../change-class';
-import { findKnownKind } from '../known-kinds';
-import { groupByKeys, memoize } from '../once';
-import { claimTemplatesOf, findPodTemplate, workloadsReading } from '../workload';
-import { ManifestDiff } from '../world';
+import { ManifestDiff } from '../diff/manifest-diff';
+import { groupByKeys, memoize } from '../diff/memoize';
+import { ChangeClass } from '../risk/change-class';
+import { findKnownKind } from '../systems/known-kinds';
+import { claimTemplatesOf, findPodTemplate, workloadsReading } from '../workloads/workload';
 
 export const REMOVED_IN_USE: RuleDefinition = {
   id: 'change/removed-in-use',

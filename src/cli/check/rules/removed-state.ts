@@ -4,14 +4,14 @@ import { Effect } from '../../../core/changes/known-kind';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { addedObjects } from '../added-objects';
-import { ChangeClass } from '../change-class';
-import { judgementsWithEffect, findKnownKind } from '../known-kinds';
-import { objectsOfKind } from '../lookup';
-import { groupByKeys, memoize } from '../once';
-import { findPruningOutcome } from '../owners';
-import { claimTemplatesOf, claimRetentionPolicy } from '../workload';
-import { ManifestDiff } from '../world';
+import { findPruningOutcome } from '../delivery/owners';
+import { addedObjects } from '../diff/added-objects';
+import { objectsOfKind } from '../diff/lookup';
+import { ManifestDiff } from '../diff/manifest-diff';
+import { groupByKeys, memoize } from '../diff/memoize';
+import { ChangeClass } from '../risk/change-class';
+import { judgementsWithEffect, findKnownKind } from '../systems/known-kinds';
+import { claimTemplatesOf, claimRetentionPolicy } from '../workloads/workload';
 
 export const REMOVED_STATE: RuleDefinition = {
   id: 'change/removed-state',

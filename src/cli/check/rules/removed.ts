@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { groupKindOf } from '../../../core/manifests/kube-object';
-import { ChangeClass } from '../change-class';
-import { findKnownKind } from '../known-kinds';
+import { ChangeClass } from '../risk/change-class';
+import { findKnownKind } from '../systems/known-kinds';
 
 export const REMOVED: RuleDefinition = {
   id: 'change/removed',

@@ -1,8 +1,8 @@
 import { CLAIM } from './claim';
 import { IMMUTABLE_FIELD } from './immutable-field';
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { describeRecreation } from '../marks';
+import { describeRecreation } from '../delivery/lifecycle';
+import { ChangeClass } from '../risk/change-class';
 
 const KINDS_WITH_DATA = ['PersistentVolumeClaim', 'apiextensions.k8s.io/CustomResourceDefinition'];
 

@@ -1,11 +1,11 @@
 import { RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { describeHookRecreation, describeRecreation } from '../marks';
-import { readChangeHint } from '../ours';
-import { Change } from '../world';
+import { describeHookRecreation, describeRecreation } from '../delivery/lifecycle';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { Change } from '../diff/manifest-diff';
+import { ChangeClass } from '../risk/change-class';
+import { readChangeHint } from '../systems/library-objects';
 
 /** Immutable fields of objects that hold no data and run no pods. */
 const IMMUTABLE_FIELDS: Record<string, string[]> = {

@@ -1,10 +1,10 @@
 import { RuleDefinition } from './rule-definition';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { findManualScaling } from '../manual-scaling';
-import { parseFieldPath } from '../path';
-import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../scaling';
-import { claimTemplatesOf, templatePath } from '../workload';
+import { differencesUnder } from '../diff/change';
+import { parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { findManualScaling } from '../systems/manual-scaling';
+import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../workloads/scaling';
+import { claimTemplatesOf, templatePath } from '../workloads/workload';
 
 export const REPLICAS: RuleDefinition = {
   id: 'change/replicas',

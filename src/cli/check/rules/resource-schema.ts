@@ -1,7 +1,7 @@
 import { Judgement, RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { CRD_KIND, crdRestrictions } from '../definitions';
-import { pathPrefixKeys, pathKey } from '../path';
+import { pathPrefixKeys, pathKey } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { CRD_KIND, crdRestrictions } from '../schema/crd-versions';
 
 const MIGRATION_REMEDY =
   'If any object has such values, change all objects first, and the CRD in a later commit; or add a version with the new schema and a conversion webhook. ' +

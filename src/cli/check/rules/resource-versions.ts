@@ -1,8 +1,8 @@
 import { RuleDefinition } from './rule-definition';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { CRD_KIND, versionPath, crdVersions } from '../definitions';
-import { isUnder } from '../path';
+import { differencesUnder } from '../diff/change';
+import { isUnder } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { CRD_KIND, versionPath, crdVersions } from '../schema/crd-versions';
 
 export const RESOURCE_VERSIONS: RuleDefinition = {
   id: 'change/resource-versions',

@@ -1,12 +1,12 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { at } from '../../../core/manifests/value';
-import { ChangeClass } from '../change-class';
-import { judgementsWithEffect } from '../known-kinds';
-import { isUnder, Path, parseFieldPath } from '../path';
-import { restoresState } from '../scaling';
-import { isSuspended } from '../suspension';
-import { claimRetentionPolicy } from '../workload';
+import { isUnder, Path, parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { judgementsWithEffect } from '../systems/known-kinds';
+import { restoresState } from '../workloads/scaling';
+import { isSuspended } from '../workloads/suspension';
+import { claimRetentionPolicy } from '../workloads/workload';
 
 /** The fields of each kind that define whether volumes are deleted. */
 const POLICY_PATHS: Record<string, Path[]> = {
@@ -32,8 +32,9 @@ export const RETENTION: RuleDefinition = {
     "https://kubernetes.io/docs/concepts/storage/persistent-volumes/#reclaiming; each operator's documentation",
   judge: (change, remaining, diff) => {
     const { kind, before, after } = change;
-    if (!before || !after || !Object.hasOwn(POLICY_PATHS, kind))
+    if (!before || !after || !Object.hasOwn(POLICY_PATHS, kind)) {
       return judgementsWithEffect(Effect.RETENTION_DISABLED, change, remaining, diff);
+    }
     if (restoresState(before)) return [];
     // a suspended StatefulSet retains claims only because it has no pods
     if (isSuspended(before) && claimRetentionPolicy(before, 'whenDeleted') === 'Delete') return [];

@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { configDataDifferences, readersByRestart } from '../configuration';
+import { ChangeClass } from '../risk/change-class';
+import { configDataDifferences, readersByRestart } from '../workloads/configuration';
 
 export const ROLLED_CONFIGURATION: RuleDefinition = {
   id: 'change/rolled-configuration',

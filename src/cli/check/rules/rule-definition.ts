@@ -1,7 +1,7 @@
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { Path } from '../path';
-import { Change, ManifestDiff } from '../world';
+import { Difference } from '../diff/difference';
+import { Change, ManifestDiff } from '../diff/manifest-diff';
+import { Path } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 
 /** The verdict of a rule on a part of a change. It applies to all differences at the path and below it. */
 export interface Judgement {

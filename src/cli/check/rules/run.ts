@@ -1,9 +1,9 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { judgementsWithEffect } from '../known-kinds';
-import { isUnder, parseFieldPath } from '../path';
+import { differencesUnder } from '../diff/change';
+import { isUnder, parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { judgementsWithEffect } from '../systems/known-kinds';
 
 /** Fields of a training job that may change while it runs. */
 const MUTABLE_FIELDS: Record<string, string[]> = {
@@ -23,8 +23,9 @@ export const RUN: RuleDefinition = {
     'https://github.com/kubeflow/spark-operator/tree/v2.5.2/internal/controller/sparkapplication',
   judge: (change, remaining, diff) => {
     const { kind, before, after } = change;
-    if (!before || !after || !Object.hasOwn(MUTABLE_FIELDS, kind))
+    if (!before || !after || !Object.hasOwn(MUTABLE_FIELDS, kind)) {
       return judgementsWithEffect(Effect.RUN_AGAIN, change, remaining, diff);
+    }
     const remedy =
       "a run can't be changed: declare another run with another name; pods that are created later would differ from the existing ones";
     const mutable = MUTABLE_FIELDS[kind].map(parseFieldPath);

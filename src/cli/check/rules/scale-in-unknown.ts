@@ -1,12 +1,12 @@
 import { RuleDefinition } from './rule-definition';
 import { holdsData } from '../../../catalogue/data-kinds';
 import { Effect } from '../../../core/changes/known-kind';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { judgementsWithEffect, findKnownKind } from '../known-kinds';
-import { formatMemberOrdinals, findScaling } from '../scaling';
-import { claimTemplatesOf } from '../workload';
-import { Change } from '../world';
+import { Difference } from '../diff/difference';
+import { Change } from '../diff/manifest-diff';
+import { ChangeClass } from '../risk/change-class';
+import { judgementsWithEffect, findKnownKind } from '../systems/known-kinds';
+import { formatMemberOrdinals, findScaling } from '../workloads/scaling';
+import { claimTemplatesOf } from '../workloads/workload';
 
 export const SCALE_IN_UNKNOWN: RuleDefinition = {
   id: 'change/scale-in-unknown',

@@ -1,11 +1,11 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { ChangeClass } from '../change-class';
-import { judgementsWithEffect } from '../known-kinds';
-import { findManualScaling } from '../manual-scaling';
-import { isLibraryObject } from '../ours';
-import { formatMemberOrdinals, findScaling } from '../scaling';
-import { claimTemplatesOf, claimRetentionPolicy } from '../workload';
+import { ChangeClass } from '../risk/change-class';
+import { judgementsWithEffect } from '../systems/known-kinds';
+import { isLibraryObject } from '../systems/library-objects';
+import { findManualScaling } from '../systems/manual-scaling';
+import { formatMemberOrdinals, findScaling } from '../workloads/scaling';
+import { claimTemplatesOf, claimRetentionPolicy } from '../workloads/workload';
 
 export const SCALE_IN: RuleDefinition = {
   id: 'change/scale-in',

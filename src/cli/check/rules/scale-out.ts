@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { findManualScaling } from '../manual-scaling';
-import { isLibraryObject } from '../ours';
-import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../scaling';
-import { Change } from '../world';
+import { Change } from '../diff/manifest-diff';
+import { ChangeClass } from '../risk/change-class';
+import { isLibraryObject } from '../systems/library-objects';
+import { findManualScaling } from '../systems/manual-scaling';
+import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../workloads/scaling';
 
 export const SCALE_OUT: RuleDefinition = {
   id: 'change/scale-out',
@@ -13,8 +13,9 @@ export const SCALE_OUT: RuleDefinition = {
     'Kafka, Basic Operations, Expanding your cluster: https://kafka.apache.org/42/operations/basic-kafka-operations/ (new servers "will not automatically be assigned any data partitions")',
   judge: (change, remaining) => {
     const scaling = findScaling(change, remaining);
-    if (!scaling || !isLibraryObject(change.after) || scaling.added.length === 0 || scaling.removed.length > 0)
+    if (!scaling || !isLibraryObject(change.after) || scaling.added.length === 0 || scaling.removed.length > 0) {
       return [];
+    }
     const dataMove = describeDataMove(change);
     const remedy = `${formatMemberOrdinals(scaling.added)} ${scaling.added.length === 1 ? 'starts' : 'start'} empty${dataMove}`;
     return scaling.fields.map((field) => ({ ...field, remedy }));

@@ -1,10 +1,10 @@
 import { RuleDefinition } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, asMap, asMaps, isDeepEqual } from '../../../core/manifests/value';
-import { selectsLabels } from '../../../render/builtin/read-back';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { parseFieldPath } from '../path';
+import { selectsLabels } from '../../../render/builtin/patches/read-back';
+import { differencesUnder } from '../diff/change';
+import { parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
 
 const KINDS = ['apps/DaemonSet', 'apps/Deployment', 'apps/ReplicaSet', 'apps/StatefulSet'];
 const SELECTOR_PATH = parseFieldPath('spec.selector');
@@ -27,8 +27,12 @@ export const SELECTOR_KEPT: RuleDefinition = {
       return fields.map((field) => ({ ...field, remedy }));
     }
     const labels = differencesUnder(remaining, LABELS_PATH);
-    if (labels.length === 0 || selectsLabels(withoutInvalidParts(selectorOf(after)), asMap(at(after, ...LABELS_PATH))))
+    if (
+      labels.length === 0 ||
+      selectsLabels(withoutInvalidParts(selectorOf(after)), asMap(at(after, ...LABELS_PATH)))
+    ) {
       return [];
+    }
     return labels.map((field) => ({
       ...field,
       remedy: 'the selector no longer selects the pods of this template: keep the labels that it names',

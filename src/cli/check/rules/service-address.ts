@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
+import { differencesUnder } from '../diff/change';
+import { ChangeClass } from '../risk/change-class';
 
 const ADDRESS_FIELDS = ['clusterIP', 'clusterIPs', 'ipFamilies'];
 

@@ -1,12 +1,12 @@
 import { RuleDefinition } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { describeSharingEffect, FolderSharing, folderSharingByServer } from '../../survives/read/sharing';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { Difference } from '../difference';
-import { memoize } from '../once';
-import { rollsOutAutomatically } from '../rolling';
-import { serversOf, withRemedy } from '../servers';
+import { describeSharingEffect, FolderSharing, folderSharingByServer } from '../../model/read/sharing';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { memoize } from '../diff/memoize';
+import { ChangeClass } from '../risk/change-class';
+import { serversOf, withRemedy } from '../servers/servers';
+import { rollsOutAutomatically } from '../workloads/rollout';
 
 export const SHARED_CLAIM: RuleDefinition = {
   id: 'change/shared-claim',

@@ -1,7 +1,7 @@
 import { RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { ChangeClass } from '../change-class';
-import { isSkippedFile, dataSignOfSkippedFile } from '../skipped-files';
+import { isSkippedFile, dataSignOfSkippedFile } from '../input/skipped-files';
+import { ChangeClass } from '../risk/change-class';
 
 export const SKIPPED_FILE: RuleDefinition = {
   id: 'change/skipped-file',

@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { readSoftwareVersions, stateVersionDifferences } from '../software';
+import { ChangeClass } from '../risk/change-class';
+import { readSoftwareVersions, stateVersionDifferences } from '../systems/versions';
 
 export const STATE_VERSION: RuleDefinition = {
   id: 'change/state-version',

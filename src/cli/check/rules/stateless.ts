@@ -1,9 +1,9 @@
 import { RuleDefinition } from './rule-definition';
 import { isStandardKind } from '../../../core/manifests/kinds';
-import { isWorkload, RELEASE_KINDS } from '../../survives/read/not-judged';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { dataSignOfChange } from '../touched-data';
+import { isWorkload, RELEASE_KINDS } from '../../model/read/not-judged';
+import { differencesUnder } from '../diff/change';
+import { ChangeClass } from '../risk/change-class';
+import { dataSignOfChange } from '../risk/touched-data';
 
 export const STATELESS: RuleDefinition = {
   id: 'change/stateless',

@@ -1,10 +1,10 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, Fields } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { CRD_KIND, versionRestrictions, versionPath, crdVersions } from '../definitions';
-import { Difference } from '../difference';
+import { differencesUnder } from '../diff/change';
+import { Difference } from '../diff/difference';
+import { ChangeClass } from '../risk/change-class';
+import { CRD_KIND, versionRestrictions, versionPath, crdVersions } from '../schema/crd-versions';
 
 const MAX_LISTED_FIELDS = 3;
 

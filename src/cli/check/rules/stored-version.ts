@@ -1,8 +1,8 @@
 import { Judgement, RuleDefinition } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { CRD_KIND, versionPath, crdVersions } from '../definitions';
+import { differencesUnder } from '../diff/change';
+import { ChangeClass } from '../risk/change-class';
+import { CRD_KIND, versionPath, crdVersions } from '../schema/crd-versions';
 
 export const STORED_VERSION: RuleDefinition = {
   id: 'change/stored-version',

@@ -1,10 +1,10 @@
 import { RuleDefinition } from './rule-definition';
-import { SUSPENDED_ANNOTATION } from '../../../render/builtin/remembered';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { parseFieldPath } from '../path';
-import { isSuspended } from '../suspension';
-import { claimTemplatesOf, claimRetentionPolicy } from '../workload';
+import { SUSPENDED_ANNOTATION } from '../../../render/builtin/annotations/member-state';
+import { differencesUnder } from '../diff/change';
+import { parseFieldPath } from '../diff/path';
+import { ChangeClass } from '../risk/change-class';
+import { isSuspended } from '../workloads/suspension';
+import { claimTemplatesOf, claimRetentionPolicy } from '../workloads/workload';
 
 const SUSPENSION_PATHS = [
   ...['spec.replicas', 'spec.persistentVolumeClaimRetentionPolicy.whenScaled', 'spec.template'].map(parseFieldPath),

@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { deletesEarlierJobs, isReplacedTask } from '../tasks';
+import { ChangeClass } from '../risk/change-class';
+import { deletesEarlierJobs, isReplacedTask } from '../workloads/tasks';
 
 export const TASK: RuleDefinition = {
   id: 'change/task',

@@ -1,8 +1,8 @@
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { describeUnknownFolder, folderDifferences } from '../server-folders';
-import { describeUnknownImageEffect } from '../server-images';
-import { containerDifferences, affectedDurableServers, withRemedy } from '../servers';
+import { ChangeClass } from '../risk/change-class';
+import { describeUnknownFolder, folderDifferences } from '../servers/server-folders';
+import { describeUnknownImageEffect } from '../servers/server-images';
+import { containerDifferences, affectedDurableServers, withRemedy } from '../servers/servers';
 
 export const UNKNOWN_DATA: RuleDefinition = {
   id: 'change/unknown-data',

@@ -1,16 +1,16 @@
 import { RuleDefinition } from './rule-definition';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { at } from '../../../core/manifests/value';
-import { addedObjects } from '../added-objects';
-import { ChangeClass } from '../change-class';
-import { CRD_KIND } from '../definitions';
+import { addedObjects } from '../diff/added-objects';
+import { objectsOfKind } from '../diff/lookup';
+import { ManifestDiff } from '../diff/manifest-diff';
+import { memoize } from '../diff/memoize';
 import { isHarmless } from '../harmless';
-import { findKnownKind } from '../known-kinds';
-import { objectsOfKind } from '../lookup';
-import { memoize } from '../once';
-import { isLibraryObject } from '../ours';
-import { dataSignOfChange } from '../touched-data';
-import { ManifestDiff } from '../world';
+import { ChangeClass } from '../risk/change-class';
+import { dataSignOfChange } from '../risk/touched-data';
+import { CRD_KIND } from '../schema/crd-versions';
+import { findKnownKind } from '../systems/known-kinds';
+import { isLibraryObject } from '../systems/library-objects';
 
 export const UNKNOWN_KIND: RuleDefinition = {
   id: 'change/unknown-kind',

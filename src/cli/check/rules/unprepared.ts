@@ -1,12 +1,12 @@
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { annotationOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
-import { CREATED_CONFIG_MAPS_ANNOTATION, WAITS_FOR_ANNOTATION } from '../../../render/builtin/change-marks';
+import { CREATED_CONFIG_MAPS_ANNOTATION, WAITS_FOR_ANNOTATION } from '../../../render/builtin/annotations/change-hints';
 import { INSTANCE_LABEL } from '../../../render/builtin/names';
-import { ChangeClass } from '../change-class';
-import { judgementsWithEffect } from '../known-kinds';
-import { readChangeHint, isLibraryObject } from '../ours';
-import { ManifestDiff } from '../world';
+import { ManifestDiff } from '../diff/manifest-diff';
+import { ChangeClass } from '../risk/change-class';
+import { judgementsWithEffect } from '../systems/known-kinds';
+import { readChangeHint, isLibraryObject } from '../systems/library-objects';
 
 export const UNPREPARED: RuleDefinition = {
   id: 'change/unprepared',
@@ -20,8 +20,9 @@ export const UNPREPARED: RuleDefinition = {
     'Flink, Savepoints: https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/state/savepoints/',
   judge: (change, remaining, diff) => {
     const { before, after } = change;
-    if (change.consequences || before)
+    if (change.consequences || before) {
       return judgementsWithEffect(Effect.PREREQUISITE_MISSING, change, remaining, diff);
+    }
     if (!after || !isLibraryObject(after) || remaining.length === 0) return [];
     const missing = annotatedNames(after, WAITS_FOR_ANNOTATION).filter((name) => !configMapExists(name, after, diff));
     if (missing.length === 0 || isReportedBySystem(after, diff)) return [];

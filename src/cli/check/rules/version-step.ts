@@ -2,12 +2,12 @@ import { RuleDefinition } from './rule-definition';
 import { TRANSITIONS } from '../../../catalogue/transitions';
 import { UpgradeProblem } from '../../../core/changes/transition';
 import { formatProblemAndFix } from '../../../core/guarantees/message';
-import { differencesUnder } from '../change';
-import { ChangeClass } from '../change-class';
-import { unsupportedVersionSteps } from '../databases';
-import { versionObjections } from '../server-images';
-import { containerDifferences, ServerChange, serverChanges, withRemedy } from '../servers';
-import { readSoftwareVersions, stateVersionDifferences, versionDifferences } from '../software';
+import { differencesUnder } from '../diff/change';
+import { ChangeClass } from '../risk/change-class';
+import { unsupportedVersionSteps } from '../servers/operator-databases';
+import { versionObjections } from '../servers/server-images';
+import { containerDifferences, ServerChange, serverChanges, withRemedy } from '../servers/servers';
+import { readSoftwareVersions, stateVersionDifferences, versionDifferences } from '../systems/versions';
 
 export const VERSION_STEP: RuleDefinition = {
   id: 'change/version-step',

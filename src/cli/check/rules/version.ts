@@ -1,6 +1,6 @@
 import { RuleDefinition } from './rule-definition';
-import { ChangeClass } from '../change-class';
-import { readSoftwareVersions, versionDifferences } from '../software';
+import { ChangeClass } from '../risk/change-class';
+import { readSoftwareVersions, versionDifferences } from '../systems/versions';
 
 export const VERSION: RuleDefinition = {
   id: 'change/version',

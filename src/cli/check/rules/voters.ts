@@ -1,12 +1,12 @@
 import { findBootstrapRecord } from './founded-again';
 import { RuleDefinition } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { readDeclaredGroups } from '../../survives/read/declared-groups';
-import { ChangeClass } from '../change-class';
-import { judgementsWithEffect } from '../known-kinds';
-import { readDrainingOrdinals, formatMemberOrdinals, Scaling, findScaling } from '../scaling';
-import { belongsToComparedSystem } from '../systems';
-import { Change } from '../world';
+import { readDeclaredGroups } from '../../model/read/declared-groups';
+import { Change } from '../diff/manifest-diff';
+import { ChangeClass } from '../risk/change-class';
+import { judgementsWithEffect } from '../systems/known-kinds';
+import { belongsToComparedSystem } from '../systems/systems';
+import { readDrainingOrdinals, formatMemberOrdinals, Scaling, findScaling } from '../workloads/scaling';
 
 export const VOTERS: RuleDefinition = {
   id: 'change/voters',

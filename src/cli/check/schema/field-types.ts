@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { Path } from '../path';
+import { Path } from '../diff/path';
 
 /**
  * A type as the table writes it: `string`, `int32`, `[string]` for a list, `{string}` for a map with free keys, or the name of a type with

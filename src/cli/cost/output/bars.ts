@@ -5,8 +5,8 @@
 import { remarkSections } from './remarks';
 import { formatAmount, COST_KIND_LABELS, formatMoney, formatUsage } from './words';
 import { resolveToday } from '../../command/date';
-import { Html, html } from '../../survives/page/html';
-import { CostSection } from '../../survives/page/page';
+import { Html, html } from '../../command/html';
+import { CostSection } from '../../model/cost-section';
 import { Bill, Estimate, isFullyCounted, costKindsOf, CostReport, costReports, reportFromEstimates } from '../estimate';
 import { CostKind, COST_KINDS, sum } from '../model';
 import { COST_OPTIONS, resolveCostOptions } from '../options';

@@ -4,7 +4,7 @@
 
 import { formatMoney } from './words';
 import { formatCount } from '../../../core/guarantees/words';
-import { groupByKeys } from '../../../core/manifests/once';
+import { groupByKeys } from '../../../core/manifests/lookups';
 import { formatShortList } from '../../command/lines';
 import { Bill, CostReport } from '../estimate';
 import { ManagedCost } from '../managed';
@@ -37,8 +37,9 @@ function describeComparison(bill: Bill, currency: string): string[] {
     `${formatMoney(Math.abs(saved))} ${currency} a month`,
     `${service} with ${formatCount(instances, 'instance')}`,
   ];
-  if (selfHostingVerdict(bill) === 'saves-nothing')
+  if (selfHostingVerdict(bill) === 'saves-nothing') {
     return [`running it yourself saves nothing: ${other} costs ${amount} less`];
+  }
   return [
     `running it yourself saves ${selfHostingVerdict(bill) === 'saves-little' ? 'little, ' : ''}${amount} (${Math.round((100 * saved) / total)}%) against ${other}${describeBreakEven(bill.managed)}`,
   ];

@@ -6,7 +6,7 @@ import { decodeManifestFile } from '../../../core/manifests/read/folder';
 import { throwUsageError } from '../../../core/manifests/read/usage-error';
 import { isDate } from '../../command/date';
 import { parseWithPasteHints } from '../../command/pasted';
-import { SYSTEMS } from '../../survives/systems';
+import { SYSTEMS } from '../../model/systems';
 
 const LIST_PRICES_FILE = join(__dirname, 'list-prices.yaml');
 

@@ -4,8 +4,8 @@
 
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { Inventory } from '../../survives/read/inventory';
-import { scalarText } from '../../survives/read/selectors';
+import { Inventory } from '../../model/read/inventory';
+import { scalarText } from '../../model/read/selectors';
 
 /** The CSI drivers for S3, Cloud Storage, Azure Blob Storage, Alibaba's OSS and rclone, and the usual names of their classes. */
 const BUCKET_DRIVERS = /(^|[.-])(s3|gcs|blob)([.-]|$)|s3fs|gcs-?fuse|azureblob|blobfuse|ossplugin|rclone/;

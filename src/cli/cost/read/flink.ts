@@ -3,7 +3,7 @@
  */
 
 import { AUTOSCALER_GAP, parseJavaBytes, readPodUsage, uncountedPods, withRequests } from './pods';
-import { SpecField } from '../../survives/operators/pools';
+import { SpecField } from '../../model/operators/pools';
 import { PodUsage } from '../model';
 
 export function flinkPods(spec: SpecField): PodUsage[] {

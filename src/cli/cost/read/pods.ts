@@ -7,10 +7,10 @@ import { isBucketClaim } from './buckets';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
 import { parseQuantity } from '../../../render/builtin/quantity';
-import { permittedLabelValues } from '../../survives/judge/rules';
-import { PodDemand } from '../../survives/model';
-import { Inventory } from '../../survives/read/inventory';
-import { scalarText } from '../../survives/read/selectors';
+import { permittedLabelValues } from '../../model/judge/scheduling-rules';
+import { Inventory } from '../../model/read/inventory';
+import { scalarText } from '../../model/read/selectors';
+import { PodDemand } from '../../model/system';
 import { CostGap, PodUsage, sum, sumOfKnown, Volume } from '../model';
 
 export const GIB = 2 ** 30;

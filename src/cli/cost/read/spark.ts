@@ -6,9 +6,9 @@ import { AUTOSCALER_GAP, parseJavaBytes, readPodUsage, uncountedPods, withReques
 import { readYaml } from '../../../core/manifests/read/yaml';
 import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
 import { withoutUndefined } from '../../../core/plan/absent';
-import { scalarText } from '../../survives/read/selectors';
-import { containerCommandLine } from '../../survives/read/settings';
-import { parseCount } from '../../survives/read/workload';
+import { scalarText } from '../../model/read/selectors';
+import { containerCommandLine } from '../../model/read/settings';
+import { parseCount } from '../../model/read/workload';
 import { PodUsage } from '../model';
 
 const MIB = 2 ** 20;

@@ -1,9 +1,9 @@
 import { readPodUsage } from './pods';
 import { readWorkloadUsage } from './workloads';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { isZoneKey, permittedLabelValues } from '../../survives/judge/rules';
-import { Pool, totalReplicas, System } from '../../survives/model';
-import { Inventory } from '../../survives/read/inventory';
+import { isZoneKey, permittedLabelValues } from '../../model/judge/scheduling-rules';
+import { Inventory } from '../../model/read/inventory';
+import { Pool, totalReplicas, System } from '../../model/system';
 import { DataFacts, PodUsage } from '../model';
 
 /** The roles that store no data of clients, although they may have a volume. */

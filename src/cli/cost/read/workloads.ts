@@ -7,9 +7,9 @@ import { AUTOSCALER_GAP, readPodUsage, uncountedPods } from './pods';
 import { executorsOfDriver, sparkApplicationPods } from './spark';
 import { groupKindOf, KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
-import { podDemand, SpecField } from '../../survives/operators/pools';
-import { Inventory } from '../../survives/read/inventory';
-import { claimTemplatesOf, parseCount, podSpecOf, readMinReplicas } from '../../survives/read/workload';
+import { podDemand, SpecField } from '../../model/operators/pools';
+import { Inventory } from '../../model/read/inventory';
+import { claimTemplatesOf, parseCount, podSpecOf, readMinReplicas } from '../../model/read/workload';
 import { Period, PodUsage } from '../model';
 
 export interface WorkloadUsage {

@@ -44,8 +44,9 @@ export function decodeTextFile(file: string, bytes: Buffer): TextFile {
     throwUsageError(file, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
   }
   const byteOrderMark = bytes.toString('hex', 0, 2);
-  if (byteOrderMark === 'fffe' || byteOrderMark === 'feff')
+  if (byteOrderMark === 'fffe' || byteOrderMark === 'feff') {
     return { text, encoding: byteOrderMark === 'fffe' ? 'utf16le' : 'utf16be' };
+  }
   return replaced ? { text: bytes.toString('latin1'), encoding: 'bytes' } : { text, encoding: 'utf8' };
 }
 

@@ -1,7 +1,7 @@
 import { Failure } from '../../../core/plan';
 import { DataRole, Skill } from '../../../core/props/decision';
 import { SECOND_SITE } from '../../../core/props/decision-object';
-import { MIN_ARCHIVE_RPO_SECONDS } from '../../../systems/postgresql/backups';
+import { MIN_ARCHIVE_RPO_SECONDS } from '../../../systems/postgresql/backups/backups';
 import { OPERATIONS as ON_OPERATOR } from '../../../systems/postgresql/cloudnative-pg/operations';
 import { OPERATIONS } from '../../../systems/postgresql/operations';
 import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';

@@ -2,9 +2,9 @@ import { pauseGaps } from './pause';
 import { queueRisks } from './queue';
 import { Automation, Failure, OperationPlan } from '../../../core/plan';
 import { Skill } from '../../../core/props/decision';
-import { RUNNER_FEATURES, SparkRunner } from '../../../systems/spark/abilities';
 import { BATCH_OPERATIONS, STREAM_OPERATIONS } from '../../../systems/spark/operations';
 import * as onOperator from '../../../systems/spark/operator/operations';
+import { RUNNER_FEATURES, SparkRunner } from '../../../systems/spark/runner-features';
 import { KUEUE, SPARK_OPERATOR, VOLCANO_SCHEDULER } from '../projects';
 import { BUILT_IN_MECHANISM, Finding, operatorMechanism, System, itemsIf } from '../system';
 

@@ -13,7 +13,7 @@ import { DeployedSource, SourceRenderer } from './renderer';
 import { ChartSource, Source, OwnerContext } from './source';
 import { mergeHelmValues, parseHelmValues } from './values';
 import { annotationOf, objectKeyOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
-import { groupByKeys } from '../../../core/manifests/once';
+import { groupByKeys } from '../../../core/manifests/lookups';
 import { Note } from '../../../core/manifests/read/manifests';
 import { at, isDeepEqual } from '../../../core/manifests/value';
 import { CREATED_FIRST_ANNOTATION } from '../../../gitops/flux-runtimes';
@@ -21,7 +21,7 @@ import { reportProgress } from '../../command/progress';
 import { readTextFile } from '../kustomization';
 import { KustomizationTree } from '../kustomize';
 import { Environment } from '../model';
-import { originsOf, setOrigins } from '../places';
+import { originsOf, setOrigins } from '../source-locations';
 
 const CONTROLLERS = new Map<string, Controller>([
   ['argoproj.io/Application', 'Argo CD'],

@@ -15,8 +15,8 @@ import { UsageError } from '../../../core/manifests/read/usage-error';
 import { CHART_FILE_NAME, renderRelease } from '../helm';
 import { KustomizationTree } from '../kustomize';
 import { buildOverlay } from '../overlay';
-import { originsOf, setOrigins } from '../places';
 import { RenderFailure, RenderResult, RenderCollector } from '../rendering';
+import { originsOf, setOrigins } from '../source-locations';
 
 /** The objects of one source. */
 export interface DeployedSource extends RenderResult {

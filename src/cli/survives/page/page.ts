@@ -1,24 +1,16 @@
 import { createHash } from 'crypto';
 import { join } from 'path';
-import { html, Html } from './html';
 import { elementId, systemSection } from './system';
 import { verdictBadge, verdictLegend } from './verdicts';
 import { formatCount } from '../../../core/guarantees/words';
 import { scriptReader } from '../../../core/script/script-folder';
-import { Option } from '../../command/arguments';
 import { formatExternalSystem } from '../../command/external';
-import { Repository } from '../../repository/model';
-import { groupByReason } from '../alike';
-import { EVENT_LABELS, EventName, EVENTS, NotJudged, Report, SystemReport } from '../report';
+import { html, Html } from '../../command/html';
+import { EVENT_LABELS, EventName, EVENTS, NotJudged, Report, SystemReport } from '../../model/report';
+import { groupByReason } from '../grouping';
 import { describeUnlisted } from '../result';
 
 const readScript = scriptReader(join(__dirname, 'scripts'));
-
-/** The section that the command `cost` adds to the page. It is passed in, so that `survives` doesn't import that command. */
-export interface CostSection {
-  readonly options: Record<string, Option>;
-  render(repository: Repository, inputs: readonly string[], options: Partial<Record<string, string[]>>): Html | false;
-}
 
 /**
  * The page of `--html`: one file that loads nothing else. Only the what-ifs need its script.

@@ -1,6 +1,6 @@
-import { Html, html } from './html';
 import { Scenarios } from './scenarios';
-import { Incident, Member, MemberGroup, PlacedNode, Placement, Storage } from '../report';
+import { Html, html } from '../../command/html';
+import { Incident, Member, MemberGroup, PlacedNode, Placement, Storage } from '../../model/report';
 
 const STORAGE_LABELS: Readonly<Record<Storage, string>> = {
   region: 'data on a volume that all zones can mount',

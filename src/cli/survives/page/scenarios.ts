@@ -1,6 +1,6 @@
-import { incidentEvent } from '../judge/events';
-import { isWorseVerdict } from '../judge/explain';
-import { Incident, Judgement, MemberState, Placement, SystemReport, Verdict } from '../report';
+import { incidentEvent } from '../../model/judge/events';
+import { isWorseVerdict } from '../../model/judge/explain';
+import { Incident, Judgement, MemberState, Placement, SystemReport, Verdict } from '../../model/report';
 
 export interface ScenarioResult extends Judgement {
   /** The verdict of the same event in the worst case, if it is worse. */

@@ -1,8 +1,8 @@
-import { Html, html, jsonElement } from './html';
 import { groupList, placementPicture } from './picture';
 import { ScenarioResult, Scenarios } from './scenarios';
 import { verdictBadge, judgementDetails, reasonParagraph } from './verdicts';
-import { EVENT_LABELS, EventName, EVENTS, SITE_LOSS_LABEL, SystemReport } from '../report';
+import { Html, html, jsonElement } from '../../command/html';
+import { EVENT_LABELS, EventName, EVENTS, SITE_LOSS_LABEL, SystemReport } from '../../model/report';
 
 /** The id of a system's section, or of one of its findings. It contains no text from the manifests, and is unique if two systems have one name. */
 export function elementId(index: number, event?: EventName): string {

@@ -1,6 +1,6 @@
-import { Html, html } from './html';
 import { formatCount } from '../../../core/guarantees/words';
-import { DecidingField, Judgement, Verdict, VERDICT_LABELS, VERDICTS } from '../report';
+import { Html, html } from '../../command/html';
+import { DecidingField, Judgement, Verdict, VERDICT_LABELS, VERDICTS } from '../../model/report';
 
 /** Each verdict has a shape, so that it is recognizable without colour. The paths are drawn in a square of 16 units. */
 const SHAPES: Readonly<Record<Verdict, string>> = {

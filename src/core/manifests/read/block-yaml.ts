@@ -124,8 +124,9 @@ class BlockReader {
     while (this.lines[next] === '') next++;
     const blockIndent = indentOf(this.lines[next] ?? '');
     if (blockIndent <= indent || /^(\t|$)/.test(this.lines[next].slice(blockIndent))) deferToFullParser();
-    while (next < this.lines.length && (indentOf(this.lines[next]) >= blockIndent || /^ *$/.test(this.lines[next])))
+    while (next < this.lines.length && (indentOf(this.lines[next]) >= blockIndent || /^ *$/.test(this.lines[next]))) {
       next++;
+    }
     const text = this.lines.slice(begin, next).map((line) => line.slice(blockIndent));
     this.goTo(next);
     while (text[text.length - 1] === '') text.pop();

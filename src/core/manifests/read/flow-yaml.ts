@@ -26,8 +26,9 @@ export class FlowReader {
   public readLine(): unknown {
     const value = this.readValue();
     this.consume(BLANKS);
-    if (this.offset < this.line.length && this.line[this.offset] === '#' && this.line[this.offset - 1] === ' ')
+    if (this.offset < this.line.length && this.line[this.offset] === '#' && this.line[this.offset - 1] === ' ') {
       return value;
+    }
     return this.offset === this.line.length ? value : deferToFullParser();
   }
 
@@ -101,8 +102,9 @@ export function deferToFullParser(): never {
 
 /** Adds a key that the map does not have yet. */
 export function addUniqueKey(map: Fields, name: string | undefined, value: unknown): void {
-  if (name === undefined || name.length > MAX_KEY_LENGTH || name === '__proto__' || Object.hasOwn(map, name))
+  if (name === undefined || name.length > MAX_KEY_LENGTH || name === '__proto__' || Object.hasOwn(map, name)) {
     deferToFullParser();
+  }
   map[name!] = value;
 }
 

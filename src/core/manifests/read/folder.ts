@@ -72,8 +72,9 @@ export function decodeManifestFile(name: string, bytes: Buffer): ManifestFile {
   const { text, refused, replaced } = decodeLikeKubectl(bytes);
   if (refused !== undefined) {
     const tool = findEncryptionTool(bytes);
-    if (tool)
+    if (tool) {
       throwUsageError(name, 'content', `a file that is encrypted with ${tool}`, 'YAML or JSON', 'decrypt it first');
+    }
     throwUsageError(name, 'encoding', refused, 'UTF-8, or UTF-16 with a byte order mark', 'save the file as UTF-8');
   }
   return { name, text, ...(replaced && { replaced }) };

@@ -60,8 +60,9 @@ export function parseWithFullParser(source: string): {
       : [];
     return { value, remarks: [...reader.remarks, ...ignored] };
   } catch (thrown) {
-    if (thrown instanceof InvalidYamlError)
+    if (thrown instanceof InvalidYamlError) {
       return { remarks: [], error: { offset: thrown.offset, text: thrown.message } };
+    }
     if (thrown instanceof RangeError) return { remarks: [], error: { offset: 0, text: TOO_DEEP_MESSAGE } };
     throw thrown;
   }

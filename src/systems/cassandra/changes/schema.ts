@@ -142,8 +142,9 @@ function removedLimitChanges(previous: Statement[], next: Statement[]): SchemaCh
     LIMITS.flatMap(({ option, unset }) => {
       const before = optionValues(alterStatements(previous), table, option).pop();
       const after = optionValues(next, table, option).pop() ?? unset;
-      if (before === undefined || before === after || optionValues(alterStatements(next), table, option).length > 0)
+      if (before === undefined || before === after || optionValues(alterStatements(next), table, option).length > 0) {
         return [];
+      }
       const remedy = `the table keeps ${option} = ${before}: keep the statement as ALTER TABLE ${table} WITH ${option} = ${after}`;
       return [{ path: ['schema', `[table ${table}]`, option], was: before, is: after, effect: Effect.IGNORED, remedy }];
     }),

@@ -6,7 +6,7 @@ import { k8ssandraValues } from './values';
 import { SitePlan } from '../../../core/plan';
 import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
 import { InstalledOperator } from '../../../operators/install/installed-by-construct';
-import { registerInstalledOperator } from '../../../operators/install/one-operator';
+import { registerInstalledOperator } from '../../../operators/install/operator-conflicts';
 import { resolveWatchedNamespaces } from '../../../operators/install/watches';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { Renderer } from '../../../render/renderer';

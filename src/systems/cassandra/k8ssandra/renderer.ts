@@ -1,17 +1,17 @@
 import { OPERATIONS } from './operations';
 import { clusterResource, serviceAccounts, OPERATOR_VOLUMES } from './render/cluster';
-import { withPruneProtection } from './render/kept';
 import { medusaFolder, medusaObjects } from './render/medusa';
 import { monitoringObjects } from './render/monitoring';
 import { createdSecrets, memberLabels } from './render/names';
 import { clientService, podConnections, clusterNetworkPolicies } from './render/network';
 import { checkPlan } from './render/plan-check';
+import { withPruneProtection } from './render/prune-protection';
 import { withOperatorSteps } from './render/setup-task';
 import { SitePlan } from '../../../core/plan';
 import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
-import { registerManagingOperator } from '../../../operators/install/one-operator';
-import { checkNoPullPolicy } from '../../../render/builtin/pod-additions';
+import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
+import { checkNoPullPolicy } from '../../../render/builtin/pods/pod-additions';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 

@@ -2,7 +2,7 @@ import { Consequence, Effect, FieldPath, KnownKind } from '../../../core/changes
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, unionOfKeys, asMap, isDeepEqual } from '../../../core/manifests/value';
 import { emptySavepointPath } from '../identity';
-import { findStateVersionProblem } from '../state-fit';
+import { findStateVersionProblem } from '../state-compatibility';
 
 /*
  * Changes of the resources of the Flink Kubernetes Operator: docs/content/docs/custom-resource/job-management.md, and the annotations @SpecDiff in

@@ -3,7 +3,7 @@ import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { imageRepositoryValues, podChartValues, pullSecretValues, podEnvVars } from '../../../operators/install/helm';
 import { InstallRequest } from '../../../operators/install/installation';
 import { softSpreadConstraints } from '../../../operators/vendor/controller';
-import { Quantities } from '../../../operators/vendor/controller-choice';
+import { Quantities } from '../../../operators/vendor/controller-settings';
 import { WatchedNamespaces } from '../../../operators/vendor/watched';
 
 /** The chart's default settings of the operator. They are repeated here, because a value for the same field replaces them. */

@@ -1,4 +1,4 @@
-import { ACCEPT_LOSS_HINT, BROKER_RETENTION_KEYS, recordLosses, hasRetentionChange, Settings } from './kept-records';
+import { ACCEPT_LOSS_HINT, BROKER_RETENTION_KEYS, recordLosses, hasRetentionChange, Settings } from './retention';
 import { formatCount } from '../../../core/guarantees/words';
 
 /** The settings of a cluster that define how long records are kept. */

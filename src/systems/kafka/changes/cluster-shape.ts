@@ -1,8 +1,8 @@
 import { ClusterContents } from './contents';
-import { Settings } from './kept-records';
+import { Settings } from './retention';
 import { Effect } from '../../../core/changes/known-kind';
 import { DeclaredSystem, SystemChange } from '../../../core/changes/system-change';
-import { EXTERNAL_LISTENER, INTERNAL_LISTENER } from '../listeners';
+import { EXTERNAL_LISTENER, INTERNAL_LISTENER } from '../server/listeners';
 
 /* Changes of the cluster itself that a rolling restart can't make. docs/kafka/changes.md has their steps. */
 
@@ -43,8 +43,9 @@ export function listenerChanges(previous: ClusterContents, next: ClusterContents
       `members with and without TLS can't connect to each other, so the restart stops at the first one: keep plaintext, or ${NEW_CLUSTER_REMEDY}`,
     );
   }
-  if (!before.has(EXTERNAL_LISTENER.name) || before.get(EXTERNAL_LISTENER.name) === after.get(EXTERNAL_LISTENER.name))
+  if (!before.has(EXTERNAL_LISTENER.name) || before.get(EXTERNAL_LISTENER.name) === after.get(EXTERNAL_LISTENER.name)) {
     return [];
+  }
   return protocolChange(
     EXTERNAL_LISTENER.name,
     'externalAccess',

@@ -1,5 +1,5 @@
-import { Settings } from './kept-records';
-import { Acl } from './rights';
+import { Acl } from './acls';
+import { Settings } from './retention';
 import { DeclaredSystem } from '../../../core/changes/system-change';
 
 interface DeclaredTopic {

@@ -1,15 +1,15 @@
+import { lostAccesses, describeLostAccess } from './acls';
 import { brokerRetentionLosses, ClusterSettings } from './broker-settings';
 import { listenerChanges, replicationFactorChanges, issuerChanges } from './cluster-shape';
 import { ClusterContents, readClusterContents } from './contents';
 import { createsAcls, managesExistingCluster, adoptionChanges } from './existing';
-import { topicRetentionLosses } from './kept-records';
 import {
   BROKER_MAX_BATCH_KEY,
   describeLowerBrokerLimit,
   describeLowerTopicLimit,
   TOPIC_MAX_BATCH_KEY,
 } from './record-size';
-import { lostAccesses, describeLostAccess } from './rights';
+import { topicRetentionLosses } from './retention';
 import { Effect } from '../../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../../core/changes/system-change';
 import { BROKER } from '../identity';
@@ -21,8 +21,9 @@ export const kafkaChanges: CompareSystems = (previous, next) =>
     if (!former) return [];
     const isBuiltin = [former, system].every(runsBrokers);
     const isExisting = [former, system].every(managesExistingCluster);
-    if (!isBuiltin && !isExisting && ![former, system].every(hasJobsBesideOperator))
+    if (!isBuiltin && !isExisting && ![former, system].every(hasJobsBesideOperator)) {
       return adoptionChanges(former, system);
+    }
     const [before, after] = [readClusterContents(former), readClusterContents(system)];
     const shapeChanges = [
       ...(isBuiltin ? [...replicationFactorChanges(before, after), ...listenerChanges(before, after)] : []),

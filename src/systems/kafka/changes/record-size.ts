@@ -1,4 +1,4 @@
-import { TopicAndBrokerSettings, Settings } from './kept-records';
+import { TopicAndBrokerSettings, Settings } from './retention';
 import { formatMiBOrGiB } from '../../../core/guarantees/words';
 
 /*

@@ -6,7 +6,7 @@ import { ConfluentWorkload } from './workload';
 import { warn } from '../../../core/guarantees/message';
 import { SitePlan } from '../../../core/plan';
 import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
-import { registerManagingOperator } from '../../../operators/install/one-operator';
+import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 

@@ -10,7 +10,7 @@ import { InstallRequest } from '../../../operators/install/installation';
 import { resourceQuantities } from '../../../operators/install/resources';
 import { isVersion } from '../../../operators/vendor/entry';
 import { WatchedNamespaces } from '../../../operators/vendor/watched';
-import { withNodeSelector } from '../custom-resources';
+import { withNodeSelector } from '../server/custom-resources';
 
 /** A label of the operator's pods, unless the chart's value `name` was changed. */
 export const OPERATOR_LABELS = { app: 'confluent-operator' };

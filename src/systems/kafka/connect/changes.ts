@@ -98,8 +98,9 @@ function connectorChanges(former: DeclaredSystem, system: DeclaredSystem): Syste
       }));
     }
     const successor = added.find(([, settings]) => isRenamedConnector(before, settings));
-    if (successor)
+    if (successor) {
       return [{ ...connector, path: [], effect: Effect.STATE_LOST, remedy: describeConnectorRename(successor[0]) }];
+    }
     return [{ ...connector, path: [], effect: Effect.RESOURCES_CHANGED, remedy: REMOVED_CONNECTOR_EFFECT }];
   });
 }
@@ -118,8 +119,9 @@ export function describeConnectorRename(name: string): string {
 export function connectorSettingChanges(before: Fields, after: Fields): Consequence[] {
   const sourceKey = 'source.cluster.bootstrap.servers';
   const sourceWithoutDomain = (settings: Fields) => String(settings[sourceKey]).replace(/\.svc\.[^:]+/, '.svc');
-  if (before['connector.class'] !== MIRROR_SOURCE_CLASS || sourceWithoutDomain(before) === sourceWithoutDomain(after))
+  if (before['connector.class'] !== MIRROR_SOURCE_CLASS || sourceWithoutDomain(before) === sourceWithoutDomain(after)) {
     return [];
+  }
   const remedy =
     'the mirror continues at the offsets of the old source, and skips or repeats records of another cluster: give the mirror another name, or let this rule through if only the address has changed';
   return [{ path: [sourceKey], effect: Effect.STATE_LOST, remedy }];

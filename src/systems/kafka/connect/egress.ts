@@ -3,8 +3,8 @@ import { WORKER } from './identity';
 import type * as k8s from '../../../core/manifests/k8s';
 import { PlainObject } from '../../../core/manifests/write/plain-object';
 import { WorkloadPlan } from '../../../core/plan';
-import { tcpPorts } from '../../../render/builtin/egress/rules';
 import { objectMetadata } from '../../../render/builtin/manifest';
+import { tcpPorts } from '../../../render/builtin/networking/egress/rules';
 
 /** Returns the port of a plugin's address, or of a broker's `host:port`. */
 function parsePort(address: string): number {

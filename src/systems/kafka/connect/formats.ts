@@ -73,8 +73,9 @@ export function withNullsPreserved(call: CallSite, settings: Settings): Settings
   const options: Settings = {};
   for (const converter of CONVERTER_KEYS) {
     if (JSON_CLASS_PATTERN.test(settings[converter])) options[`${converter}.${REPLACE_NULL_OPTION}`] = 'false';
-    if (CONFLUENT_CLASS_PATTERN.test(settings[converter]))
+    if (CONFLUENT_CLASS_PATTERN.test(settings[converter])) {
       options[`${converter}.ignore.default.for.nullables`] = 'true';
+    }
   }
   for (const alias of settings.transforms?.split(',') ?? []) {
     const transform = `transforms.${alias.trim()}`;
@@ -133,8 +134,9 @@ export function warnOfIncompatibleFormats(
   const sinkSettings = withExplicitConverters(workers, connector);
   warnOfIgnoredOptions(call, workers, connector);
   warnOfFormatMismatch(call, sinkSettings, captures);
-  if (/(^|\.)JdbcSink(Connector)?$/.test(sinkSettings['connector.class']))
+  if (/(^|\.)JdbcSink(Connector)?$/.test(sinkSettings['connector.class'])) {
     warnOfJdbcSinkInput(call, sinkSettings, captures);
+  }
 }
 
 function warnOfIgnoredOptions(call: CallSite, workers: Settings, connector: Settings): void {

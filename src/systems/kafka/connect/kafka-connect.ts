@@ -24,11 +24,11 @@ import { ContentPlan, Delivery, MechanismPlan, SecretMountPlan, WorkloadPlan } f
 import { resolveSite } from '../../../core/platform/construct-site';
 import { withPlatformDefaults } from '../../../core/platform/defaults';
 import { resolveAcceptedRisks, requireChartNamespace } from '../../../core/props/construct';
+import { suggestValidSpelling } from '../../../core/props/hint-code';
 import { checkImageRegistry } from '../../../core/props/image';
 import { checkPodsProp } from '../../../core/props/pod';
 import { resolveResources } from '../../../core/props/resources';
 import { withResolvedTokens } from '../../../core/props/tokens';
-import { suggestValidSpelling } from '../../../core/props/typed-values';
 import { checkInstance, formatValue, checkWholeNumber, checkNamePart } from '../../../core/props/values';
 import { BUILTIN_RENDERER } from '../../../render/builtin/builtin-renderer';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';

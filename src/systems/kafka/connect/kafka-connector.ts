@@ -8,7 +8,7 @@ import { refuse } from '../../../core/guarantees/message';
 import { ContentPlan, SecretMountPlan } from '../../../core/plan';
 import { checkInstance, formatValue, checkWholeNumber } from '../../../core/props/values';
 import { contentHash } from '../../../render/builtin/content-hash';
-import { KafkaFlowClient } from '../kafka-flow-client';
+import { KafkaFlowClient } from '../clients/kafka-flow-client';
 import { IKafkaCluster } from '../kafka-interface';
 import { KafkaTopic } from '../kafka-topic';
 import { KafkaUser } from '../kafka-user';

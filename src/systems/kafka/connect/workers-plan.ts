@@ -39,7 +39,7 @@ import { halfOfMemory, heapOptions } from '../../../workloads/cluster/members/ja
 import { memberPlacement } from '../../../workloads/cluster/members/placement';
 import { KAFKA_USER } from '../identity';
 import { script as kafkaScript } from '../scripts';
-import { MEMBER_TMP_BYTES } from '../temporary';
+import { MEMBER_TMP_BYTES } from '../server/tmp-sizes';
 
 /** The checked props of a `KafkaConnect`. */
 export interface WorkersRequest {

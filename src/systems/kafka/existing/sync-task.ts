@@ -1,12 +1,12 @@
 import { TaskPlan } from '../../../core/plan';
 import { propertiesFile } from '../../../core/props/properties-file';
-import { OPENSSL_API_SCRIPT } from '../../../render/builtin/replace-jobs';
+import { OPENSSL_API_SCRIPT } from '../../../render/builtin/tasks/replace-jobs';
 import { ServerAccess } from '../../../workloads/cluster/existing/existing-server';
-import { ClientConnection, clientProperties } from '../client-properties';
+import { ClientConnection, clientProperties } from '../clients/client-properties';
 import { KafkaTopic } from '../kafka-topic';
 import { KafkaUser } from '../kafka-user';
 import { script } from '../scripts';
-import { aclLines, joinLines, toolTask, topicLines } from '../tasks';
+import { aclLines, joinLines, toolTask, topicLines } from '../setup/tasks';
 
 /** The declaration that the Job of an existing cluster applies. */
 interface SyncRequest {

@@ -6,7 +6,7 @@ import { createdSecrets } from './render/names';
 import { Duty } from '../../../core/plan';
 import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
-import { registerManagingOperator } from '../../../operators/install/one-operator';
+import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 

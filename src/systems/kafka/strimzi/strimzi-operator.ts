@@ -8,14 +8,14 @@ import { strimziValues } from './values';
 import { refuse } from '../../../core/guarantees/message';
 import { SitePlan } from '../../../core/plan';
 import { resolveExistingOperator, ExistingOperator } from '../../../operators/install/existing-operator';
+import { Installation, getInstalledObject } from '../../../operators/install/installation';
+import { registerInstalledOperator } from '../../../operators/install/operator-conflicts';
 import {
   checkKubernetes,
   checkWatches,
   OperatorInstance,
   watchedNamespaceNames,
-} from '../../../operators/install/in-charge';
-import { Installation, getInstalledObject } from '../../../operators/install/installation';
-import { registerInstalledOperator } from '../../../operators/install/one-operator';
+} from '../../../operators/install/operator-instance';
 import { resourceQuantities } from '../../../operators/install/resources';
 import { resolveWatchedNamespaces } from '../../../operators/install/watches';
 import { IClusterOperator } from '../../../render/operator/cluster-operator';

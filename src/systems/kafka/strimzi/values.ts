@@ -3,7 +3,7 @@ import { orNone, withoutUndefined } from '../../../core/plan/absent';
 import { podChartValues, pullSecretValues, podEnvVars } from '../../../operators/install/helm';
 import { InstallRequest } from '../../../operators/install/installation';
 import { softSpreadConstraints } from '../../../operators/vendor/controller';
-import { Quantities } from '../../../operators/vendor/controller-choice';
+import { Quantities } from '../../../operators/vendor/controller-settings';
 import { WatchedNamespaces } from '../../../operators/vendor/watched';
 
 /** Labels of the chart's pods. Its values can't change them. */

@@ -5,8 +5,8 @@ import { failedCronJobCondition } from '../../../core/metrics/job-outcomes';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { partName } from '../../../render/builtin/names';
-import { exporterSeries } from '../exporter';
 import { CAPTURES } from '../identity';
+import { exporterSeries } from '../monitoring/exporter';
 
 const RUNBOOKS = manualPageUrl('kafka/capture.md');
 

@@ -8,10 +8,10 @@ import { PlainObject } from '../../../core/manifests/write/plain-object';
 import { TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { MIB } from '../../../core/props/bytes';
-import { alertRules } from '../../../render/builtin/alert-rules';
+import { alertRules } from '../../../render/builtin/monitoring/alert-rules';
 import { CAPTURES, serviceHostName, PORT, PRIMARY } from '../identity';
 import type { PostgresDatabase } from '../postgres-database';
-import { parseSettingBytes } from '../settings-check';
+import { parseSettingBytes } from '../settings/settings-check';
 
 /** The parts of a cluster that its captures use. */
 interface CapturesContext extends ReaderContext {

@@ -2,7 +2,7 @@ import { Construct } from 'constructs';
 import { Capture } from './sql';
 import { CaptureConnection, CaptureReader } from '../../../core/flow/capture';
 import { refuse } from '../../../core/guarantees/message';
-import { CA_KEY } from '../../../render/builtin/ca-bundle';
+import { CA_KEY } from '../../../render/builtin/init-containers/ca-bundle';
 import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
 import { secretKeyOfFile, SECRET_USERNAME } from '../../../workloads/cluster/clients/credentials';
 import { userRole } from '../identity';

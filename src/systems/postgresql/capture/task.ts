@@ -3,10 +3,10 @@ import { TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { MIB } from '../../../core/props/bytes';
 import { FREQUENT_TASK } from '../../../workloads/cluster/frequent-task';
-import { adminLogin, setupLogin } from '../admin-login';
+import { adminLogin, setupLogin } from '../clients/admin-login';
 import { CAPTURES, serviceHostName, PORT } from '../identity';
 import { script } from '../scripts';
-import { sqlFile } from '../sql-file';
+import { sqlFile } from '../setup/sql-file';
 
 /** The parts of the task that are the same for declared and existing servers. */
 export const CAPTURES_TASK = {

@@ -3,7 +3,7 @@ import { Effect } from '../../../core/changes/known-kind';
 import { DeclaredSystem, findSameSystem, SystemChange } from '../../../core/changes/system-change';
 import { at, isDeepEqual } from '../../../core/manifests/value';
 import { CAPTURES, SERVER, SETUP } from '../identity';
-import { parseImageMajor } from '../images';
+import { parseImageMajor } from '../server/images';
 
 /** A capture, as the scheduled task receives it. */
 interface DeclaredCapture {

@@ -1,4 +1,4 @@
-import { readDatabasesAndUsers } from './contents';
+import { readDatabasesAndUsers } from './databases-and-users';
 import { Effect } from '../../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../../core/changes/system-change';
 import { ExistingMarker, existingMarkerName } from '../../../core/manifests/existing';

@@ -1,5 +1,5 @@
 import { captureChanges } from './captures';
-import { databaseAndUserChanges } from './contents';
+import { databaseAndUserChanges } from './databases-and-users';
 import { existingChanges, keepsOwnership } from './existing';
 import { Effect } from '../../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../../core/changes/system-change';
@@ -7,7 +7,7 @@ import { at, asMaps } from '../../../core/manifests/value';
 import { POSTGRES_DEBIAN } from '../../../core/props/known-images';
 import { rcloneBackupChanges, rcloneRestoreChanges } from '../../../workloads/cluster/backup-changes';
 import { initializedSecret, SERVER, SETUP } from '../identity';
-import { imageFamily, ImageFamily } from '../images';
+import { imageFamily, ImageFamily } from '../server/images';
 
 type ClusterChange = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 

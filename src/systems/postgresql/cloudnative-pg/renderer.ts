@@ -1,5 +1,5 @@
 import { OPERATIONS } from './operations';
-import { archiveFolder } from '../backups';
+import { archiveFolder } from '../backups/backups';
 import { backupObjects } from './render/backups';
 import { clusterResource } from './render/cluster';
 import { queryObjects } from './render/custom-queries';
@@ -12,7 +12,7 @@ import { poolerObjects } from './render/pooler';
 import { majorOf } from '../../../core/props/version';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/patched-fields';
-import { registerManagingOperator } from '../../../operators/install/one-operator';
+import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
 

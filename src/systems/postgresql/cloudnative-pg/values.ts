@@ -9,7 +9,7 @@ import { withoutVPrefix } from '../../../core/props/version';
 import { imageRepositoryValues, podChartValues, pullSecretValues } from '../../../operators/install/helm';
 import { InstallRequest } from '../../../operators/install/installation';
 import { softSpreadConstraints } from '../../../operators/vendor/controller';
-import { Quantities } from '../../../operators/vendor/controller-choice';
+import { Quantities } from '../../../operators/vendor/controller-settings';
 import { CatalogueEntry, isVersion } from '../../../operators/vendor/entry';
 
 /** A label of the operator's pods, in the release and in the chart. */

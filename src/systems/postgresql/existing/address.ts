@@ -7,7 +7,7 @@ import { secretKeyOfFile, SECRET_USERNAME, UserCredentials } from '../../../work
 import { ExistingServerProps } from '../../../workloads/cluster/existing/existing-props';
 import { resolveHost, resolvePort, ExistingServer } from '../../../workloads/cluster/existing/existing-server';
 import { CallSite } from '../../../workloads/grantees/grantees';
-import { ServerAddress } from '../connection';
+import { ServerAddress } from '../clients/connection';
 import { PORT } from '../identity';
 
 /** The folder in which Jobs find the CA certificate of an existing server. */

@@ -7,7 +7,7 @@ import { GIB } from '../../../core/props/bytes';
 import { checkInstance } from '../../../core/props/values';
 import { resolveSlotName, connectReader, ReaderContext } from '../capture/reader';
 import { Capture } from '../capture/sql';
-import { ServerAddress } from '../connection';
+import { ServerAddress } from '../clients/connection';
 import { capturePrefix } from '../identity';
 import { PostgresDatabase } from '../postgres-database';
 

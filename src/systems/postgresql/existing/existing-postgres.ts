@@ -5,7 +5,7 @@ import { ExistingCaptures } from './captures';
 import { ExistingPostgresProps, PostgresAdmin } from './existing-postgres-props';
 import { existingCapturesTask, existingSetupTask, JOB_USER, JobAccess, WatchedCaptures } from './tasks';
 import { refuse, warn } from '../../../core/guarantees/message';
-import { memoize } from '../../../core/manifests/once';
+import { memoize } from '../../../core/manifests/lookups';
 import { checkImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { formatValue } from '../../../core/props/values';
@@ -14,14 +14,14 @@ import { SECRETS_TASK } from '../../../workloads/cluster/clients/connection-secr
 import { passwordAuthentication, UserCredentials } from '../../../workloads/cluster/clients/credentials';
 import { ShareOptions } from '../../../workloads/cluster/clients/share-options';
 import { ExistingCluster, futureConstructPath } from '../../../workloads/cluster/existing/existing-cluster';
-import { ServerAddress, userUrl } from '../connection';
-import { checkDatabaseOptions, checkDatabaseIsNew } from '../database-check';
+import { ServerAddress, userUrl } from '../clients/connection';
 import { CAPTURES, SETUP, SYSTEM, userRole } from '../identity';
-import { checkDatabaseName, checkUserIsNotGroup, checkUserRole } from '../names';
 import { IPostgresCluster } from '../postgres-cluster-interface';
 import { PostgresDatabase, PostgresDatabaseOptions } from '../postgres-database';
 import { PostgresUser, PostgresUserOptions } from '../postgres-user';
 import { PostgresVersion } from '../postgres-version';
+import { checkDatabaseOptions, checkDatabaseIsNew } from '../setup/database-check';
+import { checkDatabaseName, checkUserIsNotGroup, checkUserRole } from '../setup/name-check';
 
 const NO_PREPARED_TRANSACTIONS = {
   because: 'the program does not state that the server allows the prepared transactions that span a checkpoint',

@@ -7,6 +7,10 @@ import {
   PUBLISH_EXACTLY,
   PUBLISH_FILE,
 } from '../capture/sql';
+import { capturePrefix, managedRoleComment } from '../identity';
+import { PostgresDatabase } from '../postgres-database';
+import { PostgresUser } from '../postgres-user';
+import { OLDEST_POSTGRES } from '../postgres-version';
 import {
   applyGrantsSql,
   createDatabaseSql,
@@ -14,13 +18,9 @@ import {
   includedFiles,
   setVariablesSql,
   definerWarningSql,
-} from '../database-sql';
-import { capturePrefix, managedRoleComment } from '../identity';
-import { PostgresDatabase } from '../postgres-database';
-import { PostgresUser } from '../postgres-user';
-import { OLDEST_POSTGRES } from '../postgres-version';
-import { grantedGroups } from '../setup-sql';
-import { raiseSql, sqlFile } from '../sql-file';
+} from '../setup/database-sql';
+import { grantedGroups } from '../setup/setup-sql';
+import { raiseSql, sqlFile } from '../setup/sql-file';
 
 /*
  * The SQL of the setup Job on an existing server. It needs no superuser, and changes only what the program has created: the roles with its comment, the

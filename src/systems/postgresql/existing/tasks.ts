@@ -3,9 +3,9 @@ import { failIfRowsAreHiddenSql, ProgramDeclarations, existingSetupFiles } from 
 import { FilePlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { Capture, captureVariables, PUBLISH_FILE, REPORT_FILE } from '../capture/sql';
 import { CAPTURES_TASK } from '../capture/task';
-import { ServerAddress } from '../connection';
-import { setupScriptTask } from '../setup-task';
-import { sqlFile } from '../sql-file';
+import { ServerAddress } from '../clients/connection';
+import { setupScriptTask } from '../setup/setup-task';
+import { sqlFile } from '../setup/sql-file';
 
 /** How a Job reaches an existing server. */
 export interface JobAccess {

@@ -1,6 +1,6 @@
 import { createdByUserCondition, RELATIONS } from './sql';
 import { FilePlan } from '../../../core/plan';
-import { sqlFile } from '../sql-file';
+import { sqlFile } from '../setup/sql-file';
 
 /*
  * The SQL with which import.sh inspects the source. It needs no superuser, and changes nothing. Each line of a report begins with `obstacle` or `warning`.

@@ -1,6 +1,6 @@
 import { FilePlan } from '../../../core/plan';
-import { GRANT_EXISTING_DATA } from '../database-sql';
-import { raiseSql, sqlFile } from '../sql-file';
+import { GRANT_EXISTING_DATA } from '../setup/database-sql';
+import { raiseSql, sqlFile } from '../setup/sql-file';
 
 /*
  * The SQL with which the setup Job closes a database until its import, and with which import.sh fills and opens it. While a database is closed, it belongs

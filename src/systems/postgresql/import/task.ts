@@ -4,13 +4,13 @@ import { TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { contentHash } from '../../../render/builtin/content-hash';
 import { currentJobConfigMapName, partName, TASK_HASH_LENGTH } from '../../../render/builtin/names';
-import { OPENSSL_API_SCRIPT } from '../../../render/builtin/replace-jobs';
-import { adminLogin, setupLogin } from '../admin-login';
+import { OPENSSL_API_SCRIPT } from '../../../render/builtin/tasks/replace-jobs';
+import { adminLogin, setupLogin } from '../clients/admin-login';
 import { TaskLogin } from '../existing/address';
 import { IMPORT, importRecordName, PORT } from '../identity';
 import { PostgresDatabaseOptions } from '../postgres-database';
 import { script } from '../scripts';
-import { restoreVariable } from '../setup-task';
+import { restoreVariable } from '../setup/setup-task';
 
 /** The exit code of import.sh if a person must act. */
 const EXIT_REFUSED = 70;

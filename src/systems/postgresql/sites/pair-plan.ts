@@ -4,9 +4,9 @@ import { refuse } from '../../../core/guarantees/message';
 import { SitePairPlan } from '../../../core/plan';
 import { checkInstance } from '../../../core/props/values';
 import { PlanRequest } from '../../../workloads/cluster/engine';
-import { archiveTimeoutSeconds } from '../backups';
+import { archiveTimeoutSeconds } from '../backups/backups';
 import { PostgresOptions } from '../postgres-options';
-import { remedies } from '../replication';
+import { remedies } from '../server/replication';
 
 /** Returns the options of the cluster at a site. It always has backups, and a replica starts from those of the primary instead of `restore`. */
 export function resolveSiteOptions<Options extends PostgresOptions>(

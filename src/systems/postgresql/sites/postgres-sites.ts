@@ -3,7 +3,7 @@ import { SiteClusters } from './site-clusters';
 import { checkSiteStores } from './stores';
 import { refuse } from '../../../core/guarantees/message';
 import { PairState } from '../../../core/plan';
-import { suggestValidSpelling } from '../../../core/props/typed-values';
+import { suggestValidSpelling } from '../../../core/props/hint-code';
 import { checkInstance, formatValue } from '../../../core/props/values';
 import { ObjectStore } from '../../../workloads/store/object-store';
 

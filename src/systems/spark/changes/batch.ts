@@ -1,7 +1,7 @@
 import { Effect } from '../../../core/changes/known-kind';
 import { DeclaredSystem, SystemChange } from '../../../core/changes/system-change';
 import { at } from '../../../core/manifests/value';
-import { starterName } from '../../../render/builtin/starter';
+import { starterName } from '../../../render/builtin/jobs/starter-job';
 import { DRIVER } from '../identity';
 
 type JobChange = Pick<SystemChange, 'effect' | 'is' | 'path' | 'remedy' | 'was'>;

@@ -1,17 +1,17 @@
-import { Training } from './asked';
+import { Training } from './resolve-training';
 import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, RolePlan, WorkloadPlan } from '../../../core/plan';
 import { admittedVolumeBytes } from '../../../core/platform/limits';
-import { sharedClaims } from '../../../render/builtin/claim';
-import { escapeDollars } from '../../../render/builtin/command';
+import { waitForPodsVariables, commandWithRunScript, waitsForPods } from '../../../render/builtin/jobs/run-script';
 import { Manifest } from '../../../render/builtin/manifest';
-import { monitoringObjects } from '../../../render/builtin/monitoring';
+import { monitoringObjects } from '../../../render/builtin/monitoring/monitoring';
 import { shortenNameRemedy } from '../../../render/builtin/names';
-import { networkPolicy } from '../../../render/builtin/network-policy';
-import { podTemplate } from '../../../render/builtin/pod';
-import { waitForPodsVariables, commandWithRunScript, waitsForPods } from '../../../render/builtin/run-script';
-import { componentServiceAccounts } from '../../../render/builtin/service-account';
+import { networkPolicy } from '../../../render/builtin/networking/network-policy';
+import { podTemplate } from '../../../render/builtin/pods/pod';
+import { escapeDollars } from '../../../render/builtin/pods/variable-expansion';
+import { componentServiceAccounts } from '../../../render/builtin/rbac/service-account';
+import { sharedClaims } from '../../../render/builtin/volumes/persistent-volume-claim';
 
 /** The requirements of a controller for its pods. */
 interface RoleTemplateOptions {

@@ -3,14 +3,19 @@ import { checkVariableName, setNamedVariable } from './client-variables';
 import { ClientSecrets } from './credentials';
 import { CaBundleOptions } from './grant-options';
 import type * as k8s from '../../../core/manifests/k8s';
-import { memoize } from '../../../core/manifests/once';
+import { memoize } from '../../../core/manifests/lookups';
 import { asItems } from '../../../core/manifests/value';
 import { BorrowedFilePlan, CaBundlePlan, SecretKeyPlan, SitePlan } from '../../../core/plan';
 import { Platform } from '../../../core/platform/platform';
 import { checkImage } from '../../../core/props/image';
-import { addCaBundleToPod, addPublicRootsToPod, CA_BUNDLE_FILE, CA_KEY } from '../../../render/builtin/ca-bundle';
-import { hasDiskLimit, withContainerLimits, withCpuLimit } from '../../../render/builtin/limits';
-import { withoutAssignedIds } from '../../../render/builtin/pod-security';
+import {
+  addCaBundleToPod,
+  addPublicRootsToPod,
+  CA_BUNDLE_FILE,
+  CA_KEY,
+} from '../../../render/builtin/init-containers/ca-bundle';
+import { hasDiskLimit, withContainerLimits, withCpuLimit } from '../../../render/builtin/pods/limits';
+import { withoutAssignedIds } from '../../../render/builtin/pods/pod-security';
 import { Grantee, GranteeContainer } from '../../grantees/grantee';
 import { CallSite } from '../../grantees/grantees';
 import { changePodTemplates } from '../../grantees/pod-templates';

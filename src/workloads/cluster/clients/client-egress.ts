@@ -7,9 +7,9 @@ import { DestinationPlan, SitePlan } from '../../../core/plan';
 import { Platform } from '../../../core/platform/platform';
 import { withResolvedTokens } from '../../../core/props/tokens';
 import { contentHash } from '../../../render/builtin/content-hash';
-import { tcpPorts, egressToDestinations, egressToDns } from '../../../render/builtin/egress/rules';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../../render/builtin/names';
-import { namespacePeer } from '../../../render/builtin/network-policy';
+import { tcpPorts, egressToDestinations, egressToDns } from '../../../render/builtin/networking/egress/rules';
+import { namespacePeer } from '../../../render/builtin/networking/network-policy';
 import { toKubeLabelSelector } from '../../grantees/label-selector';
 
 /** A declared cluster, which has pods, or an existing one, which has only addresses. */

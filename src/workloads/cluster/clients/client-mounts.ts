@@ -2,9 +2,9 @@ import { Construct } from 'constructs';
 import { addPublicRootsContainer } from './ca-bundle';
 import { ClientSecrets } from './credentials';
 import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
-import { memoize } from '../../../core/manifests/once';
+import { memoize } from '../../../core/manifests/lookups';
 import { BorrowedFilePlan, SecretMountPlan } from '../../../core/plan';
-import { CA_KEY, publicRootsFile } from '../../../render/builtin/ca-bundle';
+import { CA_KEY, publicRootsFile } from '../../../render/builtin/init-containers/ca-bundle';
 import { chooseContainers } from '../../grantees/containers';
 import { GrantedFolder, Grantee, GranteeContainer } from '../../grantees/grantee';
 

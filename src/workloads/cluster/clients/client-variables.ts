@@ -1,8 +1,8 @@
 import { IConstruct } from 'constructs';
 import { ClientSecrets, secretKeyOfFile, SECRET_USERNAME } from './credentials';
 import { refuse } from '../../../core/guarantees/message';
-import { memoize } from '../../../core/manifests/once';
-import { suggestValidSpelling } from '../../../core/props/typed-values';
+import { memoize } from '../../../core/manifests/lookups';
+import { suggestValidSpelling } from '../../../core/props/hint-code';
 import { formatValue } from '../../../core/props/values';
 import { GrantedValue, GranteeContainer } from '../../grantees/grantee';
 import { CallSite } from '../../grantees/grantees';

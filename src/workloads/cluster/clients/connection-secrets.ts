@@ -7,7 +7,7 @@ import { Credentials, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../.
 import { MIB } from '../../../core/props/bytes';
 import { isObjectName, isSecretKey } from '../../../core/props/object-name';
 import { formatValue } from '../../../core/props/values';
-import { OPENSSL_API_SCRIPT, jobReplacement } from '../../../render/builtin/replace-jobs';
+import { OPENSSL_API_SCRIPT, jobReplacement } from '../../../render/builtin/tasks/replace-jobs';
 import { CallSite } from '../../grantees/grantees';
 import { sharedScriptText } from '../scripts';
 

@@ -4,8 +4,8 @@ import { ClientSecrets } from './credentials';
 import { ClientUser } from './protocol';
 import { SecretSync } from './secret-sync';
 import { refuse } from '../../../core/guarantees/message';
-import { memoize } from '../../../core/manifests/once';
-import { SecretCopy, secretCopy } from '../../../render/builtin/secret-copy';
+import { memoize } from '../../../core/manifests/lookups';
+import { SecretCopy, secretCopy } from '../../../render/builtin/volumes/secret-copy';
 
 /** The name and namespace of a cluster. */
 export interface ClusterName {

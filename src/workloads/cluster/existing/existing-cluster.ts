@@ -25,7 +25,7 @@ import { imageName, IMAGES } from '../../../core/props/known-images';
 import { checkPodsProp, IDENTITY_FIELDS, refusePodFields } from '../../../core/props/pod';
 import { withResolvedTokens } from '../../../core/props/tokens';
 import { checkInstance } from '../../../core/props/values';
-import { riskAnnotations } from '../../../render/builtin/accepted-risks';
+import { riskAnnotations } from '../../../render/builtin/annotations/accepted-risks';
 import { BUILTIN_RENDERER } from '../../../render/builtin/builtin-renderer';
 import { workloadLabels } from '../../../render/builtin/names';
 import { PlannedWorkload } from '../../../render/planned-workload';

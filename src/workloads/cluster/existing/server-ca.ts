@@ -1,7 +1,7 @@
 import { ISecret } from 'cdk8s-plus-27';
 import { checkSecretKey, resolveSecretName } from './secret-reference';
 import { refuse } from '../../../core/guarantees/message';
-import { CA_KEY } from '../../../render/builtin/ca-bundle';
+import { CA_KEY } from '../../../render/builtin/init-containers/ca-bundle';
 
 /** The source of a CA, as plain data. Without any field it means the public roots. */
 export interface CaSource {

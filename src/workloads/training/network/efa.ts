@@ -1,7 +1,7 @@
 import { Fabric, FabricRequest } from './fabric';
 import { EfaOptions } from './options';
 import { refuse } from '../../../core/guarantees/message';
-import { suggestValidSpelling } from '../../../core/props/typed-values';
+import { suggestValidSpelling } from '../../../core/props/hint-code';
 import { checkInstance, formatValue, checkWholeNumber } from '../../../core/props/values';
 import { byteQuantity } from '../../../render/builtin/quantity';
 

@@ -1,5 +1,5 @@
 import { KubeObject } from '../../../../src/core/manifests/kube-object';
-import { resource } from '../../survives/manifests';
+import { resource } from '../../model/manifests';
 import { claim, inEmptyFolder, itemOf } from '../command';
 
 inEmptyFolder();

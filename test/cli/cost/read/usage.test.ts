@@ -1,7 +1,7 @@
 import { readObjectsUsage } from '../../../../src/cli/cost/read/usage';
 import { KubeObject } from '../../../../src/core/manifests/kube-object';
 import { Fields } from '../../../../src/core/manifests/value';
-import { deployment, resource, statefulSet } from '../../survives/manifests';
+import { deployment, resource, statefulSet } from '../../model/manifests';
 import { claim, inEmptyFolder, itemOf, jsonOf, postgres, requests, template, web } from '../command';
 
 inEmptyFolder();

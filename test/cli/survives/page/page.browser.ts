@@ -8,7 +8,7 @@ import { AxeResults, source as axeSource } from 'axe-core';
 import { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
 import { statefulSet } from './manifests';
 import { startChromium } from '../../../../build/chromium';
-import { RISKS_ANNOTATION } from '../../../../src/render/builtin/accepted-risks';
+import { RISKS_ANNOTATION } from '../../../../src/render/builtin/annotations/accepted-risks';
 import { kafka, postgres } from '../../cost/command';
 
 const COMMAND = join(__dirname, '../../../../bin/cdk8s-data');

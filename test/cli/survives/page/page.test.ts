@@ -1,8 +1,8 @@
 import { createHash } from 'crypto';
 import { statefulSet } from './manifests';
+import { surveyManifests } from '../../../../src/cli/model/survey';
 import { htmlPage } from '../../../../src/cli/survives/page/page';
 import { Scenarios } from '../../../../src/cli/survives/page/scenarios';
-import { surveyManifests } from '../../../../src/cli/survives/survey';
 import { readManifests } from '../../../../src/core/manifests/read/manifests';
 
 const reportOf = (text: string) => surveyManifests(readManifests([{ name: 'all.yaml', text }]));

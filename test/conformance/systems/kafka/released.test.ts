@@ -1,7 +1,7 @@
 import { declare } from '../../../../conformance/systems/kafka/declaration';
 import { releasedChange, releasedCluster, TAKEN_OVER } from '../../../../conformance/systems/kafka/released';
-import { ChangeClass } from '../../../../src/cli/check/change-class';
 import { compareManifests } from '../../../../src/cli/check/compare';
+import { ChangeClass } from '../../../../src/cli/check/risk/change-class';
 
 test('the update of the released cluster restarts its pods, and does nothing worse', () => {
   const classes = new Set(compareManifests(releasedCluster(), declare(TAKEN_OVER)).map((finding) => finding.class));

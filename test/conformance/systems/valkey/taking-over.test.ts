@@ -1,7 +1,7 @@
 import { declare } from '../../../../conformance/systems/valkey/declaration';
 import { RELEASED_CACHE, RELEASED_STORE, releasedCluster } from '../../../../conformance/systems/valkey/taking-over';
-import { ChangeClass } from '../../../../src/cli/check/change-class';
 import { compareManifests } from '../../../../src/cli/check/compare';
+import { ChangeClass } from '../../../../src/cli/check/risk/change-class';
 
 describe.each([RELEASED_CACHE, RELEASED_STORE])('the released cluster in $namespace', (declaration) => {
   const before = releasedCluster(declaration),

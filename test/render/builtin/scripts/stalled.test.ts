@@ -2,8 +2,8 @@ import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { sweepVariables } from '../../../../src/render/builtin/jobs/sweep';
 import { scriptText } from '../../../../src/render/builtin/script-text';
-import { sweepVariables } from '../../../../src/render/builtin/sweep';
 
 const PROBE = scriptText('progress.sh');
 const START = scriptText('stalled.sh') + scriptText('run.sh');

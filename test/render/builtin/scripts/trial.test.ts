@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { sweepVariables } from '../../../../src/render/builtin/jobs/sweep';
 import { scriptText } from '../../../../src/render/builtin/script-text';
-import { sweepVariables } from '../../../../src/render/builtin/sweep';
 
 const SCRIPT = scriptText('trial.sh') + scriptText('run.sh');
 const SCORES = ['sh', '-c', 'echo "$TRIAL_X" > "$TRIAL_SCORE_FILE"'];

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { Member } from './member';
 import { Platform } from '../../../../src';
-import { configTask } from '../../../../src/systems/kafka/live-settings';
+import { configTask } from '../../../../src/systems/kafka/settings/live-settings';
 
 const PLAYED = resolve(__dirname, 'played/kafka.cjs');
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { Member } from './member';
-import { CERTIFICATE_END, CERTIFICATE_START, exporterRules } from '../../../../src/systems/kafka/metrics';
+import { CERTIFICATE_END, CERTIFICATE_START, exporterRules } from '../../../../src/systems/kafka/monitoring/metrics';
 
 let member: Member;
 afterEach(() => member.remove());

@@ -4,8 +4,8 @@ import { join } from 'path';
 import { Yaml } from 'cdk8s';
 import { cluster, EAST, pair, token, WEST } from './declare';
 import { ObjectStore, PostgresPrimary } from '../../../../src';
-import { isFailingClass } from '../../../../src/cli/check/change-class';
 import { compareManifests } from '../../../../src/cli/check/compare';
+import { isFailingClass } from '../../../../src/cli/check/risk/change-class';
 import { run } from '../../../../src/cli/main';
 
 const { at, demoted, promoted, failover } = PostgresPrimary;

@@ -8,19 +8,23 @@ import { storeAnnotation } from './store-access';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
-import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
-import { guaranteesAnnotation } from '../../../../render/builtin/declared-guarantees';
-import { addedVariables } from '../../../../render/builtin/environment';
-import { withContainerLimits } from '../../../../render/builtin/limits';
+import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
+import { guaranteesAnnotation } from '../../../../render/builtin/annotations/declared-guarantees';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
+import { scrapeAnnotationsForPort } from '../../../../render/builtin/monitoring/pod-monitor';
 import { serviceAccountName } from '../../../../render/builtin/names';
-import { resourceRequirements } from '../../../../render/builtin/pod';
-import { addedInitContainers, mergePodAnnotations, podSpecAdditions } from '../../../../render/builtin/pod-additions';
-import { scrapeAnnotationsForPort } from '../../../../render/builtin/pod-monitor';
-import { addedMounts, addedVolumes } from '../../../../render/builtin/pod-mounts';
-import { containerSecurity, podSecurity } from '../../../../render/builtin/pod-security';
+import { addedVariables } from '../../../../render/builtin/pods/environment';
+import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { resourceRequirements } from '../../../../render/builtin/pods/pod';
+import {
+  addedInitContainers,
+  mergePodAnnotations,
+  podSpecAdditions,
+} from '../../../../render/builtin/pods/pod-additions';
+import { containerSecurity, podSecurity } from '../../../../render/builtin/pods/pod-security';
 import { byteQuantity } from '../../../../render/builtin/quantity';
-import { serviceAccount } from '../../../../render/builtin/service-account';
+import { serviceAccount } from '../../../../render/builtin/rbac/service-account';
+import { addedMounts, addedVolumes } from '../../../../render/builtin/volumes/pod-mounts';
 import { DATACENTER, TLS_PATH } from '../../identity';
 
 /** The containers that the operator creates. Sources: pkg/reconciliation/construct_podtemplatespec.go of cass-operator, pkg/medusa/reconcile.go. */

@@ -4,10 +4,10 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { ObjectStoreKind, ObjectStoreRequest, WorkloadPlan } from '../../../../core/plan';
 import { MIB } from '../../../../core/props/bytes';
 import { maxStartsWithinDays } from '../../../../core/props/schedule';
-import { withContainerLimits } from '../../../../render/builtin/limits';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
-import { containerSecurity } from '../../../../render/builtin/pod-security';
+import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { containerSecurity } from '../../../../render/builtin/pods/pod-security';
 
 /* Backups with Medusa. Sources: pkg/medusa/reconcile.go; medusa/storage and medusa/purge.py of https://github.com/thelastpickle/cassandra-medusa/tree/v0.29.1 */
 

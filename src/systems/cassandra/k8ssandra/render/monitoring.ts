@@ -2,10 +2,10 @@ import { k8ssandraAlerts } from './alerts';
 import { memberLabels } from './names';
 import { needsReaper, REAPER, REAPER_METRICS_PATH, reaperLabels } from './reaper';
 import { ScrapePlan, ScrapeWay, WorkloadPlan } from '../../../../core/plan';
-import { alertRules } from '../../../../render/builtin/alert-rules';
 import { Manifest } from '../../../../render/builtin/manifest';
+import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
+import { podMonitorForSelector } from '../../../../render/builtin/monitoring/pod-monitor';
 import { partName } from '../../../../render/builtin/names';
-import { podMonitorForSelector } from '../../../../render/builtin/pod-monitor';
 
 /** Renders the objects for scraping and alerts. The operator's own ServiceMonitors can't have another interval, and it has no alerts. */
 export function monitoringObjects(plan: WorkloadPlan): Manifest[] {

@@ -1,6 +1,6 @@
 import { WorkloadPlan } from '../../../../core/plan';
-import { FIXED_ANNOTATION_PREFIX } from '../../../../render/builtin/remembered';
-import { operatorRoles } from '../../operated';
+import { FIXED_ANNOTATION_PREFIX } from '../../../../render/builtin/annotations/member-state';
+import { operatorRoles } from '../../operator-plan';
 
 /* The names that the operators derive: apis/cassandra/v1beta1/cassandradatacenter_types.go of cass-operator, pkg/reaper/resource.go of k8ssandra-operator. */
 

@@ -3,11 +3,11 @@ import { memberLabels, PORTS } from './names';
 import { needsReaper, REAPER, REAPER_PORTS, reaperLabels } from './reaper';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
-import { backupStores, EgressSource } from '../../../../render/builtin/egress/policy';
 import { objectMetadata } from '../../../../render/builtin/manifest';
 import { partName, selectorLabels } from '../../../../render/builtin/names';
-import { namespacePeer } from '../../../../render/builtin/network-policy';
-import { clientServices } from '../../../../render/builtin/service';
+import { backupStores, EgressSource } from '../../../../render/builtin/networking/egress/policy';
+import { namespacePeer } from '../../../../render/builtin/networking/network-policy';
+import { clientServices } from '../../../../render/builtin/networking/service';
 import { NODE, SETUP } from '../../identity';
 
 /** Labels that the pods of both operators have, with Helm and with Kustomize. */

@@ -3,12 +3,12 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { helperPodOptions } from '../../../../core/platform/defaults';
-import { addedVariables } from '../../../../render/builtin/environment';
-import { withContainerLimits } from '../../../../render/builtin/limits';
+import { scrapeAnnotationsForPort } from '../../../../render/builtin/monitoring/pod-monitor';
 import { serviceAccountName } from '../../../../render/builtin/names';
-import { podSpecAdditions } from '../../../../render/builtin/pod-additions';
-import { scrapeAnnotationsForPort } from '../../../../render/builtin/pod-monitor';
-import { containerSecurity, podSecurity } from '../../../../render/builtin/pod-security';
+import { addedVariables } from '../../../../render/builtin/pods/environment';
+import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
+import { containerSecurity, podSecurity } from '../../../../render/builtin/pods/pod-security';
 import { DATACENTER } from '../../identity';
 
 export const REAPER = 'reaper';

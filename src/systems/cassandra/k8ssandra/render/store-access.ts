@@ -1,4 +1,4 @@
-import { withPruneProtection } from './kept';
+import { withPruneProtection } from './prune-protection';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ObjectStoreRequest, StoreCaRequest, StoreKeysRequest, WorkloadPlan } from '../../../../core/plan';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';

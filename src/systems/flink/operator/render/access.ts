@@ -1,8 +1,8 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../../../core/plan';
-import { componentEgressSource, EgressSource } from '../../../../render/builtin/egress/policy';
 import { objectMetadata } from '../../../../render/builtin/manifest';
 import { partName, selectorLabels } from '../../../../render/builtin/names';
+import { componentEgressSource, EgressSource } from '../../../../render/builtin/networking/egress/policy';
 import { LEADER } from '../../identity';
 
 const ALL_VERBS = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'];

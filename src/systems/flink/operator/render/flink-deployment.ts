@@ -6,17 +6,17 @@ import { stateGuardConfigMap, withStateGuard } from './state-guard';
 import { checkStandalone, resolveFlinkVersionField } from './versions';
 import { BudgetPlan, ComponentPlan, ScrapeWay, WorkloadPlan } from '../../../../core/plan';
 import { effectiveCpuLimitMillis } from '../../../../core/platform/limits';
-import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
-import { alertRules } from '../../../../render/builtin/alert-rules';
-import { sharedClaims } from '../../../../render/builtin/claim';
-import { dashboardConfigMap } from '../../../../render/builtin/dashboard';
-import { disruptionBudget, hasScalableOwner } from '../../../../render/builtin/disruption-budget';
+import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
+import { disruptionBudget, hasScalableOwner } from '../../../../render/builtin/controllers/disruption-budget';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
+import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
+import { dashboardConfigMap } from '../../../../render/builtin/monitoring/dashboard';
+import { podMonitor } from '../../../../render/builtin/monitoring/pod-monitor';
 import { serviceAccountName } from '../../../../render/builtin/names';
-import { networkPolicy } from '../../../../render/builtin/network-policy';
-import { podMonitor } from '../../../../render/builtin/pod-monitor';
-import { componentRoles } from '../../../../render/builtin/role';
-import { componentServiceAccounts } from '../../../../render/builtin/service-account';
+import { networkPolicy } from '../../../../render/builtin/networking/network-policy';
+import { componentRoles } from '../../../../render/builtin/rbac/role';
+import { componentServiceAccounts } from '../../../../render/builtin/rbac/service-account';
+import { sharedClaims } from '../../../../render/builtin/volumes/persistent-volume-claim';
 import { logConfiguration } from '../../logging';
 
 /** The version and settings of the operator that runs a stream processor. */

@@ -1,8 +1,8 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { Audience, ComponentPlan, WorkloadPlan } from '../../../../core/plan';
-import { nodeDiskVolumeBytes } from '../../../../render/builtin/limits';
 import { podOwnerName } from '../../../../render/builtin/names';
-import { podTemplate } from '../../../../render/builtin/pod';
+import { nodeDiskVolumeBytes } from '../../../../render/builtin/pods/limits';
+import { podTemplate } from '../../../../render/builtin/pods/pod';
 import { byteQuantity } from '../../../../render/builtin/quantity';
 
 /** The name by which Flink finds its container in a pod template. */

@@ -1,11 +1,11 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { MIB } from '../../../../core/props/bytes';
-import { escapeDollars } from '../../../../render/builtin/command';
-import { withContainerLimits } from '../../../../render/builtin/limits';
 import { objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
-import { resourceRequirements } from '../../../../render/builtin/pod';
+import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { resourceRequirements } from '../../../../render/builtin/pods/pod';
+import { escapeDollars } from '../../../../render/builtin/pods/variable-expansion';
 import { FACTS_FILE, GUARD } from '../../identity';
 import { plainScript } from '../../scripts';
 

@@ -1,4 +1,4 @@
-import { readBrokerSettings, readTopicName, topicsOfCluster } from './belonging';
+import { readBrokerSettings, readTopicName, topicsOfCluster } from './cluster-lookup';
 import { ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { KubeObject } from '../../../../core/manifests/kube-object';
 import { at, asMap } from '../../../../core/manifests/value';

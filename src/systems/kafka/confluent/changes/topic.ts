@@ -1,10 +1,10 @@
-import { readBrokerSettings, clusterKey, findKafkaResource, readTopicName } from './belonging';
+import { readBrokerSettings, clusterKey, findKafkaResource, readTopicName } from './cluster-lookup';
 import { ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { KubeObject } from '../../../../core/manifests/kube-object';
 import { at, asMap } from '../../../../core/manifests/value';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
-import { topicRetentionLosses } from '../../changes/kept-records';
 import { describeLowerTopicLimit, TOPIC_MAX_BATCH_KEY } from '../../changes/record-size';
+import { topicRetentionLosses } from '../../changes/retention';
 
 /** The effects of changes to a KafkaTopic: https://docs.confluent.io/operator/3.4/co-manage-topics.html */
 export const TOPIC_KIND: KnownKind = {

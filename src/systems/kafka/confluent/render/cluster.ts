@@ -7,10 +7,10 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../../../core/plan';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName, serviceAccountName } from '../../../../render/builtin/names';
-import { componentRoles } from '../../../../render/builtin/role';
-import { clientServices } from '../../../../render/builtin/service';
+import { clientServices } from '../../../../render/builtin/networking/service';
+import { componentRoles } from '../../../../render/builtin/rbac/role';
 import { BROKER, CONTROLLER } from '../../identity';
-import { CLIENTS_LISTENER } from '../../listeners';
+import { CLIENTS_LISTENER } from '../../server/listeners';
 
 /** The brokers' init container reads its pod, and the zone of its node. The operator's chart does not grant this. */
 const RACK_PERMISSIONS: PermissionPlan[] = [

@@ -1,12 +1,12 @@
 import { Fields } from '../../../../core/manifests/value';
 import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
-import { alertRules } from '../../../../render/builtin/alert-rules';
-import { dashboardConfigMap } from '../../../../render/builtin/dashboard';
 import { Manifest } from '../../../../render/builtin/manifest';
+import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
+import { dashboardConfigMap } from '../../../../render/builtin/monitoring/dashboard';
+import { podMonitorForSelector } from '../../../../render/builtin/monitoring/pod-monitor';
 import { componentsSelector } from '../../../../render/builtin/names';
-import { podMonitorForSelector } from '../../../../render/builtin/pod-monitor';
-import { clusterLabelValue } from '../../alerts';
-import { exporterSettings } from '../../metrics';
+import { clusterLabelValue } from '../../monitoring/alerts';
+import { exporterSettings } from '../../monitoring/metrics';
 
 /** The name of the port of the JMX exporter, which the operator runs in each member. */
 const PORT_NAME = 'prometheus';

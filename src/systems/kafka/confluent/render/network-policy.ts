@@ -1,10 +1,10 @@
 import { PORTS } from './listeners';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
-import { componentEgressSource, EgressSource } from '../../../../render/builtin/egress/policy';
 import { objectMetadata } from '../../../../render/builtin/manifest';
 import { selectorLabels, componentsSelector } from '../../../../render/builtin/names';
-import { namespacePeer } from '../../../../render/builtin/network-policy';
+import { componentEgressSource, EgressSource } from '../../../../render/builtin/networking/egress/policy';
+import { namespacePeer } from '../../../../render/builtin/networking/network-policy';
 import { OPERATOR_LABELS } from '../values';
 
 /**

@@ -6,7 +6,7 @@ import { refusePodFields, variableNames } from '../../../../core/props/pod';
 import { checkPlanNames, shortenNameRemedy } from '../../../../render/builtin/names';
 import { tlsSecretName } from '../../../../workloads/cluster/clients/credentials';
 import { BROKER, CONTROLLER } from '../../identity';
-import { resolveRebalanceSpeed } from '../../rebalance';
+import { resolveRebalanceSpeed } from '../../setup/rebalance';
 import { GROUP } from '../release';
 
 /** Confluent's documented minimum. Its own topics have three copies. */

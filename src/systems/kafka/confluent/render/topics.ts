@@ -5,9 +5,9 @@ import { orNone } from '../../../../core/plan/absent';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { serviceDnsNames, partName } from '../../../../render/builtin/names';
 import { headlessDnsName } from '../../../../workloads/cluster/members/addresses';
-import { topicObjectName } from '../../custom-resources';
 import { BROKER } from '../../identity';
-import { ADMIN_CERTIFICATE } from '../../subjects';
+import { topicObjectName } from '../../server/custom-resources';
+import { ADMIN_CERTIFICATE } from '../../server/subjects';
 
 /** The full DNS name of the brokers' headless Service. */
 export function brokersHost(plan: WorkloadPlan): string {

@@ -4,7 +4,7 @@ import { checkCaptureValues, debeziumSettings, heartbeatTopic, RESERVED_BY_CAPTU
 import { CaptureConnection } from '../../../../core/flow/capture';
 import { refuse, warn } from '../../../../core/guarantees/message';
 import { GIB } from '../../../../core/props/bytes';
-import { stringListCode } from '../../../../core/props/typed-values';
+import { stringListCode } from '../../../../core/props/hint-code';
 import { checkInstance, formatValue, checkWholeSeconds, checkNamePart } from '../../../../core/props/values';
 import { BROKER_MAX_BATCH_KEY, TOPIC_MAX_BATCH_KEY } from '../../changes/record-size';
 import { KafkaTopic, KafkaTopicOptions } from '../../kafka-topic';

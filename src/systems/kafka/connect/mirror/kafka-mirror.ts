@@ -9,7 +9,7 @@ import {
 } from './mirror-maker';
 import { KafkaMirrorSource } from './mirror-source';
 import { refuse } from '../../../../core/guarantees/message';
-import { stringListCode } from '../../../../core/props/typed-values';
+import { stringListCode } from '../../../../core/props/hint-code';
 import { checkInstance, formatValue, checkWholeNumber } from '../../../../core/props/values';
 import { IKafkaCluster } from '../../kafka-interface';
 import { KafkaTopic } from '../../kafka-topic';
@@ -69,8 +69,9 @@ export class KafkaMirror {
     checkNoLoop(call, source, kafka, topics);
 
     const targetTopics = new WrittenTopics(context, call.what, `the mirror ${name}`);
-    for (const topic of topics)
+    for (const topic of topics) {
       targetTopics.registerTopic(topic, resolveTargetTopic(call, topic, kafka, source._cluster));
+    }
     const alias = `${group}-${name}`;
     const internalTopics = [offsetSyncsTopic(alias), checkpointsTopic(alias)];
     for (const topic of internalTopics) addStateTopic(kafka, topic, 1);

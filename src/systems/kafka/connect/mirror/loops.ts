@@ -1,7 +1,7 @@
 import { IConstruct } from 'constructs';
 import { KafkaMirrorSource } from './mirror-source';
 import { refuse } from '../../../../core/guarantees/message';
-import { memoize } from '../../../../core/manifests/once';
+import { memoize } from '../../../../core/manifests/lookups';
 import { IKafkaCluster } from '../../kafka-interface';
 
 /** One topic that a mirror copies. */

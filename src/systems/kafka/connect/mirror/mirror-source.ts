@@ -1,9 +1,9 @@
 import { refuse } from '../../../../core/guarantees/message';
 import { Credentials } from '../../../../core/plan';
-import { suggestValidSpelling } from '../../../../core/props/typed-values';
+import { suggestValidSpelling } from '../../../../core/props/hint-code';
 import { checkInstance, formatValue } from '../../../../core/props/values';
-import { parseBootstrapServers } from '../../bootstrap-servers';
-import { clientProperties, declaredClusterConnection } from '../../client-properties';
+import { parseBootstrapServers } from '../../clients/bootstrap-servers';
+import { clientProperties, declaredClusterConnection } from '../../clients/client-properties';
 import { KafkaCluster } from '../../kafka-cluster';
 import { IKafkaCluster } from '../../kafka-interface';
 import { KafkaUser } from '../../kafka-user';

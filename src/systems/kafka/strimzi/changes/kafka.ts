@@ -1,4 +1,4 @@
-import { readBrokerSettings, topicsOfCluster } from './belonging';
+import { readBrokerSettings, topicsOfCluster } from './cluster-lookup';
 import { ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps, isDeepEqual } from '../../../../core/manifests/value';

@@ -1,4 +1,4 @@
-import { clusterKey, readClusterLabel, isInSameCluster, findKafkaResource, hasAutoRebalance } from './belonging';
+import { clusterKey, readClusterLabel, isInSameCluster, findKafkaResource, hasAutoRebalance } from './cluster-lookup';
 import { ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { annotationOf, groupKindOf, KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
 import { at, Fields, unionOfKeys, asMaps, isDeepEqual } from '../../../../core/manifests/value';
@@ -50,8 +50,9 @@ function firstPoolChanges(pool: KubeObject, { previous, next }: ComparedManifest
   const hadNodes =
     at(findKafkaResource(pool, previous), 'spec', 'kafka', 'replicas') !== undefined &&
     !previous.some((other) => groupKindOf(other) === groupKindOf(pool) && isInSameCluster(other, pool));
-  if (!hadNodes || !hasRole(pool, 'broker') || pools.some((other) => objectNameOf(other).name === FIRST_POOL_NAME))
+  if (!hadNodes || !hasRole(pool, 'broker') || pools.some((other) => objectNameOf(other).name === FIRST_POOL_NAME)) {
     return [];
+  }
   return [
     {
       effect: Effect.MEMBERS_REMOVED,
@@ -81,11 +82,13 @@ const REPLICAS_PATH = ['spec', 'replicas'];
 
 function replicasChanges(before: KubeObject, after: KubeObject, { next }: ComparedManifests): Consequence[] {
   const [replicasBefore, replicasAfter] = [before, after].map((pool) => at(pool, ...REPLICAS_PATH));
-  if (typeof replicasBefore !== 'number' || typeof replicasAfter !== 'number' || replicasBefore === replicasAfter)
+  if (typeof replicasBefore !== 'number' || typeof replicasAfter !== 'number' || replicasBefore === replicasAfter) {
     return [];
+  }
   const replicasChange = (effect: Effect, remedy: string) => [{ effect, path: REPLICAS_PATH, remedy }];
-  if (hasRole(before, 'controller'))
+  if (hasRole(before, 'controller')) {
     return replicasChange(Effect.VOTERS_CHANGED, `${STATIC_QUORUM_PROBLEM}: write ${replicasBefore} again`);
+  }
   const kafka = findKafkaResource(after, next);
   if (replicasAfter > replicasBefore) {
     return replicasChange(
@@ -176,8 +179,9 @@ const MUTABLE_VOLUME_FIELDS = ['deleteClaim', 'kraftMetadata', 'volumeAttributes
 
 function storageChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const [previousType, nextType] = [before, after].map((pool) => at(pool, ...STORAGE_PATH, 'type'));
-  if (previousType !== nextType)
+  if (previousType !== nextType) {
     return [ignoredStorageChange([...STORAGE_PATH, 'type'], `type ${previousType} -> ${nextType}`)];
+  }
   const nextVolumes = readVolumes(after);
   return readVolumes(before).flatMap((volume): Consequence[] => {
     const nextVolume = nextVolumes.find(({ name }) => name === volume.name);

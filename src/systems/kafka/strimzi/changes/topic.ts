@@ -1,10 +1,10 @@
-import { readBrokerSettings, clusterKey, findKafkaResource } from './belonging';
+import { readBrokerSettings, clusterKey, findKafkaResource } from './cluster-lookup';
 import { ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { annotationOf, KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
 import { at, asMap } from '../../../../core/manifests/value';
 import { MORE_PARTITIONS_EFFECT } from '../../changes/kafka-changes';
-import { topicRetentionLosses } from '../../changes/kept-records';
 import { describeLowerTopicLimit, TOPIC_MAX_BATCH_KEY } from '../../changes/record-size';
+import { topicRetentionLosses } from '../../changes/retention';
 
 const MANAGED_ANNOTATION = 'strimzi.io/managed';
 

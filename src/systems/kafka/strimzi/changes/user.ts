@@ -1,7 +1,7 @@
 import { Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../../core/manifests/value';
-import { lostAccesses, describeLostAccess, Acl } from '../../changes/rights';
+import { lostAccesses, describeLostAccess, Acl } from '../../changes/acls';
 
 /** The effects of changes to a KafkaUser. Sources: KafkaUserOperator and KafkaUserModel in user-operator. */
 export const USER_KIND: KnownKind = {

@@ -4,7 +4,7 @@ import { Duty, WorkloadPlan } from '../../../../core/plan';
 import { checkOperatorUsable } from '../../../../operators/custom-resources/custom-renderer';
 import { CustomWorkload } from '../../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../../operators/custom-resources/patched-fields';
-import { registerManagingOperator } from '../../../../operators/install/one-operator';
+import { registerManagingOperator } from '../../../../operators/install/operator-conflicts';
 import { checkWorkloadName } from '../../../../render/builtin/names';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 import { Renderer } from '../../../../render/renderer';

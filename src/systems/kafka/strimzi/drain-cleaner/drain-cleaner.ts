@@ -8,7 +8,7 @@ import { refuseUnsupportedByChart, podChartValues, pullSecretValues } from '../.
 import { InstallRequest, Installation } from '../../../../operators/install/installation';
 import { InstalledOperatorProps } from '../../../../operators/install/operator-props';
 import { softSpreadConstraints } from '../../../../operators/vendor/controller';
-import { containerSecurity } from '../../../../render/builtin/pod-security';
+import { containerSecurity } from '../../../../render/builtin/pods/pod-security';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
 
 /** Installs the Drain Cleaner in the same way as its operator: with the same namespace, registry and number of pods. */

@@ -1,7 +1,7 @@
 import { checkUserName, CLUSTER_LABEL, userObjectName } from './names';
 import { WorkloadPlan } from '../../../../core/plan';
 import { Access } from '../../../../render/access';
-import { EgressSource } from '../../../../render/builtin/egress/policy';
+import { EgressSource } from '../../../../render/builtin/networking/egress/policy';
 
 /** The label that selects the brokers of a cluster. */
 export const BROKER_POD_LABELS = { 'strimzi.io/kind': 'Kafka', 'strimzi.io/broker-role': 'true' };

@@ -7,7 +7,7 @@ import { checkPlan } from './plan-check';
 import { rebalanceTemplate } from './rebalance';
 import { WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
-import { clientServices } from '../../../../render/builtin/service';
+import { clientServices } from '../../../../render/builtin/networking/service';
 
 /**
  * Renders a Kafka plan as Strimzi's custom resources, with a Service under the name that clients use.

@@ -2,7 +2,7 @@ import { metadataWithClusterLabel, userObjectName } from './names';
 import { API_VERSION } from './node-pool';
 import { ContentPlan, Credentials, PrincipalPlan, RightPlan, WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
-import { topicObjectName } from '../../custom-resources';
+import { topicObjectName } from '../../server/custom-resources';
 
 /** Renders a KafkaTopic. The topic's name is a separate field, because the object's name also contains the cluster's name. */
 export function topicResource(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {

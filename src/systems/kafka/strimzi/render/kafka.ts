@@ -9,11 +9,11 @@ import { ComponentPlan, Credentials, Domain, WorkloadPlan } from '../../../../co
 import { orNone } from '../../../../core/plan/absent';
 import { helperPodOptions } from '../../../../core/platform/defaults';
 import { withoutAddedContainers } from '../../../../core/props/pod';
+import { guaranteesAnnotation } from '../../../../render/builtin/annotations/declared-guarantees';
 import { contentHash } from '../../../../render/builtin/content-hash';
-import { guaranteesAnnotation } from '../../../../render/builtin/declared-guarantees';
-import { withContainerLimits } from '../../../../render/builtin/limits';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { resourceRequirements } from '../../../../render/builtin/pod';
+import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { resourceRequirements } from '../../../../render/builtin/pods/pod';
 
 const formatGoals = (...names: string[]) =>
   names.map((name) => `com.linkedin.kafka.cruisecontrol.analyzer.goals.${name}Goal`).join(',');

@@ -1,9 +1,9 @@
 import { CLUSTER_LABEL } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { Credentials, EndpointPlan, EndpointRole, ExposedBy, WorkloadPlan } from '../../../../core/plan';
-import { exposureAnnotations } from '../../../../render/builtin/exposed-service';
 import { serviceDnsNames } from '../../../../render/builtin/names';
-import { resolveEndpointTarget } from '../../../../render/builtin/service';
+import { exposureAnnotations } from '../../../../render/builtin/networking/exposed-service';
+import { resolveEndpointTarget } from '../../../../render/builtin/networking/service';
 
 /** The authentication types in Strimzi's notation. */
 const AUTHENTICATION: Record<Credentials, { type: string } | undefined> = {

@@ -1,10 +1,10 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
 import { withoutUndefined } from '../../../../core/plan/absent';
-import { alertRules } from '../../../../render/builtin/alert-rules';
-import { dashboardConfigMap } from '../../../../render/builtin/dashboard';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { podMonitorForSelector, scrapeAnnotationsForPort } from '../../../../render/builtin/pod-monitor';
+import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
+import { dashboardConfigMap } from '../../../../render/builtin/monitoring/dashboard';
+import { podMonitorForSelector, scrapeAnnotationsForPort } from '../../../../render/builtin/monitoring/pod-monitor';
 
 /**
  * The port of the exporter, which is part of Strimzi's images.

@@ -2,9 +2,9 @@ import { metadataWithClusterLabel, poolName } from './names';
 import { nodePoolTemplate } from './pods';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, VolumePlan, WorkloadPlan } from '../../../../core/plan';
-import { withContainerLimits, nodeDiskVolumeBytes } from '../../../../render/builtin/limits';
 import { Manifest } from '../../../../render/builtin/manifest';
-import { resourceRequirements } from '../../../../render/builtin/pod';
+import { withContainerLimits, nodeDiskVolumeBytes } from '../../../../render/builtin/pods/limits';
+import { resourceRequirements } from '../../../../render/builtin/pods/pod';
 import { byteQuantity } from '../../../../render/builtin/quantity';
 
 /** The API version of Strimzi's objects, the only one since 1.0. */

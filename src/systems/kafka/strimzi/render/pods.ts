@@ -6,18 +6,18 @@ import { ComponentPlan, PodPlan, SitePlan, WorkloadPlan } from '../../../../core
 import { orNone } from '../../../../core/plan/absent';
 import { refusePodFields } from '../../../../core/props/pod';
 import { volumeTypes } from '../../../../core/props/pod-spec';
-import { addedSecretVariables } from '../../../../render/builtin/environment';
 import { RESERVED_LABELS } from '../../../../render/builtin/names';
-import { affinity, topologySpread } from '../../../../render/builtin/placement';
-import { checkNoPullPolicy, podSpecAdditions } from '../../../../render/builtin/pod-additions';
+import { addedSecretVariables } from '../../../../render/builtin/pods/environment';
+import { affinity, topologySpread } from '../../../../render/builtin/pods/placement';
+import { checkNoPullPolicy, podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
 import {
   addedMounts,
   addedVolumes,
   checkMountLimit,
   MountLimit,
   withSupportedMounts,
-} from '../../../../render/builtin/pod-mounts';
-import { withNodeSelector } from '../../custom-resources';
+} from '../../../../render/builtin/volumes/pod-mounts';
+import { withNodeSelector } from '../../server/custom-resources';
 
 /** Strimzi's templates have some of the fields of a pod and of a container. */
 type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<

@@ -74,8 +74,9 @@ function locationConsequences(change: SpecChange, objects: KubeObject[]): Conseq
     asMaps(at(cluster, 'spec', 'externalClusters')).filter(({ plugin }) => refersToStore(plugin));
   const isWritten = clusters.some((cluster) => asMaps(at(cluster, 'spec', 'plugins')).some(refersToStore));
   const readers = clusters.filter((cluster) => externalEntriesForStore(cluster).length > 0);
-  if (isWritten || readers.length === 0)
+  if (isWritten || readers.length === 0) {
     return change.effectIfChanged(Effect.PREREQUISITE_MISSING, LOCATION_FIELDS, NEW_ARCHIVE_REMEDY);
+  }
   const replicatesFromStore = (cluster: KubeObject) =>
     isReplica(cluster) &&
     externalEntriesForStore(cluster).some((entry) => entry.name === at(cluster, 'spec', 'replica', 'source'));

@@ -141,8 +141,9 @@ function settingsConsequences(change: SpecChange): Consequence[] {
 
 function instancesConsequences(change: SpecChange): Consequence[] {
   const [previous = 1, next = 1] = change.values<number>('instances');
-  if (next >= previous)
+  if (next >= previous) {
     return change.effectIfChanged(Effect.DATA_MOVED, 'instances', 'each new standby copies all data from the primary');
+  }
   const synchronousStandbys = Number(at(change.after, 'spec', 'postgresql', 'synchronous', 'number') ?? 0);
   const removed = 'the operator deletes standbys with their PVCs, and keeps the primary';
   if (next === 1) {
@@ -164,8 +165,9 @@ function instancesConsequences(change: SpecChange): Consequence[] {
 function storageConsequences(change: SpecChange, volume: string): Consequence[] {
   const [previous, next] = change.values<Fields>(volume);
   if (!previous) return change.effectIfChanged(Effect.RESTARTED, volume, describeRestart(change));
-  if (!next)
+  if (!next) {
     return change.effectIfChanged(Effect.IGNORED, volume, 'the operator refuses to remove the volume: keep it');
+  }
   const size = `${volume}.size`;
   const [previousBytes = 0, nextBytes = previousBytes] = change.values(size).map((value) => parseQuantity(value));
   return [

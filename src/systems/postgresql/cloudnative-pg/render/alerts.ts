@@ -2,7 +2,7 @@ import { siteBehindAlert } from './site-delay';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 import { maxCronIntervalSeconds } from '../../../../core/props/schedule';
 import { maxBackupAgeSeconds } from '../../../../workloads/cluster/task-alerts';
-import { diskStalledAlert } from '../../alerts';
+import { diskStalledAlert } from '../../monitoring/alerts';
 
 const { CRITICAL, WARNING } = AlertSeverity;
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/postgresql-operator.md';

@@ -5,11 +5,11 @@ import { IdentityPlan, ObjectStoreKind, ObjectStoreRequest, RestorePlan, Workloa
 import { orNone } from '../../../../core/plan/absent';
 import { cronWithSeconds } from '../../../../core/props/cron';
 import { sortedJson } from '../../../../render/builtin/content-hash';
-import { envVars } from '../../../../render/builtin/environment';
-import { withContainerLimits } from '../../../../render/builtin/limits';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
-import { archiveFolder } from '../../backups';
+import { envVars } from '../../../../render/builtin/pods/environment';
+import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { archiveFolder } from '../../backups/backups';
 import { SETUP_ROLE } from '../../identity';
 
 /* Backups with the barman plugin: https://cloudnative-pg.io/plugin-barman-cloud/docs/usage/ */

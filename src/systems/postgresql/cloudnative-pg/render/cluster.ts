@@ -11,19 +11,19 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, Domain, PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { majorOf } from '../../../../core/props/version';
-import { NO_PRUNE_ANNOTATIONS } from '../../../../operators/vendor/keep';
-import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
-import { guaranteesAnnotation } from '../../../../render/builtin/declared-guarantees';
-import { addedVariables } from '../../../../render/builtin/environment';
-import { withContainerLimits } from '../../../../render/builtin/limits';
+import { NO_PRUNE_ANNOTATIONS } from '../../../../operators/vendor/no-prune';
+import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
+import { guaranteesAnnotation } from '../../../../render/builtin/annotations/declared-guarantees';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { affinity, topologySpread } from '../../../../render/builtin/placement';
-import { resourceRequirements } from '../../../../render/builtin/pod';
-import { mergePodAnnotations, podSpecAdditions } from '../../../../render/builtin/pod-additions';
-import { scrapeAnnotationsForPort } from '../../../../render/builtin/pod-monitor';
+import { scrapeAnnotationsForPort } from '../../../../render/builtin/monitoring/pod-monitor';
+import { addedVariables } from '../../../../render/builtin/pods/environment';
+import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { affinity, topologySpread } from '../../../../render/builtin/pods/placement';
+import { resourceRequirements } from '../../../../render/builtin/pods/pod';
+import { mergePodAnnotations, podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
 import { byteQuantity } from '../../../../render/builtin/quantity';
 import { SERVER, SETUP_ROLE } from '../../identity';
-import { hasBuiltinLocale } from '../../locale';
+import { hasBuiltinLocale } from '../../setup/locale';
 
 /**
  * Renders the Cluster. `principals` and `extensions`: its roles, and the extensions of its databases, at synthesis.

@@ -3,7 +3,7 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../core/plan';
 import { objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
-import { DISK_WRITE_EVENTS } from '../../alerts';
+import { DISK_WRITE_EVENTS } from '../../monitoring/alerts';
 
 /* The metrics that the alerts need, and that the operator's default queries lack. https://cloudnative-pg.io/docs/1.30/monitoring#user-defined-metrics */
 

@@ -3,7 +3,7 @@ import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { majorOf } from '../../../../core/props/version';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { hasBuiltinLocale, localeProvider } from '../../locale';
+import { hasBuiltinLocale, localeProvider } from '../../setup/locale';
 
 /** Renders a Database. If the object is deleted, the database stays. https://cloudnative-pg.io/docs/1.30/declarative_database_management */
 export function databaseResource(

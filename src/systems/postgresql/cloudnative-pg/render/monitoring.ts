@@ -2,10 +2,10 @@ import { cloudNativePgAlerts } from './alerts';
 import { instanceLabels } from './names';
 import { cloudNativePgDashboard } from './panels';
 import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
-import { alertRules } from '../../../../render/builtin/alert-rules';
-import { dashboardConfigMap } from '../../../../render/builtin/dashboard';
 import { Manifest } from '../../../../render/builtin/manifest';
-import { podMonitorForSelector } from '../../../../render/builtin/pod-monitor';
+import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
+import { dashboardConfigMap } from '../../../../render/builtin/monitoring/dashboard';
+import { podMonitorForSelector } from '../../../../render/builtin/monitoring/pod-monitor';
 
 /** The port of the exporter in each instance, named `metrics`. https://cloudnative-pg.io/docs/1.30/monitoring */
 export const METRICS_PORT = 9187;

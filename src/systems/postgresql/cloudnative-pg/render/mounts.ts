@@ -1,7 +1,7 @@
 import { posix } from 'path';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { PodPlan } from '../../../../core/plan';
-import { MountLimit, withSupportedMounts } from '../../../../render/builtin/pod-mounts';
+import { MountLimit, withSupportedMounts } from '../../../../render/builtin/volumes/pod-mounts';
 
 /** The only folder into which the operator mounts Secrets and ConfigMaps: ProjectedVolumeDirectory in its package postgres. */
 const PROJECTED_PATH = '/projected';

@@ -3,10 +3,10 @@ import { clusterLabels } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { lazy } from '../../../../core/manifests/write/lazy';
 import { PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../../core/plan';
-import { backupStores, EgressSource } from '../../../../render/builtin/egress/policy';
 import { objectMetadata } from '../../../../render/builtin/manifest';
 import { selectorLabels } from '../../../../render/builtin/names';
-import { namespacePeer } from '../../../../render/builtin/network-policy';
+import { backupStores, EgressSource } from '../../../../render/builtin/networking/egress/policy';
+import { namespacePeer } from '../../../../render/builtin/networking/network-policy';
 import { CAPTURES, HEARTBEAT, IMPORT, PORT, SERVER, SETUP } from '../../identity';
 import { OPERATOR_LABELS } from '../values';
 

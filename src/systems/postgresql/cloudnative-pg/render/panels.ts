@@ -1,7 +1,7 @@
 import { connectedStandbys } from './alerts';
 import { queryPerLabel, timeSeriesPanel, statPanel } from '../../../../core/metrics/panels';
 import { DashboardPlan, WorkloadPlan } from '../../../../core/plan';
-import { postgresDashboard } from '../../panels';
+import { postgresDashboard } from '../../monitoring/panels';
 
 /** Returns the dashboard with the metrics of the operator's default queries. */
 export function cloudNativePgDashboard(plan: WorkloadPlan): DashboardPlan {

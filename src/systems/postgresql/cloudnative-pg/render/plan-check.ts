@@ -5,7 +5,7 @@ import { refusePodFields, variableNames } from '../../../../core/props/pod';
 import { hasUndeployedValue } from '../../../../core/props/tokens';
 import { majorOf } from '../../../../core/props/version';
 import { checkWorkloadName, shortenNameRemedy } from '../../../../render/builtin/names';
-import { checkMountLimit } from '../../../../render/builtin/pod-mounts';
+import { checkMountLimit } from '../../../../render/builtin/volumes/pod-mounts';
 import { SYSTEM } from '../../identity';
 
 /** validateName in internal/webhook/v1/cluster_webhook.go */

@@ -5,15 +5,15 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { helperPodOptions } from '../../../../core/platform/defaults';
-import { disruptionBudget } from '../../../../render/builtin/disruption-budget';
-import { addedVariables } from '../../../../render/builtin/environment';
-import { withContainerLimits } from '../../../../render/builtin/limits';
+import { disruptionBudget } from '../../../../render/builtin/controllers/disruption-budget';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
-import { affinity, topologySpread } from '../../../../render/builtin/placement';
-import { resourceRequirements } from '../../../../render/builtin/pod';
-import { pullPolicy, podSpecAdditions } from '../../../../render/builtin/pod-additions';
-import { addedMounts, addedVolumes } from '../../../../render/builtin/pod-mounts';
+import { addedVariables } from '../../../../render/builtin/pods/environment';
+import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { affinity, topologySpread } from '../../../../render/builtin/pods/placement';
+import { resourceRequirements } from '../../../../render/builtin/pods/pod';
+import { pullPolicy, podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
+import { addedMounts, addedVolumes } from '../../../../render/builtin/volumes/pod-mounts';
 import { POOLER } from '../../identity';
 
 /** Settings of PgBouncer that the user can override: https://www.pgbouncer.org/config.html */

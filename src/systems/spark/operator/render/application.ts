@@ -2,11 +2,11 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, FinishPlan, PodFact, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { effectiveCpuLimitMillis } from '../../../../core/platform/limits';
-import { escapeDollars } from '../../../../render/builtin/command';
-import { fieldVariable } from '../../../../render/builtin/environment';
-import { launchedPodTemplate } from '../../../../render/builtin/launched';
+import { scrapeAnnotations } from '../../../../render/builtin/monitoring/pod-monitor';
 import { selectorLabels, serviceAccountName } from '../../../../render/builtin/names';
-import { scrapeAnnotations } from '../../../../render/builtin/pod-monitor';
+import { fieldVariable } from '../../../../render/builtin/pods/environment';
+import { launchedPodTemplate } from '../../../../render/builtin/pods/launched-pods';
+import { escapeDollars } from '../../../../render/builtin/pods/variable-expansion';
 import { cpuQuantity } from '../../../../render/builtin/quantity';
 import { cleanupAndStartCommand, EARLIER_EXECUTORS, SCRIPT_VARIABLES } from '../../start';
 

@@ -2,15 +2,15 @@ import { applicationSpec } from './application';
 import { queueAnnotations, withQueue } from './queue';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
-import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
-import { sharedClaims } from '../../../../render/builtin/claim';
-import { JOB_HISTORY_LIMIT } from '../../../../render/builtin/cron-job';
+import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
+import { JOB_HISTORY_LIMIT } from '../../../../render/builtin/jobs/cron-job';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { monitoringObjects } from '../../../../render/builtin/monitoring';
+import { monitoringObjects } from '../../../../render/builtin/monitoring/monitoring';
 import { checkPlanNames, shortenNameRemedy } from '../../../../render/builtin/names';
-import { networkPolicy } from '../../../../render/builtin/network-policy';
-import { componentRoles } from '../../../../render/builtin/role';
-import { componentServiceAccounts } from '../../../../render/builtin/service-account';
+import { networkPolicy } from '../../../../render/builtin/networking/network-policy';
+import { componentRoles } from '../../../../render/builtin/rbac/role';
+import { componentServiceAccounts } from '../../../../render/builtin/rbac/service-account';
+import { sharedClaims } from '../../../../render/builtin/volumes/persistent-volume-claim';
 
 const API_VERSION = 'sparkoperator.k8s.io/v1beta2';
 /** The name of a scheduled run has at most 63 characters, and ends with a hyphen and the time in nanoseconds. */

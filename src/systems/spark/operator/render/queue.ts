@@ -2,10 +2,10 @@ import { ApplicationSpec } from './application';
 import { refuse } from '../../../../core/guarantees/message';
 import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
 import { SPARK_QUEUE_KIND, VOLCANO_SCHEDULER } from '../../../../operators/queues';
-import { podSpecAdditions } from '../../../../render/builtin/pod-additions';
+import { podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
 import { byteQuantity, cpuQuantity } from '../../../../render/builtin/quantity';
 import { placementForFlavors } from '../../../../render/queue-flavors';
-import { queueLabels } from '../../../../render/queued';
+import { queueLabels } from '../../../../render/queue-labels';
 
 /** The pods of an application, and whether its operator creates PodGroups. */
 interface QueuedPods {

@@ -1,13 +1,13 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../core/plan';
-import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
-import { componentFailureRules, failurePolicy } from '../../../../render/builtin/job';
+import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
+import { componentFailureRules, failurePolicy } from '../../../../render/builtin/jobs/job';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { withFlavors } from '../../../../render/queue-flavors';
-import { queueLabels } from '../../../../render/queued';
+import { queueLabels } from '../../../../render/queue-labels';
 import { JOB_SET } from '../abilities';
-import { Training, resolveTraining } from '../asked';
 import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnvironment } from '../pods';
+import { Training, resolveTraining } from '../resolve-training';
 
 /** The host name of the pod with an index: https://github.com/kubernetes-sigs/jobset/blob/v0.12.0/pkg/util/placement/placement.go */
 function podHostName(plan: WorkloadPlan, { name }: RolePlan, index: number): string {

@@ -9,7 +9,7 @@ import {
   podEnvVars,
 } from '../../../../operators/install/helm';
 import { InstallRequest } from '../../../../operators/install/installation';
-import { Quantities } from '../../../../operators/vendor/controller-choice';
+import { Quantities } from '../../../../operators/vendor/controller-settings';
 
 /** Returns the values for the chart: charts/jobset/values.yaml at the tag v0.12.0. */
 export function jobSetValues(

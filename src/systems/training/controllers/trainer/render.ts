@@ -1,12 +1,12 @@
 import { WorkloadPlan } from '../../../../core/plan';
-import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
+import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
 import { contentHash } from '../../../../render/builtin/content-hash';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { queueLabels } from '../../../../render/queued';
+import { queueLabels } from '../../../../render/queue-labels';
 import { TRAIN_JOB } from '../abilities';
-import { resolveTraining } from '../asked';
 import { checkJobSetNames, jobSetSpec } from '../jobset/render';
 import { supportingObjects } from '../pods';
+import { resolveTraining } from '../resolve-training';
 
 const API_VERSION = 'trainer.kubeflow.org/v1alpha1';
 /**

@@ -9,7 +9,7 @@ import {
   podEnvVars,
 } from '../../../../operators/install/helm';
 import { InstallRequest } from '../../../../operators/install/installation';
-import { Quantities } from '../../../../operators/vendor/controller-choice';
+import { Quantities } from '../../../../operators/vendor/controller-settings';
 
 /** Returns the values for the chart: charts/kubeflow-trainer/values.yaml at the tag v2.3.0. */
 export function trainerValues(

@@ -2,12 +2,12 @@ import { formatMessage } from '../../../../core/guarantees/message';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../core/plan';
 import { VOLCANO_SCHEDULER } from '../../../../operators/queues';
-import { riskAnnotations } from '../../../../render/builtin/accepted-risks';
+import { riskAnnotations } from '../../../../render/builtin/annotations/accepted-risks';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
-import { queueLabels } from '../../../../render/queued';
+import { queueLabels } from '../../../../render/queue-labels';
 import { VOLCANO_JOB } from '../abilities';
-import { Training, resolveTraining } from '../asked';
 import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnvironment } from '../pods';
+import { Training, resolveTraining } from '../resolve-training';
 
 /** The annotation with the pod's index, which the controller sets: pkg/controllers/job/job_controller_util.go at the tag v1.15.1. */
 const INDEX_FIELD_PATH = "metadata.annotations['volcano.sh/task-index']";

@@ -9,7 +9,7 @@ import {
 } from '../../../../operators/install/helm';
 import { InstallRequest } from '../../../../operators/install/installation';
 import { namespaceSelectorTerms } from '../../../../operators/install/namespace-choice';
-import { Quantities } from '../../../../operators/vendor/controller-choice';
+import { Quantities } from '../../../../operators/vendor/controller-settings';
 import { WatchedNamespaces } from '../../../../operators/vendor/watched';
 
 /** The components of Volcano, by their keys in the values and their pod labels. */

@@ -1,12 +1,12 @@
 import { runPolicy, withDeadline } from './run-policy';
 import { WorkloadPlan } from '../../../../../core/plan';
-import { riskAnnotations } from '../../../../../render/builtin/accepted-risks';
+import { riskAnnotations } from '../../../../../render/builtin/annotations/accepted-risks';
 import { Manifest, objectMetadata } from '../../../../../render/builtin/manifest';
 import { withFlavors } from '../../../../../render/queue-flavors';
-import { queueLabels } from '../../../../../render/queued';
+import { queueLabels } from '../../../../../render/queue-labels';
 import { PYTORCH_JOB } from '../../abilities';
-import { resolveTraining } from '../../asked';
 import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnvironment } from '../../pods';
+import { resolveTraining } from '../../resolve-training';
 
 /**
  * Variables that the operator sets itself: pkg/controller.v1/pytorch/envvar.go and other files in that folder. It does not set how long the nodes

@@ -2,7 +2,7 @@ import { refuse } from '../../../../../core/guarantees/message';
 import type * as k8s from '../../../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../../../core/plan';
 import { VOLCANO_SCHEDULER } from '../../../../../operators/queues';
-import { Training } from '../../asked';
+import { Training } from '../../resolve-training';
 
 /**
  * Returns how a job of the training-operator runs and ends. The operator counts restarts of containers, and the job fails when their number reaches

@@ -1,13 +1,13 @@
 import { runPolicy, withDeadline } from './run-policy';
 import { refuse } from '../../../../../core/guarantees/message';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../../../core/plan';
-import { riskAnnotations } from '../../../../../render/builtin/accepted-risks';
+import { riskAnnotations } from '../../../../../render/builtin/annotations/accepted-risks';
 import { Manifest, objectMetadata } from '../../../../../render/builtin/manifest';
 import { withFlavors } from '../../../../../render/queue-flavors';
-import { queueLabels } from '../../../../../render/queued';
+import { queueLabels } from '../../../../../render/queue-labels';
 import { TF_JOB } from '../../abilities';
-import { Training, resolveTraining } from '../../asked';
 import { supportingObjects, checkDerivedNameLength, rolePodTemplate } from '../../pods';
+import { Training, resolveTraining } from '../../resolve-training';
 
 /** The roles in TFJob's notation. The operator sets TF_CONFIG, so the library does not. */
 const REPLICA_TYPE_BY_ROLE: Readonly<Record<string, string>> = {

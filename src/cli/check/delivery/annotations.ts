@@ -1,0 +1,26 @@
+import { annotationOf, KubeObject, labelOf } from '../../../core/manifests/kube-object';
+
+export const ARGO_CD_PREFIX = 'argocd.argoproj.io/';
+const FLUX_PREFIX = 'kustomize.toolkit.fluxcd.io/';
+
+export function readAnnotationList(object: KubeObject | undefined, annotation: string): string[] {
+  return (annotationOf(object, annotation) ?? '')
+    .split(',')
+    .map((word) => word.trim())
+    .filter((word) => word !== '');
+}
+
+export function hasSyncOption(object: KubeObject | undefined, option: string): boolean {
+  return readAnnotationList(object, `${ARGO_CD_PREFIX}sync-options`).includes(option);
+}
+
+/** Flux reads labels as well as annotations, and their values in any case. */
+export function hasFluxSetting(object: KubeObject | undefined, setting: string, value: string): boolean {
+  return [annotationOf(object, FLUX_PREFIX + setting), labelOf(object, FLUX_PREFIX + setting)].some(
+    (one) => one?.toLowerCase() === value,
+  );
+}
+
+export function isKeptByHelm(object: KubeObject | undefined): boolean {
+  return annotationOf(object, 'helm.sh/resource-policy') === 'keep';
+}

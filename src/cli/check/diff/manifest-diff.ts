@@ -1,0 +1,27 @@
+import { Difference } from './difference';
+import { Consequence } from '../../../core/changes/known-kind';
+import { KubeObject, ObjectName } from '../../../core/manifests/kube-object';
+
+/** A changed, added or removed object. */
+export interface Change {
+  readonly name: ObjectName;
+  /** The kind with its API group, `apps/StatefulSet`. */
+  readonly kind: string;
+  /** Undefined for an added object. */
+  readonly before?: KubeObject;
+  /** Undefined for a removed object. */
+  readonly after?: KubeObject;
+  /** The changed fields. An added or removed object has a single difference with an empty path. */
+  readonly differences: Difference[];
+  /** The effects of the differences, for a resource that is declared inside a system, such as a topic. */
+  readonly consequences?: Consequence[];
+}
+
+/** All objects before and after the change, and their differences. A rule can use them besides the changed object. */
+export interface ManifestDiff {
+  readonly previous: KubeObject[];
+  readonly next: KubeObject[];
+  readonly changes: Change[];
+  /** The new objects that create pods. */
+  readonly workloads: KubeObject[];
+}

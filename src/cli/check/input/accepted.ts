@@ -1,0 +1,88 @@
+import { existsSync } from 'fs';
+import { dirname, relative, resolve, sep } from 'path';
+import { stringifyJson } from '../../../core/manifests/json-text';
+import { formatObjectName } from '../../../core/manifests/kube-object';
+import { throwUsageError } from '../../../core/manifests/read/usage-error';
+import { isMap, isDeepEqual } from '../../../core/manifests/value';
+import { readAcceptedFile } from '../../command/accepted-file';
+import { Finding } from '../compare';
+import { RULES } from '../rules';
+
+/** The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps tools don't treat it as a manifest. */
+export const ACCEPTED_FILE = 'cdk8s-data.accepted';
+
+/** A finding that a person reviewed. */
+export interface Acceptance {
+  /** The object as in the text output: `StatefulSet shop/store`. */
+  readonly object: string;
+  readonly rule: string;
+  readonly reason: string;
+  /** The path of the field. Without it, all findings of the rule in the object are accepted. */
+  readonly field?: string;
+  /** The new value. If the field has another value, the finding is not accepted. */
+  readonly value?: unknown;
+  /** The folder with the manifests, if there are several environments. */
+  readonly folder?: string;
+}
+
+const REQUIRED_KEYS = ['object', 'rule', 'reason'];
+const ALLOWED_KEYS = [...REQUIRED_KEYS, 'field', 'value', 'folder'];
+
+/** Returns the accepted findings for a folder with manifests, with their folders relative to it. Only a file that is named explicitly must exist. */
+export function readAcceptedFindings(folder: string, explicitFile?: string): Acceptance[] {
+  const file = explicitFile ?? ACCEPTED_FILE;
+  if (explicitFile === undefined && !existsSync(file)) return [];
+  return readAcceptedFile(file, REQUIRED_KEYS, checkAcceptance).flatMap((entry) => {
+    const relativeFolder = entry.folder === undefined ? '' : relative(folder, resolve(dirname(file), entry.folder));
+    return relativeFolder.startsWith('..') ? [] : [{ ...entry, folder: relativeFolder || undefined }];
+  });
+}
+
+function checkAcceptance(entry: unknown, place: string): Acceptance {
+  if (!isMap(entry)) {
+    return throwUsageError(
+      place,
+      'accepted finding',
+      stringifyJson(entry),
+      `a map with ${REQUIRED_KEYS.join(', ')}`,
+      'write "object: " before the object',
+    );
+  }
+  const unknown = Object.keys(entry).find((key) => !ALLOWED_KEYS.includes(key));
+  if (unknown !== undefined) {
+    throwUsageError(place, 'accepted finding', `the key ${unknown}`, ALLOWED_KEYS.join(', '), 'correct or remove it');
+  }
+  for (const key of [...REQUIRED_KEYS, ...['field', 'folder'].filter((optional) => Object.hasOwn(entry, optional))]) {
+    if (typeof entry[key] !== 'string' || entry[key].trim() === '') {
+      throwUsageError(
+        place,
+        key,
+        entry[key] === undefined ? 'nothing' : stringifyJson(entry[key]),
+        'a text',
+        `write ${key}: ${EXAMPLE_VALUES[key]}`,
+      );
+    }
+  }
+  if (!RULES.some(({ id }) => id === entry.rule)) {
+    throwUsageError(place, 'rule', `'${entry.rule}'`, 'the id of a rule', 'copy the id from the finding');
+  }
+  return entry as unknown as Acceptance;
+}
+
+const EXAMPLE_VALUES: Record<string, string> = {
+  object: 'StatefulSet shop/store',
+  rule: 'change/claim-templates',
+  reason: 'the PVCs were enlarged by hand',
+  field: 'spec.replicas',
+  folder: 'dist/prod',
+};
+
+export function acceptsFinding(entry: Acceptance, { object, rule, path, is, environments = [] }: Finding): boolean {
+  return (
+    entry.object === formatObjectName(object) &&
+    (entry.folder === undefined || environments.some((name) => `${name}${sep}`.startsWith(`${entry.folder}${sep}`))) &&
+    entry.rule === rule &&
+    (entry.field === undefined || entry.field === path) &&
+    (!Object.hasOwn(entry, 'value') || isDeepEqual(entry.value, is))
+  );
+}

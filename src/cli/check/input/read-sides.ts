@@ -1,0 +1,91 @@
+/*
+ * Reads the previous and the new manifests in the same way, so that their environments can be compared.
+ */
+
+import { dirname, join, relative } from 'path';
+import { Side, Sides } from './sides';
+import { isSameInput, tryStat } from '../../../core/manifests/read/folder';
+import { UsageError, throwUsageError } from '../../../core/manifests/read/usage-error';
+import { copyFromCommit } from '../../repository/git';
+import { ReadOptions, readRepository } from '../../repository/repository';
+import { inTemporaryFolder, ToolOutputCache } from '../../repository/tools';
+import { Arguments } from '../arguments';
+
+export function readSides({
+  previous,
+  next,
+  isCommit,
+  charts,
+}: Pick<Arguments, 'previous' | 'next' | 'isCommit' | 'charts'>): Sides {
+  if (!isCommit) {
+    if (isSameInput(previous, next)) {
+      throwUsageError(
+        next,
+        'new manifests',
+        'the previous manifests',
+        'two sets of manifests',
+        'use a copy of the previous manifests for --previous, such as a git worktree of the deployed commit',
+      );
+    }
+    return readBothSides(previous, next, { charts }, (file) => file);
+  }
+  return inTemporaryFolder((folder) => {
+    const { path, untracked } = copyFromCommit(previous, next, folder);
+    try {
+      return readBothSides(path, next, { isRepository: true, excluded: untracked, charts }, (file) =>
+        join(next, relative(path, file)),
+      );
+    } catch (error) {
+      throw error instanceof UsageError
+        ? new UsageError(error.message.replaceAll(`${folder}/`, `${previous}:`))
+        : error;
+    }
+  });
+}
+
+function readBothSides(
+  previous: string,
+  next: string,
+  nextOptions: Pick<ReadOptions, 'isRepository' | 'excluded' | 'charts'>,
+  previousDisplayPath: (file: string) => string,
+): Sides {
+  const { isRepository, charts } = nextOptions;
+  const unfollowed = new Set<string>();
+  const aliases = [next, previous];
+  const shared = { outputs: new ToolOutputCache(), withoutRandom: true, isRepository, charts, unfollowed, aliases };
+  const readSide = (input: string, options: ReadOptions, wanted: string[] = [], unwanted: string[] = []): Side => {
+    const [included, omitted] = [wanted, unwanted].map(
+      (names) => new Set(names.map((name) => dirname(join(input, name, '*')))),
+    );
+    const repository = readRepository([input], { ...shared, ...options, wanted: included, unwanted: omitted });
+    const isFolder = input !== '-' && tryStat(input)?.isDirectory();
+    return {
+      ...repository,
+      input,
+      relative: (path) => (isFolder ? relative(input, path) : '*'),
+      displayPath: input === previous ? previousDisplayPath : (file) => file,
+    };
+  };
+  const options = [{ use: '--previous' }, { use: 'new manifests', ...nextOptions }];
+  let sides = [previous, next].map((input, i) => readSide(input, options[i]));
+  // a kustomization may have become a base of another one, and one that is not rendered is replaced by its bases
+  const [wanted, unwanted] = [new Set<string>(), new Set<string>()];
+  for (;;) {
+    const [before, after] = sides.map(
+      (side) => new Map([...side.rendered].map(([name, isRendered]) => [side.relative(name), isRendered])),
+    );
+    const sizeBefore = wanted.size + unwanted.size + unfollowed.size;
+    for (const [key, gaps] of sides[0].gaps) {
+      if ((sides[1].gaps.get(key) ?? gaps) !== gaps) unfollowed.add(key);
+    }
+    for (const name of new Set([...before.keys(), ...after.keys()])) {
+      if (before.get(name) !== after.get(name)) (before.has(name) && after.has(name) ? unwanted : wanted).add(name);
+    }
+    if (wanted.size + unwanted.size + unfollowed.size === sizeBefore) return { before: sides[0], after: sides[1] };
+    sides = [previous, next].map((input, i) =>
+      sides[i].rendered.size + sides[i].gaps.size === 0
+        ? sides[i]
+        : readSide(input, options[i], [...wanted], [...unwanted]),
+    );
+  }
+}

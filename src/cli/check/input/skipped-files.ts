@@ -1,0 +1,25 @@
+import { formatProblemAndFix } from '../../../core/guarantees/message';
+import { KubeObject, ObjectName } from '../../../core/manifests/kube-object';
+import { at } from '../../../core/manifests/value';
+import { DataSign } from '../../model/signs/sign';
+import { SkippedFile } from '../../repository/model';
+
+const FILE_TYPE = { apiVersion: 'cdk8s-data', kind: 'File' };
+
+/** Returns an object that stands for a skipped file, so that its changes are findings. `status` is not compared. */
+export function skippedFileObject(
+  name: string,
+  { content, reason, next }: Pick<SkippedFile, 'content' | 'reason' | 'next'>,
+  sign: DataSign,
+): KubeObject {
+  const remedy = next === undefined ? undefined : formatProblemAndFix({ problem: reason, change: next });
+  return { ...FILE_TYPE, metadata: { name }, content, status: { remedy, sign } };
+}
+
+export function isSkippedFile({ apiVersion, kind }: ObjectName): boolean {
+  return apiVersion === FILE_TYPE.apiVersion && kind === FILE_TYPE.kind;
+}
+
+export function dataSignOfSkippedFile(file: KubeObject): DataSign {
+  return at(file, 'status', 'sign') ?? 'unknown';
+}

@@ -1,0 +1,48 @@
+import { FindingGroup, groupFindings } from './finding-groups';
+import { formatClass, describeConclusion, formatClassCounts, formatDifference, acceptanceSuffix } from './summary';
+import { formatObjectName } from '../../../core/manifests/kube-object';
+import { GithubAnnotation, formatGithubAnnotations } from '../../command/annotations';
+import { formatShortList } from '../../command/lines';
+import { isSkippedFile } from '../input/skipped-files';
+import { ChangeClass, isFailingClass } from '../risk/change-class';
+import { ReportedFinding, Verdict } from '../verdict';
+
+/** Formats the verdict as annotations of GitHub Actions. Changes in place have none, nor do harmless changes without data. */
+export function formatGithubReport(verdict: Verdict, strict: boolean, unlisted: ReadonlySet<ReportedFinding>): string {
+  const groups = groupFindings(
+    verdict.findings.filter((finding) => !unlisted.has(finding) && touchesDataOrFails(finding)),
+  )
+    .flat()
+    .filter(([{ class: changeClass, judged }]) => changeClass !== ChangeClass.IN_PLACE || !judged);
+  const result =
+    verdict.findings.length === 0
+      ? 'nothing changes'
+      : `${formatClassCounts(verdict.findings)}\n${describeConclusion(verdict)}`;
+  return `${formatGithubAnnotations(groups.map((group) => githubAnnotation(group, strict)))}${result}\n`;
+}
+
+function touchesDataOrFails({ class: changeClass, data }: ReportedFinding): boolean {
+  return data !== 'none' || isFailingClass(changeClass);
+}
+
+function githubAnnotation(group: FindingGroup, strict: boolean): GithubAnnotation {
+  const [finding] = group;
+  const { object, environments, place, rule, remedy } = finding;
+  const fields = isSkippedFile(object) ? ['a skipped file changed'] : group.map(formatDifference);
+  const name = `${formatObjectName(object)}${environments ? ` in ${formatShortList(environments)}` : ''}`;
+  return {
+    level: annotationLevel(finding, strict),
+    place,
+    title: `${formatClass(finding)}${acceptanceSuffix(finding)} (${rule})`,
+    text: [`${name}: ${formatShortList(fields)}`, ...(remedy === undefined ? [] : [remedy])].join('\n'),
+  };
+}
+
+function annotationLevel(
+  { class: changeClass, judged, allowed }: ReportedFinding,
+  strict: boolean,
+): GithubAnnotation['level'] {
+  if (allowed) return 'notice';
+  if (isFailingClass(changeClass) || (strict && !judged)) return 'error';
+  return judged ? 'notice' : 'warning';
+}

@@ -1,0 +1,37 @@
+import { stringifyJson } from '../../../core/manifests/json-text';
+import { Note } from '../../../core/manifests/read/manifests';
+import { Verdict } from '../verdict';
+
+/** The version of the format. It changes only if programs that read the former one would misread the new one. */
+const FORMAT_VERSION = 1;
+
+/** Formats the verdict as JSON for programs. docs/commands/check.md describes the format. */
+export function formatJsonReport(verdict: Verdict, previous: string, next: string, notes: Note[]): string {
+  return `${stringifyJson(
+    {
+      format: FORMAT_VERSION,
+      previous,
+      next,
+      exitCode: verdict.exitCode,
+      worst: verdict.worst ?? null,
+      findings: verdict.findings.map((finding) => ({
+        object: finding.object,
+        path: finding.path,
+        class: finding.class,
+        rule: finding.rule,
+        was: finding.was,
+        is: finding.is,
+        todo: finding.remedy,
+        allowed: finding.allowed,
+        reason: finding.reason,
+        judged: finding.judged,
+        data: finding.data,
+        ...finding.place,
+        environments: finding.environments,
+      })),
+      notes,
+      warnings: verdict.warnings,
+    },
+    2,
+  )}\n`;
+}

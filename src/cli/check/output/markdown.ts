@@ -1,0 +1,85 @@
+import { FindingGroup, groupFindings, formatFindingLocation } from './finding-groups';
+import { formatClass, describeConclusion, formatClassCounts, formatDifference, acceptanceSuffix } from './summary';
+import { describeUnlisted } from './unlisted';
+import { formatCount } from '../../../core/guarantees/words';
+import { formatObjectName } from '../../../core/manifests/kube-object';
+import { Note } from '../../../core/manifests/read/manifests';
+import { markdownCode, escapeMarkdown } from '../../command/markdown';
+import { Cell, markdownTable } from '../../command/table';
+import { isSkippedFile } from '../input/skipped-files';
+import { isFailingClass } from '../risk/change-class';
+import { ReportedFinding, Verdict } from '../verdict';
+
+/** GitHub accepts at most 65,536 characters in a comment. */
+const MAX_ROWS = 30;
+const MAX_FIELDS = 3;
+
+/** Formats the verdict as a comment on a pull request. It shows the changes that must not be applied, and those that touch data and were not judged. The others are folded, and `unlisted` findings are only counted. The text is empty if nothing changes. */
+export function formatMarkdownReport(
+  verdict: Verdict,
+  folder: string,
+  notes: Note[],
+  unlisted: ReadonlySet<ReportedFinding> = new Set(),
+): string {
+  const { findings, warnings } = verdict;
+  if (findings.length === 0) return '';
+  const groups = groupFindings(findings.filter((finding) => !unlisted.has(finding))).flat();
+  const unfolded = groups.filter(needsReview);
+  const others = groups.filter((group) => !needsReview(group));
+  return (
+    [
+      `### ${markdownCode(folder)}: ${describeConclusion(verdict)}`,
+      ...(unfolded.length > 0 ? [findingsTable(unfolded)] : []),
+      ...(others.length > 0
+        ? [`<details><summary>${formatClassCounts(others.flat())}</summary>`, findingsTable(others), '</details>']
+        : []),
+      ...(unlisted.size > 0 ? [`${describeUnlisted([...unlisted])}; ${markdownCode('--all')} lists them.`] : []),
+      ...warnings.map(escapeMarkdown),
+      ...(notes.length > 0
+        ? [
+            `${formatCount(notes.length, 'document')} not compared, or not as written: run the command without \`--markdown\` for the list.`,
+          ]
+        : []),
+    ].join('\n\n') + '\n'
+  );
+}
+
+function needsReview([{ class: changeClass, judged, data, allowed }]: FindingGroup): boolean {
+  return !allowed && (isFailingClass(changeClass) || (!judged && data === 'likely'));
+}
+
+function findingsTable(groups: FindingGroup[]): string {
+  const omittedCount = groups.length - MAX_ROWS;
+  const rows = groups
+    .slice(0, MAX_ROWS)
+    .map((group): Cell[] => [
+      `${formatClass(group[0])}${acceptanceSuffix(group[0])}`,
+      objectCell(group[0]),
+      changeCell(group),
+    ]);
+  if (omittedCount > 0) rows.push([undefined, undefined, `and ${omittedCount} more`]);
+  return markdownTable(['class', 'object', 'change'], rows).join('\n');
+}
+
+function objectCell(finding: ReportedFinding): string {
+  const location = isSkippedFile(finding.object) ? '' : formatFindingLocation(finding);
+  return [formatObjectName(finding.object), location].filter(Boolean).map(markdownCode).join('<br>');
+}
+
+function changeCell(group: FindingGroup): string {
+  const [{ remedy, reason, rule }] = group;
+  const omittedCount = group.length - MAX_FIELDS;
+  return [
+    ...group.slice(0, MAX_FIELDS).map(formatField),
+    ...(omittedCount > 0 ? [`and ${formatCount(omittedCount, 'more field')}`] : []),
+    ...(remedy === undefined ? [] : [escapeMarkdown(remedy)]),
+    ...(reason === undefined ? [] : [`accepted: ${escapeMarkdown(reason.trim())}`]),
+    markdownCode(rule),
+  ].join('<br>');
+}
+
+function formatField(finding: ReportedFinding): string {
+  const { object, path } = finding;
+  if (path !== '' && isSkippedFile(object)) return 'changed';
+  return path === '' ? formatDifference(finding) : markdownCode(formatDifference(finding));
+}

@@ -1,0 +1,49 @@
+import { describeValueChange } from './value-text';
+import { formatCount } from '../../../core/guarantees/words';
+import { formatObjectName } from '../../../core/manifests/kube-object';
+import { PRESENT } from '../diff/change';
+import { classSeverity, CLASSES_BY_SEVERITY, isFailingClass } from '../risk/change-class';
+import { ReportedFinding, Verdict } from '../verdict';
+
+const NOT_JUDGED = 'not judged';
+
+/** Returns the class of a finding as text. A finding that was not judged has no meaningful class. */
+export function formatClass({ class: changeClass, judged }: ReportedFinding): string {
+  return judged ? changeClass : NOT_JUDGED;
+}
+
+/** Returns a field with its old and new value, or says that the whole object was added or removed. */
+export function formatDifference({ path, was, is }: ReportedFinding): string {
+  if (path !== '') return `${path}: ${describeValueChange(was, is)}`;
+  return is === PRESENT ? 'added' : 'removed';
+}
+
+/** Returns the suffix for the class of a finding that was accepted or let through. */
+export function acceptanceSuffix({ allowed, reason }: ReportedFinding): string {
+  if (reason !== undefined) return ', accepted';
+  return allowed ? ', let through' : '';
+}
+
+/** Returns the number of objects in each class, the worst first: `1 destroys data (let through), 2 in place, 1 not judged`. */
+export function formatClassCounts(findings: ReportedFinding[]): string {
+  const countObjects = (group: ReportedFinding[]) => new Set(group.map(({ object }) => formatObjectName(object))).size;
+  return [...[...CLASSES_BY_SEVERITY].sort((a, b) => classSeverity(b) - classSeverity(a)), NOT_JUDGED]
+    .map((changeClass) => [changeClass, findings.filter((finding) => formatClass(finding) === changeClass)] as const)
+    .filter(([, group]) => group.length > 0)
+    .map(
+      ([changeClass, group]) =>
+        `${countObjects(group)} ${changeClass}${group.every(({ allowed }) => allowed) ? ' (let through)' : ''}`,
+    )
+    .join(', ');
+}
+
+/** Returns the sentence that says whether the changes can be applied, as far as that is known. */
+export function describeConclusion({ worst, notJudged, exitCode }: Verdict): string {
+  const changes = formatCount(notJudged, 'change');
+  if (exitCode === 0) {
+    return notJudged === 0
+      ? 'can be applied'
+      : `no problem found, but ${changes} ${notJudged === 1 ? 'was' : 'were'} not judged: review ${notJudged === 1 ? 'it' : 'them'}`;
+  }
+  return `must not be applied unchanged: ${worst !== undefined && isFailingClass(worst) ? worst : `${changes} not judged`}`;
+}

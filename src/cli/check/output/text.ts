@@ -1,0 +1,81 @@
+import { FindingGroup, groupFindings, formatFindingLocation } from './finding-groups';
+import { formatClass, describeConclusion, formatClassCounts, acceptanceSuffix } from './summary';
+import { describeUnlisted } from './unlisted';
+import { describeValueChange } from './value-text';
+import { formatCount } from '../../../core/guarantees/words';
+import { formatObjectName } from '../../../core/manifests/kube-object';
+import { Note } from '../../../core/manifests/read/manifests';
+import { formatShortList } from '../../command/lines';
+import { PRESENT } from '../diff/change';
+import { groupByKeys } from '../diff/memoize';
+import { isSkippedFile } from '../input/skipped-files';
+import { ReportedFinding, Verdict } from '../verdict';
+
+/** Further fields and notes are counted but not listed. */
+const MAX_FIELDS = 5;
+const MAX_NOTES = 10;
+
+/** Formats the verdict as text, grouped by object. The worst object comes first, and objects with equal findings share them. `unlisted` findings are only counted. */
+export function formatTextReport(
+  verdict: Verdict,
+  notes: Note[],
+  skipped: readonly string[] = [],
+  unlisted: ReadonlySet<ReportedFinding> = new Set(),
+): string {
+  const listed = verdict.findings.filter((finding) => !unlisted.has(finding));
+  const [files, others] = [true, false].map((wanted) =>
+    listed.filter(
+      ({ object, remedy, judged }) => (isSkippedFile(object) && remedy === undefined && !judged) === wanted,
+    ),
+  );
+  const blocks = [...groupByKeys(groupFindings(others), (groups) => [groups.map(formatGroup).join('')])].map(
+    ([body, objects]) => objects.map(objectHeading).join('') + body,
+  );
+  return [
+    ...blocks,
+    ...(files.length > 0 ? [formatSkippedFiles(files)] : []),
+    ...(unlisted.size > 0 ? [`${describeUnlisted([...unlisted])}; --all lists them\n`] : []),
+    ...(skipped.length > 0
+      ? [`skipped ${formatCount(skipped.length, 'file')} without rendered manifests: ${formatShortList(skipped)}\n`]
+      : []),
+    ...(notes.length > 0 ? [formatNotes(notes)] : []),
+    ...verdict.warnings.map((line) => `${line}\n`),
+    verdict.findings.length === 0
+      ? 'nothing changes\n'
+      : `${formatClassCounts(verdict.findings)}\n${describeConclusion(verdict)}\n`,
+  ].join(verdict.findings.length > 0 ? '\n' : '');
+}
+
+function objectHeading([[finding]]: FindingGroup[]): string {
+  const location = isSkippedFile(finding.object) ? '' : formatFindingLocation(finding);
+  return `${formatObjectName(finding.object)}${location && ` (${location})`}\n`;
+}
+
+function formatSkippedFiles(files: ReportedFinding[]): string {
+  const names = files.map((finding) => `${finding.object.name}${acceptanceSuffix(finding)}`);
+  return `not judged: ${formatCount(files.length, 'skipped file')} changed (${files[0].rule}): ${formatShortList(names, MAX_NOTES)}\n`;
+}
+
+function formatGroup(findings: FindingGroup): string {
+  const [{ rule, reason, remedy, path }] = findings;
+  const addedOrRemoved = path === '' ? `: ${findings[0].is === PRESENT ? 'added' : 'removed'}` : '';
+  const fields =
+    path === '' || isSkippedFile(findings[0].object)
+      ? []
+      : findings
+          .slice(0, MAX_FIELDS)
+          .map((finding) => `    ${finding.path}: ${describeValueChange(finding.was, finding.is)}\n`);
+  return [
+    `  ${formatClass(findings[0])}${acceptanceSuffix(findings[0])}${addedOrRemoved} (${rule})\n`,
+    ...fields,
+    ...(findings.length > MAX_FIELDS ? [`    and ${formatCount(findings.length - MAX_FIELDS, 'more field')}\n`] : []),
+    ...(remedy === undefined ? [] : [`    -> ${remedy}\n`]),
+    ...(reason === undefined ? [] : [`    accepted: ${reason.trim()}\n`]),
+  ].join('');
+}
+
+function formatNotes(notes: Note[]): string {
+  const lines = notes.slice(0, MAX_NOTES).map(({ file, line, text: message }) => `  ${file}:${line}: ${message}\n`);
+  const more = notes.length > MAX_NOTES ? [`  and ${notes.length - MAX_NOTES} more\n`] : [];
+  return `not compared, or not as written\n${[...lines, ...more].join('')}`;
+}

@@ -1,0 +1,29 @@
+/*
+ * Decides which findings an output names.
+ */
+
+import { formatCount } from '../../../core/guarantees/words';
+import { formatObjectName } from '../../../core/manifests/kube-object';
+import { isSkippedFile } from '../input/skipped-files';
+import { isFailingClass } from '../risk/change-class';
+import { ReportedFinding, Verdict } from '../verdict';
+
+/** Whether a finding is only counted: it was not judged, and nothing suggests that it touches data. */
+export function isUnlisted({ judged, data, allowed, remedy, object }: ReportedFinding): boolean {
+  // a rule that has advice for an object has recognized a risk
+  const hasAdvice = remedy !== undefined && !isSkippedFile(object);
+  return !judged && data === 'unknown' && !allowed && !hasAdvice;
+}
+
+/** Returns the line for the findings that are only counted. */
+export function describeUnlisted(unlisted: readonly ReportedFinding[]): string {
+  const names = new Set(unlisted.map(({ object }) => formatObjectName(object)));
+  return `not judged: ${formatCount(names.size, 'other object or file', 'other objects or files')} without a sign of data changed`;
+}
+
+/** Whether the changes need no comment: they touch no data, and fail no rule. */
+export function needsNoComment({ findings }: Verdict): boolean {
+  return findings.every(
+    ({ class: changeClass, judged, data }) => data === 'none' && judged && !isFailingClass(changeClass),
+  );
+}

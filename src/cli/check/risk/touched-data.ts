@@ -1,0 +1,201 @@
+/*
+ * Whether a change touches data. An object does so if it holds data, or if it configures, selects or scales one that does.
+ */
+
+import { changesOnlyApplicationImages } from './application-images';
+import { suggestsData } from '../../../catalogue/data-names';
+import { isStandardKind } from '../../../core/manifests/kinds';
+import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value';
+import { isWorkload, looksLikeDatabase, RELEASE_KINDS } from '../../model/read/not-judged';
+import {
+  namespacedIndexKeys,
+  toLabels,
+  lookUpInNamespaceOf,
+  selectorIndex,
+  scalarText,
+} from '../../model/read/selectors';
+import { releaseDataSign } from '../../model/signs/releases';
+import { resourceDataSign } from '../../model/signs/resources';
+import { DataSign, strongestSign } from '../../model/signs/sign';
+import { isImageWithData } from '../../model/signs/values';
+import { asOwner } from '../../repository/delivery/owner';
+import { Change, ManifestDiff } from '../diff/manifest-diff';
+import { groupByKeys, memoize } from '../diff/memoize';
+import { isSkippedFile, dataSignOfSkippedFile } from '../input/skipped-files';
+import { inventoryOf, serversOf } from '../servers/servers';
+import { isLibraryObject } from '../systems/library-objects';
+import { claimTemplatesOf, findPodTemplate } from '../workloads/workload';
+
+type Objects = readonly KubeObject[];
+
+/** Returns how likely a change touches data: the stronger of the object's signs before and after the change. */
+export function dataSignOfChange(change: Change, diff: ManifestDiff): DataSign {
+  return cachedChangeSigns(diff)(change);
+}
+
+const cachedChangeSigns = memoize((diff) => memoize((change: Change) => computeChangeSign(change, diff)));
+
+function computeChangeSign(change: Change, { previous, next }: ManifestDiff): DataSign {
+  const { before, after, consequences } = change;
+  if (consequences) return 'likely';
+  const signs: DataSign[] = [];
+  if (before) signs.push(signOfObject(before, previous));
+  if (after) signs.push(signOfObject(after, next));
+  const sign = strongestSign(signs);
+  return sign === 'unknown' && changesOnlyApplicationImages(change) ? 'none' : sign;
+}
+
+const cachedObjectSigns = memoize((objects: Objects) =>
+  memoize((object: KubeObject) => computeObjectSign(object, objects)),
+);
+
+function signOfObject(object: KubeObject, objects: Objects): DataSign {
+  return cachedObjectSigns(objects)(object);
+}
+
+const STORAGE_KINDS = /^(PersistentVolume(Claim)?$|(snapshot\.)?storage\.k8s\.io\/)/;
+
+/** Built-in kinds for routes, permissions and priorities. */
+const KINDS_WITHOUT_DATA =
+  /^((networking|rbac\.authorization|scheduling)\.k8s\.io\/|cert-manager\.io\/|ServiceAccount$)/;
+
+function computeObjectSign(object: KubeObject, objects: Objects): DataSign {
+  const kind = groupKindOf(object);
+  if (isSkippedFile(objectNameOf(object))) return dataSignOfSkippedFile(object);
+  if (isLibraryObject(object) || STORAGE_KINDS.test(kind)) return 'likely';
+  // its objects have their own findings
+  if (asOwner(object)?.isFollowed) return 'none';
+  if (RELEASE_KINDS.includes(kind)) return releaseDataSign(object, inventoryOf(objects));
+  if (hasPods(object)) return signOfWorkload(object, objects);
+  if (KINDS_WITHOUT_DATA.test(kind)) return 'none';
+  if (kind.startsWith('source.toolkit.fluxcd.io/')) return signOfFluxSource(object, objects);
+  const scaleTarget = at(object, 'spec', 'scaleTargetRef');
+  if (scaleTarget !== undefined) return signOfScaleTarget(asMap(scaleTarget), object, objects);
+  switch (kind) {
+    case 'ConfigMap':
+    case 'Secret':
+      return signOfConfiguration(object, objects);
+    case 'Service':
+      return signOfSelectedPods(
+        object,
+        at(object, 'spec', 'selector') && { matchLabels: object.spec.selector },
+        objects,
+      );
+    case 'policy/PodDisruptionBudget':
+      return signOfSelectedPods(object, at(object, 'spec', 'selector'), objects);
+    default:
+      return isStandardKind(kind) ? signOfName(object) : signOfCustomResource(object, objects);
+  }
+}
+
+function signOfName(object: KubeObject): DataSign {
+  return suggestsData(objectNameOf(object).name) ? 'likely' : 'unknown';
+}
+
+function hasPods(object: KubeObject): boolean {
+  return isWorkload(object) || findPodTemplate(object) !== undefined;
+}
+
+function podTemplateOf(workload: KubeObject): Fields {
+  return asMap(findPodTemplate(workload) ?? at(workload, 'spec', 'template'));
+}
+
+/** The volumes that end with their pod. */
+const TEMPORARY_VOLUMES = ['configMap', 'downwardAPI', 'emptyDir', 'ephemeral', 'image', 'projected', 'secret'];
+
+function signOfWorkload(workload: KubeObject, objects: Objects): DataSign {
+  const pod = asMap(podTemplateOf(workload).spec);
+  const containers = asMaps(pod.containers);
+  if (containers.length === 0) return signOfName(workload);
+  const holdsData =
+    claimTemplatesOf(workload).length > 0 ||
+    asMaps(pod.volumes).some((volume) => outlivesPod(volume, workload)) ||
+    suggestsData(objectNameOf(workload).name) ||
+    containers.some(({ image }) => isImageWithData(scalarText(image) ?? '')) ||
+    serversOf(workload, objects).length > 0 ||
+    looksLikeDatabase(workload, inventoryOf(objects));
+  return holdsData ? 'likely' : 'none';
+}
+
+/** The agents of a DaemonSet mount folders of the node to read its logs and devices. */
+function outlivesPod(volume: Fields, workload: KubeObject): boolean {
+  if (TEMPORARY_VOLUMES.some((type) => type in volume) || at(volume, 'csi', 'readOnly') === true) return false;
+  if ('hostPath' in volume) return workload.kind !== 'DaemonSet';
+  return Object.keys(volume).some((key) => key !== 'name');
+}
+
+const selectorsIn = memoize((objects: Objects) =>
+  selectorIndex(
+    objects
+      .filter(hasPods)
+      .map((source) => ({ source, replicas: 1, labels: toLabels(at(podTemplateOf(source), 'metadata', 'labels')) })),
+  ),
+);
+
+/** A selector that matches no workload of the input may select the pods of an operator or a chart. */
+function signOfSelectedPods(object: KubeObject, selector: unknown, objects: Objects): DataSign {
+  const selected = selectorsIn(objects)(objectNameOf(object).namespace, selector);
+  return selected.length > 0
+    ? strongestSign(selected.map(({ source }) => signOfObject(source, objects)))
+    : signOfName(object);
+}
+
+/** KEDA omits the kind of a Deployment. */
+function signOfScaleTarget({ kind = 'Deployment', name }: Fields, scaler: KubeObject, objects: Objects): DataSign {
+  const workload = inventoryOf(objects).findByName(`apps/${scalarText(kind)}`, name, scaler);
+  return workload ? signOfObject(workload, objects) : signOfName(scaler);
+}
+
+/** Returns the strongest sign of the objects that refer to a ConfigMap or Secret. An unreferenced Secret is assumed to hold credentials, while an unreferenced ConfigMap may configure anything. */
+function signOfConfiguration(object: KubeObject, objects: Objects): DataSign {
+  const users = lookUpInNamespaceOf(usersByName(objects), objectNameOf(object).name, object).flat();
+  if (users.length > 0) return strongestSign(users.map((user) => signOfObject(user, objects)));
+  return object.kind === 'Secret' || labelOf(object, 'grafana_dashboard') !== undefined ? 'none' : signOfName(object);
+}
+
+/** A source of Flux has the version of a chart, and may be in another namespace than its releases. */
+function signOfFluxSource(source: KubeObject, objects: Objects): DataSign {
+  const users = usersByName(objects).get(objectNameOf(source).name) ?? [];
+  const releases = users.filter((user) => RELEASE_KINDS.includes(groupKindOf(user)));
+  return releases.length > 0
+    ? strongestSign(releases.map((release) => signOfObject(release, objects)))
+    : signOfName(source);
+}
+
+/** An encrypted or external Secret may hold the values of a release. */
+function signOfCustomResource(object: KubeObject, objects: Objects): DataSign {
+  const resourceSign = resourceDataSign(object);
+  if (resourceSign !== 'none' || !object.kind.endsWith('Secret')) return resourceSign;
+  const secret = scalarText(at(object, 'spec', 'target', 'name')) ?? objectNameOf(object).name;
+  const releases = lookUpInNamespaceOf(usersByName(objects), secret, object)
+    .flat()
+    .filter((user) =>
+      referencedNames([at(user, 'spec', 'valuesFrom'), at(user, 'spec', 'postBuild')]).includes(secret),
+    );
+  return strongestSign([resourceSign, ...releases.map((release) => signOfObject(release, objects))]);
+}
+
+/** The workloads, releases and other resources with possible data, by the names in their specs. */
+const usersByName = memoize((objects: Objects) =>
+  groupByKeys(objects.filter(mayUseConfiguration), (user) =>
+    referencedNames(user.spec).flatMap((name) => namespacedIndexKeys(user, name)),
+  ),
+);
+
+function mayUseConfiguration(object: KubeObject): boolean {
+  const kind = groupKindOf(object);
+  return (
+    hasPods(object) || RELEASE_KINDS.includes(kind) || (!isStandardKind(kind) && resourceDataSign(object) !== 'none')
+  );
+}
+
+const REFERENCE_KEY = /(name|secret|configMap)$/i;
+
+function referencedNames(value: unknown): string[] {
+  if (Array.isArray(value)) return value.flatMap(referencedNames);
+  if (!isMap(value)) return [];
+  return Object.entries(value).flatMap(([key, inner]) =>
+    typeof inner === 'string' && REFERENCE_KEY.test(key) ? [inner] : referencedNames(inner),
+  );
+}

@@ -1,0 +1,76 @@
+import { findCLibraryProblem } from './server-images';
+import { DATABASE_FIELDS } from '../../../catalogue/database-fields';
+import { TRANSITIONS } from '../../../catalogue/transitions';
+import { UpgradeProblem } from '../../../core/changes/transition';
+import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
+import { at } from '../../../core/manifests/value';
+import { parseDatabaseImage } from '../../../systems/database-images';
+import { parseImage } from '../../model/read/image';
+import { SYSTEMS } from '../../model/systems';
+import { Change } from '../diff/manifest-diff';
+import { Path, parseFieldPath } from '../diff/path';
+import { isLibraryObject } from '../systems/library-objects';
+
+/** A database and the field that sets its version. */
+interface Database {
+  readonly path: Path;
+  readonly system: string;
+  readonly version: string;
+  /** How its operator upgrades to another major version. */
+  readonly upgrade?: string;
+}
+
+/** A change between two versions that the stored data does not support. */
+interface UnsupportedStep {
+  readonly path: Path;
+  readonly objections: UpgradeProblem[];
+}
+
+/** Returns the databases of a custom resource with a version change that their data does not support. */
+export function unsupportedVersionSteps(before: KubeObject, after: KubeObject): UnsupportedStep[] {
+  const previousDatabases = readDatabases(before);
+  return readDatabases(after).flatMap((next) => {
+    const previous = previousDatabases.find(
+      ({ path, system }) => path.join('\n') === next.path.join('\n') && system === next.system,
+    );
+    const objections =
+      previous && Object.hasOwn(TRANSITIONS, next.system) ? TRANSITIONS[next.system](previous, next) : [];
+    return previous && objections.length > 0
+      ? [{ path: next.path, objections: objections.map((one) => withOperatorAdvice(one, previous, next)) }]
+      : [];
+  });
+}
+
+/** Returns the images of a custom resource that get another C library, if their database depends on it. */
+export function cLibraryChanges({ before, after }: Change): { path: Path; remedy?: string }[] {
+  if (!before || !after || isLibraryObject(after)) return [];
+  return readDatabases(after)
+    .filter(({ system }) => SYSTEMS.some(({ engine, data }) => engine === system && data.sortsByLibrary))
+    .filter(({ path }) => at(before, ...path) !== undefined)
+    .map(({ path }) => ({
+      path,
+      remedy: findCLibraryProblem(parseImage(at(before, ...path)), parseImage(at(after, ...path))),
+    }));
+}
+
+/** Replaces the general advice by that of the operator if the operator upgrades the data. No operator downgrades it. */
+function withOperatorAdvice(objection: UpgradeProblem, previous: Database, next: Database): UpgradeProblem {
+  const isUpgrade = Number.parseFloat(next.version) > Number.parseFloat(previous.version);
+  return isUpgrade && next.upgrade !== undefined
+    ? { ...objection, expected: 'a planned upgrade to another major version', change: next.upgrade }
+    : objection;
+}
+
+function readDatabases(object: KubeObject): Database[] {
+  const fields = Object.hasOwn(DATABASE_FIELDS, groupKindOf(object)) ? DATABASE_FIELDS[groupKindOf(object)] : [];
+  return fields.flatMap(({ path, system, upgrade }): Database[] => {
+    const value = at(object, ...parseFieldPath(path));
+    const found = parseDatabaseField(system, value);
+    return found ? [{ ...found, path: parseFieldPath(path), upgrade }] : [];
+  });
+}
+
+function parseDatabaseField(system: Database['system'] | undefined, value: unknown) {
+  if (system === undefined) return parseDatabaseImage(value);
+  return value === undefined ? undefined : { system, version: String(value) };
+}

@@ -1,0 +1,36 @@
+import { KNOWN_KINDS } from '../../../catalogue/known-kinds';
+import { Effect, KnownKind } from '../../../core/changes/known-kind';
+import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
+import { Change, ManifestDiff } from '../diff/manifest-diff';
+import { memoize } from '../diff/memoize';
+import { isUnder } from '../diff/path';
+import { Judgement } from '../rules/rule-definition';
+
+/** Returns the known effects of changes to the custom resource of an operator. */
+export function findKnownKind(object: KubeObject): KnownKind | undefined {
+  const kind = groupKindOf(object);
+  return Object.hasOwn(KNOWN_KINDS, kind) ? KNOWN_KINDS[kind] : undefined;
+}
+
+const consequencesIn = memoize(({ previous, next }) =>
+  memoize(
+    ({ before, after, consequences }: Change) =>
+      after && (consequences ?? findKnownKind(after)?.consequences?.(before, after, { previous, next })),
+  ),
+);
+
+/** Returns the differences with the given effect, according to the operator of the object or to the system. */
+export function judgementsWithEffect(
+  effect: Effect,
+  change: Change,
+  remaining: Change['differences'],
+  diff: ManifestDiff,
+): Judgement[] {
+  const consequences = (consequencesIn(diff)(change) ?? []).filter((one) => one.effect === effect);
+  return remaining.flatMap((field) => {
+    const remedies = consequences
+      .filter(({ path }) => isUnder(path, field.path) || isUnder(field.path, path))
+      .map(({ remedy }) => remedy);
+    return remedies.length > 0 ? [{ ...field, remedy: [...new Set(remedies)].join('. ') }] : [];
+  });
+}

@@ -1,0 +1,40 @@
+import { claimTemplatesOf, findPodTemplate } from './workload';
+import { KubeObject } from '../../../core/manifests/kube-object';
+import { at, asMaps } from '../../../core/manifests/value';
+
+/** A container's mount of a PVC, or of a folder in it. */
+interface ClaimMount {
+  readonly container: string;
+  readonly volume: string;
+  /** The name of the claim or of its template. */
+  readonly claim: string;
+  readonly mountPath: string;
+  /** Empty for the whole volume. */
+  readonly subPath: string;
+  readonly readOnly: boolean;
+}
+
+/** Returns the mounts of claims in the containers of a workload. */
+export function claimMountsOf(workload: KubeObject): ClaimMount[] {
+  const pod = at(findPodTemplate(workload), 'spec');
+  const claims = new Map(
+    asMaps(at(pod, 'volumes')).map((volume) => [volume.name, at(volume, 'persistentVolumeClaim', 'claimName')]),
+  );
+  for (const name of claimTemplatesOf(workload).map((claim) => at(claim, 'metadata', 'name'))) claims.set(name, name);
+  return asMaps(at(pod, 'containers')).flatMap((container) =>
+    asMaps(container.volumeMounts)
+      .filter(({ name }) => typeof claims.get(name) === 'string')
+      .map(({ name, mountPath, subPath, subPathExpr, readOnly }) => ({
+        container: String(container.name),
+        volume: String(name),
+        claim: claims.get(name),
+        mountPath: normalizeFolder(mountPath),
+        subPath: normalizeFolder(subPath || subPathExpr),
+        readOnly: readOnly === true,
+      })),
+  );
+}
+
+function normalizeFolder(path: unknown): string {
+  return typeof path === 'string' ? path.replace(/^\.(\/|$)|\/$/g, '') : '';
+}

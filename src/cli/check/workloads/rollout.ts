@@ -1,0 +1,42 @@
+import { ordinalsOf } from './workload';
+import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
+import { at } from '../../../core/manifests/value';
+import { Difference } from '../diff/difference';
+import { isUnder, parseFieldPath } from '../diff/path';
+
+/** Whether the pods of an object are replaced automatically when its template changes. */
+export function rollsOutAutomatically(object: KubeObject): boolean {
+  const spec = object.spec;
+  switch (groupKindOf(object)) {
+    case 'apps/StatefulSet':
+      return at(spec, 'updateStrategy', 'type') !== 'OnDelete' && partitionOf(object) < endOrdinal(object);
+    case 'apps/DaemonSet':
+      return at(spec, 'updateStrategy', 'type') !== 'OnDelete';
+    case 'apps/Deployment':
+      return at(spec, 'paused') !== true;
+    default:
+      return false;
+  }
+}
+
+/** Returns the partition. Pods with lower ordinals keep their template. */
+function partitionOf(object: KubeObject): number {
+  return Number(at(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition') ?? 0);
+}
+
+function endOrdinal(object: KubeObject): number {
+  const { first, count } = ordinalsOf(object);
+  return first + count;
+}
+
+/** Whether pods that kept an older template are replaced after this change. */
+export function resumesRollout(before: KubeObject, after: KubeObject): boolean {
+  return rollsOutAutomatically(after) && (!rollsOutAutomatically(before) || partitionOf(after) < partitionOf(before));
+}
+
+const POD_IMAGE_PATHS = ['spec.containers.*.image', 'spec.initContainers.*.image'].map(parseFieldPath);
+
+/** Whether the change restarts a container of a Pod that has no controller. */
+export function isPodImageChange({ path }: Difference): boolean {
+  return POD_IMAGE_PATHS.some((field) => isUnder(path, field));
+}

@@ -1,0 +1,107 @@
+/*
+ * Where the servers of a system keep their data. `survives` and `check` both read it, through read/data.ts.
+ */
+
+import type { PodNames } from './read/identity';
+import type { Settings } from './read/settings';
+import type { SourcedValue } from './system';
+
+/** The folders of an image. */
+export interface ImageLayout {
+  /** The default of each folder in `DataDefinition.folders`, as far as it is known. */
+  readonly folders: readonly string[];
+  /** The folders of `VOLUME`. The container runtime mounts a temporary volume on each that is not itself a mount path of the pod. */
+  readonly volumes?: readonly string[];
+}
+
+/** Images that can use each other's data, because they have the same user, folders and variables. */
+export interface ImageFamily {
+  /** A noun for texts: `Bitnami's image`. */
+  readonly name: string;
+  /** The repositories without their registry: `library/postgres`. A mirror is recognized by the last part. */
+  readonly repositories: readonly string[];
+  /** The name of its version steps in src/catalogue/transitions.ts, if it is not the engine. */
+  readonly software?: string;
+  readonly layout: ImageLayout | ((major?: number) => ImageLayout);
+}
+
+/** The variables and settings that can configure the path of a data folder. */
+export interface FolderSettings {
+  /** The exact names of variables. The first that is set decides. */
+  readonly variables?: readonly string[];
+  /** Matches an option or a line of a configuration file. The first group is the folder, or several with commas between them. */
+  readonly pattern?: RegExp;
+  /** Whether `pattern` also matches other settings, so that a match proves nothing. */
+  readonly ambiguous?: boolean;
+}
+
+/** The name under which a server stores its data. Its value may have the placeholders of `PodNames`. */
+export interface ServerIdentity extends SourcedValue<string> {
+  /** A noun for texts: `node name`. */
+  readonly title: string;
+  /** The effect of another name on a server with data. */
+  readonly effectOfRename: 'starts empty' | 'refuses to start';
+  /** The change that keeps the name the same. */
+  readonly change: string;
+}
+
+export interface IdentityDefinition {
+  /** The variables that can set the name. */
+  readonly variables: readonly string[];
+  /** Returns undefined if the name is not known, or if the role of the server has none. */
+  read(names: PodNames, settings: Settings, family?: ImageFamily): ServerIdentity | undefined;
+}
+
+export interface DataDefinition {
+  /** The folders that a server needs to keep acknowledged writes. */
+  readonly folders: readonly FolderSettings[];
+  readonly families: readonly ImageFamily[];
+  /** Undefined if a server uses its folder under any name. */
+  readonly identity?: IdentityDefinition;
+  /** The variables that a server reads only while its folder is empty, or that must keep the value of that start. */
+  readonly firstStart?: RegExp;
+  /** Whether a server in a second pod starts on a folder that is in use. Other systems lock it. */
+  readonly unlocked?: boolean;
+  /** Whether a server without a volume is usually a cache. */
+  readonly cache?: boolean;
+  /** Whether the order of its indexes depends on the C library. */
+  readonly sortsByLibrary?: boolean;
+  /** The names of files that have the same settings for another program. */
+  readonly otherFiles?: RegExp;
+}
+
+export const OFFICIAL_IMAGE = 'the official image';
+export const BITNAMI_IMAGE = "Bitnami's image";
+
+/** Returns the family of a system's official image, with one data folder that is also its `VOLUME`. */
+export function officialFamily(repositories: readonly string[], folder: string, software?: string): ImageFamily {
+  return { name: OFFICIAL_IMAGE, repositories, software, layout: { folders: [folder], volumes: [folder] } };
+}
+
+/** An image with one folder, and without a `VOLUME` that could hide a mount. */
+export function imageFamily(
+  name: string,
+  repositories: readonly string[],
+  folder?: string,
+  software?: string,
+): ImageFamily {
+  return { name, repositories, software, layout: { folders: folder === undefined ? [] : [folder] } };
+}
+
+/** Source: the README of each image in https://github.com/bitnami/containers */
+export function bitnamiFamily(images: readonly string[], folder: string, software?: string): ImageFamily {
+  return imageFamily(
+    BITNAMI_IMAGE,
+    images.map((image) => `bitnami/${image}`),
+    folder,
+    software,
+  );
+}
+
+/** Matches `--name=value`, `-Ename=value`, `name = value`, `"name": "value"` and `name value`. The names are a regular expression. */
+export function settingPattern(names: string): RegExp {
+  return new RegExp(
+    `(?:^[ \\t]*["']?|(?<![^\\s"'])(?:--?|-E|-c |--override ))(?:${names})["']?(?:[ \\t]*[=:][ \\t]*|[ \\t]+)["']?([^\\s"';]+)`,
+    'm',
+  );
+}

@@ -1,0 +1,248 @@
+import { distinctFields, explainOutcome, isWorseVerdict, joinChanges } from './explain';
+import {
+  crashedPods,
+  drainedPods,
+  permittedEvictions,
+  volumeLossOutages,
+  refusedEvictions,
+  restartOutages,
+} from './outages';
+import { toPlacement, PodPositions } from './placement';
+import { representativeNodes, representativeZones, FailureScenario, worstCaseScenarios } from './search';
+import { SystemState, withUnavailable } from './system-state';
+import { downInPools } from '../parts/outcomes';
+import {
+  IncidentResult,
+  EventName,
+  Finding,
+  Incident,
+  Judgement,
+  MemberState,
+  Placement,
+  Verdict,
+  VERDICT_LABELS,
+} from '../report';
+import { SystemDesign, DownPod, UncertainPart, Outage, Part, Pool } from '../system';
+
+/** The verdict of a part in one outage. Only the worst one is explained. */
+interface Evaluation {
+  readonly verdict: Verdict;
+  readonly downCount: number;
+  readonly scenario?: FailureScenario;
+  judgement(): Judgement;
+}
+
+/** Returns the worst result of an event: in the running placement, or else in any permitted one. */
+export function judgeEvent(state: SystemState, parts: SystemDesign['parts'], event: EventName): Finding {
+  const { judgement, scenario } = judgeParts(parts, (part) => {
+    if (event === 'rolling-restart') {
+      return restartOutages(state, part.pools).map((outage) => evaluateOutage(state, event, part, outage));
+    }
+    if (event === 'volume-loss') {
+      return volumeLossOutages(state, part.pools).map((outage) => evaluateOutage(state, event, part, outage));
+    }
+    return scenariosForEvent(state, part.pools, event).flatMap((one) => evaluateScenario(state, part, one));
+  });
+  return {
+    ...judgement,
+    ...(scenario && { worst: { incident: scenario.incident, placement: scenarioPlacement(state, scenario) } }),
+  };
+}
+
+/** Returns whether the system serves without any further event. Failovers after earlier crashes are assumed to be complete. */
+export function judgePresent(state: SystemState, parts: SystemDesign['parts']): Judgement {
+  const zones = state.running?.positions.zones;
+  return judgeParts(parts, (part) => [evaluateOutage(state, 'drain', part, { down: [], cause: 'eviction', zones })])
+    .judgement;
+}
+
+function scenarioPlacement({ running, rules }: SystemState, { positions }: FailureScenario): Placement {
+  return toPlacement(positions, positions === running?.positions ? [] : rules.zones);
+}
+
+function scenariosForEvent(state: SystemState, pools: readonly Pool[], event: EventName): FailureScenario[] {
+  const { running } = state;
+  if (!running || (event === 'zone-loss' && !running.hasZones)) {
+    const domains = event === 'zone-loss' ? representativeZones(state, pools) : representativeNodes(state, pools);
+    return domains.flatMap((domain) => worstCaseScenarios(state, pools, singleIncident(event, domain)));
+  }
+  const { positions } = running;
+  const placed = [...(event === 'zone-loss' ? positions.zones : positions.nodes)];
+  const domains = new Set(placed.filter(([{ pool }]) => pools.includes(pool)).map(([, domain]) => domain));
+  if (domains.size === 0) return [{ incident: {}, positions }];
+  return [...domains].map((domain) => ({ incident: singleIncident(event, domain), positions }));
+}
+
+/** Returns the result of an incident in the given placement, or in the worst one. */
+export function judgeIncident(
+  state: SystemState,
+  parts: SystemDesign['parts'],
+  incident: Incident,
+  positions?: PodPositions,
+): IncidentResult {
+  const scenariosFor = ({ pools }: Part) =>
+    positions ? [{ incident, positions }] : worstCaseScenarios(state, pools, incident);
+  const worst = judgeParts(parts, (part) => scenariosFor(part).flatMap((one) => evaluateScenario(state, part, one)));
+  const scenario = worst.scenario as FailureScenario;
+  const failed = crashedPods(state, scenario);
+  const evicted = drainedPods(state, scenario, failed);
+  const refused = refusedEvictions(state, withoutAlreadyDown(state, evicted), withUnavailable(state, failed));
+  const members = Object.fromEntries(
+    withUnavailable(state, [...failed, ...evicted]).map((down) => [
+      down.pod.name,
+      memberState(down, refused.has(down.pod)),
+    ]),
+  );
+  const judgement: Judgement =
+    Object.keys(members).length > 0
+      ? worst.judgement
+      : { verdict: 'serves', reason: 'no member runs there', fields: [] };
+  return { ...judgement, members, placement: scenarioPlacement(state, scenario) };
+}
+
+function withoutAlreadyDown({ unavailable }: SystemState, down: readonly DownPod[]): DownPod[] {
+  return down.filter(({ pod }) => !unavailable.has(pod));
+}
+
+function memberState({ empty, waits }: DownPod, isEvictionRefused: boolean): MemberState {
+  if (isEvictionRefused) return 'stays';
+  if (waits) return 'waits';
+  return empty ? 'returns-empty' : 'returns';
+}
+
+function singleIncident(event: EventName, domain: string): Incident {
+  if (event === 'zone-loss') return { lostZones: [domain] };
+  return event === 'drain' ? { drainedNode: domain } : { lostNodes: [domain] };
+}
+
+function evaluateOutage(
+  state: SystemState,
+  event: EventName,
+  part: Part,
+  stopped: Outage,
+  scenario?: FailureScenario,
+): Evaluation {
+  const outage = { ...stopped, down: downInPools(withUnavailable(state, stopped.down), part.pools) };
+  const outcome = part.judge(outage);
+  return {
+    verdict: outcome.verdict,
+    downCount: outage.down.length,
+    scenario,
+    judgement: () => explainOutcome(state, event, part, outage, outcome),
+  };
+}
+
+/** Evaluates a part for each set of pods that the scenario can stop together, and for a refused eviction. */
+function evaluateScenario(state: SystemState, part: Part, scenario: FailureScenario): Evaluation[] {
+  const {
+    incident,
+    positions: { zones },
+  } = scenario;
+  const allFailed = crashedPods(state, scenario);
+  const allEvicted = drainedPods(state, scenario, allFailed);
+  const absent = withUnavailable(state, allFailed);
+  const refused = refusedEvictions(state, withoutAlreadyDown(state, allEvicted), absent);
+  const [failed, evicted] = [downInPools(allFailed, part.pools), downInPools(allEvicted, part.pools)];
+  const event = incidentEvent(incident);
+  const blocked = evicted
+    .flatMap(({ pod }) => refused.get(pod) ?? [])
+    .slice(0, 1)
+    .map((judgement): Evaluation => ({
+      verdict: judgement.verdict,
+      downCount: 0,
+      scenario,
+      judgement: () => judgement,
+    }));
+  const evictionSets = permittedEvictions(
+    state,
+    withoutAlreadyDown(state, evicted).filter(({ pod }) => !refused.has(pod)),
+    absent,
+  );
+  // a member that is already down needs no eviction, but its local disk is lost with the node
+  const alwaysDown = [...failed, ...evicted.filter(({ pod }) => state.unavailable.has(pod))];
+  const cause = withoutAlreadyDown(state, failed).length > 0 ? 'crash' : 'eviction';
+  return [
+    ...blocked,
+    ...evictionSets.map((down) =>
+      evaluateOutage(state, event, part, { down: [...alwaysDown, ...down], cause, zones }, scenario),
+    ),
+  ];
+}
+
+/** Returns the event of the widest failure in an incident. */
+export function incidentEvent(incident: Incident): EventName {
+  if (incident.lostZones?.length) return 'zone-loss';
+  return incident.lostNodes?.length ? 'node-loss' : 'drain';
+}
+
+/** Returns the first evaluation with the worst verdict, which has the fewest pods down. If the part serves in all of them, returns the one with the most pods down. */
+function worstEvaluation(evaluations: readonly Evaluation[]): Evaluation {
+  return evaluations.reduce((worst, next) =>
+    isWorseVerdict(next.verdict, worst.verdict) || (worst.verdict === 'serves' && next.downCount > worst.downCount)
+      ? next
+      : worst,
+  );
+}
+
+/** Merges the changes and fields of all parts with the worst verdict, because the verdict improves only if it does in each of them. */
+function mergeJudgements(worst: Evaluation, evaluations: readonly Evaluation[]): Judgement {
+  const first = worst.judgement();
+  const others =
+    first.verdict === 'serves'
+      ? []
+      : evaluations.filter((one) => one !== worst && one.verdict === worst.verdict).map((one) => one.judgement());
+  const withOtherChange = others.filter(({ change }) => change !== first.change);
+  if (withOtherChange.length === 0) return first;
+  const judgements = [first, ...withOtherChange];
+  return {
+    ...first,
+    change: joinChanges(...judgements.map(({ change }) => change)),
+    fields: distinctFields(judgements.flatMap(({ fields }) => fields)),
+  };
+}
+
+/** Returns the worst result of all parts. It is `unknown` if a setting outside of the manifests can make it worse than the best case. */
+function judgeParts(
+  parts: SystemDesign['parts'],
+  evaluate: (part: Part) => Evaluation[],
+): { judgement: Judgement; scenario?: FailureScenario } {
+  const ranges = parts.map((part) => {
+    const caseResults = ('cases' in part ? part.cases.map((one) => one.part) : [part]).map((one) =>
+      worstEvaluation(evaluate(one)),
+    );
+    // among cases with the same verdict, the safest one needs the most pods down, so its placement has that verdict in all cases
+    const best = caseResults.reduce((a, b) =>
+      isWorseVerdict(a.verdict, b.verdict) || (a.verdict === b.verdict && b.downCount >= a.downCount) ? b : a,
+    );
+    return { part, trials: caseResults, best, worst: worstEvaluation(caseResults) };
+  });
+  const bestCase = ranges
+    .map(({ best }) => best)
+    .reduce((a, b) =>
+      isWorseVerdict(b.verdict, a.verdict) || (a.verdict === 'serves' && a.downCount === 0 && b.downCount > 0) ? b : a,
+    );
+  const worstCase = ranges.reduce((a, b) => (isWorseVerdict(b.worst.verdict, a.worst.verdict) ? b : a));
+  if (!isWorseVerdict(worstCase.worst.verdict, bestCase.verdict)) {
+    return {
+      judgement: mergeJudgements(
+        bestCase,
+        ranges.map(({ best }) => best),
+      ),
+      scenario: bestCase.scenario,
+    };
+  }
+  const { missing, change, cases } = worstCase.part as UncertainPart;
+  const verdicts = worstCase.trials.map(({ verdict }) =>
+    isWorseVerdict(bestCase.verdict, verdict) ? bestCase.verdict : verdict,
+  );
+  const results = cases.map(({ when }, i) => `${VERDICT_LABELS[verdicts[i]]} ${when}`);
+  return {
+    judgement: {
+      verdict: 'unknown',
+      reason: `${missing}: ${results.join(', ')}`,
+      change,
+      fields: worstCase.worst.judgement().fields,
+    },
+    scenario: worstCase.worst.scenario,
+  };
+}

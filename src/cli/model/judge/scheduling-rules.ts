@@ -1,0 +1,173 @@
+/*
+ * The required scheduling rules of a system's pods. Preferred rules are ignored, because they guarantee nothing.
+ * Sources: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/
+ * https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
+ */
+
+import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value';
+import { selectorMatches, scalarText } from '../read/selectors';
+import { DecidingField } from '../report';
+import { Pool, totalReplicas, PodSet } from '../system';
+import { decidingField } from '../words';
+
+export type Domain = 'node' | 'zone';
+
+/** A pod may only be placed in a domain with fewer than `maxPods` pods of the counted pools. */
+export interface DomainLimit {
+  readonly over: Domain;
+  readonly maxPods: number;
+  readonly counted: Set<PodSet>;
+  readonly field: DecidingField;
+}
+
+export interface PoolRules {
+  readonly zones: readonly string[];
+  /** The only node that the pods may use. */
+  readonly node?: string;
+  readonly limits: DomainLimit[];
+}
+
+export interface SchedulingRules {
+  readonly zones: readonly string[];
+  readonly byPool: ReadonlyMap<Pool, PoolRules>;
+}
+
+/** Returns all pod sets in the namespace that a selector matches, also those of other systems. */
+export type SelectPodSets = (selector: unknown) => readonly PodSet[];
+
+export const DEFAULT_ZONE_COUNT = 3;
+const REQUIRED_TERMS_KEY = 'requiredDuringSchedulingIgnoredDuringExecution';
+const HOSTNAME = 'kubernetes.io/hostname';
+
+export function isZoneKey(key: unknown): boolean {
+  return typeof key === 'string' && /zone$/i.test(key);
+}
+
+/** Returns the scheduling rules of the pools. Zones that the manifests don't name get the names in `preferredZones`, or numbers. */
+export function readSchedulingRules(
+  pools: readonly Pool[],
+  select: SelectPodSets,
+  preferredZones: readonly string[] = [],
+): SchedulingRules {
+  const pinned = new Map(pools.map((pool) => [pool, permittedLabelValues(pool.scheduling.spec, isZoneKey)]));
+  const zones = [...new Set([...pinned.values()].flatMap((names) => names ?? []))].sort();
+  const needed = Math.max(0, ...pools.filter((pool) => pinned.get(pool) === undefined).map(zonesNeeded));
+  const numbered = Array.from({ length: needed }, (_, i) => `zone-${i + 1}`);
+  const customNames = preferredZones.filter((name) => !numbered.includes(name));
+  for (const name of [...customNames, ...numbered.filter((one) => preferredZones.includes(one)), ...numbered]) {
+    if (zones.length < needed && !zones.includes(name)) zones.push(name);
+  }
+  zones.sort();
+  const byPool = new Map(
+    pools.map((pool): [Pool, PoolRules] => {
+      const permitted = pinned.get(pool) ?? zones;
+      const nodes =
+        typeof pool.scheduling.spec.nodeName === 'string'
+          ? [pool.scheduling.spec.nodeName]
+          : permittedLabelValues(pool.scheduling.spec, (key) => key === HOSTNAME);
+      return [
+        pool,
+        {
+          zones: permitted,
+          node: nodes?.length === 1 ? nodes[0] : undefined,
+          limits: spreadLimits(pool, permitted.length, select),
+        },
+      ];
+    }),
+  );
+  for (const over of ['node', 'zone'] as const) addAntiAffinity(over, byPool);
+  return { zones, byPool };
+}
+
+/** The cluster is assumed to have enough zones for pods that exclude each other. */
+function zonesNeeded(pool: Pool): number {
+  const zoneTerms = antiAffinityTerms(pool).filter(
+    (term) => domainOf(term) === 'zone' && selectorMatches(effectiveSelector(term, pool), pool.labels),
+  );
+  return Math.max(DEFAULT_ZONE_COUNT, zoneTerms.length > 0 ? pool.replicas : 0);
+}
+
+/** Returns the values that a node selector and a required node affinity permit for a label, or undefined if they permit all. */
+export function permittedLabelValues(spec: Fields, isKey: (key: unknown) => boolean): string[] | undefined {
+  const selected = Object.entries(asMap(spec.nodeSelector)).find(([key]) => isKey(key));
+  if (selected) return [scalarText(selected[1]) ?? ''];
+  const terms = asMaps(at(spec, 'affinity', 'nodeAffinity', REQUIRED_TERMS_KEY, 'nodeSelectorTerms')).map((term) =>
+    asMaps(term.matchExpressions).find(
+      ({ key, operator, values }) => isKey(key) && operator === 'In' && Array.isArray(values) && values.length > 0,
+    ),
+  );
+  return terms.length === 0 || terms.includes(undefined)
+    ? undefined
+    : [...new Set<string>(terms.flatMap((term) => term?.values.map((value: unknown) => scalarText(value) ?? '')))];
+}
+
+function antiAffinityTerms(pool: Pool): Fields[] {
+  return asMaps(at(pool.scheduling.spec, 'affinity', 'podAntiAffinity', REQUIRED_TERMS_KEY));
+}
+
+/** Pods in different regions are in different zones, and pods in different domains of any other kind are on different nodes. */
+function domainOf({ topologyKey }: Fields): Domain {
+  return isZoneKey(topologyKey) || scalarText(topologyKey)?.endsWith('/region') ? 'zone' : 'node';
+}
+
+function effectiveSelector({ labelSelector, matchLabelKeys }: Fields, { labels }: Pool): Fields | undefined {
+  if (!isMap(labelSelector)) return undefined;
+  const matchedLabels = Object.entries(labels).filter(
+    ([key]) => Array.isArray(matchLabelKeys) && matchLabelKeys.includes(key),
+  );
+  return {
+    ...labelSelector,
+    matchLabels: { ...asMap(labelSelector.matchLabels), ...Object.fromEntries(matchedLabels) },
+  };
+}
+
+/** Adds the limits of required anti-affinity to the rules. A term restricts both the pool that has it and the pools that it selects. */
+function addAntiAffinity(over: Domain, rules: ReadonlyMap<Pool, PoolRules>): void {
+  const limits = new Map<Pool, DomainLimit>();
+  const exclude = (pool: Pool, other: Pool, field: DecidingField) => {
+    limits.set(pool, limits.get(pool) ?? { over, maxPods: 1, counted: new Set(), field });
+    limits.get(pool)?.counted.add(other);
+  };
+  for (const pool of rules.keys()) {
+    const namespace = at(pool.source, 'metadata', 'namespace');
+    for (const term of antiAffinityTerms(pool).filter((one) => domainOf(one) === over)) {
+      const listed: unknown[] = Array.isArray(term.namespaces) ? term.namespaces : [];
+      const elsewhere = namespace !== undefined && listed.length > 0 && !listed.includes(namespace);
+      if (elsewhere && term.namespaceSelector === undefined) continue;
+      const [selector, field] = [
+        effectiveSelector(term, pool),
+        decidingField(
+          pool.source,
+          `${pool.scheduling.path}.affinity`,
+          `required anti-affinity by ${scalarText(term.topologyKey)}`,
+        ),
+      ];
+      for (const other of [...rules.keys()].filter(({ labels }) => selectorMatches(selector, labels))) {
+        exclude(pool, other, field);
+        exclude(other, pool, field);
+      }
+    }
+  }
+  for (const [pool, limit] of limits) rules.get(pool)?.limits.push(limit);
+}
+
+function spreadLimits(pool: Pool, zones: number, select: SelectPodSets): DomainLimit[] {
+  return asMaps(pool.scheduling.spec.topologySpreadConstraints).flatMap((constraint): DomainLimit[] => {
+    const { topologyKey, whenUnsatisfiable = 'DoNotSchedule', minDomains } = constraint;
+    const selector = effectiveSelector(constraint, pool);
+    const skew = Number(scalarText(constraint.maxSkew));
+    if (whenUnsatisfiable !== 'DoNotSchedule' || !(skew >= 1) || !selectorMatches(selector, pool.labels)) return [];
+    const counted = select(selector);
+    const field = decidingField(
+      pool.source,
+      `${pool.scheduling.path}.topologySpreadConstraints`,
+      `maxSkew ${skew} by ${scalarText(topologyKey)}`,
+    );
+    // The skew is measured from 0 if a node is empty, or if there are fewer zones than minDomains.
+    if (topologyKey === HOSTNAME) return [{ over: 'node', maxPods: skew, counted: new Set(counted), field }];
+    if (!isZoneKey(topologyKey)) return [];
+    const maxPods =
+      Number(scalarText(minDomains)) > zones ? skew : Math.floor((totalReplicas(counted) + (zones - 1) * skew) / zones);
+    return [{ over: 'zone', maxPods, counted: new Set(counted), field }];
+  });
+}

@@ -1,0 +1,83 @@
+import { podDemand, HOSTNAME_KEY, withAntiAffinity, operatorPool, SpecField } from './pools';
+import { stringifyJson } from '../../../core/manifests/json-text';
+import { objectNameOf } from '../../../core/manifests/kube-object';
+import { OperatorDefinition } from '../definition';
+import { isZoneKey } from '../judge/scheduling-rules';
+import { quorumPart } from '../parts/quorum';
+import { Pool } from '../system';
+import { KAFKA, kafkaDesign } from '../systems/kafka';
+import { ZOOKEEPER } from '../systems/zookeeper';
+
+const UNKNOWN_REPLICATION_FACTOR = {
+  missing: 'the operator chooses the replication factor',
+  change: 'set default.replication.factor in configOverrides.server',
+};
+
+/**
+ * Confluent for Kubernetes. Its source is not public, so these are assumptions: a broker is Ready before its replicas are in sync,
+ * the operator restarts one pod at a time, and its default budget allows one eviction.
+ */
+export const CONFLUENT: OperatorDefinition = {
+  kinds: ['platform.confluent.io/Kafka', 'platform.confluent.io/Zookeeper'],
+  related: ['platform.confluent.io/KRaftController'],
+  sources: [
+    'https://docs.confluent.io/operator/current/co-schedule-workloads.html',
+    'https://github.com/confluentinc/confluent-kubernetes-examples/tree/master/networking/external-access-static-host-based',
+  ],
+
+  read(resource, inventory) {
+    const spec = SpecField.of(resource, inventory);
+    if (resource.kind === 'Zookeeper') {
+      const servers = componentPool(spec, 'server');
+      return [{ system: ZOOKEEPER, pools: [servers], parts: [quorumPart([servers])] }];
+    }
+    const controller = inventory.findByName(
+      'platform.confluent.io/KRaftController',
+      spec.at('dependencies.kRaftController.clusterRef.name').value,
+      resource,
+    );
+    const others = controller ? [controller] : [];
+    const [brokers, controllers] = [
+      [componentPool(spec, 'broker')],
+      others.map((other) => componentPool(SpecField.of(other, inventory), 'controller')),
+    ];
+    const racks = spec.at('rackAssignment.nodeLabels').texts.some(isZoneKey);
+    return [
+      {
+        system: KAFKA,
+        others,
+        pools: [...brokers, ...controllers],
+        ...kafkaDesign(brokers, controllers, spec.at('configOverrides.server').settings, {
+          racks,
+          unset: UNKNOWN_REPLICATION_FACTOR,
+        }),
+      },
+    ];
+  },
+};
+
+function componentPool(spec: SpecField, role: string): Pool {
+  const [pod, replicas, type] = [spec.at('podTemplate'), spec.at('replicas').count(1), spec.source.kind.toLowerCase()];
+  // the label's value is the namespace; if the manifest has none, the value in its own selectors is assumed
+  const clusterId = objectNameOf(spec.source).namespace ?? /"clusterId":"([^"]*)"/.exec(stringifyJson(pod.map))?.[1];
+  const capacities = [spec.at('dataVolumeCapacity'), spec.at('logVolumeCapacity')].filter(({ isSet }) => isSet);
+  return operatorPool({
+    name: spec.name,
+    role,
+    replicas,
+    labels: [
+      pod.at('labels').value,
+      { 'app': spec.name, type, clusterId, 'platform.confluent.io/type': type, 'confluent-platform': 'true' },
+    ],
+    scheduling: pod,
+    rules: spec.map.oneReplicaPerNode === true ? withAntiAffinity(pod.map, HOSTNAME_KEY, { app: spec.name }) : pod.map,
+    volume: spec.at('storageClass.name').claimOfClass(),
+    readiness: 'port',
+    demand: podDemand(
+      pod.at('resources'),
+      capacities.map((capacity) => capacity.sizedClaim(spec.at('storageClass.name'))),
+    ),
+    budget:
+      spec.at('pdb.enabled').value === false ? undefined : spec.at('pdb').budget(replicas.value, { maxUnavailable: 1 }),
+  });
+}

@@ -1,0 +1,77 @@
+/*
+ * Finds the Secrets that controllers and Jobs create for the objects of an input, so that they are not reported as missing.
+ */
+
+import { Inventory } from './inventory';
+import { scalarText } from './selectors';
+import { podSpecOf } from './workload';
+import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { memoize } from '../../../core/manifests/lookups';
+import { at, asMaps } from '../../../core/manifests/value';
+import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../../render/builtin/names';
+
+type SecretNamesReader = (object: KubeObject, inventory: Inventory) => unknown[];
+
+const ownName: SecretNamesReader = (object) => [objectNameOf(object).name];
+const withSuffixes =
+  (...suffixes: string[]): SecretNamesReader =>
+  (object) =>
+    suffixes.map((suffix) => `${objectNameOf(object).name}-${suffix}`);
+
+const SECRET_NAMES_BY_KIND: Readonly<Record<string, SecretNamesReader>> = {
+  'Secret': ownName,
+  'batch/Job': secretsOfJob,
+  'bitnami.com/SealedSecret': ownName,
+  'cert-manager.io/Certificate': ({ spec }) => [at(spec, 'secretName')],
+  'external-secrets.io/ExternalSecret': (object) => [at(object, 'spec', 'target', 'name') ?? objectNameOf(object).name],
+  'k8ssandra.io/K8ssandraCluster': withSuffixes('superuser', 'medusa', 'reaper', 'reaper-ui'),
+  'kafka.strimzi.io/Kafka': withSuffixes('cluster-ca', 'cluster-ca-cert', 'clients-ca', 'clients-ca-cert'),
+  'kafka.strimzi.io/KafkaUser': ownName,
+  'onepassword.com/OnePasswordItem': ownName,
+  'postgresql.cnpg.io/Cluster': withSuffixes('app', 'ca', 'replication', 'server', 'superuser', 'pooler'),
+  'secrets.hashicorp.com/VaultStaticSecret': ({ spec }) => [at(spec, 'destination', 'name')],
+};
+
+/** The Jobs of this library list the Secrets in their variables, and those of grants in the Role that may patch them. */
+function secretsOfJob(job: KubeObject, inventory: Inventory): unknown[] {
+  if (labelOf(job, MANAGED_BY_LABEL) !== MANAGED_BY_VALUE) return [];
+  const readList = (variable: string) => readJobListVariable(job, variable, inventory);
+  const [cluster] = readList('CLUSTER');
+  const isValkey = asMaps(podSpecOf(job).containers).some(({ command }) => String(command).includes('/users.sh'));
+  const role = inventory.findByName('rbac.authorization.k8s.io/Role', podSpecOf(job).serviceAccountName, job);
+  const patched = asMaps(role?.rules).filter(
+    ({ resources, verbs }) => resources?.includes('secrets') && verbs?.includes('patch'),
+  );
+  return [
+    ...readList('SECRETS'),
+    ...readList('INITIALIZED'),
+    ...readList('GENERATED').map((entry) => entry.replace(/^.*=/, '')),
+    ...(isValkey ? ['admin', ...readList('USERS')].map((user) => `${cluster}-${user}-password`) : []),
+    ...patched.flatMap(({ resourceNames = [] }) => resourceNames),
+  ];
+}
+
+/** Returns the words in a variable of a Job of this library. A long list is in ConfigMaps instead. */
+export function readJobListVariable(job: KubeObject, variable: string, inventory: Inventory): string[] {
+  const { containers, volumes } = podSpecOf(job);
+  const value = asMaps(asMaps(containers)[0]?.env).find(({ name }) => name === variable)?.value;
+  const parts = asMaps(volumes)
+    .map((volume) => inventory.findByName('ConfigMap', at(volume, 'configMap', 'name'), job))
+    .map((configMap) => at(configMap, 'data', variable));
+  return [value, ...parts].flatMap((text) => scalarText(text)?.split(/\s+/) ?? []).filter(Boolean);
+}
+
+const creatorsBySecret = memoize((inventory: Inventory) => {
+  const found = new Map<string, KubeObject>();
+  for (const object of Object.keys(SECRET_NAMES_BY_KIND).flatMap((kind) => inventory.ofKind(kind))) {
+    for (const name of SECRET_NAMES_BY_KIND[groupKindOf(object)](object, inventory)) {
+      found.set(`${objectNameOf(object).namespace} ${name}`, object);
+    }
+  }
+  return found;
+});
+
+/** Returns the object of the input that is the Secret, or for which it is created. */
+export function findSecretCreator(name: string, referrer: KubeObject, inventory: Inventory): KubeObject | undefined {
+  return creatorsBySecret(inventory).get(`${objectNameOf(referrer).namespace} ${name}`);
+}

@@ -1,0 +1,107 @@
+import { groupIntoSystems, commonName } from './group';
+import { Inventory } from './inventory';
+import { UnjudgedObject, unjudgedObjects } from './not-judged';
+import { recognizeWorkload, RecognizedServer } from './recognize';
+import { scalarText } from './selectors';
+import { FolderSharing, folderSharingByServer } from './sharing';
+import { readPodSet, WORKLOAD_KINDS } from './workload';
+import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { at, asMaps } from '../../../core/manifests/value';
+import { OPERATORS } from '../operators';
+import { changingIdentityParts } from '../parts/changing-identity';
+import { sharedFolderPart } from '../parts/shared-folder';
+import { statelessPart } from '../parts/stateless';
+import { System, PodSet } from '../system';
+
+export interface FoundSystems {
+  readonly systems: System[];
+  /** The templates of all pods, also of those that belong to no system. Budgets and spread constraints count them. */
+  readonly templates: PodSet[];
+  readonly unjudged: UnjudgedObject[];
+}
+
+export function findSystems(inventory: Inventory): FoundSystems {
+  const managed = OPERATORS.flatMap((operator) =>
+    operator.kinds
+      .flatMap((kind) => inventory.ofKind(kind))
+      .flatMap((resource) =>
+        operator.read(resource, inventory).map(({ system, name, version, others = [], ...rest }): System => ({
+          ...rest,
+          name: name ?? objectNameOf(resource).name,
+          engine: rest.engine ?? system.engine,
+          title: rest.title ?? system.title,
+          version: /\d+(\.\d+)?/.exec(scalarText(version) ?? '')?.[0],
+          objects: [resource, ...others],
+          sources: [...operator.sources, ...system.sources],
+          live: operator.live,
+        })),
+      ),
+  );
+  // the output of `kubectl get` has a custom resource and also the workloads that its operator made
+  const owners = new Set(
+    managed
+      .flatMap(({ objects }) => objects)
+      .map((object) => `${object.kind} ${objectNameOf(object).namespace} ${objectNameOf(object).name}`),
+  );
+  const isOwned = (object: KubeObject) =>
+    asMaps(at(object, 'metadata', 'ownerReferences')).some(({ kind, name }) =>
+      owners.has(`${scalarText(kind)} ${objectNameOf(object).namespace} ${scalarText(name)}`),
+    );
+  const podSets = inventory.objects
+    .filter((object) => WORKLOAD_KINDS.includes(groupKindOf(object)) && !isOwned(object))
+    .map((object) => readPodSet(object, inventory))
+    .filter(({ replicas }) => replicas !== 0);
+  const servers = podSets.flatMap((template) => recognizeWorkload(template, inventory));
+  const sharing = folderSharingByServer(servers);
+  const systems = [
+    ...groupIntoSystems(servers, inventory).map((one) => assembleSystem(one, sharing, inventory)),
+    ...managed,
+  ];
+  const pools = systems.flatMap((system) => system.pools);
+  const known = new Set([...pools.map(({ source }) => source), ...systems.flatMap(({ objects }) => objects)]);
+  return {
+    systems,
+    templates: [...pools, ...podSets.filter(({ source }) => !known.has(source))],
+    unjudged: unjudgedObjects(inventory, new Set([...known, ...inventory.objects.filter(isOwned)])),
+  };
+}
+
+function assembleSystem(
+  workloads: readonly RecognizedServer[],
+  sharing: ReadonlyMap<RecognizedServer, FolderSharing>,
+  inventory: Inventory,
+): System {
+  const [
+    {
+      system,
+      version,
+      pool: { image },
+    },
+  ] = workloads;
+  const [servers, proxies] = [false, true].map((wanted) =>
+    workloads.filter(({ isProxy }) => isProxy === wanted).map(({ pool }) => pool),
+  );
+  const { parts, form, engine = system.engine, title = system.title } = system.design(servers, inventory);
+  const pools = [...servers, ...proxies];
+  const sharedFolderParts = workloads.flatMap((server) =>
+    sharing.has(server) ? [sharedFolderPart(server, sharing.get(server) as FolderSharing)] : [],
+  );
+  return {
+    name: commonName(servers.map(({ name }) => name)),
+    engine,
+    title,
+    form,
+    // the tag of an image with another name is not the version of the engine
+    version: image.startsWith(engine.slice(0, 4)) ? version : undefined,
+    objects: pools.map(({ source }) => source),
+    pools,
+    parts: [
+      ...parts,
+      ...sharedFolderParts,
+      ...workloads.flatMap(changingIdentityParts),
+      ...proxies.map((proxy) => statelessPart([proxy])),
+    ],
+    sources: system.sources,
+    live: system.live,
+  };
+}

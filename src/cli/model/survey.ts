@@ -1,0 +1,178 @@
+import { judgeEvent, judgeIncident, judgePresent } from './judge/events';
+import { toPlacement, toPositions } from './judge/placement';
+import { readSchedulingRules } from './judge/scheduling-rules';
+import { mostCrowdedPositions } from './judge/search';
+import { healthyState, findReasonNotToJudge, partsToJudge, runningState, Surroundings } from './judge/setup';
+import { SystemState } from './judge/system-state';
+import { declaredBudgets } from './read/budgets';
+import { findSystems, FoundSystems } from './read/find';
+import { Inventory } from './read/inventory';
+import { reportsUnreadyPods, runningPods, runningPositions } from './read/running';
+import { selectorIndex } from './read/selectors';
+import { AcceptedRisk, DecidingField, EventName, EVENTS, Finding, Judgement, Report, SystemReport } from './report';
+import { totalReplicas, System } from './system';
+import { plural, kindAndName } from './words';
+import { formatCount } from '../../core/guarantees/words';
+import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { groupByKeys } from '../../core/manifests/lookups';
+import { Manifests } from '../../core/manifests/read/manifests';
+import { asMaps } from '../../core/manifests/value';
+import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
+import { reportProgress } from '../command/progress';
+import { locateField } from '../repository/source-locations';
+
+/**
+ * Finds the data systems in the manifests, and judges each event for each of them.
+ * @param assumesHealthy whether to ignore the health and the placement of the Pods in an export
+ */
+export function surveyManifests(
+  { objects, notes }: Manifests,
+  shared?: Inventory,
+  assumesHealthy: boolean = false,
+): Report {
+  const { systems, unjudged, judge } = prepareSurvey(new Inventory(objects, shared), assumesHealthy);
+  return {
+    systems: systems.map((system, i) => {
+      reportProgress('judging system', i, systems.length);
+      return judge(system);
+    }),
+    notes,
+    skipped: [],
+    notJudged: unjudged.map(({ object, reason, next, data }) => {
+      const name = [objectNameOf(object).namespace, kindAndName(object)].filter(Boolean).join('/');
+      return { name, object: kindAndName(object), reason, next, data, place: locateField(object) };
+    }),
+  };
+}
+
+/** The data systems of an input, before they are judged. */
+export interface PreparedSurvey extends FoundSystems {
+  surroundingsOf(system: System): Surroundings;
+  judge(system: System): SystemReport;
+}
+
+/** Finds the data systems of an inventory, and returns them with a function that judges one of them. */
+export function prepareSurvey(inventory: Inventory, assumesHealthy: boolean = true): PreparedSurvey {
+  const found = findSystems(inventory);
+  const select = selectorIndex(found.templates);
+  const budgets = declaredBudgets(inventory, select);
+  const surroundingsOf = ({ objects }: System): Surroundings => ({
+    select: (selector) => select(objectNameOf(objects[0]).namespace, selector),
+    budgets,
+  });
+  return {
+    ...found,
+    surroundingsOf,
+    judge: (system) => judgeSystem(system, surroundingsOf(system), inventory, assumesHealthy),
+  };
+}
+
+function judgeSystem(
+  system: System,
+  surroundings: Surroundings,
+  inventory: Inventory,
+  assumesHealthy: boolean,
+): SystemReport {
+  const { name, engine, pools, objects, sources } = system;
+  const description = {
+    name,
+    namespace: objectNameOf(objects[0]).namespace,
+    place: locateField(objects[0]),
+    objects: objects.map(kindAndName),
+    engine,
+    summary: summarizeSystem(system),
+    groups: pools.map(({ name: group, source, role, replicas, storage }) => ({
+      name: group,
+      object: kindAndName(source),
+      role,
+      replicas: replicas || 0,
+      storage: storage.value,
+    })),
+    risks: readAcceptedRisks([...objects, ...pools.map(({ source }) => source)]),
+    sources,
+    siteLoss: system.siteLoss,
+  };
+  const obstacle = findReasonNotToJudge(system);
+  const members = obstacle ? undefined : runningPods(system, inventory);
+  const unknown = obstacle ?? (members || assumesHealthy ? undefined : judgeMissingPods(system));
+  if (unknown) {
+    const placement = { zones: [] };
+    return {
+      ...description,
+      placement,
+      events: findingsByEvent(() => withSourcePlace(unknown, objects)),
+      whatIf: () => ({ ...unknown, placement, members: {} }),
+    };
+  }
+  const parts = partsToJudge(system);
+  const healthy = healthyState(system, surroundings, members);
+  const state = members && !assumesHealthy ? runningState(healthy, members) : healthy;
+  const notReady = [...state.unavailable.keys()].map((pod) => pod.name);
+  const isPlaced = members && (state.running || members.every(({ node }) => node !== undefined));
+  return {
+    ...description,
+    placement: toPlacement(mostCrowdedPositions(healthy), healthy.rules.zones),
+    ...(isPlaced && { running: toPlacement(runningPositions(members), []) }),
+    ...(state.running && { present: { ...judgePresent(state, parts), notReady } }),
+    events: judgeEvents(state, parts, objects),
+    whatIf(incident, placement) {
+      if (!placement) {
+        const rules = readSchedulingRules(pools, surroundings.select, incident.lostZones);
+        return judgeIncident({ ...state, rules }, parts, incident);
+      }
+      return { ...judgeIncident(state, parts, incident, toPositions(placement, state.pods)), placement };
+    },
+  };
+}
+
+/** Returns the verdict `unknown` for an export without Pods, if it shows that members are down but not which. */
+function judgeMissingPods({ pools }: System): Judgement | undefined {
+  const unreadyPool = pools.find(reportsUnreadyPods);
+  if (!unreadyPool) return undefined;
+  return {
+    verdict: 'unknown',
+    reason: `${kindAndName(unreadyPool.source)} is not ready, and the input lacks its Pods`,
+    change: 'add pods and nodes to the export, or judge a healthy system with --assume-healthy',
+    fields: [],
+  };
+}
+
+/** Judges all events. It copies the state, so that the placements that the search caches for the copy can be garbage collected. */
+function judgeEvents(
+  { ...state }: SystemState,
+  parts: System['parts'],
+  objects: readonly KubeObject[],
+): Record<EventName, Finding> {
+  return findingsByEvent((event) => withSourcePlace(judgeEvent(state, parts, event), objects));
+}
+
+/** Adds the file and line of the first deciding field in an object's spec, or else those of the first object. */
+function withSourcePlace(finding: Finding, objects: readonly KubeObject[]): Finding {
+  const findObject = ({ object }: DecidingField) => objects.find((one) => kindAndName(one) === object);
+  const field = finding.fields.find((one) => one.path.startsWith('spec.') && findObject(one));
+  const place = field ? locateField(findObject(field) as KubeObject, field.path) : locateField(objects[0]);
+  return place ? { ...finding, place } : finding;
+}
+
+function findingsByEvent(judge: (event: EventName) => Finding): Record<EventName, Finding> {
+  return Object.fromEntries(EVENTS.map((event) => [event, judge(event)])) as Record<EventName, Finding>;
+}
+
+export function summarizeSystem({ title, version, form, pools }: System): string {
+  const roles = [...groupByKeys(pools, ({ role }) => [role])]
+    .filter(([, rolePools]) => totalReplicas(rolePools) > 0)
+    .map(([role, rolePools]) => formatCount(totalReplicas(rolePools), role, plural(role)));
+  return [[title, version, form].filter(Boolean).join(' '), ...roles].join(', ');
+}
+
+function readAcceptedRisks(objects: readonly KubeObject[]): AcceptedRisk[] {
+  const risks = objects.flatMap((object) => {
+    try {
+      return asMaps(JSON.parse(annotationOf(object, RISKS_ANNOTATION) ?? '[]'));
+    } catch {
+      return [];
+    }
+  });
+  const valid = risks.filter(({ rule, reason }) => typeof rule === 'string' && typeof reason === 'string');
+  return [...new Map(valid.map(({ rule, reason }) => [`${rule} ${reason}`, { rule, reason }])).values()];
+}

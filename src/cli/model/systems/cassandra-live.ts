@@ -1,0 +1,70 @@
+import { at } from '../../../core/manifests/value';
+import { formatShortList } from '../../command/lines';
+import {
+  execArguments,
+  findFact,
+  Fault,
+  CheckResults,
+  LiveDefinition,
+  healthCheckScript,
+  CheckOutput,
+  RunningPod,
+  findVolumeFault,
+} from '../live';
+
+const PAGE = 'docs/cassandra/README.md';
+const MEMBER_DOWN_PAGE = `${PAGE}#cassandramemberdown`;
+
+export const CASSANDRA_LIVE: LiveDefinition = {
+  deepHealth: {
+    checks: (ready) =>
+      ready.map((member) => ({ members: [member], script: healthCheckScript('cassandra.sh'), seconds: 95 })),
+    faults: (results) => [...results.outputs.flatMap(memberFaults), ...ringFaults(results)],
+  },
+  client: ([member]) => execArguments(member, 'cqlsh'),
+  pages: { volume: `${PAGE}#cassandravolumefilling`, job: `${PAGE}#cassandrajobfailed` },
+};
+
+function memberFaults(output: CheckOutput): Fault[] {
+  const baseFault = { effect: 'impaired', member: output.member.name } as const;
+  const volume = findVolumeFault(output);
+  if (volume) return [{ ...baseFault, text: volume, page: CASSANDRA_LIVE.pages.volume }];
+  const error = findFact(output, 'silent');
+  return error === undefined
+    ? []
+    : [{ ...baseFault, text: `does not answer nodetool${error && `: ${error}`}`, page: MEMBER_DOWN_PAGE }];
+}
+
+/** Compares the members' views of the ring. The view of a member that reaches no other member is not evidence against the others. */
+function ringFaults({ outputs, members, inventory }: CheckResults): Fault[] {
+  // the ring lists a member under the address of its Service, and a replacement under that of its pod
+  const addresses = ({ name, object, pool }: RunningPod) => [
+    at(inventory.findByName('Service', name, pool.source), 'spec', 'clusterIP'),
+    at(object, 'status', 'podIP'),
+  ];
+  const ready = members.filter(({ isReady }) => isReady);
+  const views = outputs
+    .filter(({ facts }) => facts.has('ring'))
+    .map(({ member, facts }) => {
+      const up = (facts.get('ring') ?? []).filter((line) => line.startsWith('U')).map((line) => line.split(' ')[1]);
+      const others = ready.filter((other) => other !== member);
+      return { member, others, down: others.filter((other) => !addresses(other).some((one) => up.includes(one))) };
+    });
+  const connected = views.filter(({ others, down }) => down.length < others.length);
+  return ready.flatMap((member): Fault[] => {
+    const fault = (effect: Fault['effect'], text: string) => [
+      { effect, member: member.name, text, page: MEMBER_DOWN_PAGE },
+    ];
+    const ownView = views.find((view) => view.member === member);
+    if (ownView && ownView.others.length > 0 && !connected.includes(ownView)) {
+      return fault('impaired', 'reaches no other member');
+    }
+    const witnesses = connected.filter((view) => view !== ownView);
+    const reportedDownBy = witnesses.filter(({ down }) => down.includes(member)).map((view) => view.member.name);
+    if (reportedDownBy.length === 0) return [];
+    return fault(
+      reportedDownBy.length === witnesses.length ? 'impaired' : 'warning',
+      `is down in the ring of ${formatShortList(reportedDownBy)}`,
+    );
+  });
+}

@@ -1,0 +1,114 @@
+import { CASSANDRA_LIVE } from './cassandra-live';
+import { annotationOf, KubeObject } from '../../../core/manifests/kube-object';
+import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/annotations/member-state';
+import { bitnamiFamily, imageFamily, officialFamily } from '../data-definition';
+import { Server, splitBy, SystemDefinition } from '../definition';
+import { replicatedDataPart, ReplicatedDataOptions } from '../parts/replicated-data';
+import { Settings } from '../read/settings';
+import { SourcedValue, decidingFields, UncertainPart, Part, Pool } from '../system';
+import { decidingField } from '../words';
+
+/** Cassandra and ScyllaDB. */
+export const CASSANDRA: SystemDefinition = {
+  engine: 'cassandra',
+  title: 'Cassandra',
+  sources: ['https://github.com/apache/cassandra/blob/trunk/doc/modules/cassandra/pages/architecture/dynamo.adoc'],
+  images: /^(cassandra|cass-management-api|dse-server|scylla(db)?)$/,
+  signs: {
+    name: /cassandra|scylla/,
+    ports: [9042],
+    command: /\bcassandra -f\b/,
+    variable: /^CASSANDRA_(ENDPOINT_SNITCH|NUM_TOKENS|RACK)$/,
+  },
+  data: {
+    folders: [
+      { variables: ['CASSANDRA_DATA_DIR'], pattern: /^[ \t]*data_file_directories:\s*[-[]\s*["']?([^\s"'\]]+)/m },
+    ],
+    families: [
+      officialFamily(['library/cassandra'], '/var/lib/cassandra'),
+      imageFamily("K8ssandra's image", ['k8ssandra/cass-management-api'], '/var/lib/cassandra'),
+      imageFamily('the image of ScyllaDB', ['scylladb/scylla'], '/var/lib/scylla', 'scylladb'),
+      bitnamiFamily(['cassandra'], '/bitnami/cassandra/data'),
+      bitnamiFamily(['scylladb'], '/bitnami/scylladb/data', 'scylladb'),
+    ],
+    firstStart: /^CASSANDRA_(CLUSTER_NAME|DC|DATACENTER|RACK|NUM_TOKENS|USER|PASSWORD(_FILE)?)$/,
+  },
+  live: CASSANDRA_LIVE,
+  peers: ['seeds'],
+  roleOf: () => 'server',
+
+  design(nodes) {
+    const datacenters = splitBy(nodes, ({ settings }) => settings.variable('dc', 'datacenter')?.value ?? '');
+    const parts = datacenters.map((pools) => {
+      const [{ source, settings }] = pools;
+      return keyspacesPart(pools, rackLayout(pools, source), source, settings);
+    });
+    return { parts, ...(nodes[0].image.startsWith('scylla') && SCYLLA) };
+  },
+};
+
+function rackLayout(pools: readonly Server[], source: KubeObject): ReplicatedDataOptions['racks'] {
+  const poolsAreRacks = new Set(pools.map((pool) => pool.settings.variable('rack')?.value)).size === pools.length;
+  const zonesAreRacks = readFixedAnnotation(source, 'racks')?.value.includes(' ');
+  if (zonesAreRacks) return 'zone';
+  return poolsAreRacks ? 'pool' : undefined;
+}
+
+export const SCYLLA = { engine: 'scylladb', title: 'ScyllaDB' };
+
+/** Returns a value that this library has recorded in an annotation. */
+function readFixedAnnotation(source: KubeObject, name: string): SourcedValue<string> | undefined {
+  const value = annotationOf(source, `${FIXED_ANNOTATION_PREFIX}${name}`);
+  return value === undefined
+    ? undefined
+    : { value, field: decidingField(source, `annotation ${FIXED_ANNOTATION_PREFIX}${name}`, value) };
+}
+
+/**
+ * The nodes of one datacenter. A keyspace has no default for its copies, so they are only known if this library has declared the cluster in `source`.
+ * Clients are assumed to use a quorum, unless such a cluster accepts writes to one copy.
+ */
+export function keyspacesPart(
+  pools: readonly Pool[],
+  racks: ReplicatedDataOptions['racks'],
+  source?: KubeObject,
+  settings?: Settings,
+): Part | UncertainPart {
+  const tokenRangesPart = (replicationFactor: number, overrides: Partial<ReplicatedDataOptions> = {}) =>
+    replicatedDataPart(pools, {
+      of: 'token range',
+      copies: replicationFactor,
+      needs: 'majority',
+      acknowledgedBy: 'majority',
+      racks,
+      change: 'give each keyspace 3 copies',
+      ...overrides,
+    });
+  const declared = source && readFixedAnnotation(source, 'replicationFactor');
+  if (declared && /^\d+$/.test(declared.value)) {
+    const [replicationFactor, disallowedLevels] = [
+      Number(declared.value),
+      settings?.get('write_consistency_levels_disallowed'),
+    ];
+    const fields = decidingFields(declared, disallowedLevels);
+    if (replicationFactor === 1 || /\bLOCAL_ONE\b/.test(disallowedLevels?.value ?? '')) {
+      return tokenRangesPart(replicationFactor, { fields });
+    }
+    return {
+      missing: 'clients choose how many copies acknowledge a write',
+      change: 'check that clients write with a quorum, then accept the finding; or declare keepsAcknowledgedWrites',
+      cases: [
+        { when: 'with ONE', part: tokenRangesPart(replicationFactor, { needs: 1, acknowledgedBy: 1, fields }) },
+        { when: 'with QUORUM', part: tokenRangesPart(replicationFactor, { fields }) },
+      ],
+    };
+  }
+  return {
+    missing: 'clients set the copies of each keyspace',
+    change: 'check that each keyspace has 3 copies and that clients use a quorum, then accept the finding',
+    cases: [
+      { when: 'with one copy', part: tokenRangesPart(1) },
+      { when: 'with three and QUORUM', part: tokenRangesPart(3) },
+    ],
+  };
+}

@@ -1,0 +1,119 @@
+import { majorityOf } from '../../../core/guarantees/arithmetic';
+import { majorOf } from '../../../core/props/version';
+import { bitnamiFamily, imageFamily, officialFamily, settingPattern } from '../data-definition';
+import { ServerPool, splitBy, SystemDefinition } from '../definition';
+import { failoverPart, fixedPrimaryPart } from '../parts/primary';
+import { quorumPart } from '../parts/quorum';
+import { statelessPart } from '../parts/stateless';
+import { UncertainPart, Part, Pool, totalReplicas, poolsWithRole } from '../system';
+
+export const MONGODB: SystemDefinition = {
+  engine: 'mongodb',
+  title: 'MongoDB',
+  sources: ['https://mongodb.com/docs/manual/reference/mongodb-defaults/'],
+  images: /^(mongo|mongodb(-sharded|-community-server|-enterprise-server)?|percona-server-mongodb)$/,
+  signs: { name: /mongo/, ports: [27017], command: /(^|[\s/])mongo[ds](\s|$)/, variable: /^MONGODB_REPLICA_SET_MODE$/ },
+  data: {
+    folders: [{ variables: ['MONGODB_DATA_DIR'], pattern: settingPattern('db[pP]ath') }],
+    families: [
+      officialFamily(['library/mongo'], '/data/db'),
+      imageFamily(
+        "MongoDB's image",
+        ['mongodb/mongodb-community-server', 'mongodb/mongodb-enterprise-server'],
+        '/data/db',
+      ),
+      imageFamily("Percona's image", ['percona/percona-server-mongodb'], '/data/db'),
+      bitnamiFamily(['mongodb', 'mongodb-sharded'], '/bitnami/mongodb/data/db'),
+    ],
+    firstStart:
+      /^(MONGO_INITDB_(ROOT_USERNAME|ROOT_PASSWORD|DATABASE)|MONGODB_(ROOT_USER|ROOT_PASSWORD|USERNAME|PASSWORD|DATABASE))(_FILE)?$/,
+  },
+  peers: ['initial.primary.host', 'cfg.primary.host', 'mongos.host', 'configdb'],
+  stateless: ['arbiter', 'router'],
+
+  roleOf({ names, command, settings }) {
+    if (
+      settings.variable('sharding.mode')?.value === 'mongos' ||
+      /(^|[\s/])mongos(\s|$)/.test(command) ||
+      /\bmongos\b/.test(names)
+    ) {
+      return 'router';
+    }
+    return settings.variable('replica.set.mode')?.value === 'arbiter' || /\barb(iter)?\b/.test(names)
+      ? 'arbiter'
+      : 'member';
+  },
+
+  design(servers) {
+    const routers = poolsWithRole(servers, 'router');
+    const sets = splitBy(
+      poolsWithRole(servers, 'member', 'arbiter'),
+      (pool) => findReplicaSetName(pool) ?? `workload ${pool.name}`,
+    ).filter((pools) => poolsWithRole(pools, 'member').length > 0);
+    const parts = sets.map((pools) =>
+      findReplicaSetName(pools[0]) === undefined && totalReplicas(pools) > 1
+        ? possibleReplicaSetPart(pools)
+        : replicaSetPart(pools, versionOf(pools)),
+    );
+    return { parts: [...parts, ...(routers.length > 0 ? [statelessPart(routers)] : [])] };
+  },
+};
+
+function findReplicaSetName({ settings, sidecars }: ServerPool): string | undefined {
+  return (
+    settings.get('replica.set.name', 'replSet', 'replSetName')?.value ??
+    (settings.find(/--replSet\b/) || /mongo.*sidecar/.test(sidecars) ? '' : undefined)
+  );
+}
+
+/** Returns the version in the tag of a known image. The tag of another image is not the version of MongoDB. */
+function versionOf([{ image, version }]: readonly ServerPool[]): string | undefined {
+  return MONGODB.images.test(image) ? version : undefined;
+}
+
+function standalonePart(pools: readonly Pool[]): Part {
+  return fixedPrimaryPart(pools, { change: 'run a replica set of three members' });
+}
+
+function possibleReplicaSetPart(pools: readonly ServerPool[]): UncertainPart {
+  return {
+    missing: 'no setting in the input names a replica set',
+    change: 'add the configuration to the input, or start the members with --replSet',
+    cases: [
+      { when: 'as separate servers', part: standalonePart(pools) },
+      { when: 'as a replica set', part: replicaSetPart(pools, versionOf(pools)) },
+    ],
+  };
+}
+
+/** The first major version whose default write concern is a majority. */
+const FIRST_MAJORITY_VERSION = 5;
+
+/**
+ * The default write concern is a majority. It is 1 in old versions, and if there is an arbiter and the members with data are no more than a majority.
+ * `concern` is the default that an operator sets instead.
+ */
+export function replicaSetPart(pools: readonly Pool[], version: string | undefined, concern?: string): Part {
+  const members = pools.filter(({ role }) => role !== 'arbiter');
+  if (totalReplicas(members) === 1) return standalonePart(members);
+  const [majority, hasArbiter] = [majorityOf(totalReplicas(pools)), members.length < pools.length];
+  const withoutMajority = (change: string) => failoverPart(members, { voters: { pools }, change });
+  if (concern !== undefined) {
+    if (Number(concern) < majority) return withoutMajority('set the default write concern to majority');
+  } else if (majorOf(version ?? '') < FIRST_MAJORITY_VERSION) {
+    return withoutMajority(
+      `upgrade to version ${FIRST_MAJORITY_VERSION} or later, where the default write concern is a majority`,
+    );
+  } else if (hasArbiter && totalReplicas(members) <= majority) {
+    return withoutMajority(`${REPLACE_ARBITER_ADVICE}, so that the default write concern is a majority`);
+  }
+  if (!hasArbiter) return quorumPart(pools);
+  return failoverPart(members, {
+    voters: { pools },
+    synchronous: majority - 1,
+    required: majority - 1,
+    change: REPLACE_ARBITER_ADVICE,
+  });
+}
+
+const REPLACE_ARBITER_ADVICE = 'replace the arbiter by a member with data';

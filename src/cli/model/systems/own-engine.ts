@@ -1,0 +1,89 @@
+import { majorityOf } from '../../../core/guarantees/arithmetic';
+import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
+import { Domain, LossEffect, Takeover } from '../../../core/plan';
+import { GROUPS_ANNOTATION } from '../../../render/builtin/annotations/member-state';
+import { COMPONENT_LABEL, NAME_LABEL } from '../../../render/builtin/names';
+import { ServerPool, SystemDefinition } from '../definition';
+import { quorumPart } from '../parts/quorum';
+import { replicatedDataPart } from '../parts/replicated-data';
+import { statelessPart } from '../parts/stateless';
+import { DeclaredGroup, readDeclaredGroups } from '../read/declared-groups';
+import { DecidingField } from '../report';
+import { Part, totalReplicas } from '../system';
+import { decidingField } from '../words';
+
+/* A system that a user's engine of `DataCluster` runs. Its replication is taken from the engine's plan, and its pods and volumes from the manifests. */
+
+const MATCHES_NOTHING = /(?!)/;
+
+/** Returns the system of a workload, if a user's engine has declared its groups. */
+export function findOwnEngineDefinition(workload: KubeObject): SystemDefinition | undefined {
+  const groups = readDeclaredGroups(workload);
+  const engine = labelOf(workload, NAME_LABEL);
+  const role = labelOf(workload, COMPONENT_LABEL);
+  if (groups.length === 0 || engine === undefined || role === undefined) return undefined;
+  return {
+    engine,
+    title: engine,
+    sources: [],
+    images: MATCHES_NOTHING,
+    signs: { name: MATCHES_NOTHING, ports: [], command: MATCHES_NOTHING },
+    data: { folders: [{}], families: [] },
+    stateless: groups.some(({ holdsState }) => holdsState) ? [] : [role],
+    roleOf: () => role,
+    design: (servers) => ({ parts: declaredParts(servers), form: 'as its engine declares' }),
+  };
+}
+
+function declaredParts(servers: readonly ServerPool[]): Part[] {
+  const groups = new Map<string, { group: DeclaredGroup; members: ServerPool[] }>();
+  for (const server of servers) {
+    for (const group of readDeclaredGroups(server.source)) {
+      groups.set(group.name, { group, members: [...(groups.get(group.name)?.members ?? []), server] });
+    }
+  }
+  return [...groups.values()].flatMap(({ group, members }) => partsOfGroup(group, members));
+}
+
+function partsOfGroup(group: DeclaredGroup, members: ServerPool[]): Part[] {
+  const { holdsState, votes, servesWith, acknowledgedBy = group.copies } = group;
+  const declared = `${group.name}: ${group.copies} copies, serves with ${servesWith}, acknowledged by ${acknowledgedBy}`;
+  const fields = [decidingField(members[0].source, `metadata.annotations['${GROUPS_ANNOTATION}']`, declared)];
+  const needsAll = group.takeover === Takeover.SAME_POD || group.lossOfOne !== LossEffect.NOTHING;
+  const needs = needsAll ? group.copies : servesWith;
+  if (!holdsState) return [statelessPart(members, needs)];
+
+  const majority = majorityOf(group.copies);
+  const isQuorum = votes && group.copies >= totalReplicas(members) && needs === majority && acknowledgedBy >= majority;
+  if (isQuorum) return [quorumPart(members, { writesToAll: group.acknowledgedBy === group.copies, fields })];
+
+  const replicated = replicatedDataPart(members, {
+    of: 'piece of data',
+    copies: group.copies,
+    needs,
+    acknowledgedBy,
+    racks: group.spreadOver === Domain.ZONE ? 'zone' : undefined,
+    change: 'let the engine keep more copies',
+    fields,
+  });
+  return group.electsStale ? [replicated, staleLeaderPart(members, acknowledgedBy, fields)] : [replicated];
+}
+
+/** If all copies with a write crash, another one takes over without it, even if their disks remain. */
+function staleLeaderPart(members: ServerPool[], acknowledgedBy: number, fields: DecidingField[]): Part {
+  return {
+    pools: members,
+    fields,
+    judge({ down, cause }) {
+      const takesOver = down.length < totalReplicas(members);
+      if (cause !== 'crash' || down.length < Math.max(1, acknowledgedBy) || !takesOver) {
+        return { verdict: 'serves', reason: 'no copy that lacks writes takes over' };
+      }
+      return {
+        verdict: 'loses-data',
+        reason: 'a copy that lacks the last writes may take over',
+        change: 'let the engine acknowledge writes only after more copies have them',
+      };
+    },
+  };
+}

@@ -1,0 +1,137 @@
+import {
+  BITNAMI_IMAGE,
+  bitnamiFamily,
+  ServerIdentity,
+  ImageFamily,
+  OFFICIAL_IMAGE,
+  settingPattern,
+} from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
+import { quorumPart } from '../parts/quorum';
+import { replicatedDataPart } from '../parts/replicated-data';
+import { startDeadlockParts } from '../parts/start-order';
+import { PodNames } from '../read/identity';
+import { Settings } from '../read/settings';
+import { SystemDesign, decidingFields, Pool } from '../system';
+import { settingField } from '../words';
+
+/** The variables that set the node name. Only Bitnami's image reads the second one. */
+const NAME_VARIABLES = ['RABBITMQ_NODENAME', 'RABBITMQ_NODE_NAME'];
+
+export const RABBITMQ: SystemDefinition = {
+  engine: 'rabbitmq',
+  title: 'RabbitMQ',
+  sources: ['quorum-queues', 'vhosts#default-queue-type', 'clustering#restarting-readiness-probes', '3.13/ha'].map(
+    (page) => `https://www.rabbitmq.com/docs/${page}`,
+  ),
+  images: /^rabbitmq$/,
+  signs: {
+    name: /rabbit/,
+    ports: [5672],
+    command: /rabbitmq-server/,
+    variable: /^RABBITMQ_(ERL(ANG)?_COOKIE|USE_LONGNAME)$/,
+  },
+  data: {
+    folders: [{ variables: ['RABBITMQ_MNESIA_DIR', 'RABBITMQ_MNESIA_BASE'] }],
+    families: [
+      {
+        name: OFFICIAL_IMAGE,
+        repositories: ['library/rabbitmq'],
+        layout: { folders: ['/var/lib/rabbitmq/mnesia'], volumes: ['/var/lib/rabbitmq'] },
+      },
+      bitnamiFamily(['rabbitmq'], '/bitnami/rabbitmq/mnesia'),
+    ],
+    identity: { variables: NAME_VARIABLES, read: readNodeName },
+    firstStart: /^RABBITMQ_DEFAULT_(USER|PASS|VHOST)$/,
+  },
+  roleOf: () => 'server',
+
+  design(servers) {
+    const settings = mergedSettings(servers);
+    return {
+      parts: [
+        ...queuesDesign(servers, settings).parts,
+        ...(settings.enabled('force.boot') ? [] : startDeadlockParts(servers, BOOT_COMPLETE_PROBE)),
+      ],
+    };
+  },
+};
+
+/**
+ * The data is in a subfolder with the node name, which is `rabbit@<hostname>` by default. In a folder that RABBITMQ_MNESIA_DIR fixes, a node
+ * with another name waits for the former one.
+ * Sources: https://hub.docker.com/_/rabbitmq, https://github.com/helm/charts/pull/247,
+ * https://github.com/bitnami/bitnami-docker-rabbitmq/pull/23
+ */
+function readNodeName(names: PodNames, settings: Settings, family?: ImageFamily): ServerIdentity | undefined {
+  const isBitnami = family?.name === BITNAMI_IMAGE;
+  const [configured] = [
+    ...NAME_VARIABLES.slice(0, isBitnami ? 2 : 1).flatMap((name) => names.variable(name) ?? []),
+    ...settings.lastMatches(settingPattern('(?:export )?(?:RABBITMQ_)?NODENAME')),
+  ];
+  if (!configured && !family) return undefined;
+  const name = configured ? names.resolve(configured.value) : `rabbit${isBitnami ? '@localhost' : ''}`;
+  // an unresolved variable may have the host
+  const hasHost = /[@$]/.test(name);
+  return {
+    title: 'node name',
+    value: hasHost ? name : `${name}@${names.hostname.value}`,
+    field: (configured ?? names.hostname).field,
+    effectOfRename: settings.exactVariable('RABBITMQ_MNESIA_DIR') ? 'refuses to start' : 'starts empty',
+    change: hasHost
+      ? 'give the node name a host that stays, such as localhost, after exporting the definitions and draining the queues'
+      : 'set a hostname for the pod or use a StatefulSet, after exporting the definitions and draining the queues',
+  };
+}
+
+/** Probes that pass only when the server has started, for which it waits for its peers. */
+const BOOT_COMPLETE_PROBE =
+  /api\/(health|aliveness)|check_(running|local_alarms|port_connectivity|virtual_hosts)|node_health_check|\bstatus\b/;
+
+/** A queue is classic by default, with one copy. A quorum queue has three. Before version 4, a policy can mirror classic queues. */
+export function queuesDesign(pools: readonly Pool[], settings: Settings): SystemDesign {
+  const type = settings.get('default.queue.type');
+  const change = 'set default_queue_type = quorum';
+  if (type?.value === 'quorum') {
+    const size = settings.number('quorum.queue.initial.cluster.size');
+    return {
+      parts: [
+        replicatedDataPart(pools, {
+          of: 'quorum queue',
+          copies: size?.value ?? 3,
+          needs: 'majority',
+          acknowledgedBy: 'majority',
+          change: 'give each queue 3 members',
+          fields: decidingFields(type, size),
+        }),
+        quorumPart(pools),
+      ],
+    };
+  }
+  const classic = replicatedDataPart(pools, {
+    of: 'classic queue',
+    copies: 1,
+    change,
+    fields: settingField(pools, 'default_queue_type', type),
+  });
+  const policy = settings.get('ha-mode');
+  if (!policy) return { parts: [classic] };
+  const mirrored = replicatedDataPart(pools, {
+    of: 'mirrored queue',
+    copies: policy.value === 'all' ? Infinity : (settings.number('ha-params')?.value ?? 2),
+    change,
+    fields: decidingFields(policy),
+  });
+  return {
+    parts: [
+      {
+        missing: 'a policy mirrors the queues that match its pattern, and only before RabbitMQ 4',
+        change,
+        cases: [
+          { when: 'for other queues', part: classic },
+          { when: 'for mirrored queues', part: mirrored },
+        ],
+      },
+    ],
+  };
+}

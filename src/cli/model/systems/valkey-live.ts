@@ -1,0 +1,81 @@
+import {
+  execArguments,
+  findFact,
+  Fault,
+  CheckResults,
+  LiveDefinition,
+  healthCheckScript,
+  CheckOutput,
+  findVolumeFault,
+} from '../live';
+import { parseImage } from '../read/image';
+
+const ALERTS_PAGE = 'docs/valkey/alerts.md';
+
+/** A single server, or pods with a server, a Sentinel and a proxy each. */
+export const VALKEY_LIVE: LiveDefinition = {
+  deepHealth: {
+    checks: (ready) =>
+      ready.map((member) => ({ members: [member], script: healthCheckScript('valkey.sh'), seconds: 80 })),
+    faults: (results) => [...writeFaults(results), ...results.outputs.flatMap(memberFaults)],
+  },
+
+  client([member]) {
+    const program = parseImage(member.object?.spec.containers[0].image).name === 'redis' ? 'redis-cli' : 'valkey-cli';
+    const throughProxy = ['--tls', '--cacert', '/etc/tls/ca.crt', '-p', '6380'];
+    return execArguments(member, program, ...(member.pool.replicas > 1 ? throughProxy : ['-s', '/tmp/valkey.sock']));
+  },
+
+  pages: {
+    volume: `${ALERTS_PAGE}#valkeyvolumefilling`,
+    job: `${ALERTS_PAGE}#valkeyjobfailed`,
+    backup: `${ALERTS_PAGE}#valkeybackupold`,
+  },
+};
+
+/** A deposed primary keeps its role for a while, so writes work if any primary accepts them. */
+function writeFaults({ outputs, isComplete }: CheckResults): Fault[] {
+  const primaries = outputs.filter((output) => findFact(output, 'role') === 'master');
+  if (!isComplete || primaries.some((output) => findWriteRefusal(output) === undefined)) return [];
+  if (primaries.length === 0) {
+    return [
+      { effect: 'blocked', text: 'no Ready server answers as the primary', page: `${ALERTS_PAGE}#valkeynoprimary` },
+    ];
+  }
+  const [primary] = primaries;
+  const text = `refuses writes: ${findWriteRefusal(primary)}`;
+  return [{ effect: 'blocked', member: primary.member.name, text, page: `${ALERTS_PAGE}#valkeywritesrefused` }];
+}
+
+function findWriteRefusal(primary: CheckOutput): string | undefined {
+  const number = (key: string) => Number(findFact(primary, key));
+  if (findFact(primary, 'aof_last_write_status') === 'err') return "it can't write to its volume";
+  if (number('min_slaves_good_slaves') < number('required-replicas')) return 'too few replicas follow it';
+  // a refused command frees its buffers, so the usage stays just below the limit
+  const isFull = number('maxmemory') > 0 && number('used_memory') >= 0.99 * number('maxmemory');
+  return isFull && findFact(primary, 'maxmemory_policy') === 'noeviction' ? 'its memory is full' : undefined;
+}
+
+function memberFaults(output: CheckOutput): Fault[] {
+  const impaired = (text: string, page: string): Fault[] => [
+    { effect: 'impaired', member: output.member.name, text, page },
+  ];
+  const volume = findVolumeFault(output);
+  const [sentinel, proxy] = [findFact(output, 'sentinel'), findFact(output, 'proxy')];
+  const frozenPage = 'docs/valkey/README.md#frozen-processes-and-probes';
+  if (!output.facts.has('role')) {
+    return impaired(volume ?? 'does not answer', `${ALERTS_PAGE}#valkeyservernotanswering`);
+  }
+  // a cache has a small volume that it doesn't write to
+  if (volume && output.member.pool.storage.value !== 'pod') {
+    return impaired(volume, `${ALERTS_PAGE}#valkeyvolumefilling`);
+  }
+  if (findFact(output, 'master_link_status') === 'down') {
+    return impaired('does not follow the primary', `${ALERTS_PAGE}#valkeyreplicadisconnected`);
+  }
+  if (sentinel === '') return impaired('has a Sentinel that does not answer', frozenPage);
+  if (sentinel?.startsWith('OK') === false) {
+    return impaired('has a Sentinel that reaches no majority', `${ALERTS_PAGE}#valkeynoprimary`);
+  }
+  return proxy === undefined || proxy === 'master' ? [] : impaired('has a proxy that leads to no primary', frozenPage);
+}

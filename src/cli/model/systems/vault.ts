@@ -1,0 +1,79 @@
+import { imageFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
+import { quorumPart } from '../parts/quorum';
+import { statelessPart } from '../parts/stateless';
+import { explainMissingConfig } from '../read/settings';
+import { Part } from '../system';
+
+/** Vault and OpenBao. */
+export const VAULT: SystemDefinition = {
+  engine: 'vault',
+  title: 'Vault',
+  sources: [
+    'https://github.com/hashicorp/vault/blob/01fccb7831cf47531aa0befd6a5698b53a573d98/website/content/docs/concepts/seal.mdx',
+    'https://developer.hashicorp.com/vault/tutorials/raft/raft-lost-quorum',
+  ],
+  images: /^(vault(-enterprise)?|openbao)$/,
+  signs: { name: /vault/, ports: [8201], command: /\b(vault|bao) server\b/ },
+  data: {
+    folders: [
+      { variables: ['VAULT_RAFT_PATH'], pattern: /\bstorage\s+"(?:raft|file)"\s*\{[^}]*?\bpath\s*=\s*"([^"]+)"/ },
+    ],
+    families: [
+      {
+        name: OFFICIAL_IMAGE,
+        repositories: ['hashicorp/vault', 'hashicorp/vault-enterprise', 'library/vault'],
+        layout: { folders: [], volumes: ['/vault/file'] },
+      },
+      imageFamily('the image of OpenBao', ['openbao/openbao'], undefined, 'openbao'),
+    ],
+  },
+  roleOf: ({ names, command }) => (/\bagent\b/.test(`${names} ${command}`) ? undefined : 'server'),
+
+  design(servers) {
+    const settings = mergedSettings(servers);
+    const development = settings.find(/\s-dev\b|^VAULT_DEV_/);
+    const backend = settings.find(/\bstorage\s+"(\w+)"/)?.value;
+    const external =
+      backend === undefined
+        ? !development && servers.every(({ storage }) => storage.value === 'pod')
+        : !['raft', 'file', 'inmem'].includes(backend);
+    const part = external ? statelessPart(servers) : quorumPart(servers);
+    const names = servers[0].image === 'openbao' ? { engine: 'openbao', title: 'OpenBao' } : {};
+    if (development ?? settings.find(/\bseal"?\s*:?\s*\{?\s*"(?!shamir)\w+"|^VAULT_SEAL_TYPE$/)) {
+      return { ...names, parts: [part] };
+    }
+    const missingConfig = explainMissingConfig('the seal', settings);
+    return {
+      ...names,
+      parts: [
+        missingConfig
+          ? {
+              ...missingConfig,
+              cases: [
+                { when: 'without auto-unseal', part: withManualUnseal(part) },
+                { when: 'with it', part },
+              ],
+            }
+          : withManualUnseal(part),
+      ],
+    };
+  },
+};
+
+/** A server that starts again is sealed until a person enters the keys. */
+function withManualUnseal(part: Part): Part {
+  return {
+    ...part,
+    judge(outage) {
+      const outcome = part.judge(outage);
+      return outcome.verdict === 'pauses'
+        ? {
+            verdict: 'stops-until-repaired',
+            reason: 'servers start sealed, and a person must unseal them',
+            change: 'configure auto-unseal',
+          }
+        : outcome;
+    },
+  };
+}

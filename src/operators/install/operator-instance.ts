@@ -1,0 +1,83 @@
+import { refuse, warn } from '../../core/guarantees/message';
+import { suggestDeclaringVersion } from '../../core/platform/kubernetes-version';
+import { formatValue } from '../../core/props/values';
+import { compareVersions, minorOf, withoutVPrefix } from '../../core/props/version';
+import { UNPROVEN_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
+import { CatalogueEntry, isVersion, oldestVersion, findReleaseSource, findVersionProblem } from '../vendor/entry';
+import { WatchedNamespaces } from '../vendor/watched';
+
+/** An operator in the cluster, whether this app installs it or not. */
+export interface OperatorInstance {
+  readonly entry: CatalogueEntry;
+  readonly version: string;
+  readonly namespaceName: string;
+  readonly watched: WatchedNamespaces;
+}
+
+/** Returns the version without a prefix. `installed`: whether the operator runs already, so that the fix can't be another version number. @throws if the version is not supported */
+export function resolveOperatorVersion(path: string, entry: CatalogueEntry, input: string, installed = false): string {
+  const version = withoutVPrefix(input);
+  const problem = findVersionProblem(entry, String(version));
+  if (!problem) return version;
+  const change = installed
+    ? suggestFixForInstalled(entry, String(version))
+    : problem.change.replace('write ', 'write version: ');
+  return refuse({ path, what: 'version', got: formatValue(input), expected: problem.expected, change });
+}
+
+function suggestFixForInstalled(entry: CatalogueEntry, version: string): string {
+  return isVersion(version)
+    ? `upgrade the operator first, for example to ${entry.proven.at(-1)}`
+    : `write the three numbers of the installed version, which must be ${oldestVersion(entry)} or later`;
+}
+
+export function checkWatches(
+  path: string,
+  namespaceName: string,
+  { entry, namespaceName: operatorNamespace, watched }: OperatorInstance,
+): void {
+  if (watched === 'all' || watched.includes(namespaceName)) return;
+  refuse({
+    path,
+    what: 'operator',
+    got: `${entry.construct} in ${operatorNamespace}, which watches ${watched.join(', ')}`,
+    expected: `an operator that watches ${namespaceName}, because it ignores objects in other namespaces`,
+    change: `write watches: [${[...watched, namespaceName]
+      .sort()
+      .map((name) => `'${name}'`)
+      .join(', ')}]`,
+  });
+}
+
+export function checkKubernetes(
+  path: string,
+  minor: number,
+  { entry, version }: Pick<OperatorInstance, 'entry' | 'version'>,
+): void {
+  const minMinor = findReleaseSource(entry, version)!.minKubernetesMinor;
+  if (minor >= minMinor) return;
+  refuse({
+    path,
+    what: 'kubernetesVersion',
+    got: `1.${minor}`,
+    expected: `1.${minMinor} or later, which ${entry.construct} ${version} requires`,
+    change: suggestDeclaringVersion(minor),
+  });
+}
+
+/** Returns the watched namespaces, or undefined for all. */
+export function watchedNamespaceNames({ watched }: OperatorInstance): string[] | undefined {
+  return watched === 'all' ? undefined : [...watched];
+}
+
+/** Returns the annotation for versions that this library's tests don't cover, and prints a warning. */
+export function flagUntestedVersion(path: string, entry: CatalogueEntry, version: string): Record<string, string> {
+  if (entry.proven.some((proven) => minorOf(proven) === minorOf(version) && compareVersions(proven, version) <= 0)) {
+    return {};
+  }
+  const text = `${entry.name} ${version}`;
+  warn(
+    `${path}: version: ${text} is not covered by this library's tests. The manifests follow ${entry.proven.join(', ')}. Test it before you use it in production.`,
+  );
+  return { [UNPROVEN_ANNOTATION]: text };
+}

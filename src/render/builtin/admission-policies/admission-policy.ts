@@ -1,0 +1,74 @@
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
+import { DRAINING_ANNOTATION } from '../annotations/member-state';
+
+/*
+ * Common parts of all ValidatingAdmissionPolicies.
+ * https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/
+ */
+
+export const ADMISSION_API = 'admissionregistration.k8s.io/v1';
+
+export type PolicyOrBinding = k8s.ValidatingAdmissionPolicy | k8s.ValidatingAdmissionPolicyBinding;
+
+/** ValidatingAdmissionPolicy is in admissionregistration.k8s.io/v1 since Kubernetes 1.30. */
+const MINOR_WITH_ADMISSION_POLICIES = 30;
+
+/** CEL: the first ordinal of a StatefulSet. */
+export function celFirstOrdinal(object: string): string {
+  return `(has(${object}.spec.ordinals) && has(${object}.spec.ordinals.start) ? ${object}.spec.ordinals.start : 0)`;
+}
+
+/** CEL: the declared number of replicas. A Scale object with 0 replicas lacks the field. */
+export function celReplicas(object: string): string {
+  return `(has(${object}.spec.replicas) ? ${object}.spec.replicas : 0)`;
+}
+
+/** CEL: the ordinals that a StatefulSet declares as draining. Text that is no number is ignored. */
+export function celDrainingOrdinals(object: string): string {
+  const annotations = `${object}.metadata.annotations`;
+  return (
+    `(has(${annotations}) && '${DRAINING_ANNOTATION}' in ${annotations} ? ${annotations}['${DRAINING_ANNOTATION}'] : '')` +
+    ".split(',').map(o, o.trim()).filter(o, o.matches('^[0-9]+$')).map(o, int(o))"
+  );
+}
+
+/** CEL: a string literal. */
+export function celString(text: string): string {
+  return `'${text.replace(/['\\]/g, '\\$&')}'`;
+}
+
+/** Selects the workload's namespace. The policies themselves are cluster-scoped. */
+export function workloadNamespaceSelector(plan: WorkloadPlan): k8s.LabelSelector {
+  return { matchLabels: { 'kubernetes.io/metadata.name': plan.namespaceName } };
+}
+
+/** CEL variables. An expression can use the variables before it. */
+export function celVariables(expressions: Record<string, string>): k8s.Variable[] {
+  return Object.entries(expressions).map(([name, expression]) => ({ name, expression }));
+}
+
+/** A guard in messages: what it guards, the prop that enables it, and the alternative without it. */
+interface GuardDescription {
+  readonly what: string;
+  readonly prop: string;
+  readonly alternative: string;
+}
+
+/** @throws if the platform's Kubernetes version has no admission policies */
+export function checkPolicyVersion(
+  path: string,
+  { site }: WorkloadPlan,
+  guarded: ComponentPlan[],
+  guard: GuardDescription,
+): void {
+  if (site.kubernetesMinor >= MINOR_WITH_ADMISSION_POLICIES) return;
+  refuse({
+    path,
+    what: `guard of ${guard.what} of ${guarded.map(({ name }) => name).join(' and ')}`,
+    got: `Kubernetes 1.${site.kubernetesMinor}`,
+    expected: `1.${MINOR_WITH_ADMISSION_POLICIES} or later, which has ValidatingAdmissionPolicy in ${ADMISSION_API}`,
+    change: `set the platform's kubernetesVersion if the cluster has 1.${MINOR_WITH_ADMISSION_POLICIES} or later, or remove ${guard.prop}, and ${guard.alternative}`,
+  });
+}

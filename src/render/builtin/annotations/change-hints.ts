@@ -1,0 +1,34 @@
+import { ComponentPlan, TaskPlan } from '../../../core/plan';
+
+/*
+ * Annotations that `check` reads to judge changes that need several commits. They are on the objects and not in pod templates.
+ */
+
+/** The annotation that says what to declare so that a change takes effect. */
+export const CHANGE_HINT_ANNOTATION = 'cdk8s-data/to-change';
+/** The ConfigMaps that the pods wait for and that a task of the workload creates. */
+export const WAITS_FOR_ANNOTATION = 'cdk8s-data/waits-for';
+/** The ConfigMaps that the task creates. */
+export const CREATED_CONFIG_MAPS_ANNOTATION = 'cdk8s-data/leaves';
+
+/** Annotations of objects that can't be changed. */
+export function changeHintAnnotation({ update }: ComponentPlan): Record<string, string> {
+  return update.asks === undefined ? {} : { [CHANGE_HINT_ANNOTATION]: update.asks };
+}
+
+/** Annotations of objects that own pods. */
+export function waitsForAnnotation({ configs = [] }: ComponentPlan): Record<string, string> {
+  return nameListAnnotation(
+    WAITS_FOR_ANNOTATION,
+    configs.filter(({ left }) => left).map(({ configMapName }) => configMapName),
+  );
+}
+
+/** Annotations of a task's Job. */
+export function createdConfigMapsAnnotation({ leaves = [] }: TaskPlan): Record<string, string> {
+  return nameListAnnotation(CREATED_CONFIG_MAPS_ANNOTATION, leaves);
+}
+
+function nameListAnnotation(annotation: string, names: string[]): Record<string, string> {
+  return names.length > 0 ? { [annotation]: [...names].sort().join(' ') } : {};
+}

@@ -1,0 +1,59 @@
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import { ComponentPlan, UpdateOrder, WorkloadPlan } from '../../../core/plan';
+import { riskAnnotations } from '../annotations/accepted-risks';
+import { objectMetadata } from '../manifest';
+import { partName, selectorLabels } from '../names';
+import { podTemplate } from '../pods/pod';
+import { durableVolumes } from '../volumes/volumes';
+
+/** Seconds without progress after which a Deployment counts as failed. It must be longer than minReadySeconds. */
+const PROGRESS_DEADLINE_SECONDS = 600;
+
+function strategy(path: string, component: ComponentPlan): k8s.DeploymentStrategy {
+  switch (component.update.order) {
+    case UpdateOrder.SURGE:
+      return { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } };
+    case UpdateOrder.SERIAL:
+      return { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } };
+    case UpdateOrder.ALL_AT_ONCE:
+      return { type: 'Recreate' };
+    default:
+      return refuse({
+        path,
+        what: `update.order of ${component.name}`,
+        got: component.update.order,
+        expected: [UpdateOrder.SURGE, UpdateOrder.SERIAL, UpdateOrder.ALL_AT_ONCE].join(', '),
+        change: 'use one of them',
+      });
+  }
+}
+
+/** Renders a component with interchangeable pods. */
+export function deployment(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Deployment {
+  const durable = durableVolumes(component);
+  if (durable.length > 0) {
+    refuse({
+      path,
+      what: `volume ${durable[0].name} of ${component.name}`,
+      got: 'a persistent volume',
+      expected: 'none, because the pods of a Deployment have no separate volumes',
+      change: 'use ComponentLife.MEMBER for the component, or set durable: false for the volume',
+    });
+  }
+  const minReadySeconds = component.update.settleSeconds ?? 0;
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: objectMetadata(plan, partName(plan, component.name), component.name, riskAnnotations(plan)),
+    spec: {
+      minReadySeconds: minReadySeconds || undefined,
+      progressDeadlineSeconds:
+        minReadySeconds >= PROGRESS_DEADLINE_SECONDS ? minReadySeconds + PROGRESS_DEADLINE_SECONDS : undefined,
+      replicas: component.suspended ? 0 : component.replicas,
+      selector: { matchLabels: selectorLabels(plan, component.name) },
+      strategy: strategy(path, component),
+      template: podTemplate(path, plan, component),
+    },
+  };
+}

@@ -1,0 +1,77 @@
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import { ComponentPlan, UpdateOrder, WorkloadPlan } from '../../../core/plan';
+import { riskAnnotations } from '../annotations/accepted-risks';
+import { guaranteesAnnotation } from '../annotations/declared-guarantees';
+import { memberStateAnnotations } from '../annotations/member-state';
+import { objectMetadata } from '../manifest';
+import { partName, selectorLabels } from '../names';
+import { podTemplate } from '../pods/pod';
+import { claimTemplate, durableVolumes } from '../volumes/volumes';
+
+/** The retention policy of claims applies to the whole StatefulSet. */
+function pvcRetentionPolicy(
+  path: string,
+  component: ComponentPlan,
+): k8s.StatefulSetPersistentVolumeClaimRetentionPolicy | undefined {
+  const volumes = durableVolumes(component);
+  if (volumes.length === 0) return undefined;
+  const retain = volumes[0].retain ?? true;
+  const other = volumes.find((volume) => (volume.retain ?? true) !== retain);
+  if (other) {
+    refuse({
+      path,
+      what: `retain of the volumes of ${component.name}`,
+      got: `${retain} for ${volumes[0].name} and ${!retain} for ${other.name}`,
+      expected: 'the same value for all volumes, because a StatefulSet has only one retention policy',
+      change: 'set retain: true for both',
+    });
+  }
+  const policy = retain ? 'Retain' : 'Delete';
+  return { whenDeleted: policy, whenScaled: component.suspended ? 'Retain' : policy };
+}
+
+/**
+ * With a partition, pods that are created during a rolling update get the new template. Otherwise they get the old one, whose files may be deleted, or which
+ * may be the reason why the pod is down (newVersionedStatefulSetPod in pkg/controller/statefulset/stateful_set_utils.go of Kubernetes).
+ */
+function updateStrategy(plan: WorkloadPlan, component: ComponentPlan): k8s.StatefulSetUpdateStrategy {
+  const needsPartition = plan.commonFiles !== undefined || component.guardedRollout;
+  return { type: 'RollingUpdate', rollingUpdate: needsPartition ? { partition: 0 } : undefined };
+}
+
+/** Renders a component with stable names and separate volumes for its pods. */
+export function statefulSet(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.StatefulSet {
+  if (component.update.order !== UpdateOrder.SERIAL) {
+    refuse({
+      path,
+      what: `update.order of ${component.name}`,
+      got: component.update.order,
+      expected: `${UpdateOrder.SERIAL}, because a StatefulSet replaces one member after the other`,
+      change: `use ${UpdateOrder.SERIAL}, or another ComponentLife`,
+    });
+  }
+  const name = partName(plan, component.name);
+  const claims = durableVolumes(component).map((volume) => claimTemplate(path, plan, component, volume));
+  return {
+    apiVersion: 'apps/v1',
+    kind: 'StatefulSet',
+    metadata: objectMetadata(plan, name, component.name, {
+      ...riskAnnotations(plan),
+      ...guaranteesAnnotation(plan),
+      ...memberStateAnnotations(path, plan, component),
+    }),
+    spec: {
+      minReadySeconds: component.update.settleSeconds || undefined,
+      persistentVolumeClaimRetentionPolicy: pvcRetentionPolicy(path, component),
+      // Members wait for each other, so with ordered starts they would never come back after all of them stopped. Updates are still serial.
+      podManagementPolicy: 'Parallel',
+      replicas: component.suspended ? 0 : component.replicas,
+      selector: { matchLabels: selectorLabels(plan, component.name) },
+      serviceName: name,
+      template: podTemplate(path, plan, component),
+      updateStrategy: updateStrategy(plan, component),
+      volumeClaimTemplates: claims.length > 0 ? claims : undefined,
+    },
+  };
+}

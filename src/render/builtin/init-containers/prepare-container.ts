@@ -1,0 +1,184 @@
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import { ComponentPlan, ResourcePlan, SitePlan, VolumePlan, WorkloadPlan } from '../../../core/plan';
+import { bootstrapMarkerName, partName } from '../names';
+import { envVars } from '../pods/environment';
+import { containerSecurity } from '../pods/pod-security';
+import { byteQuantity, cpuQuantity } from '../quantity';
+import { apiAccessMount, apiCaMount, apiVariables } from '../rbac/api-access';
+import { plainScriptText, scriptText } from '../script-text';
+import { durableVolumes, temporaryMount, volumeMount } from '../volumes/volumes';
+
+/** The label that Kubernetes copies from the node to the pod. Other labels must be read from the node. */
+const ZONE_LABEL = 'topology.kubernetes.io/zone';
+/** Since this version Kubernetes copies the zone of the node to a pod label (KEP-4742, beta and enabled in 1.35). */
+export const MINOR_WITH_ZONE_ON_POD = 35;
+/** The folder on the volume in which a member stores the decision about the bootstrap. It must never change, because it is on existing volumes. */
+const BOOTSTRAP_FOLDER = 'founding';
+
+/** The variable with the name of the ConfigMap that records the bootstrap. It stays the same for the lifetime of the system. */
+export const BOOTSTRAP_MARKER_VARIABLE = 'FOUNDING_MARKER';
+
+/**
+ * The scripts of the init container. Comments are only removed in workloads with common files, because the
+ * ConfigMap of a Job can't be changed.
+ */
+export function prepareScripts(
+  { commonFiles, components }: WorkloadPlan,
+  component: ComponentPlan,
+): Record<string, string> {
+  const read = commonFiles === undefined ? scriptText : plainScriptText;
+  const mountingComponents = commonFiles === undefined ? [component] : components;
+  return Object.fromEntries(
+    ['kube-api.sh', 'prepare.sh', ...mountingComponents.map(entryScript)].map((name) => [name, read(name)]),
+  );
+}
+
+/** Returns the script that the init container runs. The bootstrap has a separate one: prepare.sh must not change, because it is in the immutable ConfigMaps of Jobs. */
+function entryScript(component: ComponentPlan): string {
+  return needsBootstrapDecision(component) ? 'prepare-voter.sh' : 'prepare.sh';
+}
+
+/** Whether the pods mount a ConfigMap with files or with the scripts of the init container. */
+export function hasFiles(component: ComponentPlan): boolean {
+  return (component.files ?? []).length > 0 || component.prepare !== undefined;
+}
+
+/** Whether the pods have the init container. */
+export function hasPrepareContainer(component: ComponentPlan): boolean {
+  return hasFiles(component) && (component.filesPath === undefined || component.prepare !== undefined);
+}
+
+function needsZone(component: ComponentPlan): boolean {
+  return (component.prepare?.zones ?? []).length > 0;
+}
+
+/** Whether pods have a label with their zone. Otherwise it must be read from the node. */
+export function podsHaveZoneLabel({ kubernetesMinor, zoneLabel }: SitePlan): boolean {
+  return kubernetesMinor >= MINOR_WITH_ZONE_ON_POD && zoneLabel === ZONE_LABEL;
+}
+
+/** Whether the init container must read the zone from the node. */
+export function readsZoneFromNode(plan: WorkloadPlan, component: ComponentPlan): boolean {
+  return needsZone(component) && !podsHaveZoneLabel(plan.site);
+}
+
+/** Whether the init container decides which member bootstraps the system. */
+export function needsBootstrapDecision(component: ComponentPlan): boolean {
+  return component.prepare?.founderVolume !== undefined;
+}
+
+/** The ConfigMaps with which the members after the first report an empty volume. Without `joinedFiles` they can't tell whether it is empty. */
+export function emptyVolumeReportNames(plan: WorkloadPlan, component: ComponentPlan): string[] {
+  if (component.prepare?.joinedFiles === undefined) return [];
+  return Array.from(
+    { length: component.replicas - 1 },
+    (_, index) => `${partName(plan, component.name)}-${index + 1}-started-empty`,
+  );
+}
+
+/** Whether the init container needs the API server. */
+export function prepareNeedsApiServer(plan: WorkloadPlan, component: ComponentPlan): boolean {
+  return needsBootstrapDecision(component) || readsZoneFromNode(plan, component);
+}
+
+function bootstrapVolume(path: string, component: ComponentPlan): VolumePlan {
+  const name = component.prepare!.founderVolume!;
+  const volume = durableVolumes(component).find((candidate) => candidate.name === name);
+  if (!volume) {
+    refuse({
+      path,
+      what: `prepare.founderVolume of ${component.name}`,
+      got: `"${name}"`,
+      expected: `one of its persistent volumes: ${
+        durableVolumes(component)
+          .map((candidate) => candidate.name)
+          .join(', ') || 'it has none'
+      }`,
+      change: 'use an existing persistent volume, or remove founderVolume',
+    });
+  }
+  return volume!;
+}
+
+/** The resources of an init container: those of the main container, up to a maximum. They only affect scheduling if they are larger than those of all containers together. */
+export function initContainerResources(
+  resources: ResourcePlan,
+  maxBytes = 64 * 1024 * 1024,
+  maxCpuMillis = 100,
+): k8s.ResourceRequirements {
+  const memory = byteQuantity(Math.min(maxBytes, resources.memoryBytes));
+  const cappedCpu = (millis: number | undefined) =>
+    millis === undefined ? undefined : cpuQuantity(Math.min(maxCpuMillis, millis));
+  return {
+    limits: { cpu: cappedCpu(resources.cpuLimitMillis), memory },
+    requests: { cpu: cappedCpu(resources.cpuMillis), memory },
+  };
+}
+
+/** The init container. It copies files, finds the zone, and decides which member bootstraps the system. */
+export function prepareContainer(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Container {
+  const { runPath, prepare } = component;
+  if (runPath === undefined || !runPath.startsWith('/')) {
+    refuse({
+      path,
+      what: `runPath of ${component.name}`,
+      got: runPath === undefined ? 'none' : `"${runPath}"`,
+      expected: 'an absolute path for the files',
+      change: "set it to a folder that the image doesn't use, such as /run/member",
+    });
+  }
+  if (component.filesPath !== undefined) {
+    refuse({
+      path,
+      what: `filesPath of ${component.name}`,
+      problem: 'it omits the init container, which prepare needs',
+      change: 'remove filesPath',
+    });
+  }
+  const variables: Record<string, string> = {
+    MEMBER_DIR: runPath!,
+    ...(prepareNeedsApiServer(plan, component) && apiVariables(plan.site)),
+  };
+  const fieldVariables: k8s.EnvVar[] = [];
+  const mounts: k8s.VolumeMount[] = [
+    { name: 'config', mountPath: '/config', readOnly: true },
+    { name: 'run', mountPath: runPath },
+    temporaryMount(),
+  ];
+  if (needsZone(component)) {
+    variables.ZONES = prepare!.zones!.join(' ');
+    if (plan.site.zoneLabel !== ZONE_LABEL) variables.ZONE_LABEL = plan.site.zoneLabel;
+    fieldVariables.push(
+      readsZoneFromNode(plan, component)
+        ? { name: 'NODE_NAME', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'spec.nodeName' } } }
+        : {
+            name: 'ZONE',
+            valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: `metadata.labels['${ZONE_LABEL}']` } },
+          },
+    );
+  }
+  if (needsBootstrapDecision(component)) {
+    const volume = bootstrapVolume(path, component);
+    variables.FOUNDING_DIR = `${volume.path}/${BOOTSTRAP_FOLDER}`;
+    // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the ConfigMap
+    variables.FOUNDING_LABELS = 'app.kubernetes.io/managed-by=cdk8s-data';
+    variables[BOOTSTRAP_MARKER_VARIABLE] = bootstrapMarkerName(plan, component);
+    if (prepare!.joinedFiles !== undefined) variables.JOINED_FILES = prepare!.joinedFiles;
+    const reports = emptyVolumeReportNames(plan, component);
+    if (reports.length > 0) variables.EMPTY_REPORTS = reports.join(' ');
+    variables.NAMESPACE = plan.namespaceName;
+    mounts.push(volumeMount(volume));
+  }
+  if (prepareNeedsApiServer(plan, component)) mounts.push(apiAccessMount(), apiCaMount());
+
+  return {
+    name: 'prepare',
+    image: prepare?.image ?? plan.scriptImage ?? component.image,
+    command: ['bash', `/config/${entryScript(component)}`],
+    env: [...envVars(variables), ...fieldVariables],
+    resources: initContainerResources(component.resources),
+    securityContext: containerSecurity(),
+    volumeMounts: mounts,
+  };
+}

@@ -1,0 +1,196 @@
+import { hasIndexes } from './indexes';
+import { riskAnnotations } from '../annotations/accepted-risks';
+import { objectMetadata } from '../manifest';
+import { podOwnerName, partName } from '../names';
+import { checkRanks } from './ranks';
+import { failingExitCodes } from './run-script';
+import { FailureFields, sweepFields } from './sweep';
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import { ComponentPlan, DoneWhen, FinishPlan, UpdateOrder, WorkloadPlan } from '../../../core/plan';
+import { queueLabels } from '../../queue-labels';
+import { changeHintAnnotation, waitsForAnnotation } from '../annotations/change-hints';
+import { podTemplate } from '../pods/pod';
+import { durableVolumes } from '../volumes/volumes';
+
+/** Since this version, the success of chosen indexes can end a Job (KEP-3998, beta and enabled by default in 1.31). */
+export const MINOR_WITH_SUCCESS_POLICY = 31;
+/** The default of Kubernetes for `backoffLimit`. */
+const DEFAULT_BACKOFF_LIMIT = 6;
+
+/** How the failures of pods count. */
+interface FailureRules extends Pick<
+  FinishPlan,
+  'attempts' | 'fatalExitCodes' | 'uncountedExitCodes' | 'countsEvictions'
+> {
+  /** Exit codes that count even if the pod was evicted. */
+  readonly counted?: number[];
+}
+
+/** Returns how the failures of a component's pods count, including the exit codes of the scripts that start its command. */
+export function componentFailureRules(component: ComponentPlan): FailureRules {
+  const { fatal, counted } = failingExitCodes(component);
+  return { ...component.finish, fatalExitCodes: fatal, counted };
+}
+
+/** Renders how failures count. By default, an eviction is not a failure of the work. */
+export function failurePolicy(
+  path: string,
+  part: string,
+  container: string,
+  failureRules: FailureRules,
+): FailureFields {
+  const {
+    attempts,
+    fatalExitCodes = [],
+    uncountedExitCodes: uncounted = [],
+    counted = [],
+    countsEvictions,
+  } = failureRules;
+  const invalidCode = [...fatalExitCodes, ...uncounted].find(
+    (code) => !Number.isInteger(code) || code < 1 || code > 255,
+  );
+  if (invalidCode !== undefined) {
+    refuse({
+      path,
+      what: `fatalExitCodes of ${part}`,
+      got: String(invalidCode),
+      expected: 'whole numbers from 1 to 255',
+      change: 'remove it',
+    });
+  }
+  const ambiguousCode = fatalExitCodes.find((code) => uncounted.includes(code));
+  if (ambiguousCode !== undefined) {
+    refuse({
+      path,
+      what: `fatalExitCodes of ${part}`,
+      got: `${ambiguousCode}, which is also the exit code of pods that were stopped`,
+      expected: 'other exit codes',
+      change: 'remove it',
+    });
+  }
+  const exitCodeRules = (action: k8s.PodFailurePolicyRule['action'], codes: number[]): k8s.PodFailurePolicyRule[] =>
+    codes.length === 0
+      ? []
+      : [
+          {
+            action,
+            onExitCodes: {
+              containerName: container,
+              operator: 'In',
+              values: [...new Set(codes)].sort((a, b) => a - b),
+            },
+          },
+        ];
+  return {
+    backoffLimit: attempts ?? DEFAULT_BACKOFF_LIMIT,
+    podFailurePolicy: {
+      rules: [
+        ...exitCodeRules('Count', counted),
+        {
+          action: countsEvictions ? 'Count' : 'Ignore',
+          onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }],
+        },
+        ...exitCodeRules('Ignore', uncounted),
+        ...exitCodeRules('FailJob', fatalExitCodes),
+      ],
+    },
+  };
+}
+
+function successPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.SuccessPolicy | undefined {
+  if (component.finish?.doneWhen !== DoneWhen.FIRST) return undefined;
+  if (plan.site.kubernetesMinor < MINOR_WITH_SUCCESS_POLICY) {
+    refuse({
+      path,
+      what: `finish.doneWhen of ${component.name}`,
+      got: `${DoneWhen.FIRST} on Kubernetes 1.${plan.site.kubernetesMinor}`,
+      expected: `Kubernetes 1.${MINOR_WITH_SUCCESS_POLICY} or later, which can stop a Job when index 0 is done`,
+      change: `declare the platform's version, upgrade it, or wait for ${DoneWhen.ALL}`,
+    });
+  }
+  return { rules: [{ succeededIndexes: '0' }] };
+}
+
+/** Renders the number of pods, and which of them must succeed. With indexes, each pod has a stable host name. */
+function completionFields(path: string, plan: WorkloadPlan, component: ComponentPlan): Partial<k8s.JobSpec> {
+  if (!hasIndexes(component)) return { parallelism: component.replicas };
+  return {
+    completionMode: 'Indexed',
+    completions: component.replicas,
+    parallelism: component.replicas,
+    successPolicy: successPolicy(path, plan, component),
+  };
+}
+
+/** Renders the failure policy. The API server accepts rules for exit codes only with `restartPolicy: Never`, so not with inPlace. */
+function failureFields(path: string, component: ComponentPlan): FailureFields {
+  const { name, finish } = component;
+  const failureRules = componentFailureRules(component);
+  if (!finish?.inPlace) return failurePolicy(path, name, name, failureRules);
+  const { fatalExitCodes = [], uncountedExitCodes = [], attempts } = failureRules;
+  const codes = [...fatalExitCodes, ...uncountedExitCodes];
+  if (codes.length > 0) {
+    refuse({
+      path,
+      what: `finish.inPlace of ${name}`,
+      got: `true with the exit codes ${codes.join(', ')}`,
+      expected: 'no exit codes, because the API server rejects rules for them if containers restart in their pods',
+      change: 'remove inPlace or the exit codes',
+    });
+  }
+  return { backoffLimit: attempts ?? DEFAULT_BACKOFF_LIMIT };
+}
+
+/** Renders a component whose pods end when their work is done. */
+export function componentJob(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.Job {
+  const { finish, update } = component;
+  if (update.order !== UpdateOrder.REPLACE) {
+    refuse({
+      path,
+      what: `update.order of ${component.name}`,
+      got: update.order,
+      expected: `${UpdateOrder.REPLACE}, because a Job can't be changed`,
+      change: `use ${UpdateOrder.REPLACE}`,
+    });
+  }
+  const durable = durableVolumes(component);
+  if (durable.length > 0) {
+    refuse({
+      path,
+      what: `volume ${durable[0].name} of ${component.name}`,
+      got: 'a persistent volume',
+      expected: 'none, because a Job creates no PVCs',
+      change: 'store persistent data elsewhere, or set durable: false for the volume',
+    });
+  }
+  checkRanks(path, component);
+  const template = podTemplate(path, plan, component);
+  const annotations = {
+    ...riskAnnotations(plan),
+    ...changeHintAnnotation(component),
+    ...waitsForAnnotation(component),
+  };
+  const jobMetadata = objectMetadata(plan, podOwnerName(plan, component), component.name, annotations);
+  const failureSpec = failureFields(path, component);
+  return {
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { ...jobMetadata, labels: { ...queueLabels(path, plan, 'batch/job'), ...jobMetadata.labels } },
+    spec: {
+      ...failureSpec,
+      activeDeadlineSeconds: finish?.deadlineSeconds,
+      ...completionFields(path, plan, component),
+      ...(component.sweep && sweepFields(path, plan, component.sweep, failureSpec)),
+      suspend: finish?.suspended || undefined,
+      template: {
+        ...template,
+        spec: {
+          ...template.spec,
+          restartPolicy: finish?.inPlace ? 'OnFailure' : 'Never',
+          subdomain: hasIndexes(component) ? partName(plan, component.name) : undefined,
+        },
+      },
+    },
+  };
+}

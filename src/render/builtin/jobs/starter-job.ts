@@ -1,0 +1,152 @@
+import { wrapInCronJob } from './cron-job';
+import { failurePolicy } from './job';
+import type * as k8s from '../../../core/manifests/k8s';
+import { AfterPlan, ComponentPlan, PodPlan, WorkloadPlan } from '../../../core/plan';
+import { withoutUndefined } from '../../../core/plan/absent';
+import { helperPodOptions, withoutShadowedVariables } from '../../../core/platform/defaults';
+import { CHANGE_HINT_ANNOTATION } from '../annotations/change-hints';
+import { initContainerResources } from '../init-containers/prepare-container';
+import { Manifest, objectMetadata } from '../manifest';
+import { INSTANCE_LABEL, componentLabels, podOwnerName, partName, selectorLabels, serviceAccountName } from '../names';
+import { egressPolicy } from '../networking/egress/policy';
+import { denyIngressPolicy } from '../networking/network-policy';
+import { addedSecretVariables, mergeEnvVars } from '../pods/environment';
+import { withPlatformSettings } from '../pods/platform-settings';
+import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from '../pods/pod-additions';
+import { containerSecurity, podSecurity } from '../pods/pod-security';
+import { escapeDollars } from '../pods/variable-expansion';
+import { apiAccessMount, apiAccessVolume, apiAddressVariable, apiCaMount } from '../rbac/api-access';
+import { policyRule, roleAndBinding } from '../rbac/role';
+import { serviceAccount } from '../rbac/service-account';
+import { plainScriptText } from '../script-text';
+import { addedMounts, addedVolumes } from '../volumes/pod-mounts';
+import { temporaryMount, temporaryVolume } from '../volumes/volumes';
+
+/*
+ * A small Job that waits for earlier work, and then creates the component's Job. An init container would hold the accelerators and the quota of a
+ * queue while it waits, and a Job that is resumed in the cluster would differ from git.
+ */
+
+const PART = 'wait';
+/** A CronJob needs a schedule even if it is suspended. This date does not exist. */
+const NEVER_SCHEDULE = { cron: '0 0 31 2 *', timeZone: 'Etc/UTC' };
+/** The exit code of start-after.sh if the earlier work has failed. */
+const EXIT_EARLIER_JOB_FAILED = 3;
+
+/** Returns the name of the Job that waits. */
+export function starterName(plan: Pick<WorkloadPlan, 'name'>): string {
+  return partName(plan, PART);
+}
+
+function starterRbacRules(
+  { apiVersion, resource, name, starter: earlierStarter }: AfterPlan,
+  jobName: string,
+): k8s.PolicyRule[] {
+  return [
+    { apiGroup: apiVersion.split('/')[0], resource, verbs: ['get'], resourceNames: [name] },
+    ...(earlierStarter === undefined
+      ? []
+      : [{ apiGroup: 'batch', resource: 'jobs', verbs: ['get'], resourceNames: [earlierStarter] }]),
+    { apiGroup: 'batch', resource: 'cronjobs', verbs: ['get'], resourceNames: [jobName] },
+    { apiGroup: 'batch', resource: 'jobs', verbs: ['create'] },
+  ].map(policyRule);
+}
+
+/**
+ * Renders a Job that waits for earlier work. Its template is in a suspended CronJob, so the API server, policies and patches see it when the
+ * manifests are applied.
+ */
+export function jobWithStarter(path: string, plan: WorkloadPlan, component: ComponentPlan, job: k8s.Job): Manifest[] {
+  const template = wrapInCronJob({ ...job, spec: { ...job.spec, suspend: true } }, NEVER_SCHEDULE);
+  return [template, ...starterManifests(path, plan, component, component.finish!.after!, job.metadata!.labels!)];
+}
+
+/** Returns the options of the pod that waits. It has the platform's default placement and not that of the job, so that it does not occupy a node with accelerators. */
+function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): PodPlan {
+  return {
+    ...site.pods,
+    ...helperPodOptions(site, pod),
+    annotations: Object.fromEntries(
+      Object.entries(pod?.annotations ?? {}).filter(([key]) => site.pods?.annotations?.[key] !== undefined),
+    ),
+    imagePullSecrets: pod?.imagePullSecrets,
+    labels: pod?.labels,
+    pullImages: pod?.pullImages,
+    tolerations: resources.devices ? site.pods?.tolerations : pod?.tolerations,
+  };
+}
+
+/** Renders the Job that waits, with its permissions. `jobLabels`: the labels of the Job that it creates. */
+function starterManifests(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  after: AfterPlan,
+  jobLabels: Record<string, string>,
+): Manifest[] {
+  const jobName = podOwnerName(plan, component);
+  // without the label by which GitOps tools find the objects that they prune
+  const createdJobLabels = Object.entries(jobLabels)
+    .filter(([key]) => key !== INSTANCE_LABEL)
+    .map((label) => label.join('='));
+  const variables = withoutUndefined({
+    AFTER: `/apis/${after.apiVersion}/namespaces/${plan.namespaceName}/${after.resource}/${after.name}`,
+    AFTER_STARTER: after.starter,
+    JOB: jobName,
+    ...apiAddressVariable(plan.site),
+    LABELS: createdJobLabels.sort().join('\n'),
+    NAMESPACE: plan.namespaceName,
+  });
+  const pod = withoutShadowedVariables(plan.site, starterPod(plan, component), Object.keys(variables));
+  // Its permissions belong to one run, so its ServiceAccount does too.
+  const perRunPlan = { ...plan, workName: plan.name };
+  const egress = egressPolicy(plan, () => ({
+    name: PART,
+    labels: selectorLabels(plan, PART),
+    peers: [],
+    usesApiServer: true,
+    stores: [],
+  }));
+  return [
+    serviceAccount(perRunPlan, PART),
+    ...roleAndBinding(perRunPlan, PART, starterName(plan), starterRbacRules(after, jobName)),
+    denyIngressPolicy(plan, PART),
+    ...egress,
+    {
+      apiVersion: 'batch/v1',
+      kind: 'Job',
+      metadata: objectMetadata(plan, starterName(plan), PART, {
+        [CHANGE_HINT_ANNOTATION]: 'give this job another run too, because it follows another run or has another image',
+      }),
+      spec: {
+        ...failurePolicy(path, PART, PART, { fatalExitCodes: [EXIT_EARLIER_JOB_FAILED] }),
+        template: {
+          metadata: {
+            annotations: mergePodAnnotations(path, PART, {}, pod),
+            labels: mergePodLabels(path, PART, componentLabels(plan, PART), pod),
+          },
+          spec: withPlatformSettings(plan.site, pod, {
+            ...podSpecAdditions(pod),
+            automountServiceAccountToken: false,
+            containers: [
+              {
+                name: PART,
+                image: after.image,
+                command: ['bash', '-c', escapeDollars(['kube-api.sh', 'start-after.sh'].map(plainScriptText).join(''))],
+                env: [...mergeEnvVars(path, PART, variables, pod?.environment), ...addedSecretVariables(pod)],
+                resources: initContainerResources({ ...component.resources, cpuMillis: 10 }),
+                securityContext: containerSecurity(),
+                volumeMounts: [temporaryMount(), apiAccessMount(), apiCaMount(), ...addedMounts(pod)],
+              },
+            ],
+            enableServiceLinks: false,
+            restartPolicy: 'Never',
+            securityContext: podSecurity(path, plan.site, PART, component.user),
+            serviceAccountName: serviceAccountName(perRunPlan, PART),
+            volumes: [temporaryVolume(), apiAccessVolume(false), ...addedVolumes(pod)],
+          }),
+        },
+      },
+    } satisfies k8s.Job,
+  ];
+}

@@ -1,0 +1,53 @@
+import { Manifest, objectMetadata } from '../manifest';
+import { partName } from '../names';
+import { PROMETHEUS_OPERATOR_API, prometheusMetadata } from './pod-monitor';
+import type * as k8s from '../../../core/manifests/k8s';
+import { embeddedYaml, markForeignTemplate } from '../../../core/manifests/write/yaml-quoting';
+import { AlertPlan, MonitoringPlan, ScrapeWay, WorkloadPlan } from '../../../core/plan';
+
+/** Formats seconds as Prometheus does: `15m`, `90s`. */
+function formatPrometheusDuration(seconds: number): string {
+  return seconds % 60 === 0 ? `${seconds / 60}m` : `${seconds}s`;
+}
+
+function alertRule(plan: WorkloadPlan, alert: AlertPlan): object {
+  return {
+    alert: alert.name,
+    expr: alert.expression,
+    ...(alert.forSeconds > 0 && { for: formatPrometheusDuration(alert.forSeconds) }),
+    // aggregating expressions drop all labels, so the labels that identify the workload are added again
+    labels: { namespace: plan.namespaceName, severity: alert.severity, workload: plan.name },
+    annotations: { rule: alert.rule, runbook_url: alert.runbook, summary: markForeignTemplate(alert.summary) },
+  };
+}
+
+function ruleGroups(plan: WorkloadPlan, { alerts }: MonitoringPlan): object[] {
+  return [{ name: `${plan.namespaceName}/${plan.name}`, rules: alerts.map((alert) => alertRule(plan, alert)) }];
+}
+
+/**
+ * Renders the alerts for Prometheus: as a PrometheusRule for the Prometheus operator, or without the operator as a rule file, which
+ * the user must mount. `part`: the name of a further set of alerts, which gets a separate object.
+ */
+export function alertRules(plan: WorkloadPlan, monitoring: MonitoringPlan, part?: string): Manifest {
+  const owner = part === undefined ? plan.name : partName(plan, part);
+  if (monitoring.scrape.way === ScrapeWay.ANNOTATIONS) {
+    const name = partName({ name: owner }, 'alerts');
+    return {
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: objectMetadata(plan, name),
+      data: {
+        [`${plan.namespaceName}-${name}.yaml`]: markForeignTemplate(
+          embeddedYaml({ groups: ruleGroups(plan, monitoring) }),
+        ),
+      },
+    } satisfies k8s.ConfigMap;
+  }
+  return {
+    apiVersion: PROMETHEUS_OPERATOR_API,
+    kind: 'PrometheusRule',
+    metadata: { ...prometheusMetadata(plan, monitoring.scrape), name: owner },
+    spec: { groups: ruleGroups(plan, monitoring) },
+  };
+}

@@ -1,0 +1,113 @@
+import type * as k8s from '../../../core/manifests/k8s';
+import { PlannedObject } from '../../../core/manifests/write/planned-object';
+import { ConflictPlan } from '../../../core/plan';
+import { sortedJson } from '../content-hash';
+import { unwrapCronJob } from '../jobs/cron-job';
+import { Manifest } from '../manifest';
+import { COMPONENT_LABEL } from '../names';
+
+/*
+ * Fields that guarantees depend on but that no rule reads: files, the engine's environment and commands, network policies and selectors.
+ * The effect of a patch on them can't be checked, so it counts as a contradiction of the guarantees.
+ */
+
+/** The parts of an object, by their names in messages. */
+type ProtectedFields = Record<string, unknown>;
+
+/** Returns a conflict for each patched field that the rules can't check. `scheduled`: the components with a schedule. Their CronJobs are compared like Jobs; those of tasks are not compared. */
+export function unverifiablePatchConflicts(objects: PlannedObject[], scheduled: string[] = []): ConflictPlan[] {
+  return objects
+    .filter((object) => object.patchCount > 0 && affectsGuarantees(object))
+    .flatMap((object) => {
+      const unwrap = scheduled.includes(object.metadata.getLabel(COMPONENT_LABEL) ?? '')
+        ? unwrapCronJob
+        : (same: Manifest) => same;
+      const rendered = unwrap({ ...object.unpatchedContent(), kind: object.kind });
+      const initContainerNames = (rendered.spec?.template?.spec?.initContainers ?? []).map(
+        ({ name }: k8s.Container) => name,
+      );
+      const before = protectedFields(rendered.kind, rendered, initContainerNames);
+      const after = protectedFields(rendered.kind, unwrap(object.toJson()), initContainerNames);
+      return Object.keys({ ...before, ...after })
+        .filter((part) => !isNewVariable(part, before))
+        .filter((part) => comparableJson(before[part]) !== comparableJson(after[part]))
+        .map((part) => ({
+          setting: `${object.kind} ${object.plainName}: ${part}`,
+          got: 'a patch',
+          expected: "the rendered value, because the rules can't check others",
+          guarantee: 'the guarantees',
+        }));
+    });
+}
+
+/** The engine's scripts don't depend on variables that it does not set, which `pods.environment` can add too. */
+function isNewVariable(part: string, before: ProtectedFields): boolean {
+  return part.startsWith('env ') && !(part in before);
+}
+
+/** Alerts and dashboards belong to no component, and guarantees don't depend on them. */
+function affectsGuarantees(object: PlannedObject): boolean {
+  return object.kind !== 'ConfigMap' || object.metadata.getLabel(COMPONENT_LABEL) !== undefined;
+}
+
+function comparableJson(value: unknown): string {
+  return value === undefined ? '' : sortedJson(value);
+}
+
+function protectedFields(kind: string, object: Manifest, initContainerNames: string[]): ProtectedFields {
+  switch (kind) {
+    case 'ConfigMap':
+      return prefixKeys('file', Object.entries(object.data ?? {}));
+    case 'NetworkPolicy':
+    case 'ValidatingAdmissionPolicy':
+    case 'ValidatingAdmissionPolicyBinding':
+      return { spec: object.spec };
+    case 'Service':
+      return {
+        'spec.selector': object.spec?.selector,
+        'spec.ports': object.spec?.ports,
+        'spec.loadBalancerSourceRanges': object.spec?.loadBalancerSourceRanges,
+      };
+    case 'StatefulSet':
+    case 'Deployment':
+      return protectedPodFields(object.spec?.template?.spec ?? {}, initContainerNames);
+    case 'Job':
+      return protectedJobFields(object.spec ?? {}, initContainerNames);
+    default:
+      return {};
+  }
+}
+
+/** The fields by which pods find each other, and those that define when the work is done. */
+function protectedJobFields(spec: Partial<k8s.JobSpec>, initContainerNames: string[]): ProtectedFields {
+  const pod: Partial<k8s.PodSpec> = spec.template?.spec ?? {};
+  return {
+    ...protectedPodFields(pod, initContainerNames),
+    'completionMode': spec.completionMode,
+    'successPolicy': spec.successPolicy,
+    'host names': [pod.hostname, pod.subdomain],
+  };
+}
+
+/** The fields of the library's own containers. Containers that a patch adds are the user's. */
+function protectedPodFields(pod: Partial<k8s.PodSpec>, initContainerNames: string[]): ProtectedFields {
+  const main: Partial<k8s.Container> = pod.containers?.[0] ?? {};
+  const findInitContainer = (name: string) => pod.initContainers?.find((container) => container.name === name);
+  return {
+    ...prefixKeys(
+      'env',
+      (main.env ?? []).map((e) => [e.name, e]),
+    ),
+    ...prefixKeys(
+      'init container',
+      initContainerNames.map((name) => [name, findInitContainer(name)]),
+    ),
+    'command': main.command,
+    'args': main.args,
+    'security context': [{ ...pod.securityContext, supplementalGroups: undefined }, main.securityContext],
+  };
+}
+
+function prefixKeys(prefix: string, entries: [string, unknown][]): ProtectedFields {
+  return Object.fromEntries(entries.map(([name, value]) => [`${prefix} ${name}`, value]));
+}

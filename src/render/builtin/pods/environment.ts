@@ -1,0 +1,166 @@
+import { POD_NAME_ENV_VAR, withPodNameReference } from './pod-name';
+import { escapeDollars } from './variable-expansion';
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import {
+  ComponentLife,
+  ComponentPlan,
+  DoneWhen,
+  PodFact,
+  PodPlan,
+  SecretVariablePlan,
+  WorkloadPlan,
+} from '../../../core/plan';
+import { withoutShadowedVariables } from '../../../core/platform/defaults';
+import { hasIndexes } from '../jobs/indexes';
+import { JOB_NAME_VARIABLE, needsJobName, withJobNameReference } from '../jobs/job-name';
+import { needsIndex, rankVariableNames, rankVariables } from '../jobs/ranks';
+import { runScriptVariables } from '../jobs/run-script';
+
+/** Renders environment variables with plain values, sorted by name. An empty variable gets no value, because the API server drops it. */
+export function envVars(variables: Record<string, string> | undefined): k8s.EnvVar[] {
+  return Object.entries(variables ?? {})
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([name, value]): k8s.EnvVar => ({ name, value: escapeDollars(value) || undefined }));
+}
+
+export function secretVariable({ name, secretName, key }: SecretVariablePlan): k8s.EnvVar {
+  return { name, valueFrom: { secretKeyRef: { key, name: secretName } } };
+}
+
+/** Renders the user's variables from Secrets. */
+export function addedSecretVariables(pod: PodPlan | undefined): k8s.EnvVar[] {
+  return (pod?.secretVariables ?? []).map(secretVariable);
+}
+
+/** Renders all of the user's variables, for containers in which the library sets none. */
+export function addedVariables(pod: PodPlan | undefined): k8s.EnvVar[] {
+  return [...envVars(pod?.environment), ...addedSecretVariables(pod)];
+}
+
+/** Merges the user's variables with those of the system, which can't be overridden. */
+export function mergeEnvVars(
+  path: string,
+  part: string,
+  systemVariables: Record<string, string> | undefined,
+  userVariables: Record<string, string> | undefined,
+): k8s.EnvVar[] {
+  for (const [name, value] of Object.entries({ ...systemVariables, ...userVariables })) {
+    if (typeof value === 'string') continue;
+    refuse({
+      path,
+      what: `environment variable ${name} of ${part}`,
+      got: JSON.stringify(value) ?? 'nothing',
+      expected: 'a text',
+      change: `write ${name}: '${String(value ?? '')}'`,
+    });
+  }
+  for (const name of Object.keys(userVariables ?? {})) {
+    if (systemVariables?.[name] !== undefined && systemVariables[name] !== userVariables![name]) {
+      refuse({
+        path,
+        what: `environment variable ${name} of ${part}`,
+        got: `"${userVariables![name]}"`,
+        expected: `"${systemVariables[name]}", which the system needs`,
+        change: `remove ${name}`,
+      });
+    }
+  }
+  return envVars({ ...systemVariables, ...userVariables });
+}
+
+/** The variable with the pod's index. The Job controller would add it itself, but after all others, which then could not refer to it. */
+const INDEX_ENV_VAR: k8s.EnvVar = {
+  name: 'JOB_COMPLETION_INDEX',
+  valueFrom: {
+    fieldRef: { apiVersion: 'v1', fieldPath: "metadata.annotations['batch.kubernetes.io/job-completion-index']" },
+  },
+};
+
+const POD_FIELD_PATHS: Record<PodFact, string> = {
+  [PodFact.NAME]: 'metadata.name',
+  [PodFact.ADDRESS]: 'status.podIP',
+  [PodFact.JOB]: "metadata.labels['batch.kubernetes.io/job-name']",
+};
+
+/** Renders a variable with the value of a field of the pod. */
+export function fieldVariable(name: string, fieldPath: string): k8s.EnvVar {
+  return { name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath } } };
+}
+
+/** Returns all variables of a component's main container, sorted by name. Values can only refer to earlier variables, so index and name come first. */
+export function containerEnvironment(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.EnvVar[] {
+  const { name: part, secretVariables: systemSecrets = [] } = component;
+  const rankEnvironment = rankVariables(plan, component);
+  const indexed = Object.entries({ ...component.indexedEnvironment, ...rankEnvironment.indexed });
+  if (indexed.length > 0 && !hasIndexes(component)) {
+    refuse({
+      path,
+      what: `indexedEnvironment of ${part}`,
+      got: `${indexed[0][0]} of a component without an index for each pod`,
+      expected: `a component with the life ${ComponentLife.RUN_TO_COMPLETION} and the finish condition ${DoneWhen.ALL} or ${DoneWhen.FIRST}`,
+      change: 'calculate the value in a script of the component',
+    });
+  }
+  const systemVariables = {
+    ...component.environment,
+    ...rankEnvironment.plain,
+    ...runScriptVariables(plan, component),
+  };
+  const reservedNames = [
+    ...Object.keys({ ...systemVariables, ...component.podVariables }),
+    ...systemSecrets.map(({ name }) => name),
+  ];
+  const pod = withoutShadowedVariables(plan.site, component.pod, reservedNames);
+  const secretVariables = [...systemSecrets, ...(pod?.secretVariables ?? [])];
+  const sortedVariables = [
+    ...mergeEnvVars(path, part, systemVariables, pod?.environment).map(({ name, value }): k8s.EnvVar => ({
+      name,
+      value:
+        value && Object.hasOwn(systemVariables, name)
+          ? withJobNameReference(component, withPodNameReference(component, systemVariables[name]))
+          : value,
+    })),
+    ...indexed.map(([name, value]): k8s.EnvVar => ({
+      name,
+      value: withJobNameReference(
+        component,
+        value.split('{index}').map(escapeDollars).join(`$(${INDEX_ENV_VAR.name})`),
+      ),
+    })),
+    ...secretVariables.map(secretVariable),
+    ...Object.entries(component.podVariables ?? {}).map(([name, fact]) => fieldVariable(name, POD_FIELD_PATHS[fact])),
+  ].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const jobNameVariables = needsJobName(component)
+    ? [fieldVariable(JOB_NAME_VARIABLE, POD_FIELD_PATHS[PodFact.JOB])]
+    : [];
+  const variables = [
+    ...(needsIndex(component) ? [INDEX_ENV_VAR] : []),
+    ...(component.namePlaceholder ? [POD_NAME_ENV_VAR] : []),
+    ...jobNameVariables,
+    ...sortedVariables,
+  ];
+  const names = [
+    ...variables.map(({ name }) => name),
+    ...rankVariableNames(component).filter((name) => !rankEnvironment.indexed[name]),
+  ];
+  const duplicate = names.find((name, at) => names.indexOf(name) !== at);
+  if (duplicate) {
+    const what = `environment variable ${duplicate} of ${part}`;
+    if (secretVariables.some(({ name }) => name === duplicate)) {
+      refuse({
+        path,
+        what,
+        problem: 'it is set twice, at least once from a Secret',
+        change: `remove or rename a declaration of ${duplicate} in your program`,
+      });
+    }
+    refuse({
+      path,
+      what,
+      problem: 'the library already sets this variable in each pod',
+      change: `remove ${duplicate} from environment`,
+    });
+  }
+  return variables;
+}

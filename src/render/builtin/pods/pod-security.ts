@@ -1,0 +1,48 @@
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import { SitePlan } from '../../../core/plan';
+
+/*
+ * The "restricted" profile of the Pod Security Standards, with a read-only root file system.
+ */
+
+const PLATFORM_ASSIGNED_FIELDS = ['fsGroup', 'runAsGroup', 'runAsUser', 'seLinuxOptions'];
+
+/** Returns the security context of a pod: all processes run as this user, and volumes belong to its group, unless the platform assigns the ids. */
+export function podSecurity(path: string, site: SitePlan, part: string, user: number): k8s.PodSecurityContext {
+  if (!Number.isInteger(user) || user < 1) {
+    refuse({
+      path,
+      what: `user of ${part}`,
+      got: String(user),
+      expected: 'a number of 1 or more',
+      change: 'use the user of the image, which must not be root',
+    });
+  }
+  return withoutAssignedIds(site, {
+    fsGroup: user,
+    // by default the kubelet changes the owner of every file at each start
+    fsGroupChangePolicy: 'OnRootMismatch',
+    runAsGroup: user,
+    runAsNonRoot: true,
+    runAsUser: user,
+    seccompProfile: { type: 'RuntimeDefault' },
+  });
+}
+
+/** Returns the security context of a pod or container without the ids that the platform assigns itself. */
+export function withoutAssignedIds({ admission }: SitePlan, context: k8s.PodSecurityContext): k8s.PodSecurityContext {
+  return admission?.assignsUsers
+    ? Object.fromEntries(Object.entries(context).filter(([field]) => !PLATFORM_ASSIGNED_FIELDS.includes(field)))
+    : context;
+}
+
+/** The security context that the profile needs of a container, beside that of its pod. */
+export function restrictedSecurity(): k8s.SecurityContext {
+  return { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } };
+}
+
+/** The security context of each container of the library. */
+export function containerSecurity(): k8s.SecurityContext {
+  return { ...restrictedSecurity(), readOnlyRootFilesystem: true };
+}

@@ -1,0 +1,312 @@
+import { escapeDollars } from './variable-expansion';
+import { contentHash } from '../content-hash';
+import { containerEnvironment, secretVariable } from './environment';
+import { exclusiveLabels } from './exclusive-placement';
+import { affinity, topologySpread } from './placement';
+import { withPlatformSettings } from './platform-settings';
+import { addedInitContainers, mergePodAnnotations, mergePodLabels, podSpecAdditions } from './pod-additions';
+import { withPodNameReference } from './pod-name';
+import { containerSecurity, podSecurity } from './pod-security';
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import { CheckPlan, ComponentLife, ComponentPlan, ResourcePlan, WorkloadPlan } from '../../../core/plan';
+import { orNone } from '../../../core/plan/absent';
+import { borrowedMount, borrowedVolume, copyFileContainer } from '../init-containers/borrowed-files';
+import { withCaBundle } from '../init-containers/ca-bundle';
+import { javaTrust, javaTrustVariables } from '../init-containers/java-trust';
+import { passwdEntry } from '../init-containers/passwd-entry';
+import {
+  prepareNeedsApiServer,
+  hasFiles,
+  hasPrepareContainer,
+  prepareContainer,
+} from '../init-containers/prepare-container';
+import { volumeCheckContainers } from '../init-containers/volume-check';
+import { podCommand } from '../jobs/ranks';
+import { stallProbe } from '../jobs/stall-probe';
+import { scrapeAnnotations } from '../monitoring/pod-monitor';
+import { componentLabels, serviceAccountName } from '../names';
+import { byteQuantity, cpuQuantity } from '../quantity';
+import { apiAccessMount, apiAccessVolume } from '../rbac/api-access';
+import { configMapName, filesThatRestartPods } from '../volumes/config-map';
+import { addedMounts, addedVolumes } from '../volumes/pod-mounts';
+import {
+  checkMountPathOverlap,
+  checkUniqueMounts,
+  checkSharedClaimsExist,
+  configMapMount,
+  configMapVolume,
+  durableVolumes,
+  ephemeralVolume,
+  ephemeralVolumes,
+  memoryVolume,
+  nodeFolderMount,
+  nodeFolderVolume,
+  secretMount,
+  secretVolume,
+  sharedVolumes,
+  temporaryMount,
+  temporaryVolume,
+  volumeMount,
+} from '../volumes/volumes';
+
+/** A pod keeps the files that it started with. So a changed file changes the pod template, unless the plan excludes the file. */
+const FILES_ANNOTATION = 'cdk8s-data/files';
+
+export function hasPermissions(component: ComponentPlan): boolean {
+  return (component.permissions ?? []).length > 0;
+}
+
+/** Memory request and limit are equal. */
+export function resourceRequirements(plan: ResourcePlan): k8s.ResourceRequirements {
+  const memory = byteQuantity(plan.memoryBytes);
+  const disk = plan.diskBytes === undefined ? {} : { 'ephemeral-storage': byteQuantity(plan.diskBytes) };
+  return {
+    limits: {
+      ...plan.devices,
+      cpu: plan.cpuLimitMillis === undefined ? undefined : cpuQuantity(plan.cpuLimitMillis),
+      memory,
+    },
+    requests: {
+      ...plan.devices,
+      ...disk,
+      cpu: plan.cpuMillis === undefined ? undefined : cpuQuantity(plan.cpuMillis),
+      memory,
+    },
+  };
+}
+
+function probe(check: CheckPlan | undefined): k8s.Probe | undefined {
+  return (
+    check && {
+      exec: check.http ? undefined : { command: check.command.map(escapeDollars) },
+      failureThreshold: check.failures ?? 3,
+      httpGet: check.http && { path: check.http.path, port: check.http.port },
+      periodSeconds: check.everySeconds,
+      terminationGracePeriodSeconds: check.graceSeconds,
+      timeoutSeconds: check.timeoutSeconds,
+    }
+  );
+}
+
+function mainContainer(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+  mounts: k8s.VolumeMount[],
+): k8s.Container {
+  const { farewell, ports } = component;
+  const env = containerEnvironment(path, plan, {
+    ...component,
+    environment: { ...component.environment, ...javaTrustVariables(component) },
+  });
+  return {
+    name: component.name,
+    image: component.image,
+    command: podCommand(path, component)?.map((word) => withPodNameReference(component, word)),
+    args: orNone(component.entryPointArgs ?? []),
+    env: env.length > 0 ? env : undefined,
+    lifecycle: farewell?.command && { preStop: { exec: { command: farewell.command } } },
+    livenessProbe: probe(component.alive ?? stallProbe(component)),
+    ports:
+      ports.length > 0
+        ? ports.map((port): k8s.ContainerPort => ({ name: port.name, containerPort: port.number, protocol: 'TCP' }))
+        : undefined,
+    readinessProbe: probe(component.gate),
+    resources: resourceRequirements(component.resources),
+    securityContext: containerSecurity(),
+    volumeMounts: mounts,
+    workingDir: component.workingDirectory,
+  };
+}
+
+function companionContainers(
+  path: string,
+  component: ComponentPlan,
+  { env, volumeMounts }: k8s.Container,
+): k8s.Container[] {
+  return (component.companions ?? []).map(
+    ({ name, image = component.image, command, memoryBytes, cpuMillis, isolated, gate, alive }): k8s.Container => {
+      if (component.life === ComponentLife.RUN_TO_COMPLETION) {
+        refuse({
+          path,
+          what: `companions of ${component.name}`,
+          got: name,
+          expected: 'none, because the Job would never end',
+          change: 'remove companions',
+        });
+      }
+      return {
+        name,
+        image,
+        command: command.map((word) => withPodNameReference(component, word)),
+        env: isolated ? orNone(isolated.secretVariables.map(secretVariable)) : env,
+        livenessProbe: probe(alive),
+        readinessProbe: probe(gate),
+        resources: resourceRequirements({ memoryBytes, cpuMillis }),
+        securityContext: containerSecurity(),
+        volumeMounts: isolated ? orNone(isolated.secrets.map(secretMount)) : volumeMounts,
+      };
+    },
+  );
+}
+
+function checkContainerNames(path: string, component: ComponentPlan, initContainers: k8s.Container[]): void {
+  const names = [...new Set([component.name, 'prepare', ...initContainers.map(({ name }) => name)])];
+  const added = addedInitContainers(component.pod);
+  for (const sidecar of [...(component.companions ?? []), ...(component.pod?.sidecars ?? []), ...added]) {
+    if (typeof sidecar?.name !== 'string' || names.includes(sidecar.name)) {
+      refuse({
+        path,
+        what: added.some((each) => each === sidecar) ? 'pods.addedInitContainers' : `sidecar of ${component.name}`,
+        got: typeof sidecar?.name === 'string' ? `"${sidecar.name}"` : 'no name',
+        expected: `a name other than ${names.join(', ')}`,
+        change: 'rename it',
+      });
+    }
+    names.push(sidecar.name);
+  }
+}
+
+/** Returns the pod template of a component. */
+export function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
+  const prepared = hasPrepareContainer(component);
+  const usesApiServer = hasPermissions(component);
+  const declaredVolumes = component.volumes ?? [];
+  const secrets = component.secrets ?? [];
+  const borrowed = component.borrowed ?? [];
+  const { configs = [], nodeFolders = [] } = component;
+  const shared = sharedVolumes(plan.site, component.shared ?? []);
+  const needsTmpVolume = !declaredVolumes.some((volume) => volume.path === '/tmp');
+  const live = liveFiles(path, plan, component);
+  const trust = javaTrust(component);
+  const passwd = passwdEntry(plan.site, component);
+
+  const volumes: k8s.Volume[] = [
+    ...(component.runPath !== undefined ? [memoryVolume('run')] : []),
+    ...(needsTmpVolume || prepared ? [temporaryVolume(component.temporaryBytes)] : []),
+    ...(hasFiles(component) ? [{ name: 'config', configMap: { name: configMapName(plan, component) } }] : []),
+    ...live.volumes,
+    ...(usesApiServer || prepareNeedsApiServer(plan, component) ? [apiAccessVolume(usesApiServer)] : []),
+    ...ephemeralVolumes(component).map(ephemeralVolume),
+    ...shared.volumes,
+    ...borrowed.map(borrowedVolume),
+    ...trust.volumes,
+    ...secrets.map(secretVolume),
+    ...(component.companions ?? []).flatMap(({ isolated }) => isolated?.secrets ?? []).map(secretVolume),
+    ...configs.map(configMapVolume),
+    ...nodeFolders.map(nodeFolderVolume),
+    ...passwd.volumes,
+    ...addedVolumes(component.pod),
+  ];
+  const mounts: k8s.VolumeMount[] = [
+    ...(component.runPath !== undefined ? [{ name: 'run', mountPath: component.runPath }] : []),
+    ...(hasFiles(component) && !prepared ? [{ name: 'config', mountPath: component.filesPath!, readOnly: true }] : []),
+    ...live.mounts,
+    ...(needsTmpVolume ? [temporaryMount()] : []),
+    ...declaredVolumes.map(volumeMount),
+    ...shared.mounts,
+    ...borrowed.map(borrowedMount),
+    ...trust.mounts,
+    ...secrets.map(secretMount),
+    ...configs.map(configMapMount),
+    ...nodeFolders.map(nodeFolderMount),
+    ...(usesApiServer ? [apiAccessMount()] : []),
+    ...passwd.mounts,
+    ...addedMounts(component.pod),
+  ];
+  checkMountPathOverlap(path, component, mounts);
+  checkUniqueMounts(
+    path,
+    component.name,
+    durableVolumes(component).map((volume) => volume.name),
+    volumes,
+    mounts,
+  );
+  checkSharedClaimsExist(path, plan, component);
+  const annotations: Record<string, string> = {
+    ...(hasFiles(component) && { [FILES_ANNOTATION]: contentHash(filesThatRestartPods(path, plan, component), 16) }),
+    ...scrapeAnnotations(plan, component),
+  };
+  const copyContainers = borrowed.map((file) => copyFileContainer(component.resources, file));
+  const helpers = [
+    ...volumeCheckContainers(plan.site, component),
+    ...copyContainers,
+    ...trust.containers,
+    ...passwd.containers,
+  ];
+  checkContainerNames(path, component, helpers);
+  const initContainers = prepared ? [prepareContainer(path, plan, component), ...helpers] : helpers;
+  const main = mainContainer(path, plan, component, mounts);
+  const libraryLabels = {
+    ...component.identity?.podLabels,
+    ...exclusiveLabels(plan, component),
+    ...componentLabels(plan, component.name),
+  };
+
+  return {
+    metadata: {
+      annotations: mergePodAnnotations(
+        path,
+        component.name,
+        { ...plan.queue?.podAnnotations, ...annotations },
+        component.pod,
+      ),
+      labels: mergePodLabels(path, component.name, libraryLabels, component.pod),
+    },
+    spec: withPlatformSettings(
+      plan.site,
+      component.pod,
+      withCaBundle(component.caBundle, {
+        ...podSpecAdditions(component.pod),
+        affinity: affinity(plan, component),
+        // the user's ServiceAccount decides about its token
+        automountServiceAccountToken: component.pod?.existingServiceAccount === undefined ? false : undefined,
+        containers: [main, ...companionContainers(path, component, main), ...(component.pod?.sidecars ?? [])],
+        // otherwise Kubernetes sets variables for each Service of the namespace, which many images read as settings
+        enableServiceLinks: false,
+        initContainers: orNone([...initContainers, ...addedInitContainers(component.pod)]),
+        schedulerName: plan.queue?.scheduler,
+        securityContext: podSecurity(path, plan.site, component.name, component.user),
+        serviceAccountName: serviceAccountName(plan, component.name),
+        terminationGracePeriodSeconds: component.farewell?.graceSeconds,
+        topologySpreadConstraints: topologySpread(plan, component),
+        volumes: orNone(volumes),
+      }),
+    ),
+  };
+}
+
+/**
+ * Renders the volume and the mount of the files that change in running pods, if a component has some. The mount has no `subPath`, because the kubelet
+ * would not update it: https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
+ */
+function liveFiles(
+  path: string,
+  plan: WorkloadPlan,
+  component: ComponentPlan,
+): { volumes: k8s.Volume[]; mounts: k8s.VolumeMount[] } {
+  const names = (component.files ?? [])
+    .filter(({ live }) => live)
+    .map(({ name }) => name)
+    .sort();
+  if (names.length === 0 || component.filesPath !== undefined) return { volumes: [], mounts: [] };
+  if (component.life === ComponentLife.RUN_TO_COMPLETION) {
+    refuse({
+      path,
+      what: `file ${names[0]} of ${component.name}`,
+      got: 'live: true',
+      expected: 'a fixed file, because the ConfigMap of a Job is immutable',
+      change: 'remove live',
+    });
+  }
+  const items = names.map((name): k8s.KeyToPath => ({
+    key: name,
+    path: name,
+    mode: name.endsWith('.sh') ? 0o555 : undefined,
+  }));
+  return {
+    volumes: [{ name: 'live', configMap: { name: configMapName(plan, component), items } }],
+    mounts: [{ name: 'live', mountPath: `${component.runPath}/live`, readOnly: true }],
+  };
+}

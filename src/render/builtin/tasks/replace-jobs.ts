@@ -1,0 +1,34 @@
+import { FilePlan, PermissionPlan, WorkloadPlan } from '../../../core/plan';
+import { COMPONENT_LABEL, currentJobConfigMapName, INSTANCE_LABEL } from '../names';
+import { plainScriptText } from '../script-text';
+
+/** The client for the Kubernetes API in images with bash and openssl. */
+export const OPENSSL_API_SCRIPT: FilePlan = { name: 'openssl-api.sh', content: plainScriptText('openssl-api.sh') };
+
+/** The variable with the label selector of a task's Jobs. */
+export const JOB_SELECTOR_VARIABLE = 'TASK_JOBS';
+
+/** The additions to a task whose Job deletes the Jobs of other declarations. scripts/replace-jobs.sh has the reason. */
+interface JobReplacement {
+  readonly environment: Record<string, string>;
+  /** The scripts for images with bash and openssl. */
+  readonly files: FilePlan[];
+  readonly permissions: PermissionPlan[];
+}
+
+/** `exclusiveTask`: a task of the Job, whose ConfigMap names the Job that was applied last. */
+export function jobReplacement(plan: WorkloadPlan, job: string, exclusiveTask: string = job): JobReplacement {
+  const configMapName = currentJobConfigMapName(plan, exclusiveTask);
+  return {
+    environment: {
+      CURRENT_MAP: configMapName,
+      [JOB_SELECTOR_VARIABLE]: `${INSTANCE_LABEL}=${plan.name},${COMPONENT_LABEL}=${job}`,
+    },
+    files: [OPENSSL_API_SCRIPT, { name: 'replace-jobs.sh', content: plainScriptText('replace-jobs.sh') }],
+    permissions: [
+      { apiGroup: '', resource: 'configmaps', verbs: ['get'], resourceNames: [configMapName] },
+      // the names of earlier Jobs are unknown
+      { apiGroup: 'batch', resource: 'jobs', verbs: ['delete', 'list'] },
+    ],
+  };
+}

@@ -1,0 +1,108 @@
+import { jobReplacement } from './replace-jobs';
+import { refuse } from '../../../core/guarantees/message';
+import { Duty, FilePlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { plainScriptText } from '../script-text';
+
+/** Several tasks of the same Job. The renderer treats them as a single task. */
+export interface SharedTask extends TaskPlan {
+  /** The tasks of which only the newest version may run. */
+  readonly exclusiveTasks: string[];
+}
+
+/** The scripts that run the tasks. */
+const RUNNER_SCRIPTS: FilePlan[] = ['task.sh', 'tasks.sh'].map((name) => ({ name, content: plainScriptText(name) }));
+
+/** Combines the tasks of a Job into one task with the Job's name. */
+export function combineTasks(path: string, plan: WorkloadPlan, job: string, tasks: TaskPlan[]): SharedTask {
+  for (const { name, when, command } of tasks) {
+    if (when === TaskWhen.ONCE && command.join(' ') === `bash /etc/task/files/${name}.sh`) continue;
+    refuse({
+      path,
+      what: `job of task ${name}`,
+      got: `"${job}" with ${when === TaskWhen.ONCE ? `the command ${command.join(' ')}` : 'a schedule'}`,
+      expected: `a task that runs once, with the command bash /etc/task/files/${name}.sh`,
+      change: 'remove job, so that the task gets a separate Job',
+    });
+  }
+  const inOrder = [...tasks].sort((a, b) => runOrder(a) - runOrder(b));
+  const exclusiveTasks = tasks.filter(({ exclusive }) => exclusive).map(({ name }) => name);
+  const [{ image, user, pod }] = tasks;
+  const replacement = exclusiveTasks.length > 0 ? jobReplacement(plan, job, exclusiveTasks[0]) : undefined;
+  return {
+    name: job,
+    when: TaskWhen.ONCE,
+    image,
+    user,
+    pod,
+    command: ['bash', '/etc/task/files/tasks.sh', ...inOrder.map(({ name }) => name)],
+    memoryBytes: Math.max(...tasks.map(({ memoryBytes }) => memoryBytes)),
+    cpuMillis: Math.max(...tasks.map(({ cpuMillis }) => cpuMillis ?? 0)) || undefined,
+    temporaryBytes: Math.max(...tasks.map(({ temporaryBytes = 0 }) => temporaryBytes)) || undefined,
+    environment: { ...mergeTaskEnvironments(path, job, tasks), ...replacement?.environment },
+    listVariables: uniqueBy(
+      tasks.flatMap(({ listVariables = [] }) => listVariables),
+      String,
+    ),
+    files: distinctFiles([...RUNNER_SCRIPTS, ...(replacement?.files ?? []), ...tasks.flatMap(({ files }) => files)]),
+    secrets: uniqueBy(
+      tasks.flatMap(({ secrets = [] }) => secrets),
+      ({ name }) => name,
+    ),
+    borrowed: uniqueBy(
+      tasks.flatMap(({ borrowed = [] }) => borrowed),
+      ({ name }) => name,
+    ),
+    permissions: [...tasks.flatMap(({ permissions = [] }) => permissions), ...(replacement?.permissions ?? [])],
+    fatalExitCodes: uniqueBy(
+      tasks.flatMap(({ fatalExitCodes = [] }) => fatalExitCodes),
+      String,
+    ),
+    uses: uniqueBy(
+      tasks.flatMap(({ uses = [] }) => uses),
+      String,
+    ),
+    stores: tasks.flatMap(({ stores = [] }) => stores),
+    destinations: tasks.flatMap(({ destinations = [] }) => destinations),
+    leaves: tasks.flatMap(({ leaves = [] }) => leaves),
+    exclusive: exclusiveTasks.length > 0,
+    closed: tasks.some(({ closed }) => closed),
+    exclusiveTasks,
+  };
+}
+
+/** Returns the position of a task in its Job. Users come first, because revocations are the most urgent. Clients wait for users and for resources such as topics, so tasks that take long run last. */
+function runOrder({ duty, takesLong }: TaskPlan): number {
+  if (takesLong) return 3;
+  if (duty === Duty.PRINCIPALS) return 0;
+  return duty === Duty.CONTENTS ? 1 : 2;
+}
+
+function mergeTaskEnvironments(path: string, job: string, tasks: TaskPlan[]): Record<string, string> {
+  const variables: Record<string, string> = {};
+  for (const { name: task, environment: taskVariables = {} } of tasks) {
+    for (const [name, value] of Object.entries(taskVariables)) {
+      if ((variables[name] ?? value) !== value) {
+        refuse({
+          path,
+          what: `environment variable ${name} of task ${task}`,
+          got: 'a different value than in another task of the same Job',
+          expected: 'the same value in all of them',
+          change: `rename the variable, or remove job: '${job}'`,
+        });
+      }
+      variables[name] = value;
+    }
+  }
+  return variables;
+}
+
+/** Keeps two different files with the same name, so that the renderer reports them. */
+function distinctFiles(files: FilePlan[]): FilePlan[] {
+  return files.filter(
+    (file, i) => files.findIndex(({ name, content }) => name === file.name && content === file.content) === i,
+  );
+}
+
+function uniqueBy<T>(values: T[], key: (value: T) => string): T[] {
+  return [...new Map(values.map((value) => [key(value), value])).values()];
+}

@@ -1,0 +1,204 @@
+import { JsonPatch } from 'cdk8s';
+import { createdConfigMapsAnnotation } from '../annotations/change-hints';
+import { contentHash } from '../content-hash';
+import { objectMetadata } from '../manifest';
+import { checkTaskName, currentJobConfigMapName, partName, TASK_HASH_LENGTH } from '../names';
+import { memoizeLast } from './memoize-last';
+import { combineTasks } from './shared-job';
+import { exclusiveTasks, serviceAccountOwner, taskHasPermissions, taskConfigMapData, taskJobSpec } from './task';
+import { listConfigMaps } from './task-lists';
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import { lazy } from '../../../core/manifests/write/lazy';
+import { PlannedObject } from '../../../core/manifests/write/planned-object';
+import { TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { cronJob } from '../jobs/cron-job';
+import { egressPolicy, workloadPodLabels, taskEgressSource } from '../networking/egress/policy';
+import { denyIngressPolicy } from '../networking/network-policy';
+import { policyRule, roleAndBinding } from '../rbac/role';
+import { serviceAccount } from '../rbac/service-account';
+import { RenderedObjects } from '../rendered-objects';
+
+/** Renders the tasks of a plan as Jobs and CronJobs, with their ServiceAccounts, permissions and scripts. */
+export class TaskJobs {
+  /** The tasks of each Job. */
+  private readonly tasks: (() => TaskPlan)[] = [];
+  private readonly sharedJobs = new Map<
+    string,
+    { readonly tasks: (() => TaskPlan)[]; readonly object: PlannedObject }
+  >();
+  private readonly tasksWithEgressPolicy = new Set<string>();
+
+  /** `members`: the labels of the pods that tasks connect to. */
+  constructor(
+    private readonly path: string,
+    private readonly plan: WorkloadPlan,
+    private readonly rendered: RenderedObjects,
+    private readonly members = [workloadPodLabels(plan)],
+  ) {}
+
+  /** The task of each Job, including later declarations. */
+  public get all(): TaskPlan[] {
+    return this.tasks.map((task) => task());
+  }
+
+  /**
+   * Adds a one-shot task. `produce` is called again at synthesis, so that it includes later declarations. The schedule and
+   * the permissions of the task must be the same both times.
+   */
+  public addTask(name: string, produce: () => TaskPlan): PlannedObject {
+    const { job, exclusive } = produce();
+    if (job === undefined) return this.addJob(name, [produce], ([task]) => task);
+    checkTaskName(this.path, this.plan, name, false);
+    let shared = this.sharedJobs.get(job);
+    if (shared === undefined) {
+      const tasks = [produce];
+      shared = { tasks, object: this.addJob(job, tasks, (parts) => combineTasks(this.path, this.plan, job, parts)) };
+      this.sharedJobs.set(job, shared);
+    } else {
+      shared.tasks.push(produce);
+      if (exclusive) this.addCurrentJobConfigMap(name, shared.object);
+    }
+    this.rendered.addAlias(partName(this.plan, name), shared.object);
+    return shared.object;
+  }
+
+  /** Adds a Job or CronJob with the objects that it needs. A Job can't be changed, so its name ends with a hash of everything that it does. `combine` makes one task of its `tasks`. */
+  private addJob(name: string, tasks: (() => TaskPlan)[], combine: (parts: TaskPlan[]) => TaskPlan): PlannedObject {
+    const produce = () => tasks.map((task) => task());
+    const initialTask = combine(produce());
+    const scheduled = initialTask.when === TaskWhen.SCHEDULE;
+    const combineCached = memoizeLast((parts: TaskPlan[]) => this.checkSameShape(name, initialTask, combine(parts)));
+    const currentTask = () => combineCached(produce());
+    checkTaskName(this.path, this.plan, name, scheduled);
+    this.checkNotComponentName(name);
+    this.checkNamespacedPermissions(initialTask);
+    this.tasks.push(currentTask);
+    const baseName = partName(this.plan, name);
+
+    let job: PlannedObject | undefined;
+    const nameCached = memoizeLast(([parts, patches]: [TaskPlan[], JsonPatch[]]) => {
+      const task = combineCached(parts);
+      return `${baseName}-${contentHash([taskJobSpec(this.path, this.plan, task, ''), task.schedule, task.files, patches], TASK_HASH_LENGTH)}`;
+    });
+    const hashedName = () => nameCached([produce(), job?.appliedPatches ?? []]);
+    const { commonFiles } = this.plan;
+    const scriptsConfigMapName = () => (commonFiles === undefined ? hashedName() : partName(this.plan, commonFiles));
+    const jobSpec = lazy(() => taskJobSpec(this.path, this.plan, currentTask(), scriptsConfigMapName()));
+
+    if (serviceAccountOwner(this.plan, initialTask) === name) {
+      this.rendered.add(serviceAccount(this.plan, name, initialTask.identity));
+    }
+    if (taskHasPermissions(initialTask)) {
+      const rules = lazy(() => currentTask().permissions!.map(policyRule));
+      for (const manifest of roleAndBinding(this.plan, name, baseName, rules)) this.rendered.add(manifest);
+    }
+    if (initialTask.closed) this.rendered.add(denyIngressPolicy(this.plan, name));
+    this.addEgress(name);
+    // A run must always find the scripts that it was created with, also after a retry.
+    if (initialTask.files.length > 0 && commonFiles === undefined) {
+      this.rendered.add(
+        {
+          apiVersion: 'v1',
+          kind: 'ConfigMap',
+          metadata: objectMetadata(this.plan, baseName, name),
+          immutable: true,
+          data: lazy(() => taskConfigMapData(this.path, currentTask())),
+        } satisfies k8s.ConfigMap,
+        hashedName,
+      );
+    }
+    if (initialTask.listVariables) this.rendered.addAtSynthesis(() => listConfigMaps(this.plan, currentTask()));
+    for (const task of exclusiveTasks(initialTask)) {
+      this.addCurrentJobConfigMap(task, {
+        get name() {
+          return hashedName();
+        },
+      });
+    }
+    if (scheduled) {
+      job = this.rendered.add(
+        cronJob(
+          this.plan,
+          name,
+          lazy(() => currentTask().schedule!),
+          jobSpec,
+          initialTask,
+        ),
+      );
+    } else {
+      job = this.rendered.add(
+        {
+          apiVersion: 'batch/v1',
+          kind: 'Job',
+          metadata: objectMetadata(this.plan, baseName, name, createdConfigMapsAnnotation(initialTask)),
+          spec: jobSpec,
+        } satisfies k8s.Job,
+        hashedName,
+      );
+    }
+    return job;
+  }
+
+  /** A scheduled task and a one-shot task of the same name share their policy. */
+  private addEgress(name: string): void {
+    if (this.tasksWithEgressPolicy.has(name)) return;
+    this.tasksWithEgressPolicy.add(name);
+    const connections = () =>
+      taskEgressSource(
+        this.plan,
+        this.all.filter((task) => task.name === name),
+        this.members,
+      );
+    for (const manifest of egressPolicy(this.plan, connections)) this.rendered.add(manifest);
+  }
+
+  /** Renders the ConfigMap with the name of the newest Job of an exclusive task. Older Jobs read it and exit. */
+  private addCurrentJobConfigMap(task: string, job: { readonly name: string }): void {
+    const name = currentJobConfigMapName(this.plan, task);
+    this.rendered.add({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: objectMetadata(this.plan, name, task),
+      data: lazy(() => ({ name: job.name })),
+    } satisfies k8s.ConfigMap);
+  }
+
+  private checkNotComponentName(name: string): void {
+    if (!this.plan.components.some((component) => component.name === name)) return;
+    refuse({
+      path: this.path,
+      what: `name of task ${name}`,
+      got: 'the name of a component',
+      expected: 'a different name, because Services and policies would treat its pods as members',
+      change: 'rename it',
+    });
+  }
+
+  private checkNamespacedPermissions({ name, permissions = [] }: TaskPlan): void {
+    if (!permissions.some(({ clusterWide, namespaces }) => clusterWide || namespaces)) return;
+    refuse({
+      path: this.path,
+      what: `permissions of task ${name}`,
+      got: 'a permission outside of the namespace',
+      expected: "permissions in the workload's namespace",
+      change: 'move the permission to a component, or remove clusterWide and namespaces',
+    });
+  }
+
+  /** Returns the task. @throws if later declarations have changed which objects it needs */
+  private checkSameShape(name: string, initialTask: TaskPlan, task: TaskPlan): TaskPlan {
+    const describeShape = ({ when, permissions, files, exclusive }: TaskPlan) =>
+      `${when}${exclusive ? ', exclusive' : ''}, ${permissions?.length ? 'with' : 'without'} RBAC permissions, ${files.length ? 'with' : 'without'} files`;
+    if (task.name !== name || describeShape(task) !== describeShape(initialTask)) {
+      refuse({
+        path: this.path,
+        what: `task ${name}`,
+        got: `${task.name}: ${describeShape(task)}`,
+        expected: `${name}: ${describeShape(initialTask)}, as at the time when it was added`,
+        change: 'add a separate task',
+      });
+    }
+    return task;
+  }
+}

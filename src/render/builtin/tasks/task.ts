@@ -1,0 +1,185 @@
+import { currentJobConfigMapName, componentLabels, serviceAccountName } from '../names';
+import { containerSecurity, podSecurity } from '../pods/pod-security';
+import { byteQuantity, cpuQuantity } from '../quantity';
+import { SharedTask } from './shared-job';
+import { splitLongLists } from './task-lists';
+import { refuse } from '../../../core/guarantees/message';
+import type * as k8s from '../../../core/manifests/k8s';
+import { TaskPlan, WorkloadPlan } from '../../../core/plan';
+import { orNone } from '../../../core/plan/absent';
+import { withoutShadowedVariables } from '../../../core/platform/defaults';
+import { withDoNotDisrupt } from '../../../core/props/nodes';
+import { withoutAddedContainers } from '../../../core/props/pod';
+import { borrowedMount, borrowedVolume, copyFileContainer } from '../init-containers/borrowed-files';
+import { passwdEntry } from '../init-containers/passwd-entry';
+import { failurePolicy } from '../jobs/job';
+import { addedSecretVariables, mergeEnvVars, secretVariable } from '../pods/environment';
+import { withPlatformSettings } from '../pods/platform-settings';
+import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from '../pods/pod-additions';
+import { escapeDollars } from '../pods/variable-expansion';
+import { apiAccessMount, apiAccessVolume, apiCaMount, apiVariables } from '../rbac/api-access';
+import { configMapData } from '../volumes/config-map';
+import { addedMounts, addedVolumes } from '../volumes/pod-mounts';
+import {
+  checkUniqueMounts,
+  memoryVolume,
+  scratchVolume,
+  secretMount,
+  secretVolume,
+  temporaryMount,
+  temporaryVolume,
+  volumeMount,
+} from '../volumes/volumes';
+
+const CONTAINER = 'task';
+/** The label with a Job's name, since Kubernetes 1.27: https://kubernetes.io/docs/reference/labels-annotations-taints/#batch-kubernetes-io-job-name */
+const JOB_NAME_FIELD_PATH = "metadata.labels['batch.kubernetes.io/job-name']";
+const CURRENT_TASK = 'CURRENT_TASK';
+
+export function taskHasPermissions(task: TaskPlan): boolean {
+  return (task.permissions ?? []).length > 0;
+}
+
+/** Returns the scripts of a task. */
+export function taskConfigMapData(path: string, task: TaskPlan): Record<string, string> | undefined {
+  return orNone(configMapData(path, `task ${task.name}`, task.files));
+}
+
+/** Returns the names of the exclusive tasks in a Job. */
+export function exclusiveTasks(task: TaskPlan | SharedTask): string[] {
+  if (!task.exclusive) return [];
+  return 'exclusiveTasks' in task ? task.exclusiveTasks : [task.name];
+}
+
+/** Returns the task or component whose ServiceAccount a task uses. A task that uses the API server or a cloud identity has its own. Other tasks share that of the component that provides their files. */
+export function serviceAccountOwner(plan: WorkloadPlan, task: TaskPlan): string {
+  return taskHasPermissions(task) || task.identity ? task.name : (plan.commonFiles ?? task.name);
+}
+
+/** Renders the spec of a task's Job. `scripts`: the name of the ConfigMap with its scripts. */
+export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, scripts: string): k8s.JobSpec {
+  const part = `task ${task.name}`;
+  if (task.command.length === 0) {
+    refuse({ path, what: `command of ${part}`, got: 'none', expected: 'a command', change: 'set command' });
+  }
+  const { secrets = [], borrowed = [], secretVariables = [], scratch } = task;
+  const usesApiServer = taskHasPermissions(task);
+  const environment = { ...(usesApiServer && apiVariables(plan.site)), ...task.environment };
+  const lists = splitLongLists(plan, task);
+  for (const { variable } of lists) environment[variable] = '';
+  const reservedNames = [...Object.keys(environment), ...secretVariables.map(({ name }) => name)];
+  const pod = withoutShadowedVariables(plan.site, withoutAddedContainers(task.pod), reservedNames);
+  const conflicting = pod?.secretVariables?.find(({ name }) => reservedNames.includes(name));
+  if (conflicting) {
+    refuse({
+      path,
+      what: `environment variable ${conflicting.name} of ${part}`,
+      problem: 'the library already sets it',
+      change: `remove ${conflicting.name} from pods.secretVariables`,
+    });
+  }
+  const env: k8s.EnvVar[] = [
+    ...mergeEnvVars(path, part, environment, pod?.environment),
+    ...secretVariables.map(secretVariable),
+    ...addedSecretVariables(pod),
+    ...(task.exclusive ? [{ name: CURRENT_TASK, valueFrom: { fieldRef: { fieldPath: JOB_NAME_FIELD_PATH } } }] : []),
+  ];
+  if (env.filter(({ name }) => name === CURRENT_TASK).length > 1) {
+    refuse({
+      path,
+      what: `environment variable ${CURRENT_TASK} of ${part}`,
+      problem: 'it must not be set, because the library sets it to the name of the Job',
+      change: `remove ${CURRENT_TASK}`,
+    });
+  }
+  const memory = byteQuantity(task.memoryBytes);
+  const disk =
+    scratch?.bytes === undefined || scratch.durable ? {} : { 'ephemeral-storage': byteQuantity(scratch.bytes) };
+  const passwd = passwdEntry(plan.site, { ...task, resources: task });
+  const volumes: k8s.Volume[] = [
+    memoryVolume('run'),
+    temporaryVolume(task.temporaryBytes),
+    ...(scratch ? [scratchVolume(plan.site, scratch)] : []),
+    ...(task.files.length > 0 ? [{ name: 'files', configMap: { name: scripts, defaultMode: 0o555 } }] : []),
+    ...(task.exclusive
+      ? [
+          {
+            name: 'current',
+            configMap: { name: currentJobConfigMapName(plan, exclusiveTasks(task)[0]), defaultMode: 0o444 },
+          },
+        ]
+      : []),
+    ...(usesApiServer ? [apiAccessVolume()] : []),
+    ...borrowed.map(borrowedVolume),
+    ...secrets.map(secretVolume),
+    ...passwd.volumes,
+    ...addedVolumes(pod),
+    ...lists.map(({ configMapName }, i) => ({
+      name: `list-${i}`,
+      configMap: { name: configMapName, defaultMode: 0o444 },
+    })),
+  ];
+  const mounts: k8s.VolumeMount[] = [
+    { name: 'run', mountPath: '/run/task' },
+    temporaryMount(),
+    ...(scratch ? [volumeMount(scratch)] : []),
+    ...(task.files.length > 0 ? [{ name: 'files', mountPath: '/etc/task/files', readOnly: true }] : []),
+    ...(task.exclusive ? [{ name: 'current', mountPath: '/etc/task/current', readOnly: true }] : []),
+    ...(usesApiServer ? [apiAccessMount(), apiCaMount()] : []),
+    ...borrowed.map(borrowedMount),
+    ...secrets.map(secretMount),
+    ...passwd.mounts,
+    ...addedMounts(pod),
+    ...lists.map((_, i) => ({ name: `list-${i}`, mountPath: `/etc/task/lists/${i}`, readOnly: true })),
+  ];
+  checkUniqueMounts(path, part, [], volumes, mounts);
+  return {
+    ...failurePolicy(path, part, CONTAINER, task),
+    activeDeadlineSeconds: task.deadlineSeconds,
+    template: {
+      metadata: {
+        annotations: mergePodAnnotations(
+          path,
+          part,
+          {},
+          plan.site.steadyNodes && task.schedule !== undefined ? withDoNotDisrupt(task.pod) : task.pod,
+        ),
+        labels: mergePodLabels(
+          path,
+          part,
+          { ...task.identity?.podLabels, ...componentLabels(plan, task.name) },
+          task.pod,
+        ),
+      },
+      spec: withPlatformSettings(plan.site, pod, {
+        ...podSpecAdditions(task.pod),
+        automountServiceAccountToken: false,
+        containers: [
+          {
+            name: CONTAINER,
+            image: task.image,
+            command: task.command.map(escapeDollars),
+            env: env.length > 0 ? env : undefined,
+            resources: {
+              limits: { memory },
+              requests: {
+                cpu: task.cpuMillis === undefined ? undefined : cpuQuantity(task.cpuMillis),
+                ...disk,
+                memory,
+              },
+            },
+            securityContext: containerSecurity(),
+            volumeMounts: mounts,
+          },
+        ],
+        enableServiceLinks: false,
+        initContainers: orNone([...borrowed.map((file) => copyFileContainer(task, file)), ...passwd.containers]),
+        restartPolicy: 'Never',
+        securityContext: podSecurity(path, plan.site, part, task.user),
+        serviceAccountName: serviceAccountName(plan, serviceAccountOwner(plan, task)),
+        volumes,
+      }),
+    },
+    ttlSecondsAfterFinished: task.keptSeconds,
+  };
+}

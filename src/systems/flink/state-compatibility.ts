@@ -1,0 +1,128 @@
+import { ProcessorChange, formatEmptyRestore } from './change-advice';
+import { DeclaredRun } from './declared-run';
+import { Effect } from '../../core/changes/known-kind';
+import { compareMinors, majorOf } from '../../core/props/version';
+
+/*
+ * Changes after which the state of a processor no longer fits its program, with built-in objects and with an operator.
+ */
+
+/** Returns the findings for a run that starts from the state of `before`, or from an earlier one. */
+export function incompatibleStateChanges(
+  before: DeclaredRun,
+  after: DeclaredRun,
+  isRollback: boolean,
+): ProcessorChange[] {
+  const findings = [judgeFlinkVersion(before, after), judgeSourceCluster(before, after)].filter(
+    (one) => one !== undefined,
+  );
+  // A rollback undoes such a change, and the manifests don't show which program wrote the earlier state.
+  return isRollback
+    ? findings.map(({ remedy: _, ...change }) => ({
+        ...change,
+        effect: Effect.RESOURCES_CHANGED,
+        remedy: EARLIER_STATE_NOTE,
+      }))
+    : findings;
+}
+
+const EARLIER_STATE_NOTE = 'the job goes back to an earlier state, which must be from a run with this value too';
+
+/** Returns why a version of Flink may not read the state of another one. The versions have one to three parts. */
+export function findStateVersionProblem(from: string, to: string): string | undefined {
+  if (majorOf(from) < majorOf(to)) {
+    return `Flink doesn't guarantee that ${majorOf(to)}.x reads the state of ${majorOf(from)}.x, so the job may never start`;
+  }
+  const isDowngrade = [from, to].every((version) => version.includes('.'))
+    ? compareMinors(to, from) < 0
+    : majorOf(to) < majorOf(from);
+  return isDowngrade
+    ? `Flink doesn't guarantee that an older version reads the state of ${from}, so the job may never start`
+    : undefined;
+}
+
+function judgeFlinkVersion(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  // operator/changes.ts reports the field of a FlinkDeployment
+  if (before.version === undefined || after.version === undefined || (before.byOperator && after.byOperator)) {
+    return undefined;
+  }
+  const problem = findStateVersionProblem(before.version, after.version);
+  if (problem === undefined) return undefined;
+  const remedy =
+    `${problem}. Restore a savepoint with this version in a second processor first, and then let this rule through. ` +
+    `To start without state, write ${formatEmptyRestore(before, after)}`;
+  return {
+    effect: Effect.PREREQUISITE_MISSING,
+    path: ['version'],
+    was: before.version,
+    is: after.version,
+    remedy,
+  };
+}
+
+/** The state of a Kafka source has topics, partitions and offsets, but no cluster: KafkaPartitionSplitSerializer. */
+function judgeSourceCluster(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  const removedCluster = before.clusters.find((cluster) => !after.clusters.includes(cluster));
+  const addedCluster = after.clusters.find((each) => !before.clusters.includes(each));
+  if (removedCluster === undefined || addedCluster === undefined) return undefined;
+  const remedy =
+    `its state has offsets of the cluster ${removedCluster}, which Flink would apply to the topics of ${addedCluster}, so it would skip or repeat records. ` +
+    `To start without state, write ${formatEmptyRestore(before, after)}. To keep the other state, give the source a new uid in the program, write ignoreUnclaimedState: true, ` +
+    'and let this rule through';
+  return { effect: Effect.STATE_LOST, path: ['reads'], was: removedCluster, is: addedCluster, remedy };
+}
+
+/** An explicit maxParallelism must be equal to that of the savepoint: Checkpoints.loadAndValidateCheckpoint. */
+export function judgeMaxParallelism(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (before.maxParallelism === after.maxParallelism || before.maxParallelism === undefined) return undefined;
+  return {
+    effect: Effect.PREREQUISITE_MISSING,
+    path: ['maxParallelism'],
+    was: before.maxParallelism,
+    is: after.maxParallelism,
+    remedy:
+      `Flink refuses state that was written with another maxParallelism, so the job never starts. Write maxParallelism: ${before.maxParallelism}, ` +
+      `or start without state: ${formatEmptyRestore(before, after)}`,
+  };
+}
+
+/** Returns the finding for a run that could read a savepoint of `before`, but not its checkpoint. `advice`: how to take the savepoint. */
+export function judgeUnreadableCheckpoint(
+  before: DeclaredRun,
+  after: DeclaredRun,
+  advice: string,
+): ProcessorChange | undefined {
+  if (before.stateBackend !== after.stateBackend) {
+    const remedy = `no savepoint is written first, and another state backend can't read a checkpoint, so the job never starts. ${advice}`;
+    return {
+      effect: Effect.PREREQUISITE_MISSING,
+      path: ['stateBackend'],
+      was: before.stateBackend,
+      is: after.stateBackend,
+      remedy,
+    };
+  }
+  if (!before.unaligned || !hasOtherProgram(before, after)) return undefined;
+  const remedy = `no savepoint is written first, and a program with other operators or record types can't read an unaligned checkpoint. ${advice}`;
+  const change = { effect: Effect.PREREQUISITE_MISSING, remedy };
+  if (after.release !== undefined) return { ...change, path: ['release'], was: before.release, is: after.release };
+  return { ...change, path: ['restoreFrom'], was: before.name, is: after.name };
+}
+
+/** Returns the finding for a run that restores state, and may skip a part of it. */
+export function judgeUnclaimedState(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
+  if (!after.skipsState || (before.skipsState && !hasOtherProgram(before, after))) return undefined;
+  const remedy =
+    'the job drops the state of each operator whose uid the program no longer has. Remove ignoreUnclaimedState unless this release removes an operator';
+  return {
+    effect: Effect.STATE_REPLACED,
+    path: ['ignoreUnclaimedState'],
+    was: before.skipsState,
+    is: true,
+    remedy,
+  };
+}
+
+function hasOtherProgram(before: DeclaredRun, after: DeclaredRun): boolean {
+  return before.image !== after.image || before.program !== after.program || before.script !== after.script;
+}

@@ -1,0 +1,48 @@
+import { KafkaFlowClient } from './kafka-flow-client';
+import { FlowClient } from '../../../core/flow/flow-client';
+import { formatMessage, refuse } from '../../../core/guarantees/message';
+
+/*
+ * Kafka Streams derives its consumer group, its transactional IDs and the names of its internal topics from its application id. The names of the topics
+ * depend on the program, so permissions are granted for a prefix.
+ */
+
+/** Refuses a client whose consumer group another processor uses. */
+export function checkGroupIsUnused(client: FlowClient, others: KafkaFlowClient[]): void {
+  const group = client.group ?? client.name;
+  const other = others.find((one) => one.group === group && (client.internalTopics || one.client.internalTopics));
+  if (!other) return;
+  refuse({
+    path: client.path,
+    what: 'reads',
+    problem: `${other.client.path} also uses the consumer group '${group}', so each of the two programs would get only some of the partitions`,
+    change: `give ${client.internalTopics ? client.path : other.client.path} another applicationId`,
+  });
+}
+
+/** Returns a warning for each client whose prefix also covers declared topics, or the internal topics and transactions of another processor. */
+export function sharedPrefixWarnings(clients: KafkaFlowClient[], topicNames: string[]): string[] {
+  return clients
+    .filter(({ client, user }) => client.internalTopics && user)
+    .flatMap(({ client, group }) => {
+      const prefix = `${group}-`;
+      const covered = [
+        ...topicNames
+          .filter((name) => name.startsWith(prefix) && !/-(changelog|repartition)$/.test(name))
+          .map((name) => `the topic '${name}'`),
+        ...clients
+          .filter((other) => other.client.internalTopics && other.group.startsWith(prefix))
+          .map((other) => `the internal topics of ${other.client.path}`),
+      ];
+      return covered.length === 0
+        ? []
+        : [
+            formatMessage({
+              path: client.path,
+              what: 'applicationId',
+              problem: `it may write and delete all topics that begin with '${prefix}', which includes ${covered.join(' and ')}`,
+              change: `write applicationId: '${group}.app' if it has not run yet`,
+            }),
+          ];
+    });
+}

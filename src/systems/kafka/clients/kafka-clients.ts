@@ -1,0 +1,203 @@
+import { Chart } from 'cdk8s';
+import { Construct, IConstruct } from 'constructs';
+import { ClientConnection, clientProperties } from './client-properties';
+import { checkGroupIsUnused, sharedPrefixWarnings } from './internal-topics';
+import { KafkaFlowClient } from './kafka-flow-client';
+import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicContext } from '../kafka-topic';
+import { KafkaUser } from '../kafka-user';
+import { kafkaVariables } from '../kafka-variables';
+import { transactionalIdWarnings } from './transactional-ids';
+import { FlowClient } from '../../../core/flow/flow-client';
+import { refuse, createWarnOnce } from '../../../core/guarantees/message';
+import { PromisePlan } from '../../../core/plan';
+import { IClusterOperator } from '../../../render/operator/cluster-operator';
+import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
+import { Connection } from '../../../workloads/cluster/clients/grant-values';
+import { ClusterName, crossNamespaceName } from '../../../workloads/cluster/clients/secret-copies';
+
+/** The facts about a cluster that its clients need. For an existing cluster they come from the props, and are not verified. */
+export interface KafkaFacts {
+  /** The version of Kafka's image for Kafka Connect workers. */
+  readonly version: string;
+  readonly promise: PromisePlan;
+  /** The broker settings that are declared in the props. */
+  readonly brokerSettings: Record<string, string>;
+  /** The default replication factor. */
+  readonly copies: number;
+  readonly operator?: IClusterOperator;
+  /** False for a declared plaintext cluster. */
+  readonly hasUsers: boolean;
+  /** Undefined for a declared cluster. `adopt` lets its Job update a topic that a client may have created first. */
+  readonly existing?: { adopt(topicName: string): void };
+  /** The bootstrap addresses that clients outside of this app use. */
+  externalAddresses(): string[];
+  connectionOf(user?: KafkaUser): ClientConnection;
+}
+
+/** The topics of a declared or existing cluster, and the workloads that use them. */
+export class KafkaClients {
+  private readonly topics = new Map<string, KafkaTopic>();
+  /** The names of the topics by their names in metrics. */
+  private readonly metricNames = new Map<string, string>();
+  private readonly flowClients = new Map<string, KafkaFlowClient>();
+  private readonly warnOnce = createWarnOnce();
+
+  constructor(
+    private readonly cluster: Construct & ClusterName,
+    private readonly users: ClusterUsers<KafkaUser>,
+    public readonly facts: KafkaFacts,
+  ) {
+    cluster.node.addValidation({ validate: () => this.warnOfAcls() });
+  }
+
+  /** The topics, in the order of their declaration. */
+  public get allTopics(): KafkaTopic[] {
+    return [...this.topics.values()];
+  }
+
+  public get topicCount(): number {
+    return this.topics.size;
+  }
+
+  public findTopic(name: string): KafkaTopic | undefined {
+    return this.topics.get(name);
+  }
+
+  /** Adds a topic with checked options. */
+  public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
+    const { path } = this.cluster.node;
+    const { brokerSettings, copies, existing, promise } = this.facts;
+    if (this.topics.has(name)) {
+      refuse({
+        path,
+        what: `addTopic('${name}')`,
+        problem: 'the topic is declared twice',
+        change: 'use the result of the first call',
+      });
+    }
+    // Topic.hasCollision: metric names contain underscores instead of dots
+    const metricName = name.replace(/\./g, '_');
+    const collidingTopic = this.metricNames.get(metricName);
+    if (collidingTopic) {
+      refuse({
+        path,
+        what: `addTopic('${name}')`,
+        problem: `Kafka rejects this name, because it differs from '${collidingTopic}' only in dots and underscores`,
+        change: 'use dots or underscores, not both',
+      });
+    }
+    const context: TopicContext = {
+      clusterName: this.cluster.clusterName,
+      longestTransactionSeconds: readMaxTransactionSeconds(brokerSettings),
+      losesWrites: existing !== undefined && !promise.keepsAcknowledgedWrites,
+      connectWorkload: (workload, grant, group) => this.grant(workload, grant, group),
+      clientOf: (client) => this.clientOf(client),
+    };
+    const topic = KafkaTopic._of(context, name, options, options.replicationFactor ?? copies);
+    this.topics.set(name, topic);
+    this.metricNames.set(metricName, name);
+    return topic;
+  }
+
+  /** Connects a workload. Java clients read files, so only a grant with `secret` or `variables` needs the values of its connection. */
+  public grant(workload: IConstruct, options: KafkaGrantOptions = {}, group?: string): KafkaUser {
+    if (options.secret === undefined && options.variables === undefined) return this.users.grant(workload, options);
+    return this.users.grant(workload, {
+      ...options,
+      connection: (user, caFile) => {
+        if (options.secret !== undefined) this.checkHasPassword(workload, user);
+        // `secret.caFile` replaces the usual path.
+        const isDefaultPath = caFile === this.users.clients.caFile;
+        return this.grantConnection(user, isDefaultPath ? this.caFile(user) : caFile, options, group);
+      },
+    });
+  }
+
+  /** Connects a stream processor or Kafka Connect as a client, with a separate user, mounted files and a network policy for all its topics. */
+  public clientOf(client: FlowClient): KafkaFlowClient {
+    const { cluster, users, facts } = this;
+    let flowClient = this.flowClients.get(client.path);
+    if (flowClient) return flowClient;
+    const user = facts.hasUsers ? users.addForProcessor(client) : undefined;
+    checkGroupIsUnused(client, [...this.flowClients.values()]);
+    const place = {
+      what: `connect(${client.path})`,
+      chart: Chart.of(client.peer),
+      namespaceName: client.namespaceName,
+    };
+    const inSameNamespace = client.namespaceName === cluster.namespaceName;
+    const configMapName = inSameNamespace
+      ? `${cluster.clusterName}-${client.name}-client`
+      : crossNamespaceName(cluster, client.name);
+    flowClient = new KafkaFlowClient(
+      inSameNamespace ? cluster : place.chart,
+      `flow-${inSameNamespace ? client.name : configMapName}`,
+      {
+        clusterName: cluster.clusterName,
+        configMapName,
+        client,
+        user,
+        secrets: user && users.clients.copies.provideSecrets(place, user),
+        properties: clientProperties(facts.connectionOf(user)),
+        cluster: { serverSettings: facts.brokerSettings, copies: facts.copies, survives: facts.promise.survives },
+        mountPath: users.clients.mountPath,
+      },
+    );
+    this.flowClients.set(client.path, flowClient);
+    users.clients.admitClient(client, user);
+    return flowClient;
+  }
+
+  /** On built-in objects, the Secret of a user's certificate has the CA too. */
+  public caFile(user: KafkaUser): string {
+    this.users.checkBelongsToCluster('caFile(user)', user);
+    const { folder, caFolder = 'trust' } = this.facts.connectionOf(user);
+    return `${folder}/${caFolder}/ca.crt`;
+  }
+
+  private grantConnection(
+    user: KafkaUser,
+    caFile: string,
+    { variables }: KafkaGrantOptions,
+    group?: string,
+  ): Connection {
+    const connection = this.facts.connectionOf(user);
+    const [, host, port] = /^([^,]*?)(?::(\d+))?(?:,|$)/.exec(connection.bootstrapServers)!;
+    return {
+      variables: variables ? kafkaVariables(variables, connection, { group, caFile }) : {},
+      values: { host, port, username: user._credentials.systemName, caFile },
+    };
+  }
+
+  private checkHasPassword(workload: IConstruct, { userName, authentication }: KafkaUser): void {
+    if (authentication.password) return;
+    const { existing } = this.facts;
+    refuse({
+      path: this.cluster.node.path,
+      what: `grant(${workload.node.path})`,
+      problem: `secret needs a user with a password, but '${userName}' has ${existing ? 'none' : 'a certificate'}`,
+      change: existing
+        ? 'remove secret, or give the cluster a login with a password'
+        : `write user: cluster.addUser('${userName}', { authentication: KafkaAuthentication.scram() }) in the workload's first grant`,
+    });
+  }
+
+  /** Warns once about each user that has more ACLs than the program seems to intend. */
+  private warnOfAcls(): string[] {
+    const clients = [...this.flowClients.values()];
+    const warnings = [
+      ...sharedPrefixWarnings(clients, [...this.topics.keys()]),
+      ...transactionalIdWarnings(this.cluster.node.path, this.users.all, clients),
+    ];
+    for (const warning of warnings) this.warnOnce(warning);
+    return [];
+  }
+}
+
+/** TransactionStateManagerConfig.TRANSACTIONS_MAX_TIMEOUT_MS_DEFAULT: 15 minutes. */
+const DEFAULT_MAX_TRANSACTION_MS = 15 * 60 * 1000;
+
+/** The longest transaction timeout. The brokers reject clients that request a longer one. */
+function readMaxTransactionSeconds(config: Record<string, string>): number {
+  return Math.floor(Number(config['transaction.max.timeout.ms'] ?? DEFAULT_MAX_TRANSACTION_MS) / 1000);
+}

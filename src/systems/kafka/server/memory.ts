@@ -1,0 +1,51 @@
+import { Size } from 'cdk8s';
+import { refuse } from '../../../core/guarantees/message';
+import { ResourcePlan } from '../../../core/plan';
+import { GIB, MIB } from '../../../core/props/bytes';
+import { requestedCpuMillis, ResourceRequest } from '../../../core/props/resources';
+import { halfOfMemory } from '../../../workloads/cluster/members/java-heap';
+
+/**
+ * The smallest memory of a member. Half of it is the server's heap. The rest must be enough for the JVM's other memory and for the tools of the readiness probe and the preStop hook,
+ * which may run at the same time. The heap of a tool may use an eighth of the container's memory (kafka-member.sh), here 96 MiB, which is enough for 7,000
+ * topics (measured with 4.3.1).
+ */
+const MIN_MEMORY_BYTES = 768 * MIB;
+/** Kafka's hardware guide recommends a heap of 4 to 6 GB, and the remaining memory for the page cache. */
+const MAX_HEAP_BYTES = 6 * GIB;
+
+/** Returns memory, CPU and heap of a member. `what`: the prop that contains the resources, for messages. */
+export function memberResources(
+  path: string,
+  what: string,
+  request: ResourceRequest,
+  defaults: MemberDefaults,
+  heap?: Size,
+): ResourcePlan {
+  const memoryBytes = request.memoryBytes ?? defaults.memoryBytes;
+  if (memoryBytes < MIN_MEMORY_BYTES) {
+    refuse({
+      path,
+      what: `${what}.memory`,
+      got: `${memoryBytes / MIB} MiB`,
+      expected: `at least ${MIN_MEMORY_BYTES / MIB} MiB for the heap, the page cache and the JVM of the readiness probe`,
+      change: `write ${what}: { memory: { limit: Size.gibibytes(${defaults.memoryBytes / GIB}) } }`,
+    });
+  }
+  const heapBytes = heap ? heap.toKibibytes() * 1024 : halfOfMemory(memoryBytes, MAX_HEAP_BYTES);
+  return {
+    cpuMillis: requestedCpuMillis(request, defaults.cpuMillis),
+    cpuLimitMillis: request.cpuLimitMillis,
+    memoryBytes,
+    heapBytes,
+    usesPageCache: true,
+  };
+}
+
+interface MemberDefaults {
+  readonly memoryBytes: number;
+  readonly cpuMillis: number;
+}
+
+export const BROKER_DEFAULTS: MemberDefaults = { memoryBytes: 4 * GIB, cpuMillis: 1000 };
+export const CONTROLLER_DEFAULTS: MemberDefaults = { memoryBytes: 2 * GIB, cpuMillis: 500 };

@@ -1,0 +1,190 @@
+import { ADDED_SETTINGS, BROKER_SETTINGS, TOPIC_SETTINGS } from './setting-definitions';
+import { refuse, warn } from '../../../core/guarantees/message';
+import { nearestWord } from '../../../core/guarantees/nearest';
+import { parseSizeBytes, parseDurationMillis } from '../../../core/props/hint-code';
+import { compareMinors } from '../../../core/props/version';
+
+/**
+ * The settings of Kafka 4.2 and 4.3 and their valid values, from Kafka's own definitions (setting-definitions.ts).
+ * A broker ignores settings that neither Kafka nor a plugin reads, and does not start if a value is not valid. A topic with an unknown setting
+ * or an invalid value is rejected.
+ */
+
+interface ValueType {
+  /** The valid values, in words. */
+  readonly expected: string;
+  accepts(value: string): boolean;
+}
+
+const TEXT: ValueType = { expected: 'text', accepts: () => true };
+const BOOLEAN: ValueType = { expected: 'true or false', accepts: (value) => /^(true|false)$/i.test(value) };
+
+function integerType(bits: number, min?: number, max?: number): ValueType {
+  const [from, to] = [min ?? -(2n ** BigInt(bits - 1)), max ?? 2n ** BigInt(bits - 1) - 1n];
+  const hasOnlyMinimum = min !== undefined && max === undefined;
+  const range = hasOnlyMinimum ? `of ${from} or more, up to ${to}` : `from ${from} to ${to}`;
+  return {
+    expected: `a whole number ${range}`,
+    accepts: (value) => /^[+-]?\d+$/.test(value) && BigInt(value) >= from && BigInt(value) <= to,
+  };
+}
+
+function doubleType(min = -Infinity, max = Infinity): ValueType {
+  const range = min === -Infinity ? '' : ` from ${min} to ${max}`;
+  return {
+    expected: `a number${range}`,
+    accepts: (value) =>
+      /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(value) && Number(value) >= min && Number(value) <= max,
+  };
+}
+
+const oneOf = (...choices: string[]): ValueType => ({
+  expected: `one of ${choices.join(', ')}`,
+  accepts: (value) => choices.includes(value),
+});
+const someOf = (...choices: string[]): ValueType => ({
+  expected: `some of ${choices.join(', ')}, separated by commas`,
+  accepts: (value) => value === '' || value.split(',').every((each) => choices.includes(each.trim())),
+});
+
+const BITS: Readonly<Record<string, number>> = { SHORT: 16, INT: 32, LONG: 64 };
+
+/** Parses a line of the definitions, such as `compression.lz4.level INT [1,...,17]`. */
+function parseValueType(line: string): ValueType {
+  const [, type, bounds = ''] = line.split(' ');
+  const [min, max] = (/^\[(-?[\d.]+),\.\.\.(?:,([\d.]+))?\]$/.exec(bounds) ?? [])
+    .slice(1)
+    .map((end) => (end === undefined ? undefined : Number(end)));
+  const choices = min === undefined && bounds !== '' ? bounds.slice(1, -1).split(',') : undefined;
+  if (type in BITS) return integerType(BITS[type], min, max);
+  if (type === 'DOUBLE') return doubleType(min, max);
+  if (type === 'BOOLEAN') return BOOLEAN;
+  if (choices === undefined) return TEXT;
+  return type === 'LIST' ? someOf(...choices) : oneOf(...choices);
+}
+
+/** A program uses few of the settings, so a definition is only parsed when it is needed. */
+function indexValueTypes(definitions: readonly string[]): ReadonlyMap<string, () => ValueType> {
+  return new Map(definitions.map((line) => [line.slice(0, line.indexOf(' ')), () => parseValueType(line)]));
+}
+
+const BROKER_VALUE_TYPES = indexValueTypes(BROKER_SETTINGS);
+const TOPIC_VALUE_TYPES = indexValueTypes(TOPIC_SETTINGS);
+
+/** The names of all settings. */
+export const KNOWN_SETTINGS: readonly string[] = [...BROKER_VALUE_TYPES.keys()];
+
+/** Settings that name classes. Such plugins may read settings that Kafka does not know. */
+const PLUGIN_SETTINGS = BROKER_SETTINGS.filter((line) =>
+  / CLASS\b|\.(class|class\.name|reporters|assignors) /.test(line),
+).map((line) => line.split(' ')[0]);
+
+/** Names that differ in more letters are not treated as typing errors. */
+const MAX_TYPO_DISTANCE = 2;
+
+/** Rejects misspelled names of settings, and values that Kafka can't read. */
+export function checkBrokerSetting(path: string, key: string, value: string): void {
+  const valueType = BROKER_VALUE_TYPES.get(key)?.();
+  if (!valueType) {
+    const suggestion = BROKER_VALUE_TYPES.has(`log.${key}`)
+      ? { word: `log.${key}`, distance: 0 }
+      : nearestWord(key, KNOWN_SETTINGS);
+    if (suggestion.distance > MAX_TYPO_DISTANCE) return;
+    return refuse({
+      path,
+      what: 'config',
+      problem: `brokers ignore '${key}', because Kafka has no such setting`,
+      change: `write ${findSettingInOtherUnit(key, value, BROKER_VALUE_TYPES) ?? `'${suggestion.word}': '${value}'`}`,
+    });
+  }
+  const { expected, accepts } = valueType;
+  if (!accepts(value.trim())) {
+    refuse({
+      path,
+      what: `config['${key}']`,
+      problem: `brokers don't start with '${value}', because the value must be ${expected}`,
+      change: `${valueHint(key, value)}, or remove '${key}' to use Kafka's default`,
+    });
+  }
+}
+
+/**
+ * Warnings about settings that brokers ignore. With a plugin in the configuration there are none, because it may read them. Settings that begin
+ * with the name of the operator belong to the brokers of its vendor.
+ */
+export function ignoredSettingWarnings(config: Record<string, string>, operatorName?: string): string[] {
+  if (PLUGIN_SETTINGS.some((key) => config[key])) return [];
+  return Object.keys(config)
+    .filter((key) => !BROKER_VALUE_TYPES.has(key) && key.split('.')[0] !== operatorName)
+    .map((key) => {
+      const { word, distance } = nearestWord(key, KNOWN_SETTINGS);
+      const converted = findSettingInOtherUnit(key, config[key], BROKER_VALUE_TYPES);
+      const suggestion = converted ?? (distance > key.length / 3 ? undefined : `the nearest name: '${word}'`);
+      const alternative = suggestion === undefined ? '' : `, or write ${suggestion}`;
+      return `config: brokers ignore '${key}', because Kafka has no such setting. Remove it${alternative}`;
+    });
+}
+
+/** Warns of settings that only a later version has. Brokers ignore them, and refuse a topic with one. */
+export function warnOfNewerSettings(
+  path: string,
+  what: string,
+  version: string,
+  config: Record<string, string> = {},
+): void {
+  for (const [key, since] of ADDED_SETTINGS.map((line) => line.split(' '))) {
+    if (!Object.hasOwn(config, key) || compareMinors(version, since) >= 0) continue;
+    warn({
+      path,
+      what,
+      problem: `Kafka ${version} has no setting '${key}'`,
+      change: `remove it, or upgrade to Kafka ${since}`,
+    });
+  }
+}
+
+/** Rejects settings with which Kafka can't create a topic. `what`: the call, which the message contains. */
+export function checkTopicSettings(path: string, what: string, config: Record<string, string> = {}): void {
+  for (const [key, value] of Object.entries(config)) {
+    const valueType = TOPIC_VALUE_TYPES.get(key)?.();
+    if (!valueType) {
+      const problem = `Kafka has no topic setting '${key}'`;
+      refuse({ path, what: `${what}.config`, problem, change: topicSettingHint(key, value) });
+    }
+    if (!valueType.accepts(value)) {
+      refuse({
+        path,
+        what: `${what}.config['${key}']`,
+        problem: `Kafka rejects '${value}', because the value must be ${valueType.expected}`,
+        change: `${valueHint(key, value)}, or remove it to use the cluster's value`,
+      });
+    }
+  }
+}
+
+/** Brokers have the defaults of topics under names that begin with `log.`. */
+function topicSettingHint(key: string, value: string): string {
+  const name = key.replace(/^log\./, '');
+  const converted = findSettingInOtherUnit(name, value, TOPIC_VALUE_TYPES);
+  if (converted !== undefined) return `write ${converted}, or remove it`;
+  const { word, distance } = nearestWord(name, [...TOPIC_VALUE_TYPES.keys()]);
+  return distance > name.length / 3 ? 'remove it' : `write '${word}', or remove it`;
+}
+
+/** Returns a known setting with the same time or size, for a name that ends in another unit: `'retention.ms': '86400000'` for `retention.hours`. */
+function findSettingInOtherUnit(key: string, value: string, known: ReadonlyMap<string, unknown>): string | undefined {
+  const [, stem, unit] = /^(.+)\.(\w+)$/.exec(key) ?? [];
+  const amounts = { ms: parseDurationMillis(`${value}${unit}`), bytes: parseSizeBytes(`${value}${unit}`) };
+  for (const [ending, amount] of Object.entries(amounts)) {
+    const name = [`${stem}.${ending}`, `log.${stem}.${ending}`].find((candidate) => known.has(candidate));
+    if (name !== undefined && amount !== undefined) return `'${name}': '${amount}'`;
+  }
+  return undefined;
+}
+
+/** Kafka reads no units, so the hint for `7d` or `1Gi` has the number. */
+function valueHint(key: string, value: string): string {
+  const millis = key.endsWith('.ms') ? parseDurationMillis(String(value)) : undefined;
+  const amount = key.endsWith('.bytes') ? parseSizeBytes(String(value)) : millis;
+  return amount === undefined ? 'use such a value' : `write '${key}': '${amount}'`;
+}

@@ -1,0 +1,77 @@
+import { refuse } from '../../../core/guarantees/message';
+import { BackupPlan, PromisePlan, WorkloadPlan } from '../../../core/plan';
+import { nearestWholeNumber } from '../../../core/props/hint-code';
+import { formatValue } from '../../../core/props/values';
+import { majorOf } from '../../../core/props/version';
+import { backupBytesPerSecond, fullCopyBackupPlan } from '../../../workloads/cluster/backups';
+import { withDrill } from '../../../workloads/cluster/drill';
+import { PlanRequest } from '../../../workloads/cluster/engine';
+import { PostgresBackupOptions } from '../postgres-options';
+
+/** An allowance for the upload of one file of the write-ahead log, which has 16 MiB. */
+const UPLOAD_SECONDS = 30;
+const MIN_ARCHIVE_TIMEOUT_SECONDS = 30;
+/** Each upload is a Python process, and they share the 1 GiB of the plugin's sidecar with a full backup. */
+const MAX_PARALLEL_WAL_UPLOADS = 8;
+
+/** The smallest `recoveryPoint` (RPO) that a WAL archive provides. */
+export const MIN_ARCHIVE_RPO_SECONDS = MIN_ARCHIVE_TIMEOUT_SECONDS + UPLOAD_SECONDS;
+
+/**
+ * The longest time until the server closes a file of the write-ahead log, so that it is archived. CloudNativePG's default is five minutes.
+ * https://www.postgresql.org/docs/17/runtime-config-wal.html#GUC-ARCHIVE-TIMEOUT
+ */
+export function archiveTimeoutSeconds({ recoveryPointSeconds = Infinity }: PromisePlan): number {
+  return Math.min(300, Math.max(MIN_ARCHIVE_TIMEOUT_SECONDS, recoveryPointSeconds - UPLOAD_SECONDS));
+}
+
+/** Returns the backups, with the recovery point and time that they provide for a full volume. */
+export function backupPlan(request: PlanRequest, options: PostgresBackupOptions): BackupPlan {
+  return withDrill(request, scheduledBackupPlan(request, options), options.drill, request.storage);
+}
+
+function scheduledBackupPlan(request: PlanRequest, options: PostgresBackupOptions): BackupPlan {
+  const { path, promise, storage, operatorName } = request;
+  checkParallelWalUploads(request, options);
+  if (operatorName === undefined) return fullCopyBackupPlan(request, options);
+  // The archive provides the recovery point, so the schedule does not depend on it.
+  const baseBackups = fullCopyBackupPlan(
+    { ...request, promise: { ...promise, recoveryPointSeconds: undefined } },
+    options,
+  );
+  return {
+    ...baseBackups,
+    parallelWalUploads: options.parallelWalUploads,
+    losesSeconds: archiveTimeoutSeconds(promise) + UPLOAD_SECONDS,
+    // The WAL since the last full backup is replayed. It is assumed to be no larger than the volume.
+    restoresSeconds: baseBackups.restoresSeconds + Math.ceil(storage.bytes / backupBytesPerSecond(path, options)),
+  };
+}
+
+function checkParallelWalUploads({ path, operatorName }: PlanRequest, options: PostgresBackupOptions): void {
+  const count = options.parallelWalUploads;
+  if (count === undefined) return;
+  const what = 'backup.parallelWalUploads';
+  if (operatorName === undefined) {
+    refuse({
+      path,
+      what,
+      problem: 'a cluster without an operator archives no WAL',
+      change: 'remove parallelWalUploads',
+    });
+  }
+  if (!Number.isInteger(count) || count < 1 || count > MAX_PARALLEL_WAL_UPLOADS) {
+    refuse({
+      path,
+      what,
+      got: formatValue(count),
+      expected: `a whole number from 1 to ${MAX_PARALLEL_WAL_UPLOADS}`,
+      change: `write backup: { parallelWalUploads: ${nearestWholeNumber(count, 4, 1, MAX_PARALLEL_WAL_UPLOADS)} }`,
+    });
+  }
+}
+
+/** Returns the folder in the store for a cluster that an operator runs. It contains the major version, because after a major upgrade the names of WAL files repeat, and would overwrite those that the older backups need. https://cloudnative-pg.io/docs/1.30/postgres_upgrades */
+export function archiveFolder({ version }: WorkloadPlan, clusterName: string): string {
+  return `${clusterName}-${majorOf(version)}`;
+}

@@ -1,0 +1,158 @@
+import { lostGroups } from './groups';
+import { Effect } from '../../../core/changes/known-kind';
+import { DeclaredSystem, SystemChange } from '../../../core/changes/system-change';
+import { DECLARED_USERS, SETUP } from '../identity';
+
+/** A change of a database or a user, with its own name. */
+type ResourceChange = Omit<SystemChange, 'namespace'>;
+
+/** The databases and users of a cluster, as its setup Job receives them. */
+interface DatabasesAndUsers {
+  readonly databases: Map<string, { readonly locale?: string; readonly initSql?: string }>;
+  /** The groups of each user. Empty with an operator, whose Cluster lists them. */
+  readonly users: Map<string, string[]>;
+  /** The comment on the users of an existing server, which contains `programName`. */
+  readonly userComment?: string;
+}
+
+/** Reads the files that setup-sql.ts writes. The release 622ad5b had the statements for roles and databases in one file, `setup.sql`. */
+export function readDatabasesAndUsers({ workloads, files }: DeclaredSystem): DatabasesAndUsers {
+  const mounted = workloads.filter(({ component }) => component === SETUP).flatMap(({ configMaps }) => configMaps);
+  const setupFiles = new Map(mounted.flatMap((name) => Object.entries(files[name] ?? {})));
+  const sql = [...setupFiles]
+    .filter(([name]) => /^(setup|roles|.*\.database)\.sql$/.test(name))
+    .map(([, text]) => text)
+    .join('\n');
+  const locales = new Map(
+    [...sql.matchAll(/CREATE DATABASE (\w+) .*LOCALE ''([^']*)''/g)].map(([, name, locale]) => [name, locale]),
+  );
+  const grants = [...sql.matchAll(new RegExp(`GRANT (${DECLARED_USERS}[\\w, ]*) TO (\\w+);`, 'g'))];
+  const readVariable = (name: string) =>
+    new RegExp(`^\\\\set ${name} '(.*)'$`, 'm').exec(setupFiles.get('declared.sql') ?? '')?.[1];
+  return {
+    userComment: readVariable('user_mark'),
+    databases: new Map(
+      [...sql.matchAll(/^\\connect (\w+)$/gm)].map(([, name]) => [
+        name,
+        { locale: locales.get(name), initSql: setupFiles.get(`${name}.init.sql`) },
+      ]),
+    ),
+    users: new Map([
+      ...grants.map(([, groups, name]) => [name, groups.split(', ')] as [string, string[]]),
+      ...parseExistingServerUsers(readVariable('users'), readVariable('grants')),
+    ]),
+  };
+}
+
+/** Reads the arrays `{web,report}` and `{web:orders_owner}` of existing/setup-sql.ts. */
+function parseExistingServerUsers(users = '{}', grants = '{}'): [string, string[]][] {
+  const [names, pairs] = [users, grants].map((list): string[] => list.match(/[\w:]+/g) ?? []);
+  const groupsOf = (name: string) =>
+    pairs.filter((pair) => pair.startsWith(`${name}:`)).map((pair) => pair.split(':')[1]);
+  return names.map((name) => [name, groupsOf(name)]);
+}
+
+/** The effects of changed databases and users. */
+export function databaseAndUserChanges(previous: DeclaredSystem, next: DeclaredSystem): ResourceChange[] {
+  const [before, after] = [previous, next].map(readDatabasesAndUsers);
+  const builtin = [previous, next].every(({ resources }) => !resources.Cluster);
+  return [
+    ...removedDatabaseChanges(before, after),
+    ...initSqlChanges(before, after),
+    ...(builtin ? [...localeChanges(before, after), ...userChanges(before, after)] : []),
+  ];
+}
+
+function removedDatabaseChanges(
+  { databases: before }: DatabasesAndUsers,
+  { databases: after }: DatabasesAndUsers,
+): ResourceChange[] {
+  const added = [...after.keys()].filter((database) => !before.has(database));
+  const renamed =
+    added.length === 0
+      ? ''
+      : `, and ${added.join(', ')} ${added.length === 1 ? 'starts' : 'start'} empty, because a database is not renamed`;
+  const remedy = `it stays in PostgreSQL with its data, but its users lose access${renamed}: keep it, or move its data and clients first and let this rule through`;
+  return [...before.keys()]
+    .filter((name) => !after.has(name))
+    .map((name) => ({ kind: 'PostgresDatabase', name, path: [], effect: Effect.CLIENTS_BROKEN, remedy }));
+}
+
+function initSqlChanges(before: DatabasesAndUsers, after: DatabasesAndUsers): ResourceChange[] {
+  const normalizeWhitespace = (sql: string) => sql.replace(/\s+/g, ' ').trim();
+  const remedy =
+    'initSql runs once, so the database does not get this change: make it in a migration. Let this rule through if you have, or if initSql has failed so far';
+  return [...after.databases].flatMap(([name, { initSql }]) => {
+    const former = before.databases.get(name)?.initSql;
+    if (former === undefined || initSql === undefined || normalizeWhitespace(former) === normalizeWhitespace(initSql)) {
+      return [];
+    }
+    return [
+      {
+        kind: 'PostgresDatabase',
+        name,
+        path: ['initSql'],
+        was: former,
+        is: initSql,
+        effect: Effect.IGNORED,
+        remedy,
+      },
+    ];
+  });
+}
+
+function localeChanges(before: DatabasesAndUsers, after: DatabasesAndUsers): ResourceChange[] {
+  const remedy =
+    'an existing database keeps its locale: keep the old value, or add another database and copy the tables';
+  return [...after.databases].flatMap(([name, { locale }]) => {
+    const former = before.databases.get(name);
+    return former && former.locale !== locale
+      ? [
+          {
+            kind: 'PostgresDatabase',
+            name,
+            path: ['locale'],
+            was: former.locale,
+            is: locale,
+            effect: Effect.IGNORED,
+            remedy,
+          },
+        ]
+      : [];
+  });
+}
+
+function userChanges(before: DatabasesAndUsers, after: DatabasesAndUsers): ResourceChange[] {
+  // A removed database has its own finding, so the loss of its groups is not reported.
+  const removed = [...before.databases.keys()].filter((database) => !after.databases.has(database));
+  const stillExists = (group: string) => !removed.includes(group.replace(/_[a-z]+$/, ''));
+  return [...before.users].flatMap(([name, former]): ResourceChange[] => {
+    const user = { kind: 'PostgresUser', name };
+    const groups = after.users.get(name);
+    if (!groups) {
+      return [
+        {
+          ...user,
+          path: [],
+          effect: Effect.RESOURCES_CHANGED,
+          remedy:
+            'it can no longer log in, and its sessions end; its role stays. Delete its Secret, or a later user of this name gets the same password',
+        },
+      ];
+    }
+    const lost = lostGroups(former, groups).filter(stillExists);
+    const remedy = `${name} loses the privileges of ${lost.join(', ')}, and its sessions end: change its clients first, then let this rule through`;
+    return lost.length === 0
+      ? []
+      : [
+          {
+            ...user,
+            path: ['groups'],
+            was: former.join(', '),
+            is: groups.join(', '),
+            effect: Effect.CLIENTS_BROKEN,
+            remedy,
+          },
+        ];
+  });
+}

@@ -1,0 +1,51 @@
+import { Certificates } from '../../../core/certificates/certificates';
+import { warn } from '../../../core/guarantees/message';
+import { CertificatePlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
+import { dnsName } from '../../../core/platform/network';
+import { serviceHostName, PRIMARY, SETUP_ROLE, SUPERUSER } from '../identity';
+
+/** How a Job logs in. */
+type JobLogin = Required<Pick<TaskPlan, 'environment' | 'secrets' | 'secretVariables'>>;
+
+/** The folder from which the scripts read the certificate. */
+const TLS_PATH = '/etc/postgresql/tls';
+
+/** Returns the certificate that logs in as the superuser. If `Certificates.secrets()` names none for that, it is the server's certificate. */
+export function superuserCertificate({ certificates }: WorkloadPlan): CertificatePlan {
+  return certificates.find(({ name }) => name === SUPERUSER) ?? certificates[0];
+}
+
+/** Without an operator, Jobs log in as the superuser with a certificate. */
+export function adminLogin(plan: WorkloadPlan): JobLogin {
+  return {
+    environment: { PGHOST: dnsName(plan.site, serviceHostName(plan, PRIMARY)), PGUSER: 'postgres' },
+    secrets: [{ name: 'tls', secretName: superuserCertificate(plan).secretName, path: TLS_PATH }],
+    secretVariables: [],
+  };
+}
+
+/** Warns if clients may get a certificate with which the server accepts a superuser. */
+export function warnOfSuperuserAccess(
+  { name, namespaceName }: WorkloadPlan,
+  path: string,
+  certificates?: Certificates,
+): void {
+  if (certificates?._secrets && !Object.hasOwn(certificates._secrets, SUPERUSER)) {
+    warn({
+      path,
+      what: 'certificates',
+      problem:
+        "the server's certificate also logs in as the superuser, so a client that mounts its whole Secret for the CA certificate can do so too",
+      change: `add '${SUPERUSER}' to Certificates.secrets(), with a client certificate for the subject CN=${name}-${SUPERUSER},O=${namespaceName}`,
+    });
+  }
+}
+
+/** CloudNativePG creates one role with a database of the same name, and keeps its password in the Secret `<cluster>-app`. The setup Job uses that role. */
+export function setupLogin(plan: WorkloadPlan): JobLogin {
+  return {
+    environment: { PGHOST: dnsName(plan.site, serviceHostName(plan, PRIMARY)), PGUSER: SETUP_ROLE },
+    secrets: [{ name: 'tls', secretName: plan.certificates[0].secretName, path: TLS_PATH, key: 'ca.crt' }],
+    secretVariables: [{ name: 'PGPASSWORD', secretName: `${plan.name}-app`, key: 'password' }],
+  };
+}

@@ -1,0 +1,98 @@
+import { refuse } from '../../../core/guarantees/message';
+import {
+  Audience,
+  ComponentLife,
+  ComponentPlan,
+  GroupPlan,
+  LossEffect,
+  Takeover,
+  UpdateOrder,
+} from '../../../core/plan';
+import { MIB } from '../../../core/props/bytes';
+import { checkImage } from '../../../core/props/image';
+import { imageName, IMAGES } from '../../../core/props/known-images';
+import { formatValue, checkWholeNumber, formatSettingCode } from '../../../core/props/values';
+import { PlanRequest } from '../../../workloads/cluster/engine';
+import { memberPlacement } from '../../../workloads/cluster/members/placement';
+import { POOLER, PORT } from '../identity';
+import { PostgresPoolerOptions, PostgresPoolMode } from '../postgres-options';
+
+/** Connections for the superuser, the exporter of metrics and the setup Job. */
+const RESERVED_CONNECTIONS = 10;
+
+/** The pods of PgBouncer. */
+export function poolerComponent(
+  request: PlanRequest,
+  options: PostgresPoolerOptions,
+  server: ComponentPlan,
+): ComponentPlan {
+  const { replicas = 2, mode = PostgresPoolMode.SESSION, config = {} } = options;
+  const { path, promise, site, pods } = request;
+  checkWholeNumber(path, 'pooler.replicas', replicas, 1, 2);
+  if (!Object.values(PostgresPoolMode).includes(mode)) {
+    refuse({
+      path,
+      what: 'pooler.mode',
+      got: formatValue(mode),
+      expected: 'PostgresPoolMode.SESSION or PostgresPoolMode.TRANSACTION',
+      change: 'write one of them',
+    });
+  }
+  for (const [name, value] of Object.entries(config)) {
+    const what = `pooler.config['${name}']`;
+    if (name === 'pool_mode') {
+      refuse({
+        path,
+        what,
+        problem: 'pooler.mode sets it',
+        change: 'write pooler: { mode: PostgresPoolMode.TRANSACTION }',
+      });
+    }
+    if (typeof value !== 'string') {
+      refuse({
+        path,
+        what,
+        got: formatValue(value),
+        expected: 'a text',
+        change: `write ${name}: ${formatSettingCode(value)}`,
+      });
+    }
+  }
+  // Each session holds a connection of the pool. With PgBouncer's default of 20, further clients would wait although the server has room for them.
+  const sessionsPerPod = Math.max(
+    1,
+    Math.floor(((Number(server.settings!.max_connections) || 100) - RESERVED_CONNECTIONS) / replicas),
+  );
+  return {
+    name: POOLER,
+    life: ComponentLife.STATELESS,
+    replicas,
+    image: checkImage(path, 'pooler.image', options.image ?? imageName(IMAGES.pgbouncer, request.imageRegistry)),
+    user: 998,
+    resources: { cpuMillis: 100, memoryBytes: 256 * MIB },
+    ports: [{ ...PORT, audience: Audience.CLIENTS }],
+    settings: {
+      max_client_conn: '1000',
+      ...(mode === PostgresPoolMode.SESSION && { default_pool_size: String(sessionsPerPod) }),
+      ...config,
+      pool_mode: mode,
+    },
+    gate: { command: ['pg_isready'], everySeconds: 10, timeoutSeconds: 5 },
+    placement: memberPlacement(promise, site, replicas),
+    update: { order: UpdateOrder.SERIAL },
+    pod: pods,
+  };
+}
+
+/** Any pod of the pooler can serve a client. */
+export function poolerGroup({ name, replicas }: ComponentPlan): GroupPlan {
+  return {
+    name,
+    components: [name],
+    copies: replicas,
+    servesWith: 1,
+    takeover: Takeover.NOT_NEEDED,
+    lossOfOne: LossEffect.NOTHING,
+    holdsState: false,
+  };
+}

@@ -1,0 +1,87 @@
+import { evenShare } from '../../../core/guarantees/arithmetic';
+import { refuse } from '../../../core/guarantees/message';
+import { formatEnumConstant } from '../../../core/guarantees/words';
+import { Failure, GroupPlan, LossEffect, Takeover } from '../../../core/plan';
+import { PlanRequest } from '../../../workloads/cluster/engine';
+import { SERVER } from '../identity';
+import { FAILOVER } from '../operations';
+
+const SURVIVES_NONE_CODE = 'guarantees: { survives: Failure.NONE }';
+
+/** Returns hints how to fix a declaration: the line that adds the operator, and a hint for each rule. */
+export function remedies(
+  request: PlanRequest,
+  hasBackup = false,
+): { operator: string; byRule: Record<string, string> } {
+  const { namespaceName, operatorName, replicas } = request;
+  const operator = `add operator: CloudNativePg.existing({ version: '1.30.2', watches: ['${namespaceName}'] })`;
+  const useThreeReplicas = `write replicas: 3${operatorName === undefined ? ` and ${operator}` : ''}`;
+  return {
+    operator,
+    byRule: {
+      ...(replicas === 1 && { 'availability/single-point': `write ${SURVIVES_NONE_CODE}, or ${useThreeReplicas}` }),
+      'replication/copies':
+        'use three zones with 3, 5 or more replicas, so that a zone has less than half of them, or write keepsAcknowledgedWrites: false',
+      ...(!hasBackup && { 'recovery/provided': "write backup: { store: ObjectStore.s3({ bucket: 'shop-backups' }) }" }),
+    },
+  };
+}
+
+/** @throws if built-in objects can't provide the replicas or guarantees, or if one lost instance would stop synchronous replication */
+export function checkReplication(request: PlanRequest): void {
+  const { path, replicas, promise, operatorName } = request;
+  const { operator } = remedies(request);
+  if (operatorName !== undefined && operatorName !== 'cloudnative-pg') {
+    refuse({
+      path,
+      what: 'operator',
+      problem: `${operatorName} does not run PostgreSQL`,
+      change: `remove it, and ${operator}`,
+    });
+  }
+  const because = `on built-in objects ${FAILOVER.how}: a controller must decide that the primary is lost, and keep it from accepting writes`;
+  if (operatorName === undefined && replicas > 1) {
+    refuse({
+      path,
+      what: 'replicas',
+      problem: `${replicas} instances need an operator, because ${because}`,
+      change: `${operator}, or write replicas: 1 and ${SURVIVES_NONE_CODE}`,
+    });
+  }
+  if (operatorName === undefined && promise.survives !== Failure.NONE) {
+    refuse({
+      path,
+      what: 'guarantees.survives',
+      problem: `${formatEnumConstant('Failure', promise.survives)}${promise.survives === Failure.NODE ? ', the default,' : ''} needs an operator, because ${because}`,
+      change: `write replicas: 3 and ${operator}, or write ${SURVIVES_NONE_CODE}`,
+    });
+  }
+  if (replicas === 2 && promise.keepsAcknowledgedWrites) {
+    refuse({
+      path,
+      what: 'replicas',
+      problem:
+        'keepsAcknowledgedWrites makes each commit wait for a standby, so with 2 instances the loss or restart of one stops all writes',
+      change:
+        'write replicas: 3, or write guarantees: { keepsAcknowledgedWrites: false } and accept that a failover can lose the last commits',
+    });
+  }
+}
+
+/** Returns the instances as a group. If the declared failure can take down n instances, a commit waits for n standbys, so that one copy remains. That is also the smallest number with which CloudNativePG's quorum check (R + W > N) permits the failover: https://cloudnative-pg.io/docs/1.30/failover */
+export function replicationGroup({ replicas, promise, site }: PlanRequest): GroupPlan {
+  const lostInstances =
+    promise.survives === Failure.ZONE && site.zones.length > 1 ? evenShare(replicas, site.zones.length) : 1;
+  const acknowledgedBy = replicas > 1 && promise.keepsAcknowledgedWrites ? lostInstances + 1 : 1;
+  return {
+    name: 'instances',
+    components: [SERVER],
+    copies: replicas,
+    servesWith: acknowledgedBy,
+    acknowledgedBy,
+    takeover: replicas > 1 ? Takeover.AGENT : Takeover.SAME_POD,
+    lossOfOne: LossEffect.PAUSE,
+    electsStale: replicas > 1 && acknowledgedBy === 1,
+    holdsState: true,
+  };
+}

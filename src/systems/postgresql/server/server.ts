@@ -1,0 +1,136 @@
+import { PORT, SERVER, SYSTEM, VOLUME_PATH } from '../identity';
+import { warnOfHarmfulImage } from './images';
+import { refuse } from '../../../core/guarantees/message';
+import { Audience, ComponentLife, ComponentPlan, UpdateOrder } from '../../../core/plan';
+import { MIB } from '../../../core/props/bytes';
+import { checkImage } from '../../../core/props/image';
+import { imageName, IMAGES } from '../../../core/props/known-images';
+import { requestedCpuMillis } from '../../../core/props/resources';
+import { hasToken } from '../../../core/props/tokens';
+import { majorOf } from '../../../core/props/version';
+import { PlanRequest } from '../../../workloads/cluster/engine';
+import { dataVolume } from '../../../workloads/cluster/members/data-volume';
+import { memberPlacement } from '../../../workloads/cluster/members/placement';
+import { parseDatabaseImage } from '../../database-images';
+import { PostgresOptions } from '../postgres-options';
+import { serverSettings } from '../settings/settings';
+import { checkSettings } from '../settings/settings-check';
+
+/** The default images, with their users. The operator's process runs in the same container as the server, and needs memory too. */
+const OFFICIAL_IMAGE = { image: IMAGES.postgres, user: 999, minMebibytes: 128 };
+const OPERATOR_IMAGE = { image: IMAGES.operatedPostgres, user: 26, minMebibytes: 256 };
+
+/** The longest time for the last checkpoint. If the server is killed, it replays the write-ahead log at its next start. */
+const STOP_SECONDS = 300;
+/** An empty cluster has 40 MiB, and each file of the write-ahead log 16 MiB. */
+const MIN_STORAGE_BYTES = 512 * MIB;
+
+/** Returns the parts of the instances that are the same with and without an operator. */
+export function serverComponent(request: PlanRequest, options: PostgresOptions): ComponentPlan {
+  const { path, resources, storage, pods, promise, site, replicas } = request;
+  const defaults = request.operatorName === undefined ? OFFICIAL_IMAGE : OPERATOR_IMAGE;
+  const memoryBytes = resources.memoryBytes ?? 2048 * MIB;
+  if (memoryBytes < defaults.minMebibytes * MIB) {
+    refuse({
+      path,
+      what: 'resources.memory',
+      got: `${Math.floor(memoryBytes / MIB)} MiB`,
+      expected: `${defaults.minMebibytes} MiB or more for the server's processes and their shared memory`,
+      change: `write resources: { memory: { limit: Size.mebibytes(${defaults.minMebibytes}) } }`,
+    });
+  }
+  checkStorage(request);
+  checkNoPassword(request, options);
+  checkSettings(request, options, memoryBytes);
+  if (typeof options.image === 'string' && defaults === OFFICIAL_IMAGE) {
+    warnOfHarmfulImage(path, options.image, options.version);
+  }
+  return {
+    name: SERVER,
+    life: ComponentLife.MEMBER,
+    replicas,
+    image:
+      options.image === undefined
+        ? imageName(defaults.image, request.imageRegistry, options.version.version)
+        : checkCustomImage(request, options.image, options.version.major),
+    user: defaults.user,
+    resources: { ...resources, cpuMillis: requestedCpuMillis(resources, 500), memoryBytes },
+    ports: [{ ...PORT, audience: Audience.CLIENTS }],
+    settings: serverSettings(request, memoryBytes, options),
+    volumes: [dataVolume(VOLUME_PATH, storage)],
+    // /usr/bin/pg_isready is a wrapper in Perl.
+    gate: {
+      command: [`/usr/lib/postgresql/${options.version.major}/bin/pg_isready`],
+      everySeconds: 5,
+      timeoutSeconds: 5,
+    },
+    farewell: { waitSeconds: 0, stopSeconds: STOP_SECONDS, graceSeconds: STOP_SECONDS },
+    placement: memberPlacement(promise, site, replicas),
+    update: { order: UpdateOrder.SERIAL },
+    pod: pods,
+  };
+}
+
+/** Charts and the official image take the superuser's password as a text, so people look for such a prop. */
+function checkNoPassword({ path, pods }: PlanRequest, options: PostgresOptions): void {
+  const variables = Object.keys(pods?.environment ?? {}).filter((name) => /^(PG|POSTGRES(QL)?_).*PASSWORD$/.test(name));
+  const [what] = [
+    ...Object.keys(options).filter((name) => /password$/i.test(name)),
+    ...variables.map((name) => `pods.environment.${name}`),
+  ];
+  if (what === undefined) return;
+  refuse({
+    path,
+    what,
+    problem: 'a password would be readable in the manifests, and the superuser has none',
+    change: 'remove it, and declare users with addUser() or grants',
+  });
+}
+
+function checkStorage({ path, storage }: PlanRequest): void {
+  const change = 'write storage: DataStorage.persistent(Size.gibibytes(1))';
+  if (!storage.durable) {
+    refuse({ path, what: 'storage', problem: 'a new pod would start without the databases and users', change });
+  }
+  if (storage.bytes < MIN_STORAGE_BYTES) {
+    refuse({
+      path,
+      what: 'storage',
+      got: `${Math.floor(storage.bytes / MIB)} MiB`,
+      expected: `${MIN_STORAGE_BYTES / MIB} MiB or more for the data and the write-ahead log (WAL)`,
+      change,
+    });
+  }
+}
+
+function checkCustomImage({ path, operatorName }: PlanRequest, image: string, major: number): string {
+  if (hasToken(checkImage(path, 'image', image))) return image;
+  const known = parseDatabaseImage(image);
+  const imageMajor = known?.system === SYSTEM ? majorOf(known.version) : major;
+  if (imageMajor !== major) {
+    refuse({
+      path,
+      what: 'image',
+      problem: `'${image}' contains PostgreSQL ${imageMajor}, which can't read the data of version ${major}`,
+      change: `use an image of version ${major}, or migrate the data as docs/postgresql/README.md describes and change version too`,
+    });
+  }
+  if (/(^|\/)[^/:@]+(:latest)?$/.test(image)) {
+    refuse({
+      path,
+      what: 'image',
+      problem: `'${image}' names no version, so a node may pull another major version`,
+      change: `write a tag with the version ${major}`,
+    });
+  }
+  const incompatibleImages = operatorName === undefined ? /cloudnative-pg\// : /^(docker\.io\/)?(library\/)?postgres:/;
+  if (/:.*alpine|(^|\/)bitnami\w*\//.test(image) || incompatibleImages.test(image)) {
+    refuse({
+      path,
+      what: 'image',
+      problem: `'${image}' has other users and programs than the default image`,
+      change: 'remove image, or use one that is based on the default image',
+    });
+  }
+  return image;
+}

@@ -1,0 +1,249 @@
+import { ENUM_VALUES, knownSettings, SettingKind } from './known-settings';
+import { refuse, warn } from '../../../core/guarantees/message';
+import { nearestWord } from '../../../core/guarantees/nearest';
+import { ConflictPlan } from '../../../core/plan';
+import { MIB } from '../../../core/props/bytes';
+import { parseSizeBytes, parseDurationMillis } from '../../../core/props/hint-code';
+import { formatValue, formatSettingCode } from '../../../core/props/values';
+import { PlanRequest } from '../../../workloads/cluster/engine';
+import { PostgresOptions } from '../postgres-options';
+import { extensionImageHint } from '../server/images';
+import { findImageContents, runsOfficialImage } from '../server/official-image';
+
+/*
+ * A setting that the server rejects keeps it from starting, and a single instance is already stopped by then.
+ * https://www.postgresql.org/docs/17/config-setting.html
+ */
+
+/** Settings that the library or the operator must choose, with the reason or the prop that changes them. */
+const MANAGED_SETTINGS: [RegExp, string][] = [
+  [
+    /^(port|listen_addresses|unix_socket_\w+|(config|hba|ident|external_pid)_file|data_directory)$/,
+    'the manifests and scripts depend on it',
+  ],
+  [
+    /^(ssl|ssl_(ca|cert|key)_file|password_encryption)$/,
+    'all clients use TLS and SCRAM, and the prop certificates chooses the issuer',
+  ],
+  [
+    /^(archive_\w+|restore_command|recovery_target\w*)$/,
+    'it follows from backup, restore and guarantees.recoveryPoint',
+  ],
+  [
+    /^(synchronous_standby_names|primary_conninfo|primary_slot_name|hot_standby)$/,
+    'it follows from replicas and guarantees',
+  ],
+];
+
+const OFF = /^(off?|f(a|al|als|alse)?|no?|0)$/i;
+const ON = /^(on|t(r|ru|rue)?|y(e|es)?|1)$/i;
+const SIZE_UNITS: Record<string, number> = { B: 1, kB: 1024, MB: MIB, GB: 1024 * MIB, TB: 1024 * 1024 * MIB };
+const TIME_UNITS: Record<string, number> = { ms: 1, s: 1000, min: 60_000, h: 3_600_000, d: 86_400_000 };
+
+function isNumber(text: string): boolean {
+  return text.trim() !== '' && Number.isFinite(Number(text));
+}
+
+/** The valid values of each kind. */
+const SYNTAX_BY_KIND: Record<SettingKind, { valid: (value: string) => boolean; expected: string; example: string }> = {
+  flag: { valid: (value) => ON.test(value) || OFF.test(value), expected: 'on or off', example: 'on' },
+  number: { valid: isNumber, expected: 'a number', example: '100' },
+  size: {
+    valid: (value) => isNumber(value.replace(/[kMGT]?B$/, '')),
+    expected: 'a number with one of the units B, kB, MB, GB and TB',
+    example: '16MB',
+  },
+  time: {
+    valid: (value) => isNumber(value.replace(/(us|ms|s|min|h|d)$/, '')),
+    expected: 'a number with one of the units us, ms, s, min, h and d',
+    example: '30s',
+  },
+  text: {
+    valid: (value) => !/^'.*'$/.test(value),
+    expected: 'a text without the quotes of postgresql.conf',
+    example: '...',
+  },
+};
+
+/** @throws for settings with which the server does not start */
+export function checkSettings(request: PlanRequest, options: PostgresOptions, memoryBytes: number): void {
+  const { path, operatorName } = request;
+  const { config = {}, version } = options;
+  const official = runsOfficialImage(options, operatorName !== undefined);
+  const known = knownSettings(version.major);
+  for (const [name, value] of Object.entries(config)) {
+    checkSetting(path, name, value, known.get(name));
+    // Settings of extensions have a dot in their names.
+    if (!version.proven || name.includes('.') || known.has(name)) continue;
+    const { word } = nearestWord(name, [...known.keys()]);
+    (official ? refuse : warn)({
+      path,
+      what: `config['${name}']`,
+      problem: 'PostgreSQL has no such setting, and does not start with it',
+      change: knownSettings(18).has(name) ? 'remove it, because it needs PostgreSQL 18' : `did you mean '${word}'?`,
+    });
+  }
+  checkLibraries(path, options, operatorName !== undefined);
+  if (config.wal_level === 'minimal' && (config.max_wal_senders !== '0' || request.replicas > 1)) {
+    refuse({
+      path,
+      what: "config['wal_level']",
+      problem: "'minimal' only works with one instance and max_wal_senders: '0'",
+      change: 'remove it',
+    });
+  }
+  if (known.has('io_method') && config.io_method?.toLowerCase() === 'io_uring') {
+    warn({
+      path,
+      what: "config['io_method']",
+      problem: "containerd's default seccomp profile forbids io_uring, and the server then does not start",
+      change: 'remove it',
+    });
+  }
+  checkSizes(request, config, memoryBytes);
+}
+
+/** Libraries whose settings begin with their name, and have no effect unless the library is loaded. CloudNativePG loads some of them itself. */
+const NEEDS_PRELOADING = ['auth_delay', 'auto_explain', 'passwordcheck', 'pg_prewarm', 'pg_stat_statements', 'pgaudit'];
+const PRELOADED_BY_OPERATOR = ['auto_explain', 'pg_stat_statements', 'pgaudit'];
+
+function checkLibraries(path: string, options: PostgresOptions, operated: boolean): void {
+  const { config = {}, version } = options;
+  const parseNames = (list = '') => list.split(',').flatMap((name) => name.trim() || []);
+  const preloaded = parseNames(config.shared_preload_libraries);
+  const contents = findImageContents(options, operated);
+  for (const library of preloaded.filter((name) => contents && !contents.libraries.includes(name))) {
+    (runsOfficialImage(options, operated) ? refuse : warn)({
+      path,
+      what: "config['shared_preload_libraries']",
+      problem: `${contents!.name} does not contain '${library}'`,
+      change: extensionImageHint(library, version, operated),
+    });
+  }
+  // Without that setting, the start script loads pg_stat_statements.
+  const implied = !operated && config.shared_preload_libraries === undefined ? ['pg_stat_statements'] : [];
+  const loaded = [
+    ...preloaded,
+    ...parseNames(config.session_preload_libraries),
+    ...implied,
+    ...(operated ? PRELOADED_BY_OPERATOR : []),
+  ];
+  for (const library of NEEDS_PRELOADING.filter((name) => !loaded.includes(name))) {
+    const setting = Object.keys(config).find((name) => name.startsWith(`${library}.`));
+    if (setting === undefined) continue;
+    warn({
+      path,
+      what: `config['${setting}']`,
+      problem: `it has no effect, because the server does not load ${library}`,
+      change: `add shared_preload_libraries: '${[...preloaded, ...implied, library].join(',')}' to config`,
+    });
+  }
+}
+
+function checkSetting(path: string, name: string, value: string, kind: SettingKind = 'text'): void {
+  const what = `config['${name}']`;
+  if (!/^[a-z_][a-z0-9_]*(\.[a-z0-9_]+)*$/.test(name)) {
+    refuse({
+      path,
+      what,
+      got: formatValue(name),
+      expected: 'the name of a setting in lower case',
+      change: `write '${name.toLowerCase().replace(/[^a-z0-9_.]/g, '_')}'`,
+    });
+  }
+  if (typeof value !== 'string' || /\n/.test(value)) {
+    refuse({
+      path,
+      what,
+      got: formatValue(value),
+      expected: 'one line of text',
+      change: `write ${name}: ${formatSettingCode(value)}`,
+    });
+  }
+  const managed = MANAGED_SETTINGS.find(([pattern]) => pattern.test(name));
+  if (managed) refuse({ path, what, problem: `it can't be set, because ${managed[1]}`, change: 'remove it' });
+  const { valid, expected, example } = SYNTAX_BY_KIND[kind];
+  if (!valid(value)) {
+    const corrected = toServerSyntax(kind, value);
+    const change =
+      corrected === undefined ? `write a value such as ${name}: '${example}'` : `write ${name}: '${corrected}'`;
+    refuse({ path, what, got: formatValue(value), expected, change });
+  }
+  const choices = Object.hasOwn(ENUM_VALUES, name) ? ENUM_VALUES[name] : undefined;
+  if (choices && !choices.includes(value.toLowerCase())) {
+    refuse({
+      path,
+      what,
+      got: formatValue(value),
+      expected: `one of ${choices.join(', ')}`,
+      change: `write ${name}: '${nearestWord(value.toLowerCase(), choices).word}'`,
+    });
+  }
+}
+
+/** Returns a value as the server reads it: `512MB` for `512Mi`, `5min` for `5m`. */
+function toServerSyntax(kind: SettingKind, value: string): string | undefined {
+  if (kind === 'size') return formatInLargestUnit(parseSizeBytes(value), SIZE_UNITS);
+  if (kind === 'time') return formatInLargestUnit(parseDurationMillis(value), TIME_UNITS);
+  return kind === 'text' ? value.slice(1, -1) : undefined;
+}
+
+function formatInLargestUnit(amount: number | undefined, units: Record<string, number>): string | undefined {
+  if (amount === undefined) return undefined;
+  const [name, size] = Object.entries(units)
+    .reverse()
+    .find(([, each]) => amount % each === 0)!;
+  return `${amount / size}${name}`;
+}
+
+/** Returns the bytes of a size. `defaultUnitBytes` applies to a number without a unit. */
+export function parseSettingBytes(value: string, defaultUnitBytes: number): number {
+  return parseFloat(value) * (SIZE_UNITS[/[kMGT]?B$/.exec(value)?.[0] ?? ''] ?? defaultUnitBytes);
+}
+
+function checkSizes({ path, storage }: PlanRequest, config: Record<string, string>, memoryBytes: number): void {
+  const settingBytes = (name: string, defaultUnitBytes: number) => parseSettingBytes(config[name], defaultUnitBytes);
+  const memory = `the memory limit of ${Math.floor(memoryBytes / MIB)} MiB`;
+  if (settingBytes('shared_buffers', 8192) > (memoryBytes * 3) / 4) {
+    refuse({
+      path,
+      what: "config['shared_buffers']",
+      got: formatValue(config.shared_buffers),
+      expected: `at most three quarters of ${memory}, because the server is killed when it exceeds the limit`,
+      change: 'remove it to get a quarter, or raise resources.memory.limit',
+    });
+  }
+  for (const name of ['work_mem', 'maintenance_work_mem'].filter((one) => settingBytes(one, 1024) > memoryBytes / 2)) {
+    warn({
+      path,
+      what: `config['${name}']`,
+      problem: `one statement may use more than half of ${memory}, and get the server killed`,
+      change: 'lower it',
+    });
+  }
+  if (settingBytes('max_wal_size', MIB) > storage.bytes / 2) {
+    warn({
+      path,
+      what: "config['max_wal_size']",
+      problem: 'the write-ahead log (WAL) may use more than half of the volume, and the server stops when that is full',
+      change: 'lower it',
+    });
+  }
+}
+
+/** Returns the user's settings with which a crash loses acknowledged commits. */
+export function settingConflicts(
+  { promise, replicas }: PlanRequest,
+  config: Record<string, string> = {},
+): ConflictPlan[] {
+  if (!promise.keepsAcknowledgedWrites) return [];
+  const isUnsafe = (name: string) =>
+    OFF.test(config[name] ?? '') ||
+    (replicas > 1 && name === 'synchronous_commit' && /^(local|remote_write)$/i.test(config[name] ?? ''));
+  return ['fsync', 'full_page_writes', 'synchronous_commit'].filter(isUnsafe).map((name) => ({
+    setting: `config['${name}']`,
+    got: config[name],
+    expected: 'on',
+    guarantee: 'keepsAcknowledgedWrites',
+  }));
+}

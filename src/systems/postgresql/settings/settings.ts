@@ -1,0 +1,40 @@
+import { MIB } from '../../../core/props/bytes';
+import { PlanRequest } from '../../../workloads/cluster/engine';
+import { archiveTimeoutSeconds } from '../backups/backups';
+import { PostgresOptions } from '../postgres-options';
+
+function clampToInteger(min: number, value: number, max: number): number {
+  return Math.floor(Math.min(max, Math.max(min, value)));
+}
+
+/**
+ * Returns the settings of the server: those that follow from its resources, and the user's.
+ * https://www.postgresql.org/docs/17/runtime-config-resource.html, https://www.postgresql.org/docs/17/runtime-config-wal.html
+ */
+export function serverSettings(
+  request: PlanRequest,
+  memoryBytes: number,
+  { config = {}, backup }: PostgresOptions,
+): Record<string, string> {
+  const [memoryMebibytes, diskMebibytes] = [memoryBytes / MIB, request.storage.bytes / MIB];
+  const connections = Number(config.max_connections) || 100;
+  const operated = request.operatorName !== undefined;
+  return {
+    // PostgreSQL's manual suggests a quarter. The page cache uses what the processes leave.
+    shared_buffers: `${Math.floor(memoryMebibytes / 4)}MB`,
+    effective_cache_size: `${Math.floor((memoryMebibytes * 3) / 4)}MB`,
+    // Another quarter if all connections sort at the same time.
+    work_mem: `${clampToInteger(1, memoryMebibytes / 4 / connections, 64)}MB`,
+    // Each of the three autovacuum workers may use this much.
+    maintenance_work_mem: `${clampToInteger(8, memoryMebibytes / 16, 1024)}MB`,
+    // The server stops if the write-ahead log fills the volume.
+    max_wal_size: `${clampToInteger(128, diskMebibytes / 8, 4096)}MB`,
+    // Without a limit, the slot of a lost standby or of a forgotten subscriber keeps the log until the volume is full.
+    max_slot_wal_keep_size: `${Math.floor(diskMebibytes / 4)}MB`,
+    // A query whose sort is larger fails, instead of filling the volume. The limit applies to each process.
+    temp_file_limit: `${Math.floor(diskMebibytes / 4)}MB`,
+    ...(operated && { wal_keep_size: `${clampToInteger(32, diskMebibytes / 16, 512)}MB` }),
+    ...(operated && backup && { archive_timeout: `${archiveTimeoutSeconds(request.promise)}s` }),
+    ...config,
+  };
+}

@@ -1,0 +1,111 @@
+import { refuse, warn } from '../../../core/guarantees/message';
+import { formatValue, formatPropCode } from '../../../core/props/values';
+import { PostgresDatabaseOptions } from '../postgres-database';
+import { PostgresOptions } from '../postgres-options';
+import { extensionImageHint } from '../server/images';
+import { findImageContents, OFFICIAL_IMAGE_LOCALES, runsOfficialImage } from '../server/official-image';
+
+/** @throws if a database of this name is declared */
+export function checkDatabaseIsNew(path: string, name: string, databases: readonly { databaseName: string }[]): void {
+  if (!databases.some(({ databaseName }) => databaseName === name)) return;
+  refuse({
+    path,
+    what: `addDatabase('${name}')`,
+    got: 'the same name twice',
+    expected: 'a unique name',
+    change: 'use the result of the first call',
+  });
+}
+
+/** Checks the options of a database on any server. */
+export function checkDatabaseOptions(path: string, name: string, options: PostgresDatabaseOptions): void {
+  const { extensions = [], initSql = [], locale } = options;
+  const check = (option: string, valid: boolean, got: unknown, expected: string, example: string) => {
+    const what = `addDatabase('${name}').${option}`;
+    if (!valid) {
+      refuse({ path, what, got: formatValue(got), expected, change: `write ${formatPropCode(what, example)}` });
+    }
+  };
+  const isListMatching = (list: unknown, pattern: RegExp) =>
+    Array.isArray(list) && list.every((item) => typeof item === 'string' && pattern.test(item));
+  check(
+    'extensions',
+    isListMatching(extensions, /^[a-z][a-z0-9_-]*$/),
+    extensions,
+    'a list of names in lower case',
+    "['pg_trgm']",
+  );
+  check(
+    'extensions',
+    !extensions.includes('pgvector'),
+    'pgvector',
+    "'vector', which is the name of that project's extension",
+    "['vector']",
+  );
+  check(
+    'locale',
+    locale === undefined || isListMatching([locale], /^[\w.@-]+$/),
+    locale,
+    'the name of a locale',
+    "'en_US.utf8'",
+  );
+  if (!isListMatching(initSql, /\S/)) {
+    // without the value, which may be long or contain a password
+    refuse({
+      path,
+      what: `addDatabase('${name}').initSql`,
+      problem: 'it must be a list of SQL texts',
+      change: "write initSql: ['CREATE TABLE ...']",
+    });
+  }
+  if (initSql.some((sql) => /\b(ROLE|USER)\b[^;]*\bPASSWORD\s+E?'/i.test(sql))) {
+    refuse({
+      path,
+      what: `addDatabase('${name}').initSql`,
+      problem: 'it contains a password, which would be readable in the manifests',
+      change: 'declare the user with addUser()',
+    });
+  }
+}
+
+/** Checks the options of a database against those of its cluster. */
+export function checkDatabase(
+  path: string,
+  name: string,
+  options: PostgresDatabaseOptions,
+  cluster: PostgresOptions,
+  operated: boolean,
+): void {
+  checkDatabaseOptions(path, name, options);
+  const { extensions = [], locale } = options;
+  const libraries = cluster.config?.shared_preload_libraries;
+  if (!operated && extensions.includes('pg_stat_statements') && libraries?.includes('pg_stat_statements') === false) {
+    warn({
+      path,
+      what: `addDatabase('${name}').extensions`,
+      problem: "pg_stat_statements fails at each query, because config['shared_preload_libraries'] omits it",
+      change: 'add it to that setting',
+    });
+  }
+  const contents = findImageContents(cluster, operated);
+  if (contents === undefined) return;
+  const report = runsOfficialImage(cluster, operated) ? refuse : warn;
+  if (!operated && !OFFICIAL_IMAGE_LOCALES.test(locale ?? 'C')) {
+    const what = `addDatabase('${name}').locale`;
+    report({
+      path,
+      what,
+      got: formatValue(locale),
+      expected: 'one of the official image: C.UTF-8, C or en_US.utf8',
+      change: `write ${formatPropCode(what, "'en_US.utf8'")}`,
+    });
+  }
+  for (const missing of extensions.filter((extension) => !contents.extensions.includes(extension))) {
+    report({
+      path,
+      what: `addDatabase('${name}').extensions`,
+      problem: `${contents.name} does not contain '${missing}'`,
+      change: extensionImageHint(missing, cluster.version, operated),
+    });
+  }
+}

@@ -1,0 +1,89 @@
+import { refuse } from '../../../core/guarantees/message';
+import { formatValue } from '../../../core/props/values';
+import { readerRole, userRole } from '../identity';
+
+/** Key words that can't be names without quotes: the categories R and T of `pg_get_keywords()`. */
+const KEY_WORDS = new Set(
+  `all analyse analyze and any array as asc asymmetric authorization binary both case cast check collate collation column concurrently
+  constraint create cross current_catalog current_date current_role current_schema current_time current_timestamp current_user default deferrable desc distinct do
+  else end except false fetch for foreign freeze from full grant group having ilike in initially inner intersect into is isnull join lateral leading left like limit
+  localtime localtimestamp natural not notnull null offset on only or order outer overlaps placing primary references returning right select session_user similar
+  some symmetric system_user table tablesample then to trailing true union unique user using variadic verbose when where window with`.split(
+    /\s+/,
+  ),
+);
+
+/** Names of PostgreSQL's own roles and databases, of CloudNativePG's roles, and of this library's roles. */
+const RESERVED_NAMES =
+  /^(postgres|public|none|template[01]|replication|streaming_replica|pgbouncer)$|^(pg|cnpg|cdk8s_data)(_|$)/;
+
+/** PostgreSQL cuts names after 63 bytes, and the names of a database's groups are longer than its own. */
+const MAX_DATABASE_NAME_LENGTH = 63 - readerRole('').length;
+
+/** Returns why a name can't be used unchanged, or undefined. */
+function findNameProblem(name: string): string | undefined {
+  if (/[A-Z]/.test(name)) {
+    return 'PostgreSQL folds capital letters to lower case unless every statement quotes the name';
+  }
+  if (!/^[a-z]([a-z0-9_]*[a-z0-9])?$/.test(name)) {
+    return 'a name without quotes has letters and digits with underscores between them, and begins with a letter';
+  }
+  if (KEY_WORDS.has(name)) return 'it is a key word of SQL, so every statement would have to quote it';
+  return RESERVED_NAMES.test(name) ? 'PostgreSQL, CloudNativePG or this library uses such names' : undefined;
+}
+
+function suggestValidName(name: string): string {
+  const snakeCase = name
+    .replace(/([a-z])([A-Z])/g, '$1_$2')
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '_')
+    .slice(0, 40)
+    .replace(/^_|_$/g, '');
+  if (snakeCase === '') return 'orders';
+  return findNameProblem(snakeCase) === undefined ? snakeCase : `app_${snakeCase}`;
+}
+
+/** @throws if the name of a database needs quotes, is taken, or is too long */
+export function checkDatabaseName(path: string, name: string): void {
+  const what = `addDatabase(${formatValue(name)})`;
+  if (typeof name !== 'string') {
+    refuse({ path, what, got: formatValue(name), expected: 'a name', change: "write addDatabase('orders')" });
+  }
+  const reason =
+    name.length > MAX_DATABASE_NAME_LENGTH
+      ? `it has more than ${MAX_DATABASE_NAME_LENGTH} characters`
+      : findNameProblem(name);
+  if (reason !== undefined) {
+    refuse({
+      path,
+      what,
+      problem: `the name can't be used, because ${reason}`,
+      change: `write addDatabase('${suggestValidName(name)}')`,
+    });
+  }
+}
+
+/** @throws if the role of a user needs quotes or is taken */
+export function checkUserRole(path: string, userName: string): void {
+  const role = userRole(userName);
+  const reason = findNameProblem(role);
+  if (reason === undefined) return;
+  const suggestion = suggestValidName(role).replace(/_/g, '-');
+  refuse({
+    path,
+    what: `user '${userName}'`,
+    problem: `the role ${role} can't be used, because ${reason}`,
+    change: `write addUser('${suggestion}'), and pass it to grants as { user }`,
+  });
+}
+
+/** @throws if the role of a user is one of a database's groups, whose privileges the user would get */
+export function checkUserIsNotGroup(path: string, userName: string, database: string, groups: readonly string[]): void {
+  if (!groups.includes(userRole(userName))) return;
+  refuse({
+    path,
+    what: `user '${userName}'`,
+    problem: `the role ${userRole(userName)} is a group of the database ${database}`,
+    change: `write addUser('${userName}-app'), and pass it to grants as { user }`,
+  });
+}

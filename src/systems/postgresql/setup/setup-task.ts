@@ -1,0 +1,176 @@
+import { adminLogin, setupLogin } from '../clients/admin-login';
+import {
+  initializedSecret,
+  METRICS,
+  METRICS_ROLE,
+  metricsSecret,
+  newestBackupConfigMap,
+  PORT,
+  SETUP,
+} from '../identity';
+import { PostgresDatabase } from '../postgres-database';
+import { PostgresUser } from '../postgres-user';
+import { script } from '../scripts';
+import { SetupDeclarations, setupFiles } from './setup-sql';
+import { FilePlan, PermissionPlan, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
+import { MIB } from '../../../core/props/bytes';
+import { majorOf } from '../../../core/props/version';
+import { contentHash } from '../../../render/builtin/content-hash';
+import { OPENSSL_API_SCRIPT, jobReplacement } from '../../../render/builtin/tasks/replace-jobs';
+import { isLongList } from '../../../render/builtin/tasks/task-lists';
+
+const LONG_LISTS_SCRIPT = 'setup-with-lists.sh';
+
+/** The declarations that the setup task applies. */
+interface SetupOptions extends SetupDeclarations {
+  readonly initializeAgain?: string;
+}
+
+/**
+ * The task that creates passwords and sets the permissions in each database. Without an operator it also creates roles, databases and extensions,
+ * and records that the volume has data.
+ */
+export function setupTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
+  return plan.pair?.isPrimary === false ? replicaSiteTask(plan, setup) : primarySiteTask(plan, setup);
+}
+
+/**
+ * A replica site only needs the Secrets, and the operator creates the password of this task when it promotes the site. The task keeps the files
+ * with SQL, from which `check` reads the databases.
+ */
+function replicaSiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
+  const task = primarySiteTask(plan, setup);
+  return {
+    ...task,
+    environment: { ...task.environment, OTHER_SITE: plan.pair!.otherName },
+    secretVariables: [],
+    files: task.files.map((file) =>
+      file.name === 'open-cluster.sh' ? { ...file, content: script('replica-site.sh').content } : file,
+    ),
+  };
+}
+
+/** A user whose password the task creates or sets. */
+type PasswordUser = Pick<PostgresUser, 'roleName' | 'secretName' | '_hasOwnSecret'>;
+
+/** The parts of the task that depend on the kind of its server. */
+export type SetupServer = Required<Pick<TaskPlan, 'image' | 'user' | 'environment' | 'secrets' | 'secretVariables'>> & {
+  /** Whether the task sets the passwords in the server. Otherwise an operator does. */
+  readonly setsPasswords: boolean;
+  /** The script that setup.sh includes as open-cluster.sh. */
+  readonly opening?: string;
+  readonly sql: FilePlan[];
+  readonly permissions?: PermissionPlan[];
+  readonly createdSecrets?: string[];
+};
+
+function primarySiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
+  const { operated, databases, initializeAgain } = setup;
+  const hasExporter = plan.components.some(({ name }) => name === METRICS);
+  const users = [
+    ...setup.users,
+    ...(hasExporter ? [{ roleName: METRICS_ROLE, secretName: metricsSecret(plan.name), _hasOwnSecret: false }] : []),
+  ];
+  const [{ image, user }] = plan.components;
+  const sql = setupFiles({ ...setup, hasExporter }, majorOf(plan.version));
+  const server = {
+    image,
+    user,
+    sql,
+    ...(operated ? operatorSetupServer(plan) : builtinSetupServer(plan, initializeAgain)),
+  };
+  return { ...setupScriptTask(plan, server, databases, users), uses: [PORT.name] };
+}
+
+function operatorSetupServer(plan: WorkloadPlan): Omit<SetupServer, 'image' | 'user' | 'sql'> {
+  const login = setupLogin(plan);
+  return {
+    ...login,
+    environment: { ...login.environment, CLUSTER: plan.name, ...restoreVariable(plan) },
+    setsPasswords: false,
+    opening: 'open-cluster.sh',
+  };
+}
+
+/** Returns a variable that changes with `restore`, because a cluster that is created again from a backup needs new Jobs. */
+export function restoreVariable({ restore, backup }: WorkloadPlan): Record<string, string> {
+  return restore ? { RESTORE: contentHash([restore, backup?.store], 10) } : {};
+}
+
+function builtinSetupServer(plan: WorkloadPlan, initializeAgain?: string): Omit<SetupServer, 'image' | 'user' | 'sql'> {
+  const login = adminLogin(plan);
+  const initialized = initializedSecret(plan.name, initializeAgain);
+  const newestBackup = newestBackupConfigMap(plan.name);
+  return {
+    ...login,
+    environment: { ...login.environment, INITIALIZED: initialized, NEWEST_BACKUP: newestBackup },
+    setsPasswords: true,
+    permissions: [{ apiGroup: '', resource: 'configmaps', verbs: ['delete'], resourceNames: [newestBackup] }],
+    createdSecrets: [initialized],
+  };
+}
+
+/** Returns the task that runs setup.sh on a declared or existing server. */
+export function setupScriptTask(
+  plan: WorkloadPlan,
+  server: SetupServer,
+  databases: readonly PostgresDatabase[],
+  users: readonly PasswordUser[],
+): TaskPlan {
+  const { image, user, setsPasswords, opening, permissions = [], createdSecrets = [] } = server;
+  const replacement = jobReplacement(plan, SETUP);
+  const passwords = users.map(({ roleName, secretName }, index) => ({
+    name: `password-${index}`,
+    secretName,
+    path: `/etc/postgresql/users/${roleName}`,
+    // Otherwise a missing Secret would block the pod, and the Job would revoke no privileges.
+    optional: true,
+  }));
+  const generatedUsers = users.filter(({ _hasOwnSecret }) => !_hasOwnSecret);
+  const generated = formatSecretList(generatedUsers);
+  const ownSecrets = setsPasswords ? formatSecretList(users.filter(({ _hasOwnSecret }) => _hasOwnSecret)) : '';
+  const hasLongList = [generated, ownSecrets].some(isLongList);
+  return {
+    name: SETUP,
+    when: TaskWhen.ONCE,
+    image,
+    user,
+    command: ['bash', `/etc/task/files/${hasLongList ? LONG_LISTS_SCRIPT : 'setup.sh'}`],
+    memoryBytes: 64 * MIB,
+    cpuMillis: 50,
+    temporaryBytes: 16 * MIB,
+    environment: {
+      ...server.environment,
+      ...replacement.environment,
+      ...(databases.length > 0 && { DATABASES: databases.map(({ databaseName }) => databaseName).join(' ') }),
+      ...(generated !== '' && { GENERATED: generated }),
+      ...(ownSecrets !== '' && { OWN_SECRETS: ownSecrets }),
+    },
+    listVariables: ['GENERATED', 'OWN_SECRETS'],
+    secrets: [...server.secrets, ...(setsPasswords ? passwords : [])],
+    secretVariables: server.secretVariables,
+    files: [
+      script('setup.sh'),
+      ...(hasLongList ? [script(LONG_LISTS_SCRIPT)] : []),
+      ...(opening === undefined ? [] : [{ ...script(opening), name: 'open-cluster.sh' }]),
+      OPENSSL_API_SCRIPT,
+      ...server.sql,
+    ],
+    permissions: [
+      // `create` can't be limited to names, but it does not allow reading or changing Secrets
+      { apiGroup: '', resource: 'secrets', verbs: ['create'] },
+      ...permissions,
+      ...replacement.permissions,
+    ],
+    createdSecrets: [...generatedUsers.map(({ secretName }) => secretName), ...createdSecrets],
+    exclusive: true,
+    closed: true,
+  };
+}
+
+/** A long list has an entry on each line, so that it can be split into ConfigMaps. */
+function formatSecretList(users: readonly PasswordUser[]): string {
+  const entries = users.map(({ roleName, secretName }) => `${roleName}=${secretName}`);
+  const singleLine = entries.join(' ');
+  return isLongList(singleLine) ? `${entries.join('\n')}\n` : singleLine;
+}

@@ -1,0 +1,80 @@
+import {
+  ClaimPlan,
+  IdentityPlan,
+  ObjectStoreRequest,
+  SecretMountPlan,
+  SecretVariablePlan,
+  SharedVolumePlan,
+  SitePlan,
+} from '../../core/plan';
+import { StoreRequest } from '../../core/store';
+import { resolveStoreCredentials, checkSameInAllStores } from '../../core/store/access';
+import { caFile, caMounts, commonKmsKey } from '../../core/store/encryption';
+import { sharedVolumePlans } from '../../core/store/store-mounts';
+import { kmsVariables, sdkVariables, storeUrl } from '../../core/store/variables';
+
+/** The fields that give the pods of a job access to its stores. */
+interface StoreAccessFields {
+  readonly environment: Record<string, string>;
+  readonly secretVariables: SecretVariablePlan[];
+  readonly secrets: SecretMountPlan[];
+  readonly shared: SharedVolumePlan[];
+  readonly claims: ClaimPlan[];
+  readonly identity?: IdentityPlan;
+  readonly stores: ObjectStoreRequest[];
+}
+
+/** A store, and where the pods find it. */
+export interface StoreLocation {
+  /** The name of the volume in the pod, if the store is a claim. */
+  readonly name: string;
+  readonly store: StoreRequest;
+  /** The mount path, if the store is a claim. */
+  readonly mount: string;
+  readonly readOnly: boolean;
+  /** The name of the claim, if the library creates it. */
+  readonly madeClaim: string;
+}
+
+/** Returns the folder in the pods, or the address in the object store. */
+export function folderOrUrl({ store: { objects }, mount }: StoreLocation): string {
+  return objects ? storeUrl(objects) : mount;
+}
+
+/** The AWS SDKs read one file with CAs. It replaces the public ones, which they don't need, because all stores have the same endpoint. */
+function caVariables(path: string, mounts: SecretMountPlan[]): Record<string, string> {
+  const [first, ...others] = mounts;
+  for (const { secretName, key } of others) {
+    checkSameInAllStores(path, 'caSecretName and caKey', `${first.secretName}/${first.key}`, `${secretName}/${key}`);
+  }
+  return first ? { AWS_CA_BUNDLE: caFile(first) } : {};
+}
+
+/** Combines the fields of all stores. @throws if two stores need different values in the same pods */
+export function storeAccessFields(path: string, site: SitePlan, locations: StoreLocation[]): StoreAccessFields {
+  const stores = locations.flatMap(({ store: { objects } }) => (objects ? [objects] : []));
+  const secrets = caMounts(stores);
+  const writtenStores = locations.flatMap(({ store, readOnly }) => (readOnly ? [] : (store.objects ?? [])));
+  const environment = { ...caVariables(path, secrets), ...kmsVariables(commonKmsKey(path, writtenStores)) };
+  for (const [name, value] of stores.flatMap((store) => Object.entries(sdkVariables(store)))) {
+    checkSameInAllStores(path, name, environment[name], value);
+    environment[name] = value;
+  }
+  const mounted = locations.flatMap((location) =>
+    location.store.volume ? [{ ...location, volume: location.store.volume }] : [],
+  );
+  const shared = sharedVolumePlans(
+    mounted.map((location) => ({ ...location, claim: location.volume.claimName ?? location.madeClaim })),
+    ({ name }) => name,
+  );
+  const claims = mounted.map(({ volume: { claimName, mountAt: _, ...volume }, madeClaim }): ClaimPlan => ({
+    name: claimName ?? madeClaim,
+    ...volume,
+  }));
+  // One store can create the PVC that another one refers to.
+  const uniqueClaims = [...new Set(claims.map(({ name }) => name))].map((name) => {
+    const uses = claims.filter((claim) => claim.name === name);
+    return uses.find(({ bytes }) => bytes !== undefined) ?? uses[0];
+  });
+  return { environment, secrets, shared, claims: uniqueClaims, stores, ...resolveStoreCredentials(path, site, stores) };
+}

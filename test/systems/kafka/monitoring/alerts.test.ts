@@ -1,0 +1,163 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
+import { App, Chart, Size, Testing } from 'cdk8s';
+import { alertsMarkdown } from '../../../../build/alerts-md';
+import { cluster, OPERATIONS, operationsMarkdown } from '../../../../build/operations-md';
+import { DataStorage, KafkaAuthentication, KafkaCluster, KafkaVersion } from '../../../../src';
+import { RULES } from '../../../../src/core/guarantees/rules';
+import { ALERTS, alerts, MonitoredCluster } from '../../../../src/systems/kafka/monitoring/alerts';
+import {
+  CERTIFICATE_END,
+  CERTIFICATE_START,
+  CLUSTER_LABEL,
+  EXPORTED_METRICS,
+} from '../../../../src/systems/kafka/monitoring/metrics';
+import { dashboard } from '../../../../src/systems/kafka/monitoring/panels';
+
+const docs = join(__dirname, '../../../../docs/kafka');
+const OPERATIONS_PAGE = readFileSync(join(docs, 'operations.md'), 'utf8');
+const EVENTS: MonitoredCluster = {
+  name: 'events',
+  namespaceName: 'orders',
+  claimPrefix: 'data-events-',
+  members: [
+    { component: 'controller', replicas: 3, durable: true },
+    { component: 'broker', replicas: 6, durable: true },
+  ],
+};
+const all = alerts(EVENTS);
+
+/** Returns the names of the series in an expression, without the label of the cluster. */
+function series(expression: string): string[] {
+  return [...expression.matchAll(/\b(kafka|kubelet|certmanager|kube_job)_\w+/g)]
+    .map(([name]) => name)
+    .filter((name) => name !== CLUSTER_LABEL);
+}
+
+const EXPRESSIONS: [string, string][] = [
+  ...all.map(({ name, expression }): [string, string] => [name, expression]),
+  ...dashboard(EVENTS).panels.flatMap(({ title, queries }) =>
+    queries.map(({ expression }): [string, string] => [`panel ${title}`, expression]),
+  ),
+];
+
+describe.each(EXPRESSIONS)('%s', (_, expression) => {
+  test("uses only series of the exporter's rules, the kubelet, cert-manager or kube-state-metrics", () => {
+    const known = [
+      ...EXPORTED_METRICS.map(({ name }) => name),
+      'kubelet_volume_stats_available_bytes',
+      'kubelet_volume_stats_capacity_bytes',
+      CERTIFICATE_START,
+      CERTIFICATE_END,
+      'certmanager_certificate_renewal_timestamp_seconds',
+      'kube_job_failed',
+    ];
+    expect(series(expression).filter((name) => !known.includes(name))).toEqual([]);
+    expect(series(expression)).not.toEqual([]);
+  });
+
+  test('selects only the series of this cluster', () => {
+    expect(series(expression)).toHaveLength(
+      expression.split(
+        /kafka_cluster="orders\/events"|namespace="orders", (?:persistentvolumeclaim=~"data-events-|name=~"events-|job_name=~"events-)/,
+      ).length - 1,
+    );
+  });
+});
+
+describe.each(all)('$name', ({ name, rule, runbook, summary, forSeconds }) => {
+  test('refers to an existing rule', () => expect(RULES.map(({ id }) => id)).toContain(rule));
+
+  test('has a section in docs/kafka/operations.md with the meaning, the automatic recovery and numbered steps', () => {
+    const [address, heading] = runbook.split('#');
+    expect(address).toMatch(/\/docs\/kafka-operations\.md$/);
+    expect(heading).toBe(name.toLowerCase());
+    const section = new RegExp(`^### ${name}\n([^]*?)(?=^### |$(?![^]))`, 'm').exec(OPERATIONS_PAGE)?.[1];
+    const parts = ['**Meaning.** ', '**Automatic recovery.** ', '1. '];
+    expect(parts.filter((part) => !section?.includes(`\n${part}`))).toEqual([]);
+  });
+
+  test('has a summary of one line, and a delay in whole minutes', () => {
+    expect(summary).toMatch(/^\S.{19,200}$/);
+    expect(forSeconds % 60).toBe(0);
+  });
+});
+
+test('every section of docs/kafka/operations.md belongs to an alert', () => {
+  const sections = [...OPERATIONS_PAGE.matchAll(/^### (.*)$/gm)].map(([, heading]) => heading);
+  expect(sections).toEqual(ALERTS.map(({ name }) => name));
+});
+
+test('docs/kafka/operations.md is up to date (npm run generate updates it)', () => {
+  expect(operationsMarkdown(OPERATIONS_PAGE)).toBe(OPERATIONS_PAGE);
+  const stale = OPERATIONS_PAGE.replace(/<!-- made -->[^]*<!-- \/made -->/, '<!-- made -->\n\n<!-- /made -->').replace(
+    /^> (critical|warning).*$/gm,
+    '> of yesterday',
+  );
+  expect(stale).not.toBe(OPERATIONS_PAGE);
+  expect(operationsMarkdown(stale)).toBe(OPERATIONS_PAGE);
+});
+
+test('operations refer to existing alerts, and each alert belongs to an operation', () => {
+  expect([...new Set(OPERATIONS.flatMap(({ watched }) => watched))].sort()).toEqual(
+    ALERTS.map(({ name }) => name).sort(),
+  );
+});
+
+test('alerts that must not fire during maintenance have a delay that is longer than the longest grace period', () => {
+  const longest = Math.max(...cluster().plan.components.map(({ farewell }) => farewell!.graceSeconds));
+  for (const name of ['KafkaUnderReplicated', 'KafkaBrokersFenced', 'KafkaMembersSilent']) {
+    expect([name, all.find((alert) => alert.name === name)!.forSeconds > longest]).toEqual([name, true]);
+  }
+});
+
+test('docs/kafka/alerts.md is up to date (npm run generate updates it)', () => {
+  expect(readFileSync(join(docs, 'alerts.md'), 'utf8')).toBe(alertsMarkdown());
+});
+
+test('each threshold has a reason', () => {
+  expect(ALERTS.filter(({ why }) => why.length < 30).map(({ name }) => name)).toEqual([]);
+});
+
+test('KafkaMembersSilent fires if fewer members than declared export metrics', () => {
+  expect(all.find(({ name }) => name === 'KafkaMembersSilent')!.expression).toMatch(/ < 9$/);
+});
+
+test('alerts on free disk space select only the claims of components with persistent volumes', () => {
+  const claims = (members: MonitoredCluster['members']) =>
+    alerts({ ...EVENTS, members })
+      .filter(({ expression }) => expression.includes('kubelet_'))
+      .map(({ expression }) => /"data-[^"]*"/.exec(expression)![0]);
+  const [controllers, brokers] = EVENTS.members;
+  expect(claims([controllers, { ...brokers, durable: false }])).toEqual([
+    '"data-events-(controller)-[0-9]+"',
+    '"data-events-(controller)-[0-9]+"',
+  ]);
+  expect(claims([{ ...brokers, durable: false }])).toEqual([]);
+});
+
+test('the address of the runbooks can be replaced', () => {
+  expect(alerts(EVENTS, 'https://wiki.example.com/kafka')[0].runbook).toBe(
+    'https://wiki.example.com/kafka#kafkaactivecontroller',
+  );
+});
+
+test('KafkaJobFailed matches every Job of a cluster, and none of another one', () => {
+  const chart = new Chart(new App(), 'c', { namespace: 'orders' });
+  for (const name of ['events', 'events-eu']) {
+    const kafka = new KafkaCluster(chart, name, {
+      version: KafkaVersion.V4_3_1,
+      replicas: 3,
+      storage: DataStorage.persistent(Size.gibibytes(1)),
+    });
+    kafka.addTopic('orders', { partitions: 1 });
+    kafka.addUser('report', { authentication: KafkaAuthentication.scram() });
+  }
+  const jobs: string[] = Testing.synth(chart)
+    .filter(({ kind }: any) => kind === 'Job')
+    .map(({ metadata }: any) => metadata.name);
+  const pattern = /job_name=~"([^"]+)"/.exec(all.find(({ name }) => name === 'KafkaJobFailed')!.expression)![1];
+  const matched = jobs.filter((name) => new RegExp(`^(?:${pattern})$`).test(name));
+  expect(matched).toEqual(jobs.filter((name) => !name.startsWith('events-eu-')));
+  expect(matched).toHaveLength(jobs.length / 2);
+});
