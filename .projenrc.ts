@@ -81,7 +81,8 @@ for (const dir of ['examples', 'bench', 'build', 'conformance']) {
 }
 project.gitattributes.addAttributes('/test/fixtures/released/**', 'linguist-generated');
 
-// compile: the library reads shell scripts from lib/. This folder is deleted first, so that removed files are not published.
+// compile: the library reads shell scripts from lib/. This folder is deleted first, so that removed files are not
+// published.
 project.compileTask.reset('rm -rf lib');
 // missing-dev-dependency asks for the minimum versions of the peers; see peerDependencyOptions.
 project.compileTask.exec('jsii --silence-warnings reserved-word missing-dev-dependency');
@@ -92,13 +93,14 @@ project.npmignore?.include('/lib/**/scripts/*');
 // An install from git clones the repository and packs it: npm after `prepare`, pnpm and yarn after `prepack`.
 project.setScript('prepare', 'node build/prepare.mjs');
 project.setScript('prepack', 'node build/prepare.mjs');
-// `npx cdk8s` looks for a newer CLI in the registry at each start, and prints a stack trace if there is no response. Only an environment variable
-// disables that, and .npmrc can only set one through `node-options`.
+// `npx cdk8s` looks for a newer CLI in the registry at each start, and prints a stack trace if there is no response.
+// Only an environment variable disables that, and .npmrc can only set one through `node-options`.
 project.npmrc.addConfig(
   'node-options',
   "${NODE_OPTIONS?} --import=data:text/javascript,process.env.CDK8S_CHECK_UPGRADE||='false'",
 );
-// The tools work without the install scripts of these dependencies. Without a decision here, npm lists them after each install.
+// The tools work without the install scripts of these dependencies. Without a decision here, npm lists them after each
+// install.
 project.package.addField(
   'allowScripts',
   Object.fromEntries(
@@ -124,7 +126,8 @@ project.addTask('bench', {
 });
 project.addTask('conformance', {
   description: 'Prove the manifests on a real cluster (conformance/README.md)',
-  execArgs: ['node', '--import', 'tsx', 'conformance/run.ts'], // without a shell or a wrapper, so that quotes and signals reach the program
+  // without a shell or a wrapper, so that quotes and signals reach the program
+  execArgs: ['node', '--import', 'tsx', 'conformance/run.ts'],
   env: { TSX_TSCONFIG_PATH: 'conformance/tsconfig.json' }, // it resolves the import 'cdk8s-data'
   receiveArgs: true,
 });

@@ -1,4 +1,5 @@
-// Measures whole processes that synthesize examples/shop and many copies of its production stack, beside `helm template`.
+// Measures whole processes that synthesize examples/shop and many copies of its production stack, beside
+// `helm template`.
 import { spawnSync } from 'child_process';
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'fs';
 import { join } from 'path';
@@ -67,7 +68,10 @@ function cpuSeconds(cwd: string, ...command: string[]): number {
   );
 }
 
-/** Returns the CPU time of a program, without and with its subprocesses. For the third-party chart of each stack, cdk8s starts Helm and another Node.js. */
+/**
+ * Returns the CPU time of a program, without and with its subprocesses. For the third-party chart of each stack, cdk8s
+ * starts Helm and another Node.js.
+ */
 function synthesize(folder: string): { own: number; all: number } {
   const all = cpuSeconds(folder, process.execPath, 'main.js');
   const { user, system } = JSON.parse(readFileSync(join(folder, 'usage.json'), 'utf8'));
@@ -80,7 +84,10 @@ function manifestsIn(folder: string): string {
     .join('---\n');
 }
 
-/** Writes a chart in which only the namespace is a template. That is the least work that Helm can have with these objects. */
+/**
+ * Writes a chart in which only the namespace is a template. That is the least work that Helm can have with these
+ * objects.
+ */
 function chartOf(folder: string, manifests: string): string {
   mkdirSync(join(folder, 'templates'), { recursive: true });
   writeFileSync(join(folder, 'Chart.yaml'), 'apiVersion: v2\nname: shop\nversion: 1.0.0\n');

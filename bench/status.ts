@@ -1,6 +1,7 @@
 /*
- * Measures `cdk8s-data status` for 5,000 pods beside plain `kubectl get`, on an API server without nodes and controllers.
- * Compile the library, start a cluster with `npm run conformance -- up`, and run this in its namespaces, as it describes:
+ * Measures `cdk8s-data status` for 5,000 pods beside plain `kubectl get`, on an API server without nodes and
+ * controllers. Compile the library, start a cluster with `npm run conformance -- up`, and run this in its namespaces,
+ * as it describes:
  *   npx tsx bench/status.ts [<launcher, by default bin/cdk8s-data>]
  */
 

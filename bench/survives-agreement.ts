@@ -1,8 +1,8 @@
 /*
  * Measures how often `cdk8s-data survives` agrees with a folder of labelled manifests:
  *   npx tsx bench/survives-agreement.ts <folder>
- * The folder has the manifests and expected.tsv, with the columns file, system (objects joined by +), engine, event, verdict and reason.
- * The exit code is 1 if the agreement is below the goal, or if a verdict is dangerously good.
+ * The folder has the manifests and expected.tsv, with the columns file, system (objects joined by +), engine, event,
+ * verdict and reason. The exit code is 1 if the agreement is below the goal, or if a verdict is dangerously good.
  */
 
 import { readFileSync } from 'fs';

@@ -1,7 +1,7 @@
 /*
- * Measures the cost of synthesis: examples/shop and 20 and 200 of its stacks against Helm (stacks.ts); 1, 100 and 1,000 Kafka clusters in one app, all in one
- * chart and one chart per cluster, against plain ApiObjects with the same content in the same process; and the cost of importing the package.
- * docs/reference/performance.md explains the results.
+ * Measures the cost of synthesis: examples/shop and 20 and 200 of its stacks against Helm (stacks.ts); 1, 100 and 1,000
+ * Kafka clusters in one app, all in one chart and one chart per cluster, against plain ApiObjects with the same content
+ * in the same process; and the cost of importing the package. docs/reference/performance.md explains the results.
  *
  *   npm run bench                        prints the tables
  *   npm run bench -- --quick             up to 20 stacks and 100 clusters, and fewer runs
@@ -30,7 +30,9 @@ const { DataStorage, Failure, KafkaCluster, KafkaVersion, Platform }: typeof Lib
 const {
   values: { quick, stacks: onlyStacks, charts },
 } = parseArgs({ options: { quick: { type: 'boolean' }, stacks: { type: 'boolean' }, charts: { type: 'string' } } });
-/** The number of clusters, the number of runs with a single chart, and the number of runs with one chart per cluster. */
+/**
+ * The number of clusters, the number of runs with a single chart, and the number of runs with one chart per cluster.
+ */
 const ALL_ROUNDS: [clusters: number, oneChart: number, chartEach: number][] = [
   [1, 15, 15],
   [100, 5, 5],
@@ -85,7 +87,8 @@ function contents(clusters: number): Map<string, string> {
 
 interface Run {
   /**
-   * CPU time. Unlike elapsed time it does not depend on other processes, and it includes the threads of the garbage collector.
+   * CPU time. Unlike elapsed time it does not depend on other processes, and it includes the threads of the garbage
+   * collector.
    */
   readonly ms: number;
   /** The memory that the app uses after synthesis, in MiB. */
@@ -146,7 +149,8 @@ function compare(outdir: string, texts: Map<string, string>, shape: Shape, clust
     // the first one runs with a smaller heap, so the order alternates
     for (const act of i % 2 === 0 ? pair : pair.reverse()) act();
   }
-  // The maximum, because the result can be too small (if memory of the last run is freed during this one), but never too large.
+  // The maximum, because the result can be too small (if memory of the last run is freed during this one), but never
+  // too large.
   const middle = (runs: Run[]): Run => ({
     ms: median(runs, (r) => r.ms),
     heapMiB: Math.max(...runs.map((r) => r.heapMiB)),

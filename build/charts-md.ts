@@ -100,7 +100,10 @@ function section({ setUp, systems }: Judged): string[] {
   ];
 }
 
-/** The command has one verdict for all losses. A comparison of projects must distinguish the last writes from the whole database. */
+/**
+ * The command has one verdict for all losses. A comparison of projects must distinguish the last writes from the whole
+ * database.
+ */
 function wordsOf({ verdict, reason }: Judgement): string {
   return verdict === 'loses-data' && /asynchronous/.test(reason) ? 'loses last writes' : VERDICT_LABELS[verdict];
 }

@@ -4,7 +4,10 @@ import { join } from 'path';
 
 const DOCS = join(__dirname, '../docs');
 
-/** The pages that releases name, in the `runbook_url` of an alert or in a message, each with the page that has the content. */
+/**
+ * The pages that releases name, in the `runbook_url` of an alert or in a message, each with the page that has the
+ * content.
+ */
 const FORWARDS: Readonly<Record<string, string>> = {
   'cassandra.md': 'cassandra/README.md',
   'cassandra-operator.md': 'cassandra/k8ssandra.md',

@@ -1,5 +1,5 @@
-// Checks that Helm renders the chart of each example to the objects that cdk8s wrote: `npx tsx build/helm-format.ts [example...]`.
-// Needs helm on the PATH.
+// Checks that Helm renders the chart of each example to the objects that cdk8s wrote:
+// `npx tsx build/helm-format.ts [example...]`. Needs helm on the PATH.
 import { deepStrictEqual } from 'assert';
 import { execFileSync } from 'child_process';
 import { existsSync, mkdtempSync, readdirSync, rmSync } from 'fs';
@@ -12,7 +12,10 @@ import { readYaml } from '../src/core/manifests/read/yaml';
 const EXAMPLES = join(__dirname, '../examples');
 const CDK8S = join(__dirname, '../node_modules/.bin/cdk8s');
 
-/** Returns the objects in an order that does not depend on Helm's. Environments may repeat a name, so the content decides too. */
+/**
+ * Returns the objects in an order that does not depend on Helm's. Environments may repeat a name, so the content
+ * decides too.
+ */
 function objectsIn(texts: string[]): KubeObject[] {
   const objects = texts
     .flatMap(readYaml)

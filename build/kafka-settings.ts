@@ -1,5 +1,5 @@
-// Generates src/systems/kafka/settings/setting-definitions.ts from the recorded definitions of released Kafka versions. To
-// support another version, add it to VERSIONS, and record it with `npm run generate -- kafka-settings`.
+// Generates src/systems/kafka/settings/setting-definitions.ts from the recorded definitions of released Kafka versions.
+// To support another version, add it to VERSIONS, and record it with `npm run generate -- kafka-settings`.
 import { readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { runWithJars } from './kafka-jars';

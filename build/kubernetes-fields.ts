@@ -20,7 +20,10 @@ interface Schema {
   }[];
 }
 
-/** Definitions that accept other values than their schema: https://github.com/kubernetes/apimachinery (UnmarshalJSON of each). */
+/**
+ * Definitions that accept other values than their schema: https://github.com/kubernetes/apimachinery (UnmarshalJSON of
+ * each).
+ */
 const SPECIAL: Record<string, string> = {
   'io.k8s.apimachinery.pkg.api.resource.Quantity': 'quantity',
   'io.k8s.apimachinery.pkg.util.intstr.IntOrString': 'int-or-string',
@@ -28,7 +31,10 @@ const SPECIAL: Record<string, string> = {
   'io.k8s.apimachinery.pkg.apis.meta.v1.FieldsV1': 'any',
 };
 
-/** Returns short names: `PodSpec`, or `apps.v1.DeploymentSpec` with group and version if another definition has the same name. */
+/**
+ * Returns short names: `PodSpec`, or `apps.v1.DeploymentSpec` with group and version if another definition has the same
+ * name.
+ */
 function shortNames(definitions: Record<string, Schema>): Map<string, string> {
   const names = Object.keys(definitions);
   const last = (name: string, parts: number) => name.split('.').slice(-parts).join('.');

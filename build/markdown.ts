@@ -33,7 +33,10 @@ export function anchor(id: string): string {
   return `<a id="${fragment(id)}"></a>\`${id}\``;
 }
 
-/** The address of a source for a link on a page in a subfolder of docs/. A source is a URL, or a path such as `docs/kafka/changes.md`. */
+/**
+ * The address of a source for a link on a page in a subfolder of docs/. A source is a URL, or a path such as
+ * `docs/kafka/changes.md`.
+ */
 export function address(source: string): string {
   return source.replace(/^docs\//, '../');
 }

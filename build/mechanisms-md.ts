@@ -29,7 +29,10 @@ export function mechanismsMarkdown(page = readFileSync(FILE, 'utf8')): string {
   return withTable(page, table);
 }
 
-/** Returns the page about Confluent with an updated table. The details of the other two columns are on the page about Strimzi. */
+/**
+ * Returns the page about Confluent with an updated table. The details of the other two columns are on the page about
+ * Strimzi.
+ */
 export function confluentMarkdown(page = readFileSync(CONFLUENT_FILE, 'utf8')): string {
   const strimzi = operations(false);
   return withTable(page, [

@@ -12,7 +12,10 @@ function storedProofs(): Proofs {
   return JSON.parse(readFileSync(join(__dirname, '../docs/reference/proof.json'), 'utf8'));
 }
 
-/** Returns a page with a mark behind each link to an outdated suite. A link to the whole page is marked if any suite is outdated. */
+/**
+ * Returns a page with a mark behind each link to an outdated suite. A link to the whole page is marked if any suite is
+ * outdated.
+ */
 export function withProofMarks(page: string, proofs: Proofs = storedProofs()): string {
   const anyOutdated = Object.values(proofs).some(({ outdated }) => outdated);
   return page.replace(CITATION, (_, link: string, suite?: string) => {

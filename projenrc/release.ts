@@ -17,7 +17,10 @@ export const TOOLCHAINS: github.workflows.JobStep[] = [
   { uses: 'actions/setup-go@v7.0.0', with: { 'go-version': 'stable', 'cache': false } },
 ];
 
-/** projen would build each package again in the job that has the credentials. Without these steps, it publishes the files that were tested. */
+/**
+ * projen would build each package again in the job that has the credentials. Without these steps, it publishes the
+ * files that were tested.
+ */
 const AS_TESTED = { prePublishSteps: [] };
 
 export const RELEASE_OPTIONS = {
@@ -83,7 +86,10 @@ function defineTasks(project: cdk8s.ConstructLibraryCdk8s): void {
   steps.exec(release.Release.ANTI_TAMPER_CMD);
 }
 
-/** npm and PyPI store the provenance of their packages. Maven Central gets none from publib, so GitHub stores it for all files. */
+/**
+ * npm and PyPI store the provenance of their packages. Maven Central gets none from publib, so GitHub stores it for all
+ * files.
+ */
 function provenanceJob(): github.workflows.Job {
   return {
     name: 'Attest the provenance',

@@ -1,4 +1,5 @@
-// The website of the manual. site/ has its own package.json, because an install from git installs the library's devDependencies.
+// The website of the manual. site/ has its own package.json, because an install from git installs the library's
+// devDependencies.
 import { cdk8s, github, javascript } from 'projen';
 import { RUNS_ON } from './runner';
 import { NATIVE_TSC } from './tests';

@@ -1,5 +1,6 @@
 // Measures the tasks `topics` and `users` of Kafka's Job against a real broker, beside one admin client.
-//   npx tsx bench/kafka-sync/main.ts [--topics 500] [--users 300] [--sample 1] [--library <another checkout>] [--kafkactl <program>]
+//   npx tsx bench/kafka-sync/main.ts [--topics 500] [--users 300] [--sample 1] [--library <another checkout>]
+//   [--kafkactl <program>]
 // --sample 0.1 shortens the Job's first sync to a tenth of the topics and users.
 // Needs Maven, openssl and a JDK on the path. Kafka's image has Java 21.
 import { execFile, execFileSync } from 'child_process';

@@ -1,4 +1,5 @@
-// The step of action.yml: runs `check` and `survives`, prints annotations, and writes the job's summary and one comment.
+// The step of action.yml: runs `check` and `survives`, prints annotations, and writes the job's summary and one
+// comment.
 import { spawnSync } from 'child_process';
 import { appendFileSync, existsSync, readFileSync, statSync } from 'fs';
 import { dirname } from 'path';

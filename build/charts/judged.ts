@@ -15,7 +15,10 @@ export interface Judged {
   readonly systems: { readonly before: SystemReport; readonly after: SystemReport }[];
 }
 
-/** The files of a set-up, each with the command that prints it. An example has no second file, because `judge` sets its values. */
+/**
+ * The files of a set-up, each with the command that prints it. An example has no second file, because `judge` sets its
+ * values.
+ */
 export function filesOf({ id, source, values = [], mend }: SetUp): { name: string; command: string }[] {
   if (!isChart(source)) return [{ name: `${id}.yaml`, command: curlCommand(source) }];
   return [

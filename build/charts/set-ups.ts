@@ -10,7 +10,10 @@ export interface SetUp {
   readonly values?: string[];
   /** Sentences that the reader needs to read the verdicts fairly. */
   readonly note?: string;
-  /** Values that improve a verdict, as `path=value`. For an example the path starts with the object, as `Kind` or `Kind/name`. */
+  /**
+   * Values that improve a verdict, as `path=value`. For an example the path starts with the object, as `Kind` or
+   * `Kind/name`.
+   */
   readonly mend?: string[];
 }
 

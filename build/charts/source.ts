@@ -17,14 +17,20 @@ export interface Example {
   readonly paths: string[];
 }
 
-/** Without a cluster, Helm assumes a Kubernetes version and lists no kinds, and some charts then omit their disruption budgets. */
+/**
+ * Without a cluster, Helm assumes a Kubernetes version and lists no kinds, and some charts then omit their disruption
+ * budgets.
+ */
 export const HELM_FLAGS = '--namespace data --kube-version 1.34.0 --api-versions policy/v1/PodDisruptionBudget';
 
 export function isChart(source: Chart | Example): source is Chart {
   return 'repository' in source;
 }
 
-/** The shell command that prints the manifests of a chart. Values are written as `path=value`; a value in JSON notation may be a list or a map. */
+/**
+ * The shell command that prints the manifests of a chart. Values are written as `path=value`; a value in JSON notation
+ * may be a list or a map.
+ */
 export function helmCommand({ name, version, repository }: Chart, values: string[]): string {
   const chart = repository.startsWith('oci://') ? `${repository}/${name}` : `${name} --repo ${repository}`;
   return [`helm template ${name} ${chart} --version ${version} $FLAGS`, ...values.map(helmFlag)].join(' ');

@@ -1,4 +1,5 @@
-// Checks that each image of the table exists in its registry, for the architectures of its row: `npx tsx build/images/exist.ts`. Needs Docker.
+// Checks that each image of the table exists in its registry, for the architectures of its row:
+// `npx tsx build/images/exist.ts`. Needs Docker.
 import { spawnSync } from 'child_process';
 import { namesOf } from './tags';
 import { IMAGES, KnownImage } from '../../src/core/props/known-images';

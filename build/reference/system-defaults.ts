@@ -1,4 +1,5 @@
-// All clusters share the props of ClusterProps, whose docstrings can't name the default of each system. These are read from real plans.
+// All clusters share the props of ClusterProps, whose docstrings can't name the default of each system. These are read
+// from real plans.
 import { App, Chart, Size } from 'cdk8s';
 import {
   CassandraCluster,

@@ -17,17 +17,25 @@ export class DataEngine {
     return new KafkaEngine(options);
   }
 
-  /** PostgreSQL 15 and later. `replicas` is the number of instances. `PostgresCluster` adds databases, users and grants. */
+  /**
+   * PostgreSQL 15 and later. `replicas` is the number of instances. `PostgresCluster` adds databases, users and grants.
+   */
   public static postgresql(options: PostgresOptions): IDataEngine {
     return new PostgresEngine(options);
   }
 
-  /** Valkey 8.1 and later, with the user `default` only. It needs `keepsAcknowledgedWrites: false`. `ValkeyCluster` adds users and grants. */
+  /**
+   * Valkey 8.1 and later, with the user `default` only. It needs `keepsAcknowledgedWrites: false`. `ValkeyCluster` adds
+   * users and grants.
+   */
   public static valkey(options: ValkeyOptions): IDataEngine {
     return new ValkeyEngine(options);
   }
 
-  /** Apache Cassandra 5, with a superuser only. `replicas` is the number of members. `CassandraCluster` adds keyspaces, users and grants. */
+  /**
+   * Apache Cassandra 5, with a superuser only. `replicas` is the number of members. `CassandraCluster` adds keyspaces,
+   * users and grants.
+   */
   public static cassandra(options: CassandraOptions): IDataEngine {
     return new CassandraEngine(options);
   }

@@ -3,8 +3,8 @@ import { groupKindOf, KubeObject } from '../core/manifests/kube-object';
 import { at, asMaps } from '../core/manifests/value';
 
 /**
- * Custom resources that are a data system, or data in it. Their operators' reactions to changes were not looked up, but each operator deletes
- * what it created when the resource is deleted.
+ * Custom resources that are a data system, or data in it. Their operators' reactions to changes were not looked up, but
+ * each operator deletes what it created when the resource is deleted.
  * Sources: the definitions that each project publishes, from which group and kinds are copied.
  */
 const DATA_KINDS: Record<string, string> = {
@@ -75,7 +75,10 @@ const UNRELATED_GROUPS = groupPattern(
 const UNRELATED_KINDS =
   /(Route|Ingress|NetworkPolicy|Certificate|Issuer|Secret|SecretStore|(Service|Pod)Monitor|(Service|Pod)Scrape|Dashboard|ServiceLevelObjective|Silence)$/;
 
-/** Groups for delivery, autoscaling and batch work. Their resources hold no data, but may deploy, scale or delete objects that do. */
+/**
+ * Groups for delivery, autoscaling and batch work. Their resources hold no data, but may deploy, scale or delete
+ * objects that do.
+ */
 const CONTROLLING_GROUPS = groupPattern(
   'k8s.io x-k8s.io karpenter.k8s.aws karpenter.sh keda.sh toolkit.fluxcd.io flagger.app argoproj.io tekton.dev skaffold',
   'kubeflow.org volcano.sh sparkoperator.k8s.io spark.apache.org flink.apache.org barmancloud.cnpg.io',

@@ -1,4 +1,8 @@
-/* The names that suggest whether a chart, an image, a kind or a file involves data. A name that is wrongly matched as data only adds a line of output. A wrong entry among the charts without data would hide data loss, so that list matches only whole names. */
+/*
+ * The names that suggest whether a chart, an image, a kind or a file involves data. A name that is wrongly matched as
+ * data only adds a line of output. A wrong entry among the charts without data would hide data loss, so that list
+ * matches only whole names.
+ */
 
 /** Names that are distinct enough to be found inside of another name. */
 const DISTINCT_NAMES = new RegExp(
@@ -27,7 +31,10 @@ const WHOLE_WORD_NAMES =
 /** Tools that have the name of a system, and only read from it. */
 const READER_SUFFIX = /(exporter|[-_]ui|[-_]dashboards?)$/;
 
-/** Whether a name contains that of a database, a broker or a kind of storage: `orders-db`, `SQLInstance`, `apps/redis/values.yaml`. */
+/**
+ * Whether a name contains that of a database, a broker or a kind of storage: `orders-db`, `SQLInstance`,
+ * `apps/redis/values.yaml`.
+ */
 export function suggestsData(name: string): boolean {
   if (READER_SUFFIX.test(name)) return false;
   const words = name
@@ -40,8 +47,8 @@ export function suggestsData(name: string): boolean {
 }
 
 /**
- * Public charts that keep no data with their default values, and whose removal deletes none. Operators of databases, storage drivers and
- * GitOps tools are not among them, because other objects depend on their CRDs.
+ * Public charts that keep no data with their default values, and whose removal deletes none. Operators of databases,
+ * storage drivers and GitOps tools are not among them, because other objects depend on their CRDs.
  */
 const CHARTS_WITHOUT_DATA = new Set(
   [

@@ -34,7 +34,10 @@ function downgradeObjection(got: string, from: Series): UpgradeProblem {
   };
 }
 
-/** https://www.postgresql.org/docs/current/upgrading.html: each major version has its own format of data. Before 10, the first two numbers are the major version. */
+/**
+ * https://www.postgresql.org/docs/current/upgrading.html: each major version has its own format of data. Before 10, the
+ * first two numbers are the major version.
+ */
 const postgresql = seriesTransition((from, to, got) => {
   const major = ([first, second]: Series) => (first >= 10 ? `${first}` : `${first}.${second}`);
   return major(from) === major(to)
@@ -65,12 +68,18 @@ const mysql = seriesTransition((from, to, got) => {
   );
 });
 
-/** https://mariadb.com/docs/server/server-management/install-and-upgrade-mariadb/: upgrades may skip versions, downgrades are not supported. */
+/**
+ * https://mariadb.com/docs/server/server-management/install-and-upgrade-mariadb/: upgrades may skip versions,
+ * downgrades are not supported.
+ */
 const mariadb = seriesTransition((from, to, got) =>
   compareSeries(to, from) < 0 ? downgradeObjection(got, from) : undefined,
 );
 
-/** https://www.mongodb.com/docs/manual/release-notes/8.0-upgrade-replica-set/: one major release after the other. Before 5.0, 4.0, 4.2 and 4.4 are major releases. */
+/**
+ * https://www.mongodb.com/docs/manual/release-notes/8.0-upgrade-replica-set/: one major release after the other. Before
+ * 5.0, 4.0, 4.2 and 4.4 are major releases.
+ */
 const MONGODB_EARLY_MAJORS = ['3.4', '3.6', '4.0', '4.2', '4.4'];
 const mongodb = seriesTransition((from, to, got) => {
   const releases = [
@@ -90,7 +99,10 @@ const mongodb = seriesTransition((from, to, got) => {
       };
 });
 
-/** Returns a transition in which the next major version can only be reached from the last minor version. `lastMinors` has that for each major version. */
+/**
+ * Returns a transition in which the next major version can only be reached from the last minor version. `lastMinors`
+ * has that for each major version.
+ */
 function lastMinorTransition(system: string, lastMinors: Record<number, number>): Transition {
   return seriesTransition((from, to, got) => {
     if (compareSeries(to, from) < 0) return downgradeObjection(got, from);
@@ -110,7 +122,10 @@ function lastMinorTransition(system: string, lastMinors: Record<number, number>)
   });
 }
 
-/** https://etcd.io/docs/v3.6/upgrades/upgrading-etcd/: one minor version after the other; https://etcd.io/docs/v3.6/downgrades/ */
+/**
+ * https://etcd.io/docs/v3.6/upgrades/upgrading-etcd/: one minor version after the other;
+ * https://etcd.io/docs/v3.6/downgrades/
+ */
 const etcd = seriesTransition((from, to, got) => {
   if (compareSeries(to, from) < 0) {
     return {
@@ -125,7 +140,10 @@ const etcd = seriesTransition((from, to, got) => {
     : { got, expected: `etcd ${formatSeries(next)} in between`, change: `upgrade to ${formatSeries(next)} first` };
 });
 
-/** https://www.rabbitmq.com/docs/upgrade: 3.x one minor version after the other, 4.x only from 3.13 on, and no downgrades. */
+/**
+ * https://www.rabbitmq.com/docs/upgrade: 3.x one minor version after the other, 4.x only from 3.13 on, and no
+ * downgrades.
+ */
 const RABBITMQ_LAST_3: Series = [3, 13];
 const rabbitmq = seriesTransition((from, to, got) => {
   if (compareSeries(to, from) < 0) return downgradeObjection(got, from);
@@ -141,7 +159,9 @@ const rabbitmq = seriesTransition((from, to, got) => {
       };
 });
 
-/** The first series with each format of snapshots: RDB_VERSION in https://github.com/redis/redis/blob/unstable/src/rdb.h */
+/**
+ * The first series with each format of snapshots: RDB_VERSION in https://github.com/redis/redis/blob/unstable/src/rdb.h
+ */
 const REDIS_FORMATS: Series[] = [
   [3, 2],
   [4, 0],
@@ -155,7 +175,10 @@ const REDIS_LAST_KNOWN: Series = [8, 0];
 /** The series from which Valkey was forked. Valkey writes its format before version 9. */
 const REDIS_FORK: Series = [7, 2];
 
-/** Returns the oldest series that reads the snapshots of a version. A tag without a minor version stands for the latest minor version. */
+/**
+ * Returns the oldest series that reads the snapshots of a version. A tag without a minor version stands for the latest
+ * minor version.
+ */
 function redisSnapshotFormat(version: string): Series | undefined {
   const series = parseSeries(/^\d+$/.test(version) ? `${version}.99` : version);
   if (!series) return undefined;

@@ -6,7 +6,10 @@ import { STRIMZI_KINDS } from '../systems/kafka/strimzi/changes/kinds';
 import { CLOUD_NATIVE_PG_KINDS } from '../systems/postgresql/cloudnative-pg/changes/kinds';
 import { SPARK_KINDS } from '../systems/spark/operator/changes';
 
-/** The custom resources with known effects of changes, by group and kind. For others, the library only knows whether they hold data. */
+/**
+ * The custom resources with known effects of changes, by group and kind. For others, the library only knows whether
+ * they hold data.
+ */
 export const KNOWN_KINDS: Readonly<Record<string, KnownKind>> = {
   ...CLOUD_NATIVE_PG_KINDS,
   ...CONFLUENT_KINDS,

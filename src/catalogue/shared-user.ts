@@ -60,7 +60,8 @@ export interface SharedClusterOptions {
    */
   readonly clusterName?: string;
   /**
-   * The guarantees that the other program declares, for jobs that have the cluster's databases or topics in `reads` or `writes`.
+   * The guarantees that the other program declares, for jobs that have the cluster's databases or topics in `reads` or
+   * `writes`.
    * @default - none is assumed
    */
   readonly guarantees?: StatedGuarantees;
@@ -71,7 +72,8 @@ export interface SharedClusterOptions {
  */
 export interface SharedKafkaOptions extends SharedClusterOptions {
   /**
-   * How the user authenticates: `KafkaLoginMethod.scramSha512()` for a password. Strimzi keeps a certificate under the keys `user.crt` and `user.key`.
+   * How the user authenticates: `KafkaLoginMethod.scramSha512()` for a password. Strimzi keeps a certificate under the
+   * keys `user.crt` and `user.key`.
    * @default KafkaLoginMethod.certificate()
    */
   readonly loginMethod?: KafkaLoginMethod;
@@ -97,12 +99,15 @@ const EXAMPLE_PROPS: SharedUserProps = {
 };
 
 /**
- * A user of a cluster that another program declares. That program calls `share()` for this namespace, which creates the credentials, the
- * configuration and the network policy. `connect()` only mounts the files. `asPostgres()`, `asValkey()` and `asKafka()` return the cluster with its
- * usual grants, which also give variables, URLs and Secrets.
+ * A user of a cluster that another program declares. That program calls `share()` for this namespace, which creates the
+ * credentials, the configuration and the network policy. `connect()` only mounts the files. `asPostgres()`,
+ * `asValkey()` and `asKafka()` return the cluster with its usual grants, which also give variables, URLs and Secrets.
  */
 export class SharedUser extends Construct {
-  /** The name of both the Secret with the credentials and the ConfigMap with the configuration: `<user>.<cluster>.<namespace>`. */
+  /**
+   * The name of both the Secret with the credentials and the ConfigMap with the configuration:
+   * `<user>.<cluster>.<namespace>`.
+   */
   public readonly objectName: string;
   /** The folder with `config/`, `user/` and `trust/`: `/etc/<system>/<cluster>`. */
   public readonly mountPath: string;
@@ -139,8 +144,9 @@ export class SharedUser extends Construct {
   }
 
   /**
-   * Returns the PostgreSQL cluster as an existing system whose login is this user: `addDatabase('orders').grantRead(web, { url: 'DATABASE_URL' })`.
-   * Its grants create no privileges. The user has those that the other program allows it.
+   * Returns the PostgreSQL cluster as an existing system whose login is this user:
+   * `addDatabase('orders').grantRead(web, { url: 'DATABASE_URL' })`. Its grants create no privileges. The user has
+   * those that the other program allows it.
    * @throws if `system` is another one
    */
   public asPostgres(options: SharedClusterOptions = {}): IPostgresCluster {
@@ -152,8 +158,8 @@ export class SharedUser extends Construct {
   }
 
   /**
-   * Returns the Valkey cluster as an existing system whose login is this user. Its grants create no permissions. The user has those that the other
-   * program allows it.
+   * Returns the Valkey cluster as an existing system whose login is this user. Its grants create no permissions. The
+   * user has those that the other program allows it.
    * @throws if `system` is another one
    */
   public asValkey(options: SharedClusterOptions = {}): IValkeyCluster {
@@ -162,8 +168,8 @@ export class SharedUser extends Construct {
   }
 
   /**
-   * Returns the Kafka cluster as an existing system whose login is this user, so that jobs can have its topics in `reads` and `writes`. It creates
-   * no topics and no ACLs. The user has those that the other program allows it.
+   * Returns the Kafka cluster as an existing system whose login is this user, so that jobs can have its topics in
+   * `reads` and `writes`. It creates no topics and no ACLs. The user has those that the other program allows it.
    * @throws if `system` is another one
    */
   public asKafka(options: SharedKafkaOptions = {}): IKafkaCluster {

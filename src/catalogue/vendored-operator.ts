@@ -40,8 +40,9 @@ export interface VendoredOperatorProps {
 }
 
 /**
- * An operator for which this library has no construct, installed from a release that `npx cdk8s-data vendor <operator>@<version> --from <source>`
- * added to the repository. Its objects keep their namespaces; objects without a namespace get that of the chart.
+ * An operator for which this library has no construct, installed from a release that
+ * `npx cdk8s-data vendor <operator>@<version> --from <source>` added to the repository. Its objects keep their
+ * namespaces; objects without a namespace get that of the chart.
  */
 export class VendoredOperator extends Construct {
   /** Its CustomResourceDefinitions. GitOps tools neither prune nor delete them. */
@@ -49,7 +50,8 @@ export class VendoredOperator extends Construct {
   private readonly others: ApiObject[];
 
   /**
-   * @throws if the release is missing in the repository or was changed, or if the library has a construct for this operator
+   * @throws if the release is missing in the repository or was changed, or if the library has a construct for this
+   * operator
    */
   constructor(scope: Construct, id: string, props: VendoredOperatorProps) {
     super(scope, id);

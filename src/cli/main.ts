@@ -50,7 +50,9 @@ function packageVersion(): string {
   return JSON.parse(readFileSync(join(__dirname, '../../package.json'), 'utf8')).version;
 }
 
-/** Runs a command and returns its output. The first argument is the name of the command, which gets the other arguments. */
+/**
+ * Runs a command and returns its output. The first argument is the name of the command, which gets the other arguments.
+ */
 export async function run(args: string[]): Promise<CommandResult> {
   const [name, ...rest] = args;
   if (isHelp(name) || name === 'help') {

@@ -2,7 +2,9 @@ import { KnownHealth } from './known-health';
 import { ResourceHealth } from './resource-health';
 import { StatusCheck } from './status-check';
 
-/** From https://argo-cd.readthedocs.io/en/stable/operator-manual/health/#argocd-app. Argo CD removed this check in 1.8. */
+/**
+ * From https://argo-cd.readthedocs.io/en/stable/operator-manual/health/#argocd-app. Argo CD removed this check in 1.8.
+ */
 const APPLICATION_HEALTH_LUA = `local hs = { status = "Progressing", message = "" }
 if obj.status ~= nil and obj.status.health ~= nil and obj.status.health.status ~= nil then
   hs.status = obj.status.health.status

@@ -2,7 +2,9 @@
  * Options for Argo CD.
  */
 export interface ArgoCdOptions {
-  /** The URL of the repository with the manifests, as configured in Argo CD: `https://git.example.com/shop/deploy.git`. */
+  /**
+   * The URL of the repository with the manifests, as configured in Argo CD: `https://git.example.com/shop/deploy.git`.
+   */
   readonly repository: string;
   /**
    * The branch, tag or commit to deploy.
@@ -10,7 +12,8 @@ export interface ArgoCdOptions {
    */
   readonly revision?: string;
   /**
-   * The project (AppProject) of the Applications. It must allow the repository, the namespaces, and the cluster-scoped kinds.
+   * The project (AppProject) of the Applications. It must allow the repository, the namespaces, and the cluster-scoped
+   * kinds.
    * @default 'default'
    */
   readonly project?: string;
@@ -25,9 +28,10 @@ export interface ArgoCdOptions {
    */
   readonly clusterName?: string;
   /**
-   * Whether to create the ConfigMap `argocd-cm` with health checks: for `Application`, so that the sync waves of Applications wait for each other, and for
-   * the kinds in this app that Argo CD has no check for. Use it only if Argo CD is installed from its plain manifests, in one layout, and with server-side
-   * apply, because the ConfigMap contains nothing else. If a Helm chart or an operator manages the ConfigMap, copy the checks into its values.
+   * Whether to create the ConfigMap `argocd-cm` with health checks: for `Application`, so that the sync waves of
+   * Applications wait for each other, and for the kinds in this app that Argo CD has no check for. Use it only if Argo
+   * CD is installed from its plain manifests, in one layout, and with server-side apply, because the ConfigMap contains
+   * nothing else. If a Helm chart or an operator manages the ConfigMap, copy the checks into its values.
    * @default false
    */
   readonly healthChecks?: boolean;

@@ -14,16 +14,20 @@ import { lazy } from '../core/manifests/write/lazy';
 const SYNC_WAVE_ANNOTATION = 'argocd.argoproj.io/sync-wave';
 const IGNORE_HEALTH_ANNOTATION = 'argocd.argoproj.io/ignore-healthcheck';
 
-/** Keeps an object when it is removed from git or when its Application is deleted: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/ */
+/**
+ * Keeps an object when it is removed from git or when its Application is deleted:
+ * https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/
+ */
 const NEVER_DELETE_OPTIONS = ['Prune=false', 'Delete=false'];
 /** Many CRDs are larger than the annotation that client-side apply adds. */
 const SERVER_SIDE_APPLY = 'ServerSideApply=true';
 
 /**
- * Creates an Application for each chart. Within an Application there are no sync waves. With several waves, a sync waits without a time limit until each
- * wave is healthy, and meanwhile ignores a commit that would fix the problem (https://github.com/argoproj/argo-cd/issues/6055). With one wave
- * it ends when all objects are applied (https://github.com/argoproj/argo-cd/blob/v3.5.1/gitops-engine/pkg/sync/sync_context.go, Sync).
- * Argo CD itself orders objects by kind.
+ * Creates an Application for each chart. Within an Application there are no sync waves. With several waves, a sync
+ * waits without a time limit until each wave is healthy, and meanwhile ignores a commit that would fix the problem
+ * (https://github.com/argoproj/argo-cd/issues/6055). With one wave it ends when all objects are applied
+ * (https://github.com/argoproj/argo-cd/blob/v3.5.1/gitops-engine/pkg/sync/sync_context.go, Sync). Argo CD itself orders
+ * objects by kind.
  */
 export function argoCdAdapter(options: ArgoCdOptions): GitOpsAdapter {
   const path = 'GitOpsTool.argoCd';
@@ -91,7 +95,10 @@ export function argoCdAdapter(options: ArgoCdOptions): GitOpsAdapter {
   };
 }
 
-/** Argo CD reads only this ConfigMap: https://argo-cd.readthedocs.io/en/stable/operator-manual/health/#custom-health-checks */
+/**
+ * Argo CD reads only this ConfigMap:
+ * https://argo-cd.readthedocs.io/en/stable/operator-manual/health/#custom-health-checks
+ */
 function healthChecksConfigMap(namespaceName: string, charts: DeployedChart[]): k8s.ConfigMap {
   return {
     apiVersion: 'v1',

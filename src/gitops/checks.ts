@@ -13,7 +13,10 @@ export interface StagedChart {
   readonly name: string;
 }
 
-/** Namespaces that exist in all clusters: https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/#initial-namespaces */
+/**
+ * Namespaces that exist in all clusters:
+ * https://kubernetes.io/docs/concepts/overview/working-with-objects/namespaces/#initial-namespaces
+ */
 const INITIAL_NAMESPACES = ['default', 'kube-node-lease', 'kube-public', 'kube-system'];
 
 /** The namespaced kinds of Kubernetes itself, from `kubectl api-resources --namespaced`. */
@@ -86,7 +89,8 @@ function validateCrdStage(path: string, { chart, stage }: StagedChart): string[]
 }
 
 /**
- * Finds objects without a namespace. kubectl would use the current namespace, but both tools reject them (`Namespace for ... is missing` in
+ * Finds objects without a namespace. kubectl would use the current namespace, but both tools reject them
+ * (`Namespace for ... is missing` in
  * https://github.com/argoproj/argo-cd/blob/v3.5.1/controller/state.go; https://github.com/fluxcd/flux2/issues/3742).
  */
 function validateNamespacesSet(path: string, { chart, stage }: StagedChart): string[] {
@@ -162,7 +166,10 @@ function validateUniqueFileNames(path: string, chart: Chart): string[] {
   });
 }
 
-/** Finds dependencies between charts. With them, cdk8s adds numbers to all file names, and the paths in the tool's objects would be wrong. */
+/**
+ * Finds dependencies between charts. With them, cdk8s adds numbers to all file names, and the paths in the tool's
+ * objects would be wrong.
+ */
 function validateNoChartOrder(layout: Chart): string[] {
   const nested = layout.node.root.node.findAll().find((node) => Chart.isChart(node) && Chart.isChart(node.node.scope));
   const dependent = layout.node.root.node

@@ -1,4 +1,7 @@
-/* Both tools consider a Job healthy only when it is complete, so a chart with a Job that runs a server would never become healthy. */
+/*
+ * Both tools consider a Job healthy only when it is complete, so a chart with a Job that runs a server would never
+ * become healthy.
+ */
 import { ApiObject } from 'cdk8s';
 import { groupAndKind } from './kinds';
 import { ResourceHealth } from './resource-health';
@@ -20,8 +23,9 @@ export function isEndlessJob(object: ApiObject): boolean {
 }
 
 /**
- * Returns the `healthChecks` of a Kustomization that can't wait for all its objects, or undefined if it can. An expression for Jobs would have no
- * effect, because Flux asks its own reader first: getClientAndPoller in kustomize-controller 1.9.4.
+ * Returns the `healthChecks` of a Kustomization that can't wait for all its objects, or undefined if it can. An
+ * expression for Jobs would have no effect, because Flux asks its own reader first: getClientAndPoller in
+ * kustomize-controller 1.9.4.
  */
 export function fluxHealthChecks(objects: ApiObject[], health: ResourceHealth[]): object[] | undefined {
   if (!objects.some(isEndlessJob)) return undefined;

@@ -1,6 +1,7 @@
 /*
- * Flux tries all objects of a Kustomization in a dry run before it applies any of them, and the webhooks of Kubeflow Trainer and Kueue reject a
- * TrainJob whose TrainingRuntime does not exist. So an earlier Kustomization with the same folder creates the runtimes.
+ * Flux tries all objects of a Kustomization in a dry run before it applies any of them, and the webhooks of Kubeflow
+ * Trainer and Kueue reject a TrainJob whose TrainingRuntime does not exist. So an earlier Kustomization with the same
+ * folder creates the runtimes.
  * Source: ApplyAll in ssa/manager_apply.go of https://github.com/fluxcd/pkg.
  */
 import { ApiObject } from 'cdk8s';
@@ -26,8 +27,8 @@ export function runtimesKustomizationName(name: string): string {
 }
 
 /**
- * Returns the patches that reduce a chart to its runtimes and namespaces. These are only created if they are missing, so the chart's Kustomization
- * owns them afterwards, and prunes a runtime together with its TrainJob.
+ * Returns the patches that reduce a chart to its runtimes and namespaces. These are only created if they are missing,
+ * so the chart's Kustomization owns them afterwards, and prunes a runtime together with its TrainJob.
  */
 export function runtimesOnlyPatches(): object[] {
   // Kustomize requires a kind and a name in each patch, and ignores them if the patch has a target.

@@ -29,8 +29,10 @@ const DISABLED = 'disabled';
 const SUBSTITUTION_PATTERN = /\$[{$]/;
 
 /**
- * Creates a Kustomization for each chart. It waits until all Kustomizations of the previous stage are healthy at the same revision
- * (https://github.com/fluxcd/kustomize-controller/blob/v1.9.4/internal/controller/kustomization_controller.go, checkDependencies).
+ * Creates a Kustomization for each chart. It waits until all Kustomizations of the previous stage are healthy at the
+ * same revision
+ * (https://github.com/fluxcd/kustomize-controller/blob/v1.9.4/internal/controller/kustomization_controller.go,
+ * checkDependencies).
  */
 export function fluxAdapter(options: FluxOptions): GitOpsAdapter {
   const path = 'GitOpsTool.flux';
@@ -121,8 +123,9 @@ function disableUnlessSet(object: ApiObject, key: string): void {
 }
 
 /**
- * https://fluxcd.io/flux/components/kustomize/kustomizations/#health-check-expressions. If an object has no status, the expressions fail and Flux waits.
- * Flux also waits if `status.observedGeneration` is outdated. Of the API version only the group is compared.
+ * https://fluxcd.io/flux/components/kustomize/kustomizations/#health-check-expressions. If an object has no status, the
+ * expressions fail and Flux waits. Flux also waits if `status.observedGeneration` is outdated. Of the API version only
+ * the group is compared.
  */
 function healthCheckExpressions(health: ResourceHealth[]): any[] | undefined {
   if (health.length === 0) return undefined;

@@ -60,11 +60,11 @@ const warnedCharts = new WeakSet<IConstruct>();
 const layouts = new WeakSet<IConstruct>();
 
 /**
- * An optional layout that deploys the charts of an app with a GitOps tool. This chart contains the tool's own objects, one for each deployed chart. The objects of
- * the charts get the annotations that the tool needs.
+ * An optional layout that deploys the charts of an app with a GitOps tool. This chart contains the tool's own objects,
+ * one for each deployed chart. The objects of the charts get the annotations that the tool needs.
  *
- * @throws if a chart is listed twice, or if charts share files that the tool can't separate. At synthesis, if a CRD is not in
- * `definitions`, if no object creates a namespace, or if files would overwrite each other.
+ * @throws if a chart is listed twice, or if charts share files that the tool can't separate. At synthesis, if a CRD is
+ * not in `definitions`, if no object creates a namespace, or if files would overwrite each other.
  */
 export class GitOpsLayout extends Chart {
   private readonly stagedCharts: StagedChart[];

@@ -9,7 +9,8 @@ import { FluxOptions } from './flux-options';
  */
 export class GitOpsTool {
   /**
-   * Argo CD 3.2 or later, with an Application for each chart. Argo CD retries until the dependencies of an Application exist.
+   * Argo CD 3.2 or later, with an Application for each chart. Argo CD retries until the dependencies of an Application
+   * exist.
    * @throws if an option is not valid
    */
   public static argoCd(options: ArgoCdOptions): GitOpsTool {

@@ -1,8 +1,8 @@
 import { ApiObject } from 'cdk8s';
 
 /**
- * Kinds that the tools must never delete. Deleting a CRD deletes all its custom resources, deleting a namespace deletes all its objects, and deleting
- * a claim or a volume deletes its data.
+ * Kinds that the tools must never delete. Deleting a CRD deletes all its custom resources, deleting a namespace deletes
+ * all its objects, and deleting a claim or a volume deletes its data.
  */
 const PROTECTED_KINDS = new Set([
   'apiextensions.k8s.io/CustomResourceDefinition',

@@ -24,8 +24,8 @@ const IN_ARGO_CD = true;
 /** Strimzi reports this reason while it creates a cluster. */
 const notReady = StatusCheck.condition('NotReady', { exceptReason: 'Creating' });
 /**
- * A Kafka resource is Ready while Cruise Control moves partitions after scaling, and while brokers can't be removed because they hold partitions:
- * KafkaAutoRebalancingReconciler and KafkaClusterCreator in Strimzi's cluster-operator.
+ * A Kafka resource is Ready while Cruise Control moves partitions after scaling, and while brokers can't be removed
+ * because they hold partitions: KafkaAutoRebalancingReconciler and KafkaClusterCreator in Strimzi's cluster-operator.
  */
 const scaling = StatusCheck.anyOf([
   field('autoRebalance.state', 'RebalanceOnScaleDown', 'RebalanceOnScaleUp'),
@@ -44,15 +44,16 @@ const restarting = field(
 );
 
 /**
- * Health checks from the CRDs and sources of: Strimzi 1.2.0, cert-manager 1.21.1, CloudNativePG 1.30.0, cass-operator 1.32.0,
- * k8ssandra-operator 1.32.5, redis-operator 0.26.0, valkey-operator 0.5.0, scylla-operator 1.21.1, opensearch-operator 3.0.2, ECK 3.5.0,
- * flink-kubernetes-operator 1.15.0, training-operator 1.9.4, Volcano 1.15.1, spark-kubernetes-operator 1.0.0, spark-operator 2.5.2, Trainer 2.3.0, JobSet 0.12.0, Kueue 0.19.2,
- * KubeRay 1.7.0, LWS 0.10.0.
+ * Health checks from the CRDs and sources of: Strimzi 1.2.0, cert-manager 1.21.1, CloudNativePG 1.30.0, cass-operator
+ * 1.32.0, k8ssandra-operator 1.32.5, redis-operator 0.26.0, valkey-operator 0.5.0, scylla-operator 1.21.1,
+ * opensearch-operator 3.0.2, ECK 3.5.0, flink-kubernetes-operator 1.15.0, training-operator 1.9.4, Volcano 1.15.1,
+ * spark-kubernetes-operator 1.0.0, spark-operator 2.5.2, Trainer 2.3.0, JobSet 0.12.0, Kueue 0.19.2, KubeRay 1.7.0, LWS
+ * 0.10.0.
  *
  * KafkaRebalance is omitted, because a rebalance template never gets a status, and a proposal waits for a person.
  *
- * Flux has no checks for these kinds. It uses kstatus, which treats resources without a Ready condition as ready, even if they have
- * no status yet (https://github.com/kubernetes-sigs/cli-utils/blob/master/pkg/kstatus/README.md).
+ * Flux has no checks for these kinds. It uses kstatus, which treats resources without a Ready condition as ready, even
+ * if they have no status yet (https://github.com/kubernetes-sigs/cli-utils/blob/master/pkg/kstatus/README.md).
  */
 export const KNOWN_HEALTH: KnownHealth[] = [
   // Argo CD's own check ignores the generation, so it reports Healthy while a change is still being applied
@@ -101,7 +102,8 @@ export const KNOWN_HEALTH: KnownHealth[] = [
     [condition('Valid', 'False')],
   ),
   ...healthOfKinds('control.k8ssandra.io', 'CassandraTask', [condition('Complete')], [condition('Failed')]),
-  // The generation is observed when the datacenters and Reaper are ready. An error is often a conflict that passes. A MedusaBackupSchedule shows no failures.
+  // The generation is observed when the datacenters and Reaper are ready. An error is often a conflict that passes. A
+  // MedusaBackupSchedule shows no failures.
   ...healthOfKinds('k8ssandra.io', 'K8ssandraCluster', [condition('CassandraInitialized'), field('error', 'None')]),
   ...healthOfKinds('reaper.k8ssandra.io', 'Reaper', [condition('Ready')]),
   ...healthOfKinds(

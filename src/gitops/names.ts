@@ -1,6 +1,8 @@
 import { refuse } from '../core/guarantees/message';
 
-/** The longest value of a label. Both tools add labels with the names of their objects to everything that they apply. */
+/**
+ * The longest value of a label. Both tools add labels with the names of their objects to everything that they apply.
+ */
 export const MAX_NAME_LENGTH = 63;
 
 /** Checks a name of lower-case letters, digits and dashes. */

@@ -1,8 +1,8 @@
 import { StatusCheck } from './status-check';
 
 /**
- * The health check of a custom resource. If its status is missing or outdated (`status.observedGeneration`), the resource is
- * neither ready nor failed.
+ * The health check of a custom resource. If its status is missing or outdated (`status.observedGeneration`), the
+ * resource is neither ready nor failed.
  */
 export interface ResourceHealth {
   /** API group without a version, such as `kafka.strimzi.io`. */

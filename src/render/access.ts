@@ -27,6 +27,8 @@ export interface Access {
   readonly caSecretName?: string;
   /** Returns the labels that select the pods of a component. */
   podLabels(component: string): Record<string, string>;
-  /** Returns the location of a user's credentials. Undefined if the operator uses the same Secrets as built-in objects. */
+  /**
+   * Returns the location of a user's credentials. Undefined if the operator uses the same Secrets as built-in objects.
+   */
   credentials?(user: string, credentials: Credentials): CredentialFiles;
 }

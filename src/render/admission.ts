@@ -9,7 +9,10 @@ import { ComponentLife, ComponentPlan, WorkloadPlan } from '../core/plan';
 /** With this node label a pod on GKE Autopilot selects machines that have other limits. */
 const COMPUTE_CLASS = 'cloud.google.com/compute-class';
 
-/** Returns the plan with the minimum CPU that the platform demands of pods with anti-affinity. `hasOperator`: operators add anti-affinity to all members themselves. */
+/**
+ * Returns the plan with the minimum CPU that the platform demands of pods with anti-affinity. `hasOperator`: operators
+ * add anti-affinity to all members themselves.
+ */
 export function withPlatformMinCpu(plan: WorkloadPlan, hasOperator: boolean): WorkloadPlan {
   const minCpuMillis = plan.site.admission?.leastApartCpuMillis;
   if (minCpuMillis === undefined) return plan;
@@ -32,7 +35,10 @@ function withMinCpuRequest(minCpuMillis: number, component: ComponentPlan): Comp
   return { ...component, resources: { ...resources, cpuMillis, cpuLimitMillis } };
 }
 
-/** Returns the reasons for which the platform would reject pods. They are warnings, because its rules change with its versions. */
+/**
+ * Returns the reasons for which the platform would reject pods. They are warnings, because its rules change with its
+ * versions.
+ */
 export function admissionWarnings(plan: WorkloadPlan): Omit<Problem, 'path'>[] {
   return plan.components
     .filter(({ pod }) => pod?.nodeSelector?.[COMPUTE_CLASS] === undefined)

@@ -10,8 +10,8 @@ interface FileCollision {
 }
 
 /**
- * Finds objects that overwrite each other in the output. With a file for each resource, cdk8s names the file after the kind and the name alone, without
- * the namespace and the API group: https://github.com/cdk8s-team/cdk8s/issues/2821
+ * Finds objects that overwrite each other in the output. With a file for each resource, cdk8s names the file after the
+ * kind and the name alone, without the namespace and the API group: https://github.com/cdk8s-team/cdk8s/issues/2821
  */
 export function findFileCollisions(root: IConstruct, objects: readonly ApiObject[]): FileCollision[] {
   const { yamlOutputType } = root as Partial<App>;

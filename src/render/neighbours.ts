@@ -13,7 +13,9 @@ export function registerDataSystem(scope: IConstruct, { groups, namespaceName }:
   systems.set(namespaceName, [...(systems.get(namespaceName) ?? []), scope.node.path]);
 }
 
-/** Returns a warning if pods of the workload may delete any pod of their namespace, and the app has a data system there. */
+/**
+ * Returns a warning if pods of the workload may delete any pod of their namespace, and the app has a data system there.
+ */
 export function findPodDeletionRisk(
   scope: IConstruct,
   { components, namespaceName }: WorkloadPlan,

@@ -47,7 +47,10 @@ export class PlannedWorkload {
   private collectsChanges = false;
   private cachedValidation?: { readonly state: string; readonly errors: string[] };
 
-  /** `pods`: the user's additions to the pods of tasks that are declared later. `naming`: the names from which object names are made. */
+  /**
+   * `pods`: the user's additions to the pods of tasks that are declared later. `naming`: the names from which object
+   * names are made.
+   */
   constructor(
     private readonly scope: Construct,
     declared: WorkloadPlan,

@@ -5,7 +5,10 @@ import { AZURE_CLIENT_ID, AZURE_POD_LABELS } from '../core/platform/azure-identi
 import { suggestDeclaringVersion } from '../core/platform/kubernetes-version';
 import { isNativeSidecar } from '../core/props/pod-spec';
 
-/* The options of `pods` that depend on the platform or on the rest of a component. They apply to built-in objects and to operators. */
+/*
+ * The options of `pods` that depend on the platform or on the rest of a component. They apply to built-in objects and
+ * to operators.
+ */
 
 /** Since this version, native sidecars are enabled by default (KEP-753). */
 export const MINOR_WITH_NATIVE_SIDECARS = 29;
@@ -28,7 +31,10 @@ export function withPodOptions(path: string, plan: WorkloadPlan): WorkloadPlan {
   return { ...plan, components };
 }
 
-/** Checks the additions to one kind of pods, after those of all sources were merged. @throws if the pods would be invalid */
+/**
+ * Checks the additions to one kind of pods, after those of all sources were merged. @throws if the pods would be
+ * invalid
+ */
 export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan, warn: Warn = createWarnOnce()): void {
   warnOfRegularSidecar(path, pod, warn);
   const native = pod.addedInitContainers?.find(isNativeSidecar);
@@ -54,7 +60,10 @@ export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan, warn:
   }
 }
 
-/** Warns of a native sidecar in `pods.sidecars`. It is not moved to the init containers, because the Job may have run already, and the template of a Job can't change. */
+/**
+ * Warns of a native sidecar in `pods.sidecars`. It is not moved to the init containers, because the Job may have run
+ * already, and the template of a Job can't change.
+ */
 function warnOfRegularSidecar(path: string, pod: PodPlan, warn: Warn): void {
   const sidecar = pod.sidecars?.find(isNativeSidecar);
   if (!sidecar) return;

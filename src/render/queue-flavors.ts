@@ -1,7 +1,8 @@
 /*
- * A queue that admits work merges the node labels and tolerations of a flavor into its pod templates. An apply replaces each of these two fields as a
- * whole, so a manifest must contain the merged value or omit the field. Otherwise a second apply conflicts with the queue, and a forced one changes an
- * immutable template. Source: pkg/podset/podset.go at the tag v0.19.2 of https://github.com/kubernetes-sigs/kueue.
+ * A queue that admits work merges the node labels and tolerations of a flavor into its pod templates. An apply replaces
+ * each of these two fields as a whole, so a manifest must contain the merged value or omit the field. Otherwise a
+ * second apply conflicts with the queue, and a forced one changes an immutable template. Source: pkg/podset/podset.go
+ * at the tag v0.19.2 of https://github.com/kubernetes-sigs/kueue.
  */
 import { sortedJson } from './builtin/content-hash';
 import { toleration } from './builtin/pods/pod-additions';
@@ -19,7 +20,10 @@ interface QueuedObject {
   readonly spec?: unknown;
 }
 
-/** Returns the work in a form that can be applied again after its admission. If the flavors are unknown, it is only annotated. */
+/**
+ * Returns the work in a form that can be applied again after its admission. If the flavors are unknown, it is only
+ * annotated.
+ */
 export function withFlavors<T extends QueuedObject>(path: string, plan: WorkloadPlan, work: T): T {
   const { flavors, annotationsIfOverwritten } = plan.queue ?? {};
   if (flavors) return { ...work, spec: mapPodSpecs(work.spec, (pod) => placementForFlavors(path, plan, pod)) };
@@ -70,7 +74,10 @@ function flavorMatchesSelector({ nodeLabels = {} }: QueueFlavor, selector: Label
   return Object.entries(selector).every(([key, value]) => (nodeLabels[key] ?? value) === value);
 }
 
-/** Returns the node selector merged with the flavors' labels. If the result depends on the flavor, the field is left to the queue, and a node affinity selects the same nodes. */
+/**
+ * Returns the node selector merged with the flavors' labels. If the result depends on the flavor, the field is left to
+ * the queue, and a node affinity selects the same nodes.
+ */
 function nodeSelectionForFlavors(
   affinity: k8s.Affinity | undefined,
   selector: Labels,

@@ -1,7 +1,10 @@
 import { refuse } from '../core/guarantees/message';
 import { WorkloadPlan } from '../core/plan';
 
-/** Returns the labels that put the work's object into its queue. @throws if the queue does not support the kind of work, which would then start immediately */
+/**
+ * Returns the labels that put the work's object into its queue. @throws if the queue does not support the kind of work,
+ * which would then start immediately
+ */
 export function queueLabels(path: string, { queue }: WorkloadPlan, kind: string): Record<string, string> {
   if (queue === undefined) return {};
   if (!queue.kinds.includes(kind)) {

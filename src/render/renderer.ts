@@ -73,6 +73,8 @@ export interface Rendering {
   addContent(produce: () => ContentPlan): void;
   /** Adds a user of the system. */
   addPrincipal(produce: () => PrincipalPlan): void;
-  /** Renders the pods again, from a plan whose components have more mounts or variables. Patches apply to the new pods. */
+  /**
+   * Renders the pods again, from a plan whose components have more mounts or variables. Patches apply to the new pods.
+   */
   replacePods(plan: WorkloadPlan): void;
 }

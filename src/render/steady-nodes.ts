@@ -3,12 +3,16 @@ import { ComponentPlan, Failure, WorkloadPlan } from '../core/plan';
 import { selectsSpotNodes, withDoNotDisrupt } from '../core/props/nodes';
 
 /*
- * The option `steadyNodes` of a platform. A cloud reclaims several spot nodes at once and ignores disruption budgets, while the guarantees count on one
- * failure at a time. Karpenter's consolidation respects the budgets, so it only harms pods that have none.
+ * The option `steadyNodes` of a platform. A cloud reclaims several spot nodes at once and ignores disruption budgets,
+ * while the guarantees count on one failure at a time. Karpenter's consolidation respects the budgets, so it only harms
+ * pods that have none.
  * https://karpenter.sh/docs/concepts/disruption/
  */
 
-/** Returns the plan in which pods with data avoid spot nodes. Those without a standby are also exempt from Karpenter's consolidation. */
+/**
+ * Returns the plan in which pods with data avoid spot nodes. Those without a standby are also exempt from Karpenter's
+ * consolidation.
+ */
 export function withSteadyNodes(path: string, plan: WorkloadPlan): WorkloadPlan {
   if (!plan.site.steadyNodes) return plan;
   return {
@@ -19,7 +23,10 @@ export function withSteadyNodes(path: string, plan: WorkloadPlan): WorkloadPlan 
   };
 }
 
-/** A cache without a volume and without guarantees may be lost at any time. Workers of streams and jobs have their state elsewhere. */
+/**
+ * A cache without a volume and without guarantees may be lost at any time. Workers of streams and jobs have their state
+ * elsewhere.
+ */
 function needsSteadyNodes({ groups, promise }: WorkloadPlan, { name, volumes = [] }: ComponentPlan): boolean {
   const hasGuarantees =
     promise.survives !== Failure.NONE || promise.keepsAcknowledgedWrites || promise.servesDuringMaintenance;

@@ -48,9 +48,9 @@ const namings = new WeakMap<IConstruct, Naming>();
 const errorCache = new WeakMap<IConstruct, { readonly objects: number; readonly found: ErrorsByConstruct }>();
 
 /**
- * Finds objects with the same kind, namespace and name. They would overwrite each other when they are applied, and cdk8s does not notice.
- * The check runs once for the whole app, because a check per workload would make synthesis quadratic.
- * `naming`: the declaration that must change if all objects of a workload have conflicting names.
+ * Finds objects with the same kind, namespace and name. They would overwrite each other when they are applied, and
+ * cdk8s does not notice. The check runs once for the whole app, because a check per workload would make synthesis
+ * quadratic. `naming`: the declaration that must change if all objects of a workload have conflicting names.
  */
 export function addUniqueNameValidation(scope: IConstruct, naming?: Naming): void {
   const root = scope.node.root;
@@ -119,7 +119,8 @@ function findCollisionErrors(root: IConstruct): ErrorsByConstruct {
     if (reported.has(owner)) continue;
     reported.add(owner);
     const problem = { path: owner.node.path, ...complaint };
-    // If neither object is the library's, this is only a warning, because the program may have run for a long time without the overwritten one. cdk8s makes instanceof true for every ApiObject.
+    // If neither object is the library's, this is only a warning, because the program may have run for a long time
+    // without the overwritten one. cdk8s makes instanceof true for every ApiObject.
     if ([first, second].some((object) => PlainObject.prototype.isPrototypeOf(object))) {
       addError(root, formatMessage(problem));
     } else {
@@ -145,7 +146,8 @@ interface OwnedComplaint {
 }
 
 /**
- * Finds Services with the same node port. Kubernetes assigns each port to only one Service of all namespaces, and rejects the second.
+ * Finds Services with the same node port. Kubernetes assigns each port to only one Service of all namespaces, and
+ * rejects the second.
  * https://kubernetes.io/docs/concepts/services-networking/service/#type-nodeport
  * Parts of an app with different Platforms may be deployed to different Kubernetes clusters, so they are not compared.
  */
@@ -213,7 +215,10 @@ function findOwningWorkload({ node }: IConstruct): IConstruct | undefined {
   return [...node.scopes].reverse().find((scope) => namings.has(scope));
 }
 
-/** Returns the error for an object of a workload. If two workloads have the same name, all their objects conflict and get the same text, so it is reported once. */
+/**
+ * Returns the error for an object of a workload. If two workloads have the same name, all their objects conflict and
+ * get the same text, so it is reported once.
+ */
 function describeWorkloadCollision(owner: IConstruct, collision: NameCollision): string {
   const {
     first,

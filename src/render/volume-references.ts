@@ -13,7 +13,10 @@ export interface PodVolumeUsage {
   readonly containers: k8s.Container[];
   /** The names of their volumes. */
   readonly volumes: string[];
-  /** Whether the API server rejects the owner if a volume is missing. Otherwise an operator or a webhook may add it to the pods. */
+  /**
+   * Whether the API server rejects the owner if a volume is missing. Otherwise an operator or a webhook may add it to
+   * the pods.
+   */
   readonly isComplete: boolean;
 }
 

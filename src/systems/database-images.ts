@@ -30,7 +30,10 @@ const SYSTEM_BY_IMAGE_NAME: Record<string, string> = {
   'timescaledb-ha': 'postgresql',
 };
 
-/** Reads system and version from an image such as `docker.io/bitnami/postgresql:17.4.0-debian-12-r0`; undefined without a version in the tag. */
+/**
+ * Reads system and version from an image such as `docker.io/bitnami/postgresql:17.4.0-debian-12-r0`; undefined without
+ * a version in the tag.
+ */
 export function parseDatabaseImage(image: unknown): DatabaseImage | undefined {
   const parts = typeof image === 'string' ? /^(?:.*\/)?([^/:@]+):([^/:@]+)(?:@.*)?$/.exec(image) : undefined;
   if (!parts || !Object.hasOwn(SYSTEM_BY_IMAGE_NAME, parts[1])) return undefined;

@@ -1,4 +1,5 @@
-// A pasted command without a namespace deletes in that of kubectl's context, which can have a cluster with the same name.
+// A pasted command without a namespace deletes in that of kubectl's context, which can have a cluster with the same
+// name.
 import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 

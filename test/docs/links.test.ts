@@ -34,7 +34,10 @@ test.each(pages.map((page) => [relative(root, page), page]))(
   },
 );
 
-/** Returns the places in the manual that a text names, such as `docs/kafka/operations.md#kafkavolumefull`. docs/src and docs/content belong to other projects. */
+/**
+ * Returns the places in the manual that a text names, such as `docs/kafka/operations.md#kafkavolumefull`. docs/src and
+ * docs/content belong to other projects.
+ */
 function placesIn(text: string): string[] {
   return [
     ...text.matchAll(

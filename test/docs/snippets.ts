@@ -16,8 +16,8 @@ interface Snippet {
 }
 
 /**
- * Completes a snippet like jsii-rosetta: without a fixture (`nofixture`), with a named one (`fixture=name`) or with the default one. Imports move
- * to the top.
+ * Completes a snippet like jsii-rosetta: without a fixture (`nofixture`), with a named one (`fixture=name`) or with the
+ * default one. Imports move to the top.
  */
 function complete(code: string, directives: string): string {
   if (/\bnofixture\b/.test(directives)) return code;

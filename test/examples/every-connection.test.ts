@@ -19,7 +19,10 @@ Platform.prototype.toSite = function () {
   };
 };
 
-/** These pods run images with glibc, or the user's image for training. They keep short names among themselves, so that their Jobs stay unchanged. */
+/**
+ * These pods run images with glibc, or the user's image for training. They keep short names among themselves, so that
+ * their Jobs stay unchanged.
+ */
 const WITH_GLIBC = ['cassandra', 'flink', 'spark', 'valkey'];
 const SHORT_NAME = /[\w.-]+\.svc(?![\w.-])/g;
 

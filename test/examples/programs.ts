@@ -6,7 +6,10 @@ import { EXAMPLES } from './snapshot';
 /** The names of the examples in TypeScript. */
 export const NAMES = readdirSync(EXAMPLES).filter((name) => existsSync(join(EXAMPLES, name, 'main.ts')));
 
-/** Runs an example without writing files, and returns its apps. It shares the modules of the test, so each example runs only once in a test file. */
+/**
+ * Runs an example without writing files, and returns its apps. It shares the modules of the test, so each example runs
+ * only once in a test file.
+ */
 export function appsOf(name: string): App[] {
   const apps: App[] = [];
   const synth = jest.spyOn(App.prototype, 'synth').mockImplementation(function (this: App) {

@@ -12,7 +12,10 @@ beforeAll(() => {
   files = synth('shop');
 });
 
-/** Returns the variables and mounts of each container. Other examples have snapshots of whole manifests; this one shows the wiring. */
+/**
+ * Returns the variables and mounts of each container. Other examples have snapshots of whole manifests; this one shows
+ * the wiring.
+ */
 function wiring(value: any): Record<string, string[]> {
   if (value === null || typeof value !== 'object') return {};
   if (!Array.isArray(value.containers)) return Object.assign({}, ...Object.values(value).map(wiring));

@@ -21,7 +21,10 @@ export function synth(name: string): Record<string, string> {
   }
 }
 
-/** The manifests without the text of scripts, which have their own tests. The hash of the scripts is in the template of the pods. */
+/**
+ * The manifests without the text of scripts, which have their own tests. The hash of the scripts is in the template of
+ * the pods.
+ */
 function readable(yaml: string): string {
   return parseAllDocuments(yaml)
     .map((document) => {

@@ -1,6 +1,6 @@
 /*
- * Everything that the library writes is judged: each example passes `survives --strict`, and `check` knows the effect of installing it, of
- * removing it, and of ordinary changes to its program.
+ * Everything that the library writes is judged: each example passes `survives --strict`, and `check` knows the effect
+ * of installing it, of removing it, and of ordinary changes to its program.
  */
 
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'fs';

@@ -44,7 +44,10 @@ export function incompatibilities(before: Assembly, after: Assembly): string[] {
   }
 }
 
-/** Writes an assembly to a folder with links to node_modules, because jsii-diff also loads the types of cdk8s and constructs. */
+/**
+ * Writes an assembly to a folder with links to node_modules, because jsii-diff also loads the types of cdk8s and
+ * constructs.
+ */
 function asPackage(assembly: Assembly): string {
   const folder = mkdtempSync(join(tmpdir(), 'cdk8s-data-'));
   symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'));

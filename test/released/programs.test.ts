@@ -22,7 +22,10 @@ async function harmOfUpdate(commit: string, name: string): Promise<{ object: { k
   }
 }
 
-/** Programs of 7a4735d. The pods of a training run can't be changed, so docs/training/README.md says to upgrade the library between runs. */
+/**
+ * Programs of 7a4735d. The pods of a training run can't be changed, so docs/training/README.md says to upgrade the
+ * library between runs.
+ */
 const CHANGED_RUNS: Record<string, string[]> = {
   'pytorch': ['Job change/job'],
   'tensorflow-aks': ['Job change/job'],

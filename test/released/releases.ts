@@ -33,7 +33,10 @@ export function releasedManifests(commit: string, program: string): { name: stri
     });
 }
 
-/** Unpacks the manifests of a release into a temporary folder, which has a subfolder for each program and exists until `use` has finished. */
+/**
+ * Unpacks the manifests of a release into a temporary folder, which has a subfolder for each program and exists until
+ * `use` has finished.
+ */
 export async function withReleasedManifests<T>(
   commit: string,
   programs: string[],

@@ -73,7 +73,10 @@ export function check(options: Arguments): { exitCode: number; output(format: Ou
   return { exitCode: verdict.exitCode, output: (format) => formats[format]() };
 }
 
-/** Throws if the input has no objects, unless it is a repository with charts or kustomizations that could not be rendered. */
+/**
+ * Throws if the input has no objects, unless it is a repository with charts or kustomizations that could not be
+ * rendered.
+ */
 export function checkHasManifests({ environments, skipped, notes, isRepository }: Side, folder: string): void {
   if (
     environments.some(({ objects }) => objects.length > 0) ||

@@ -36,7 +36,10 @@ export interface Finding {
   readonly environments?: readonly string[];
 }
 
-/** Compares two sets of manifests. Objects that fail come first, then those with data. In both groups the worst object is first, and stream processors precede their objects. Within an object, the worst finding is first. */
+/**
+ * Compares two sets of manifests. Objects that fail come first, then those with data. In both groups the worst object
+ * is first, and stream processors precede their objects. Within an object, the worst finding is first.
+ */
 export function compareManifests(previous: KubeObject[], next: KubeObject[]): Finding[] {
   const diff = diffManifests(previous, next);
   return sortFindings(
@@ -66,7 +69,10 @@ export function judgeChange(change: Change, diff: ManifestDiff, rules = rulesFor
   });
 }
 
-/** Returns whether a finding touches data. A rule that reports lost or moved data, or that leaves the change not judged, overrides the heuristic for the object. An added object of a known kind affects no other object. */
+/**
+ * Returns whether a finding touches data. A rule that reports lost or moved data, or that leaves the change not judged,
+ * overrides the heuristic for the object. An added object of a known kind affects no other object.
+ */
 function dataSignOfFinding(rule: RuleDefinition, judged: boolean, change: Change, diff: ManifestDiff): DataSign {
   if ([ChangeClass.DESTROYS_DATA, ChangeClass.DATA_MOVEMENT].includes(rule.class)) return 'likely';
   const sign = dataSignOfChange(change, diff);
@@ -154,7 +160,10 @@ interface MatchedJudgements {
   readonly unmatched: Difference[];
 }
 
-/** Assigns each difference to the first judgement at its path or above. It uses an index, because a CRD may have thousands of both. */
+/**
+ * Assigns each difference to the first judgement at its path or above. It uses an index, because a CRD may have
+ * thousands of both.
+ */
 function matchJudgements(judgements: Judgement[], remaining: Difference[]): MatchedJudgements {
   if (judgements.length === 0) return { used: [], unmatched: remaining };
   const indexByPath = new Map<string, number>();

@@ -40,7 +40,10 @@ export function compareSides(sides: Sides): Finding[] {
   return sortFindings([...findings, ...compareSkippedFiles(sides)]);
 }
 
-/** Returns the objects of each environment, without those of files that can't be read on the other side. These were neither added nor removed. */
+/**
+ * Returns the objects of each environment, without those of files that can't be read on the other side. These were
+ * neither added nor removed.
+ */
 function comparableEnvironments(side: Side, other: Side): Environments {
   const readFiles = new Set(
     other.environments.flatMap(({ objects }) => objects.map((object) => relativeSourceFile(object, other))),
@@ -62,7 +65,10 @@ function comparableEnvironments(side: Side, other: Side): Environments {
   );
 }
 
-/** Removes the objects that are in the repository but not deployed. A file may be committed before it is deployed, and may remain afterwards. */
+/**
+ * Removes the objects that are in the repository but not deployed. A file may be committed before it is deployed, and
+ * may remain afterwards.
+ */
 function omitUndeployed(before: Environments, after: Environments, sides: Sides): void {
   const { before: previousSide, after: nextSide } = sides;
   const undeployedOwners = linkOwners(sides);
@@ -74,7 +80,10 @@ function omitUndeployed(before: Environments, after: Environments, sides: Sides)
   removeObjects(before, (object) => isNotYetDeployed(object) && !keys.has(objectKeyOf(object)));
 }
 
-/** Returns a test for plain manifests that no owner deploys on this side, although on the other side their file belongs to an owner or to a kustomization that exists on both sides. */
+/**
+ * Returns a test for plain manifests that no owner deploys on this side, although on the other side their file belongs
+ * to an owner or to a kustomization that exists on both sides.
+ */
 function undeployedManifestTest(side: Side, other: Side): (object: KubeObject) => boolean {
   const names = new Set(side.environments.map(({ name }) => side.relative(name)));
   const sharedKustomizations = other.environments.filter(
@@ -99,7 +108,10 @@ function removeObjects(environments: Environments, test: (object: KubeObject) =>
   }
 }
 
-/** An object that leaves one environment and enters another, as when a folder is renamed, is the same object, unless it changes the cluster. */
+/**
+ * An object that leaves one environment and enters another, as when a folder is renamed, is the same object, unless it
+ * changes the cluster.
+ */
 function pairMovedObjects(before: Environments, after: Environments, sides: Sides): void {
   const { before: previousSide, after: nextSide } = sides;
   const isSameCluster = sameClusterTest(sides);
@@ -150,7 +162,10 @@ function changedSourceFiles({ before: previousSide, after: nextSide }: Sides): S
   );
 }
 
-/** Returns the function that finds the place of a finding. Of the files of a rendered object, a changed one is preferred. */
+/**
+ * Returns the function that finds the place of a finding. Of the files of a rendered object, a changed one is
+ * preferred.
+ */
 function findingLocator(
   previous: KubeObject[],
   next: KubeObject[],

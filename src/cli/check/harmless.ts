@@ -5,8 +5,9 @@ import { isLibraryObject } from './systems/library-objects';
 import { at } from '../../core/manifests/value';
 
 /*
- * Changes that are known to lose no data and to restart no pod. If no rule recognizes a change and no list here contains it, it is reported
- * as not judged. The rules are applied first, so these lists do not cover, for example, a retention policy that changes to Delete.
+ * Changes that are known to lose no data and to restart no pod. If no rule recognizes a change and no list here
+ * contains it, it is reported as not judged. The rules are applied first, so these lists do not cover, for example, a
+ * retention policy that changes to Delete.
  */
 
 /** The fields of each kind that can be changed, with the source. */
@@ -31,14 +32,16 @@ const HARMLESS_FIELDS: Record<string, readonly string[]> = {
   ],
   // https://kubernetes.io/docs/tasks/manage-daemon/update-daemon-set/
   'apps/DaemonSet': ['spec.minReadySeconds', 'spec.revisionHistoryLimit', 'spec.updateStrategy'],
-  // "the changes you make will apply to new Jobs": https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#modifying-a-cronjob
+  // "the changes you make will apply to new Jobs":
+  // https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#modifying-a-cronjob
   'batch/CronJob': ['spec'],
   // deletes the finished Job only: https://kubernetes.io/docs/concepts/workloads/controllers/ttlafterfinished/
   'batch/Job': ['spec.ttlSecondsAfterFinished'],
   // https://kubernetes.io/docs/concepts/configuration/configmap/#configmap-immutable
   'ConfigMap': ['immutable'],
   'Secret': ['immutable'],
-  // a claim that shrinks is refused by a rule: https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims
+  // a claim that shrinks is refused by a rule:
+  // https://kubernetes.io/docs/concepts/storage/persistent-volumes/#expanding-persistent-volumes-claims
   'PersistentVolumeClaim': ['spec.resources.requests.storage'],
   // https://kubernetes.io/docs/tasks/administer-cluster/change-pv-reclaim-policy/
   'PersistentVolume': ['spec.persistentVolumeReclaimPolicy'],
@@ -56,7 +59,8 @@ const HARMLESS_FIELDS: Record<string, readonly string[]> = {
 const DERIVED_FIELDS: Record<string, readonly string[]> = {
   // a rule refuses the template that changes with them
   'batch/Job': ['spec.backoffLimit', 'spec.completions', 'spec.parallelism'],
-  // cert-manager issues the certificate again, with the same issuer: https://cert-manager.io/docs/usage/certificate/#issuance-triggers
+  // cert-manager issues the certificate again, with the same issuer:
+  // https://cert-manager.io/docs/usage/certificate/#issuance-triggers
   'cert-manager.io/Certificate': ['spec.dnsNames', 'spec.duration', 'spec.renewBefore'],
   'networking.k8s.io/NetworkPolicy': ['spec'],
   // a rule refuses budgets that block drains or endanger a majority
@@ -75,8 +79,10 @@ const HARMLESS_ADDITIONS: Record<string, readonly string[]> = {
 };
 
 /**
- * Kinds whose labels and annotations no controller of Kubernetes acts on: https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/.
- * Annotations of Services and Ingresses configure load balancers, those of ServiceAccounts cloud identities; labels of namespaces set pod security.
+ * Kinds whose labels and annotations no controller of Kubernetes acts on:
+ * https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/.
+ * Annotations of Services and Ingresses configure load balancers, those of ServiceAccounts cloud identities; labels of
+ * namespaces set pod security.
  */
 const HARMLESS_LABEL_KINDS = ['Ingress', 'NetworkPolicy']
   .map((kind) => `networking.k8s.io/${kind}`)
@@ -102,10 +108,13 @@ const HARMLESS_METADATA_KINDS = [
 const INFORMATIONAL_KEYS = [
   /^app\.kubernetes\.io\//, // https://kubernetes.io/docs/concepts/overview/working-with-objects/common-labels/
   /^helm\.sh\/chart$/, // https://helm.sh/docs/chart_best_practices/labels/
-  /^(chart|heritage)$/, // former names: https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/templates/_helpers.tpl
+  // former names:
+  // https://github.com/prometheus-community/helm-charts/blob/main/charts/kube-prometheus-stack/templates/_helpers.tpl
+  /^(chart|heritage)$/,
   /^meta\.helm\.sh\//,
   /^controller-gen\.kubebuilder\.io\/version$/,
-  /^argocd\.argoproj\.io\/(sync-wave|tracking-id)$/, // https://argo-cd.readthedocs.io/en/stable/user-guide/annotations-and-labels/
+  // https://argo-cd.readthedocs.io/en/stable/user-guide/annotations-and-labels/
+  /^argocd\.argoproj\.io\/(sync-wave|tracking-id)$/,
   /^cdk8s-data\//, // read by the rules
 ];
 
@@ -115,7 +124,8 @@ const REPLACE_OPTION = /Force=true|Replace=true/;
 /** Whether a changed field is known to lose no data and to restart no pod. */
 export function isHarmless({ kind, after }: Pick<Change, 'after' | 'kind'>, { path, was, is }: Difference): boolean {
   const [top, map, key] = path;
-  // all versions of an API represent the same stored object: https://kubernetes.io/docs/concepts/overview/kubernetes-api/#api-groups-and-versioning
+  // all versions of an API represent the same stored object:
+  // https://kubernetes.io/docs/concepts/overview/kubernetes-api/#api-groups-and-versioning
   if (top === 'apiVersion') return true;
   if (top === 'metadata' && key !== undefined && kind !== 'Pod') {
     if (map === 'labels') {
@@ -141,7 +151,8 @@ export function isHarmless({ kind, after }: Pick<Change, 'after' | 'kind'>, { pa
     (isLibraryObject(after) && isListedIn(DERIVED_FIELDS)) ||
     (kind === 'apiextensions.k8s.io/CustomResourceDefinition' &&
       (isSchemaDescription(path) || (was === undefined && isSchemaProperty(path)))) ||
-    // https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/: it changes the number of pods, and those of a Deployment hold no data
+    // https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/: it changes the number of pods, and
+    // those of a Deployment hold no data
     (kind === 'autoscaling/HorizontalPodAutoscaler' &&
       top === 'spec' &&
       at(after, 'spec', 'scaleTargetRef', 'kind') === 'Deployment')

@@ -73,7 +73,10 @@ const CONTEXT_FIELDS = ['.current-context', '.contexts[0].context.namespace', '.
 
 /** A kubectl that is bound to one context, so that `kubectl config use-context` does not affect a running command. */
 export class Kubectl {
-  /** Resolves the context from the kubeconfig, without contacting a server. It throws if there is none, because kubectl would then try localhost:8080. */
+  /**
+   * Resolves the context from the kubeconfig, without contacting a server. It throws if there is none, because kubectl
+   * would then try localhost:8080.
+   */
   public static async open(runner: KubectlRunner, { kubeconfig, context }: ClusterTarget): Promise<Kubectl> {
     const kubeconfigArgs = kubeconfig === undefined ? [] : [`--kubeconfig=${kubeconfig}`];
     const contextArgs = context === undefined ? [] : [`--context=${context}`];
@@ -126,7 +129,10 @@ export class Kubectl {
     );
   }
 
-  /** Reads a path of the API with one request. `kubectl get` would decode and encode each object, which takes several times as long. */
+  /**
+   * Reads a path of the API with one request. `kubectl get` would decode and encode each object, which takes several
+   * times as long.
+   */
   public async get(path: string): Promise<KubectlResult<Fields>> {
     const response = await this.request(['get', '--raw', this.pathPrefix + path]);
     if ('failure' in response) return response;

@@ -4,7 +4,10 @@ import { decodeManifestFile } from '../../core/manifests/read/folder';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { readYaml } from '../../core/manifests/read/yaml';
 
-/** Reads a file with a list of accepted findings. `checkEntry` checks each entry; `requiredKeys` are named in the error for a file that is no list. */
+/**
+ * Reads a file with a list of accepted findings. `checkEntry` checks each entry; `requiredKeys` are named in the error
+ * for a file that is no list.
+ */
 export function readAcceptedFile<Entry>(
   file: string,
   requiredKeys: string[],

@@ -18,7 +18,10 @@ interface CommandLine<Name extends string> {
   readonly positionals: string[];
 }
 
-/** Parses the arguments of a command. The strict mode of `parseArgs` is off, because it accepts empty and repeated values, and its errors name no fix. */
+/**
+ * Parses the arguments of a command. The strict mode of `parseArgs` is off, because it accepts empty and repeated
+ * values, and its errors name no fix.
+ */
 export function parseCommandLine<Name extends string>(
   command: string,
   definitions: Record<Name, Option>,

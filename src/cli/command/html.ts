@@ -7,7 +7,10 @@ export class Html {
 /** Strings are text. `false` and `undefined` are omitted, so that a part can be conditional. */
 type Content = Html | string | number | false | undefined | readonly Content[];
 
-/** A tag for templates of markup. It escapes the strings in the placeholders, which must be in text or in attributes with double quotes. */
+/**
+ * A tag for templates of markup. It escapes the strings in the placeholders, which must be in text or in attributes
+ * with double quotes.
+ */
 export function html(parts: TemplateStringsArray, ...contents: Content[]): Html {
   return new Html(parts.map((part, i) => part.replace(/\n\s*/g, '\n') + toMarkup(contents[i])).join(''));
 }

@@ -10,7 +10,10 @@ const PASTED_CHARACTERS: readonly [pattern: RegExp, name: string, replacement: s
   [/[\u2010-\u2014\u2212]/g, 'a typographic dash', '-'],
 ];
 
-/** Parses a file that a person wrote. If a pasted character causes its error, the error names that character and its line instead. */
+/**
+ * Parses a file that a person wrote. If a pasted character causes its error, the error names that character and its
+ * line instead.
+ */
 export function parseWithPasteHints<Content>(file: string, text: string, parse: (text: string) => Content): Content {
   try {
     return parse(text);

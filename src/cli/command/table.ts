@@ -1,6 +1,9 @@
 // The tables of the commands, the generated pages and the benchmarks.
 
-/** The Markdown of a cell, with its pipes escaped as by `markdownCode` and `escapeMarkdown`. `undefined` skips the column. */
+/**
+ * The Markdown of a cell, with its pipes escaped as by `markdownCode` and `escapeMarkdown`. `undefined` skips the
+ * column.
+ */
 export type Cell = string | number | undefined;
 
 interface Alignment {

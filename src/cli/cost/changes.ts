@@ -10,7 +10,9 @@ export interface CostChange {
   readonly next?: Estimate;
   /** The newer of the two. */
   readonly estimate: Estimate;
-  /** The difference of the total in each cloud. Undefined if neither side has a price, or if they are not comparable. */
+  /**
+   * The difference of the total in each cloud. Undefined if neither side has a price, or if they are not comparable.
+   */
   readonly differences: readonly (number | undefined)[];
 }
 

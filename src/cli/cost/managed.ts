@@ -29,7 +29,10 @@ interface SelfHostedCost {
 /** A managed database fails over with one standby. On Kubernetes a safe failover takes a third instance. */
 const ENGINES_WITH_STANDBY = ['postgresql', 'mysql', 'mariadb'];
 
-/** Returns the cost as a managed service. Undefined if the cloud has no price for such a service, or if requests or rates for the comparison are missing. */
+/**
+ * Returns the cost as a managed service. Undefined if the cloud has no price for such a service, or if requests or
+ * rates for the comparison are missing.
+ */
 export function estimateManagedCost(
   { item: { data, pods }, priced: selfHosted, traffic, backups, zones }: SelfHostedCost,
   cloud: Cloud,
@@ -77,7 +80,9 @@ function hasAllRequests({ members }: DataFacts): boolean {
   return running.length > 0 && running.every(({ cores, memory }) => cores && memory);
 }
 
-/** An instance has at least the cores and the memory of a member. `share` is the number of instances for each member. */
+/**
+ * An instance has at least the cores and the memory of a member. `share` is the number of instances for each member.
+ */
 function chargesOfService({ members }: DataFacts, { memoryPerCore = Infinity }: Service, share: number): Charge[] {
   return members.flatMap(({ replicas, cores = 0, memory = 0, volumes }) => [
     ...chargeIfKnown('cores', share * replicas * Math.max(cores, memory / memoryPerCore), 'core'),

@@ -1,5 +1,6 @@
 /*
- * Traffic between zones, in GB a month. Clients and copies are assumed to be spread evenly over the zones that they may use.
+ * Traffic between zones, in GB a month. Clients and copies are assumed to be spread evenly over the zones that they may
+ * use.
  */
 
 import { DataFacts, CostGap } from './model';
@@ -12,7 +13,9 @@ export interface Traffic {
   readonly gaps: readonly CostGap[];
 }
 
-/** Logs are read once by each group of consumers, and have at least one. Nothing is known about the reads of a database. */
+/**
+ * Logs are read once by each group of consumers, and have at least one. Nothing is known about the reads of a database.
+ */
 export function isEventLog({ engine }: DataFacts): boolean {
   return engine === 'kafka' || engine === 'redpanda';
 }

@@ -81,7 +81,10 @@ export function parseAnswer<Name extends QuestionName>(
   return value;
 }
 
-/** Parses the answers of a program or a record. It ignores those that don't affect the system, because one object can describe a team for all workloads. */
+/**
+ * Parses the answers of a program or a record. It ignores those that don't affect the system, because one object can
+ * describe a team for all workloads.
+ */
 export function parseAnswers(where: string, system: System, texts: Readonly<Record<string, string>>): GivenAnswers {
   const given = questionsOf(system).filter((name) => Object.hasOwn(texts, name));
   return Object.fromEntries(given.map((name) => [name, parseAnswer(where, system, name, texts[name])]));

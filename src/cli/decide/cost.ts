@@ -66,7 +66,10 @@ function exampleItems({ name, system, given }: DecisionSubject): CostItem[] {
   ];
 }
 
-/** Returns a heading and sentences without terms of Kubernetes. They don't depend on the date, so that a record stays as it is. */
+/**
+ * Returns a heading and sentences without terms of Kubernetes. They don't depend on the date, so that a record stays as
+ * it is.
+ */
 export function describeCost(cost: Cost | undefined): { heading: string; lines: string[] } {
   if (!cost) {
     return {

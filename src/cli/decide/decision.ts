@@ -34,7 +34,10 @@ export interface Decision {
   readonly risks: readonly Finding[];
 }
 
-/** Decides whether a system should run on Kubernetes, and with which mechanism. `today` is a date such as 2026-12-25; it only affects the risks. */
+/**
+ * Decides whether a system should run on Kubernetes, and with which mechanism. `today` is a date such as 2026-12-25; it
+ * only affects the risks.
+ */
 export function decide({ system, given, declaration }: DecisionInput, today: string): Decision {
   const answers = withDefaultAnswers(system, given);
   const isAccepted = ({ acceptedBy = [] }: Gap) => acceptedBy.some((id) => answers.accept.includes(id));
@@ -48,7 +51,8 @@ export function decide({ system, given, declaration }: DecisionInput, today: str
     gaps: one.gaps.filter((gap) => !isAccepted(gap)),
   }));
 
-  // A change of the mechanism creates a new, empty workload, so the declared one wins unless another saves recurring work.
+  // A change of the mechanism creates a new, empty workload, so the declared one wins unless another saves recurring
+  // work.
   const declared = declaration && (declaration.operator?.name ?? declaration.queue ?? BUILT_IN_MECHANISM.id);
   const rank = ({ chores, mechanism }: MechanismAssessment) => 2 * chores + (mechanism.id === declared ? 0 : 1);
   const [chosen]: (MechanismAssessment | undefined)[] = candidates

@@ -42,7 +42,10 @@ const QUESTION_ORDER: readonly QuestionName[] = [
   'data',
 ];
 
-/** Changes each answer alone, and decides again. Of the values of one answer with the same result, it returns the nearest. */
+/**
+ * Changes each answer alone, and decides again. Of the values of one answer with the same result, it returns the
+ * nearest.
+ */
 export function findFlips(subject: DecisionInput, current: Decision, today: string): Flip[] {
   const outcome = ({ chosen }: Decision) => chosen?.mechanism.id;
   const sequences = QUESTION_ORDER.filter((name) => questionsOf(subject.system).includes(name)).flatMap((name) =>
@@ -83,7 +86,9 @@ function changedDefaults(
   };
 }
 
-/** Returns the changes to try for one answer, as sequences that each begin with the value nearest to the current one. */
+/**
+ * Returns the changes to try for one answer, as sequences that each begin with the value nearest to the current one.
+ */
 function candidateChanges(name: QuestionName, { system, answers, gaps, candidates }: Decision): AnswerChange[][] {
   const stepsFromCurrent = <Name extends QuestionName>(
     key: Name,

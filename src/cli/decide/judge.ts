@@ -13,7 +13,10 @@ import { compareMinors } from '../../core/props/version';
 export interface MechanismAssessment {
   readonly mechanism: Mechanism;
   readonly gaps: readonly Gap[];
-  /** Whether it supports all operations that are needed. Its gaps then come from its maturity, the team or the permissions. */
+  /**
+   * Whether it supports all operations that are needed. Its gaps then come from its maturity, the team or the
+   * permissions.
+   */
   readonly capable: boolean;
   readonly risks: readonly Finding[];
   readonly expiries: readonly DatedRisk[];
@@ -82,12 +85,17 @@ function isAutomated({ automation }: OperationPlan): boolean {
   return automation === Automation.AUTOMATIC || automation === Automation.HELPER;
 }
 
-/** Whether a needed operation may lack automation. Restoring redundancy and adding capacity may be manual, but keeping the service up may not. */
+/**
+ * Whether a needed operation may lack automation. Restoring redundancy and adding capacity may be manual, but keeping
+ * the service up may not.
+ */
 function isTolerable({ purpose }: Need, { automation }: OperationPlan): boolean {
   return purpose === Purpose.COMFORT || (purpose !== Purpose.SERVICE && automation === Automation.MANUAL);
 }
 
-/** The operator of a service performs the routine operations of its system. The controller of a job only starts pods. */
+/**
+ * The operator of a service performs the routine operations of its system. The controller of a job only starts pods.
+ */
 function operatesSystem(system: System, { projects }: Mechanism): boolean {
   return projects.length > 0 && isService(system);
 }

@@ -1,7 +1,10 @@
 import { CHECKED_ON, Project } from './projects';
 import { Finding, Gap, itemsIf } from './system';
 
-/** The minimum maturity (the floor) of an operator's project. These limits are this library's judgement, not measurements. */
+/**
+ * The minimum maturity (the floor) of an operator's project. These limits are this library's judgement, not
+ * measurements.
+ */
 const TOP_TWO_LIMIT_PERCENT = 80;
 const MAX_MONTHS_WITHOUT_RELEASE = 9;
 
@@ -59,7 +62,10 @@ export function maturityRisks({ title, api, deprecationPolicy, notRun = false, s
   ];
 }
 
-/** Returns the open reports of lost data that the maintainers have not confirmed. They are risks, but don't put a project below the floor. */
+/**
+ * Returns the open reports of lost data that the maintainers have not confirmed. They are risks, but don't put a
+ * project below the floor.
+ */
 export function unconfirmedLosses({ title, lossReports = [] }: Project): Finding[] {
   return lossReports
     .filter(({ confirmed }) => !confirmed)
@@ -70,7 +76,10 @@ export function unconfirmedLosses({ title, lossReports = [] }: Project): Finding
     }));
 }
 
-/** Returns the day on which the facts about a project expire. They can't change the answer, because a newer release may exist. */
+/**
+ * Returns the day on which the facts about a project expire. They can't change the answer, because a newer release may
+ * exist.
+ */
 export function expiryRisk(project: Project): DatedRisk {
   const { title, version, supportEnds, released, source } = project;
   return supportEnds === undefined

@@ -53,7 +53,10 @@ export function existingSystemSnippet({ system, instead }: Decision): string | u
   return instead === undefined || instead === 'nowhere' ? undefined : system.existing;
 }
 
-/** Returns the chosen option, then the gaps that all ways on Kubernetes have, the other possible ways, and those that are ruled out. */
+/**
+ * Returns the chosen option, then the gaps that all ways on Kubernetes have, the other possible ways, and those that
+ * are ruled out.
+ */
 export function rankedOptions(decision: Decision): Option[] {
   const { candidates, chosen, gaps, instead } = decision;
   const fallback = instead && FALLBACK_OPTIONS[instead];

@@ -1,9 +1,13 @@
 /*
- * The maturity of the operators. Releases are the dates of their tags. Shares count the commits of the default branch without merges and bots, in the
- * twelve months up to COMMITS_UNTIL: `git log --no-merges --since=2025-08-22 --until=2026-08-22 --format=%aN`.
+ * The maturity of the operators. Releases are the dates of their tags. Shares count the commits of the default branch
+ * without merges and bots, in the twelve months up to COMMITS_UNTIL:
+ * `git log --no-merges --since=2025-08-22 --until=2026-08-22 --format=%aN`.
  */
 
-/** The floor of maturity is judged as of this day. The repositories were read up to COMMITS_UNTIL, and may have later releases. */
+/**
+ * The floor of maturity is judged as of this day. The repositories were read up to COMMITS_UNTIL, and may have later
+ * releases.
+ */
 export const CHECKED_ON = '2026-12-25';
 export const COMMITS_UNTIL = '2026-08-22';
 

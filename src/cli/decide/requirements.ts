@@ -63,7 +63,10 @@ export function commonRisks(system: System, answers: Answers, declaration?: Decl
   ];
 }
 
-/** Only synthesis knows which rules a size violates. So accepted risks close these gaps only for the size and the guarantees that it has checked. */
+/**
+ * Only synthesis knows which rules a size violates. So accepted risks close these gaps only for the size and the
+ * guarantees that it has checked.
+ */
 function sizeGaps(system: System, answers: Answers, declaration?: Declaration): Gap[] {
   const { survives, servesDuringMaintenance, replicas, zones } = answers;
   const { replicas: minReplicas = 1, zones: minZones = 1 } = system.minimumSize?.(answers) ?? {};
@@ -112,7 +115,10 @@ function teamGaps(system: System, answers: Answers, declaration?: Declaration): 
   ];
 }
 
-/** A person starts each restore, so the reaction counts towards `recoveryTime`. Synthesis only counts the restore itself. */
+/**
+ * A person starts each restore, so the reaction counts towards `recoveryTime`. Synthesis only counts the restore
+ * itself.
+ */
 function recoveryTimeGaps(system: System, { onCall, recoveryTime }: Answers, declaration?: Declaration): Gap[] {
   const [reaction, restore] = [REACTION_SECONDS[onCall], declaration?.restoreSeconds ?? system.minRestoreSeconds ?? 0];
   if (reaction + restore <= recoveryTime) return [];

@@ -4,7 +4,10 @@ import { OperationPlan } from '../../core/plan';
 import { DataRole, Skill } from '../../core/props/decision';
 import { Declaration, WorkloadKind } from '../../core/props/decision-object';
 
-/** A risk that remains after the decision. Records compare risks by their ids, so an id must not change between releases. */
+/**
+ * A risk that remains after the decision. Records compare risks by their ids, so an id must not change between
+ * releases.
+ */
 export interface Finding {
   readonly id: string;
   readonly text: string;

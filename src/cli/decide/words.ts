@@ -1,6 +1,6 @@
 /*
- * Plain words for the answers, operations and risks. People who don't run Kubernetes read the decisions too, so a text names the effect first,
- * and has the details for engineers in parentheses.
+ * Plain words for the answers, operations and risks. People who don't run Kubernetes read the decisions too, so a text
+ * names the effect first, and has the details for engineers in parentheses.
  */
 import { Answers, joinWithConjunction, ListName, QuestionName } from './questions';
 import { System } from './system';

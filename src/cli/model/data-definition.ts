@@ -10,7 +10,10 @@ import type { SourcedValue } from './system';
 export interface ImageLayout {
   /** The default of each folder in `DataDefinition.folders`, as far as it is known. */
   readonly folders: readonly string[];
-  /** The folders of `VOLUME`. The container runtime mounts a temporary volume on each that is not itself a mount path of the pod. */
+  /**
+   * The folders of `VOLUME`. The container runtime mounts a temporary volume on each that is not itself a mount path of
+   * the pod.
+   */
   readonly volumes?: readonly string[];
 }
 
@@ -29,7 +32,10 @@ export interface ImageFamily {
 export interface FolderSettings {
   /** The exact names of variables. The first that is set decides. */
   readonly variables?: readonly string[];
-  /** Matches an option or a line of a configuration file. The first group is the folder, or several with commas between them. */
+  /**
+   * Matches an option or a line of a configuration file. The first group is the folder, or several with commas between
+   * them.
+   */
   readonly pattern?: RegExp;
   /** Whether `pattern` also matches other settings, so that a match proves nothing. */
   readonly ambiguous?: boolean;
@@ -98,7 +104,10 @@ export function bitnamiFamily(images: readonly string[], folder: string, softwar
   );
 }
 
-/** Matches `--name=value`, `-Ename=value`, `name = value`, `"name": "value"` and `name value`. The names are a regular expression. */
+/**
+ * Matches `--name=value`, `-Ename=value`, `name = value`, `"name": "value"` and `name value`. The names are a regular
+ * expression.
+ */
 export function settingPattern(names: string): RegExp {
   return new RegExp(
     `(?:^[ \\t]*["']?|(?<![^\\s"'])(?:--?|-E|-c |--override ))(?:${names})["']?(?:[ \\t]*[=:][ \\t]*|[ \\t]+)["']?([^\\s"';]+)`,

@@ -35,14 +35,19 @@ export interface SystemDefinition {
   readonly sources: readonly string[];
   /** The names of its usual images. */
   readonly images: RegExp;
-  /** Signs of a server in any other image, which needs two of them: a word in its name, a port, a command, a variable that no client has. */
+  /**
+   * Signs of a server in any other image, which needs two of them: a word in its name, a port, a command, a variable
+   * that no client has.
+   */
   readonly signs: {
     readonly name: RegExp;
     readonly ports: readonly number[];
     readonly command: RegExp;
     readonly variable?: RegExp;
   };
-  /** The images of proxies that clients pass through. Their pools get the role `proxy`, and are not passed to `design`. */
+  /**
+   * The images of proxies that clients pass through. Their pools get the role `proxy`, and are not passed to `design`.
+   */
   readonly proxies?: RegExp;
   readonly data: DataDefinition;
   /** The settings with the addresses of other members, by which workloads are joined into one system. */
@@ -99,7 +104,10 @@ export function isNamedReplica({ names }: Pick<Server, 'names'>): boolean {
   return /(^|[ -])(replicas?|standby|secondary|slaves?|followers?|read)( |$)/.test(names);
 }
 
-/** Returns each primary with its replicas. With several primaries the replicas are omitted, because their primary is unknown. */
+/**
+ * Returns each primary with its replicas. With several primaries the replicas are omitted, because their primary is
+ * unknown.
+ */
 export function groupByPrimary(servers: readonly ServerPool[]): ServerPool[][] {
   const primaries = servers.filter(({ role }) => role !== 'replica');
   return primaries.length === 1

@@ -93,7 +93,10 @@ export function refuseWithoutSystem(inputs: readonly string[], repository: Repos
   );
 }
 
-/** A template may contain a data system, so a requirement must not pass without it. A repository lists it as not judged instead. */
+/**
+ * A template may contain a data system, so a requirement must not pass without it. A repository lists it as not judged
+ * instead.
+ */
 export function refuseTemplates(inputs: readonly string[], { notes, isRepository }: Repository): void {
   const template = isRepository ? undefined : findTemplateNote(notes);
   if (template) {

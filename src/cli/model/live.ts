@@ -1,4 +1,7 @@
-/* The definitions that `cdk8s-data status` needs for a system that this library runs: its health checks, the command for a client, and its backups. */
+/*
+ * The definitions that `cdk8s-data status` needs for a system that this library runs: its health checks, the command
+ * for a client, and its backups.
+ */
 
 import { join } from 'path';
 import type { Inventory } from './read/inventory';

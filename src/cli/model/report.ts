@@ -1,5 +1,6 @@
 /*
- * The result of `cdk8s-data survives`. The text, the JSON and the page are written from it. All strings may contain text from the manifests.
+ * The result of `cdk8s-data survives`. The text, the JSON and the page are written from it. All strings may contain
+ * text from the manifests.
  */
 
 import { DataSign } from './signs/sign';
@@ -86,7 +87,10 @@ export interface SystemReport {
   /** `Redis 7.4, 1 primary, 3 replicas`. */
   readonly summary: string;
   readonly groups: readonly MemberGroup[];
-  /** The permitted placement with the most members on one node and in one zone. Each finding has the placement that is worst for its event. */
+  /**
+   * The permitted placement with the most members on one node and in one zone. Each finding has the placement that is
+   * worst for its event.
+   */
   readonly placement: Placement;
   /** The placement in the cluster, if the input contains the system's Pods, as the output of `kubectl get` does. */
   readonly running?: Placement;
@@ -99,7 +103,10 @@ export interface SystemReport {
   readonly risks: readonly AcceptedRisk[];
   /** The documents that describe the behaviour and the defaults of the system, as URLs. */
   readonly sources: readonly string[];
-  /** Judges an incident in a placement of this system. Without a placement, it judges the worst one that the manifests permit. */
+  /**
+   * Judges an incident in a placement of this system. Without a placement, it judges the worst one that the manifests
+   * permit.
+   */
   whatIf(incident: Incident, placement?: Placement): IncidentResult;
 }
 
@@ -115,8 +122,8 @@ export interface MemberGroup {
 }
 
 /**
- * The location of a member's data: a network disk in one `zone`, a volume that several zones can mount (`region`), a disk of the `node`,
- * or a directory that is deleted with the `pod`. A member with `none` has no data.
+ * The location of a member's data: a network disk in one `zone`, a volume that several zones can mount (`region`), a
+ * disk of the `node`, or a directory that is deleted with the `pod`. A member with `none` has no data.
  */
 export type Storage = 'region' | 'zone' | 'node' | 'pod' | 'none';
 
@@ -179,8 +186,8 @@ export interface IncidentResult extends Judgement {
 }
 
 /**
- * A member `returns` on another node with its data, `returns-empty`, `waits` for its zone or for a node that it may use,
- * or `stays` because its eviction is refused.
+ * A member `returns` on another node with its data, `returns-empty`, `waits` for its zone or for a node that it may
+ * use, or `stays` because its eviction is refused.
  */
 export type MemberState = 'returns' | 'returns-empty' | 'waits' | 'stays';
 
@@ -188,7 +195,9 @@ export type MemberState = 'returns' | 'returns-empty' | 'waits' | 'stays';
 export interface Finding extends Judgement {
   /** The place of the first deciding field that is written in an object of the system. */
   readonly place?: SourceLocation;
-  /** The incident and the placement with that result. Rolling restarts and lost volumes don't depend on the placement. */
+  /**
+   * The incident and the placement with that result. Rolling restarts and lost volumes don't depend on the placement.
+   */
   readonly worst?: { readonly incident: Incident; readonly placement: Placement };
   /** The reason in the file of accepted findings, if the finding is in it. */
   readonly accepted?: string;

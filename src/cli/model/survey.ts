@@ -137,7 +137,10 @@ function judgeMissingPods({ pools }: System): Judgement | undefined {
   };
 }
 
-/** Judges all events. It copies the state, so that the placements that the search caches for the copy can be garbage collected. */
+/**
+ * Judges all events. It copies the state, so that the placements that the search caches for the copy can be garbage
+ * collected.
+ */
 function judgeEvents(
   { ...state }: SystemState,
   parts: System['parts'],

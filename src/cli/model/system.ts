@@ -1,4 +1,7 @@
-/* The model of a data system. Workloads and custom resources become pools of pods; the parts define which pods the system needs. */
+/*
+ * The model of a data system. Workloads and custom resources become pools of pods; the parts define which pods the
+ * system needs.
+ */
 
 import type { LiveDefinition } from './live';
 import { DecidingField, Judgement, Storage, Verdict } from './report';
@@ -68,7 +71,10 @@ export interface Pool extends PodSet {
   /** Whether the pod can only run on the node that has its volume. */
   readonly bound: boolean;
   readonly readiness: SourcedValue<Readiness>;
-  /** The number of pods that a rolling restart stops at once. An `operator` restarts one pod of the system at a time, and waits for it. */
+  /**
+   * The number of pods that a rolling restart stops at once. An `operator` restarts one pod of the system at a time,
+   * and waits for it.
+   */
   readonly restart: SourcedValue<number | 'operator'>;
   /** The budgets that an operator creates. */
   readonly budgets: readonly DisruptionBudget[];
@@ -89,7 +95,10 @@ export interface DownPod {
   readonly empty: boolean;
   /** Whether it can't run again until its zone or node is back. */
   readonly waits: boolean;
-  /** Set if it was down before the event: it is `not-ready`, or its system reports it as `impaired` although it is Ready. */
+  /**
+   * Set if it was down before the event: it is `not-ready`, or its system reports it as `impaired` although it is
+   * Ready.
+   */
   readonly already?: 'not-ready' | 'impaired';
 }
 
@@ -124,7 +133,9 @@ export interface Part {
   judge(outage: Outage): Outcome;
 }
 
-/** A part that depends on a setting outside of the manifests. A verdict is known only if it is the same in all cases. */
+/**
+ * A part that depends on a setting outside of the manifests. A verdict is known only if it is the same in all cases.
+ */
 export interface UncertainPart {
   /** A clause that names the setting: `clients set the copies of each keyspace`. */
   readonly missing: string;

@@ -44,7 +44,9 @@ export function isOrAre(number: number): string {
   return number === 1 ? 'is' : 'are';
 }
 
-/** Returns the field of a setting. If it is not set, returns a field without a value in the object of the first pool. */
+/**
+ * Returns the field of a setting. If it is not set, returns a field without a value in the object of the first pool.
+ */
 export function settingField(
   pools: readonly Pool[],
   name: string,

@@ -1,6 +1,7 @@
 /*
  * Checks the namespaces, and the user's permission to apply the manifests.
- * Source: https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping
+ * Source:
+ * https://kubernetes.io/docs/reference/access-authn-authz/rbac/#privilege-escalation-prevention-and-bootstrapping
  */
 
 import type { PreflightFacts } from './collect';

@@ -40,7 +40,10 @@ function jobSpecOf({ source }: RequiredPodSet): unknown {
   return at(source, 'spec', 'jobTemplate', 'spec') ?? source.spec;
 }
 
-/** Whether the pods read the zone label from their own metadata. Cassandra's script does so without a `fieldRef`, unless it may read its node. */
+/**
+ * Whether the pods read the zone label from their own metadata. Cassandra's script does so without a `fieldRef`, unless
+ * it may read its node.
+ */
 function readsZoneOfPod({ spec, labels }: RequiredPodSet): boolean {
   const variables = initAndMainContainers(spec).flatMap(({ env }) => asMaps(env));
   const hasVariable = (name: string) => variables.some((variable) => variable.name === name);
@@ -150,7 +153,10 @@ function findVersionedImage({ versionedImages = [] }: CatalogueEntry, deployment
   return images.find((image) => versionedImages.map(repositorySuffix).includes(repositorySuffix(image)));
 }
 
-/** Whether a Deployment runs the operator. Owned Deployments are excluded, because those that the operator creates may have its image, unless the owner is OpenShift's Operator Lifecycle Manager. */
+/**
+ * Whether a Deployment runs the operator. Owned Deployments are excluded, because those that the operator creates may
+ * have its image, unless the owner is OpenShift's Operator Lifecycle Manager.
+ */
 function isController(operator: CatalogueEntry, deployment: KubeObject): boolean {
   if (asMaps(deployment.metadata.ownerReferences).some(({ kind }) => kind !== 'ClusterServiceVersion')) return false;
   return (
@@ -211,7 +217,8 @@ function operatorFindings(
 
 export const checkOperators: PreflightCheck = (requirements, { deployments, resources }) => {
   const declared = requirements.inventory.ofKind('apps/Deployment');
-  // checkKinds reports missing CRDs. The Prometheus operator is not required, because other collectors also read its resources.
+  // checkKinds reports missing CRDs. The Prometheus operator is not required, because other collectors also read its
+  // resources.
   const operated = requirements.inventory.objects.filter((object) => findApiResource(object, resources));
   const byGroup = groupByKeys(operated, ({ apiVersion }) =>
     [findOperatorOfGroup(groupOfVersion(apiVersion))?.name ?? []].flat(),

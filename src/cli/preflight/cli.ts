@@ -15,7 +15,10 @@ import { joinBlocks, formatShortList } from '../command/lines';
 import { CommandResult } from '../command/result';
 import { textTable } from '../command/table';
 
-/** The version of the format of `--json`. It changes only if programs that read the former one would misread the new one. */
+/**
+ * The version of the format of `--json`. It changes only if programs that read the former one would misread the new
+ * one.
+ */
 const FORMAT_VERSION = 1;
 
 /** The text of `--help`. */

@@ -1,5 +1,6 @@
 /*
- * Reads the facts for `preflight`. The number of calls depends on the namespaces and API groups of the manifests, not on the cluster's size.
+ * Reads the facts for `preflight`. The number of calls depends on the namespaces and API groups of the manifests, not
+ * on the cluster's size.
  */
 
 import { Permission, permissionKey, requiredPermissions } from './access';
@@ -134,7 +135,10 @@ async function readNamespaceFacts(
   };
 }
 
-/** Returns the keys of the permissions that the user has. It works like `kubectl auth can-i`, but for all permissions in one call. The API server stores no review. */
+/**
+ * Returns the keys of the permissions that the user has. It works like `kubectl auth can-i`, but for all permissions in
+ * one call. The API server stores no review.
+ */
 async function reviewPermissions(
   kubectl: Kubectl,
   needed: readonly Permission[],

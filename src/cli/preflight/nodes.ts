@@ -102,7 +102,10 @@ function reserveResources(free: ResourceAmounts | undefined, requests: ResourceA
   for (const [name, amount] of requests) free?.set(name, (free.get(name) ?? 0) - amount);
 }
 
-/** A rule that keeps the pods of a set apart. `maxPods` returns the largest number of pods for a domain, given those in all domains. */
+/**
+ * A rule that keeps the pods of a set apart. `maxPods` returns the largest number of pods for a domain, given those in
+ * all domains.
+ */
 interface TopologyRule {
   readonly key: string;
   /** Whether nodes without the label can't be used. */

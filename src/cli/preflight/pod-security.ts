@@ -1,5 +1,6 @@
 /*
- * Checks the pod templates against the level that their namespace enforces. The API server only warns of a template, and refuses its pods later.
+ * Checks the pod templates against the level that their namespace enforces. The API server only warns of a template,
+ * and refuses its pods later.
  * Source: https://kubernetes.io/docs/concepts/security/pod-security-standards/
  */
 
@@ -24,7 +25,10 @@ const BASELINE_CAPABILITIES =
 const RESTRICTED_VOLUMES =
   'configMap csi downwardAPI emptyDir ephemeral image persistentVolumeClaim projected secret'.split(' ');
 
-/** A violation in words, and a test for it. `contexts` has the security context of each container, with the pod's values as defaults. */
+/**
+ * A violation in words, and a test for it. `contexts` has the security context of each container, with the pod's values
+ * as defaults.
+ */
 type Control = readonly [violation: string, isViolated: (pod: Fields, contexts: readonly Fields[]) => boolean];
 
 function capabilities(context: Fields, change: 'add' | 'drop'): string[] {

@@ -58,7 +58,10 @@ export const checkQuotas: PreflightCheck = (requirements, facts) => {
   return findingsOrPassed(findings, names.length > 0 ? `within ${formatDistinctNames(names)}` : 'none');
 };
 
-/** Returns the existing objects as they are after the apply, because the manifests may change or add a quota or a LimitRange. */
+/**
+ * Returns the existing objects as they are after the apply, because the manifests may change or add a quota or a
+ * LimitRange.
+ */
 function withDeclared(
   existing: readonly KubeObject[],
   declared: readonly KubeObject[],

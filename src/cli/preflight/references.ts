@@ -20,7 +20,10 @@ import { INSTANCE_LABEL, MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render
 import { findSecretCreator } from '../model/read/created-secrets';
 import { findCondition, isConditionTrue } from '../model/read/health';
 
-/** The fields of pods and of the supported operators that name a Secret, as a text or as a map with `name` or `secretName`. */
+/**
+ * The fields of pods and of the supported operators that name a Secret, as a text or as a map with `name` or
+ * `secretName`.
+ */
 const SECRET_FIELD = /(^s|S)ecret(Name|Ref|KeyRef)?$|^(accessKeyId|secretAccessKey|endpointCA)$/;
 
 /** The kinds whose fields with such names describe other Secrets, or some that a controller creates. */
@@ -56,7 +59,10 @@ function isOurs(object: KubeObject): boolean {
   return labelOf(object, MANAGED_BY_LABEL) === MANAGED_BY_VALUE;
 }
 
-/** The Jobs of this library mount passwords as optional, so that one missing Secret delays no other user. They fail without it. */
+/**
+ * The Jobs of this library mount passwords as optional, so that one missing Secret delays no other user. They fail
+ * without it.
+ */
 function neededSecrets({ inventory }: ManifestRequirements): (SecretReference & { readonly object: KubeObject })[] {
   return inventory.objects
     .filter((object) => !IGNORED_KINDS.includes(groupKindOf(object)))

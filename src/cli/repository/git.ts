@@ -136,7 +136,10 @@ function ancestorsOf(path: string): string[] {
   return path === '.' || path === '' ? ['.'] : [path, ...ancestorsOf(posix.dirname(path))];
 }
 
-/** Returns the entries that reading the input may need. Kustomizations and charts read files of any name. Like links, they may refer to files outside of the input. */
+/**
+ * Returns the entries that reading the input may need. Kustomizations and charts read files of any name. Like links,
+ * they may refer to files outside of the input.
+ */
 function entriesToCopy(entries: readonly TreeEntry[], prefix: string): TreeEntry[] {
   const isInside = ({ path }: TreeEntry) => prefix === '' || `${path}/`.startsWith(`${prefix}/`);
   const isChartOrKustomization = ({ path }: TreeEntry) =>

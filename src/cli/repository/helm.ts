@@ -1,6 +1,6 @@
 /*
- * Renders the charts of a repository with helm: each with its default values, and with each file such as values-prod.yaml.
- * A chart that an owner deploys is rendered with that owner's release and values.
+ * Renders the charts of a repository with helm: each with its default values, and with each file such as
+ * values-prod.yaml. A chart that an owner deploys is rendered with that owner's release and values.
  */
 
 import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'fs';
@@ -37,7 +37,10 @@ const KNOWN_ERRORS = [
   { pattern: /unknown flag/, reason: 'this version of Helm may download schemas', next: 'install Helm 3.16 or later' },
 ];
 
-/** Renders each chart that is not a dependency of another one. `inputs`: the folders to which the links of a chart may point. */
+/**
+ * Renders each chart that is not a dependency of another one. `inputs`: the folders to which the links of a chart may
+ * point.
+ */
 export function renderCharts(files: readonly string[], inputs: readonly string[], rendering: RenderCollector): void {
   const folders = new Set(files.map((file) => dirname(file)));
   const isDependency = (folder: string) =>
@@ -206,7 +209,10 @@ function copyFiles({ folder, names }: ChartFiles, target: string): void {
   }
 }
 
-/** Helm gets a copy without hidden files, because a template can print any file of its chart. `prepare` returns the arguments for the copy. */
+/**
+ * Helm gets a copy without hidden files, because a template can print any file of its chart. `prepare` returns the
+ * arguments for the copy.
+ */
 function runHelmTemplate(
   helm: string,
   folder: string,

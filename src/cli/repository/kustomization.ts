@@ -1,7 +1,8 @@
 /*
- * Finds the files that a kustomization names, without rendering it. kustomize has no option that forbids downloads, so it only gets
- * kustomizations that name nothing but local files.
- * Source: https://github.com/kubernetes-sigs/kustomize/blob/master/api/types/kustomization.go and api/internal/loader/fileloader.go
+ * Finds the files that a kustomization names, without rendering it. kustomize has no option that forbids downloads, so
+ * it only gets kustomizations that name nothing but local files.
+ * Source: https://github.com/kubernetes-sigs/kustomize/blob/master/api/types/kustomization.go and
+ * api/internal/loader/fileloader.go
  */
 
 import { readFileSync, realpathSync } from 'fs';
@@ -98,7 +99,9 @@ class KustomizationReader {
     this.obstacle ??= { reason, next: remedy };
   }
 
-  /** Any YAML problem is an obstacle, because kustomize's parser may read such a file differently and find a URL in it. */
+  /**
+   * Any YAML problem is an obstacle, because kustomize's parser may read such a file differently and find a URL in it.
+   */
   private parseDocuments(text: string): unknown[] {
     const documents = readYaml(text);
     const [problem] = documents.flatMap(({ error, remarks }) => error ?? remarks);

@@ -15,7 +15,9 @@ import { readYaml } from '../../core/manifests/read/yaml';
 import { at } from '../../core/manifests/value';
 import { reportProgress } from '../command/progress';
 
-/** Renders each kustomization that no other one includes. The bases of one that can't be rendered are rendered instead. */
+/**
+ * Renders each kustomization that no other one includes. The bases of one that can't be rendered are rendered instead.
+ */
 export function renderKustomizations(
   files: readonly string[],
   tree: KustomizationTree,
@@ -37,7 +39,10 @@ export function renderKustomizations(
   });
 }
 
-/** Whether the folder looks like a stage, such as `prod`. A stage is rendered even if it is also the base of another one. */
+/**
+ * Whether the folder looks like a stage, such as `prod`. A stage is rendered even if it is also the base of another
+ * one.
+ */
 function isStage({ folder, isComponent }: Kustomization): boolean {
   return !isComponent && (STAGE_FOLDER.test(basename(folder)) || basename(dirname(folder)) === 'overlays');
 }
@@ -92,7 +97,10 @@ export function runKustomize(folder: string, flags: readonly string[] = []): Too
   return 'error' in result ? { error: result.error.replaceAll(`${folder}/`, '') } : result;
 }
 
-/** Records the source files of rendered objects. `plainFiles`: resources that no kustomization lists. `displayPath` returns the path of a file for the output. */
+/**
+ * Records the source files of rendered objects. `plainFiles`: resources that no kustomization lists. `displayPath`
+ * returns the path of a file for the output.
+ */
 export function addKustomizeOrigins(
   objects: readonly KubeObject[],
   parts: readonly Kustomization[],

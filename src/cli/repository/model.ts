@@ -20,7 +20,10 @@ export interface SkippedFile {
   readonly file: string;
   readonly line: number;
   readonly reason: string;
-  /** The step with which its objects can be judged: a clause that begins with a verb. Undefined if the file does not look like a source of objects. */
+  /**
+   * The step with which its objects can be judged: a clause that begins with a verb. Undefined if the file does not
+   * look like a source of objects.
+   */
   readonly next?: string;
   /** A hash that changes with the skipped content. */
   readonly content: string;
@@ -34,7 +37,10 @@ export interface Repository {
   readonly environments: readonly Environment[];
   readonly skipped: readonly SkippedFile[];
   readonly notes: Note[];
-  /** Whether the input has `.git`, a kustomization or a chart, so that it is expected to have other files than manifests. */
+  /**
+   * Whether the input has `.git`, a kustomization or a chart, so that it is expected to have other files than
+   * manifests.
+   */
   readonly isRepository: boolean;
   /** Whether each kustomization and chart that was tried has been rendered, by the name of its environment. */
   readonly rendered: ReadonlyMap<string, boolean>;

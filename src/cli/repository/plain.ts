@@ -36,7 +36,10 @@ export class PlainManifests {
   public readonly notes: Note[] = [];
   public readonly environments: Environment[];
 
-  /** In a repository, a file that can't be parsed is skipped. Otherwise it is an error. `deployed`: the objects of files as their owners apply them. */
+  /**
+   * In a repository, a file that can't be parsed is skipped. Otherwise it is an error. `deployed`: the objects of files
+   * as their owners apply them.
+   */
   public constructor(
     files: readonly ManifestFile[],
     root: string,

@@ -74,7 +74,10 @@ export class RenderCollector {
     return false;
   }
 
-  /** Removes the results of kustomizations and charts that an owner deploys in its own way. `files`: the real paths that owners read. */
+  /**
+   * Removes the results of kustomizations and charts that an owner deploys in its own way. `files`: the real paths that
+   * owners read.
+   */
   public withdraw(files: ReadonlySet<string>): void {
     const units = this.units.filter(
       ({ name, file }) => files.has(realpathSync(file)) && !this.options.wanted?.has(name),

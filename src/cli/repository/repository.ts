@@ -58,7 +58,10 @@ const CDK8S_METADATA_FILE = 'construct-metadata.json';
 
 const UNUSED_REASON = 'no kustomization names it, so it is not deployed';
 
-/** Reads folders, files and standard input. Kustomizations and charts in folders are rendered, as Argo CD and Flux deploy them. */
+/**
+ * Reads folders, files and standard input. Kustomizations and charts in folders are rendered, as Argo CD and Flux
+ * deploy them.
+ */
 export function readRepository(inputs: readonly string[], options: ReadOptions): Repository {
   const folders = inputs.filter((input) => input !== STANDARD_INPUT && tryStat(input)?.isDirectory());
   const pulled = new PulledCharts(options.charts);
@@ -163,7 +166,10 @@ export function readRepository(inputs: readonly string[], options: ReadOptions):
   };
 }
 
-/** Plain manifests with a single owner stay in the environment of their folder, because they may refer to the objects of other owners. `inPlace` has their objects by file. Each deployment in `apart` becomes a separate environment. */
+/**
+ * Plain manifests with a single owner stay in the environment of their folder, because they may refer to the objects of
+ * other owners. `inPlace` has their objects by file. Each deployment in `apart` becomes a separate environment.
+ */
 function partitionDeployments(deployments: readonly DeployedSource[]): {
   apart: DeployedSource[];
   inPlace: Map<string, KubeObject[]>;

@@ -15,7 +15,9 @@ export interface SourceLocation {
 export interface Origin {
   readonly file: ManifestFile;
   readonly line: number;
-  /** Whether the fields of the object can't be found in the document, because it is a list, values or a kustomization. */
+  /**
+   * Whether the fields of the object can't be found in the document, because it is a list, values or a kustomization.
+   */
   readonly isWhole?: boolean;
 }
 
@@ -30,7 +32,9 @@ export function originsOf(object: KubeObject): readonly Origin[] {
   return ORIGINS.get(object) ?? [];
 }
 
-/** Returns the place of a field such as `spec.containers[db].image`, or of the nearest field above it that is written. */
+/**
+ * Returns the place of a field such as `spec.containers[db].image`, or of the nearest field above it that is written.
+ */
 export function locateField(
   object: KubeObject,
   path: string = '',

@@ -20,7 +20,10 @@ const UNREACHABLE_PROXY = 'http://127.0.0.1:99999';
 /** The variables that programs and version managers need to start. Others may hold credentials. */
 const INHERITED_VARIABLES = ['PATH', 'HOME', 'SystemRoot', 'USERPROFILE', 'TMPDIR', 'TEMP'];
 
-/** Returns the path of an installed program. Relative entries of PATH are skipped, because they lead into the repository. */
+/**
+ * Returns the path of an installed program. Relative entries of PATH are skipped, because they lead into the
+ * repository.
+ */
 export function findExecutable(name: string, env: NodeJS.ProcessEnv = process.env): string | undefined {
   const folders = (env.PATH ?? '').split(delimiter).filter((folder) => isAbsolute(folder));
   return folders.map((folder) => join(folder, process.platform === 'win32' ? `${name}.exe` : name)).find(isExecutable);

@@ -52,7 +52,10 @@ export async function run(args: string[], host: Host = processHost()): Promise<C
   }
 }
 
-/** Refuses a node that the cluster doesn't have. A misspelled node has no members, so its drain would be reported as safe. */
+/**
+ * Refuses a node that the cluster doesn't have. A misspelled node has no members, so its drain would be reported as
+ * safe.
+ */
 function refuseUnknownNode({ nodes }: Status, { draining }: Arguments): void {
   if (draining === undefined || nodes === undefined || nodes.includes(draining)) return;
   const change = nodes.length > 0 ? `write --draining ${nearestWord(draining, nodes).word}` : 'check the context';

@@ -93,7 +93,10 @@ export async function readClusterView(
   return new ClusterView(objects, [...discovery.unread, ...unread], now());
 }
 
-/** Whether a resource of the API group owns one of the objects. If none does, an unreadable kind of that operator doesn't make the status unknown. */
+/**
+ * Whether a resource of the API group owns one of the objects. If none does, an unreadable kind of that operator
+ * doesn't make the status unknown.
+ */
 function isOperatorInUse({ apiVersion }: ApiResource, objects: readonly KubeObject[]): boolean {
   const group = groupOfVersion(apiVersion);
   return objects.some((object) =>

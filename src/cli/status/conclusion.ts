@@ -52,7 +52,10 @@ export function statusConclusion(status: Status, { names, draining, waitSeconds 
   return passed(`healthy: ${formatCount(systems, 'data system')}, ${formatCount(others, 'other workload')}`);
 }
 
-/** Returns whether a system permits the drain of a node. If its members are not known, no drain is safe, because any node may have one. */
+/**
+ * Returns whether a system permits the drain of a node. If its members are not known, no drain is safe, because any
+ * node may have one.
+ */
 export function drainVerdict(
   { drains }: StatusEntry,
   node: string,

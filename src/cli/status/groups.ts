@@ -38,7 +38,10 @@ function rootOwner(object: KubeObject, view: ClusterView): KubeObject {
   return [...seen].at(-1) as KubeObject;
 }
 
-/** Whether an object gets an entry if it belongs to no system: a workload, or a custom resource with a health check, except those of cert-manager. */
+/**
+ * Whether an object gets an entry if it belongs to no system: a workload, or a custom resource with a health check,
+ * except those of cert-manager.
+ */
 function needsOwnEntry(object: KubeObject): boolean {
   if (WORKLOADS.includes(object.kind)) return true;
   return !object.apiVersion.startsWith('cert-manager.io/') && resourceHealth(object) !== undefined;

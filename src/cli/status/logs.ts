@@ -11,7 +11,10 @@ const MAX_LOG_LINES = 100;
 const MAX_LOG_BYTES = 200_000;
 const MAX_LINE_LENGTH = 400;
 
-/** The lines with which the scripts of this library explain why they wait or stop. The runner of several tasks adds the task's name. */
+/**
+ * The lines with which the scripts of this library explain why they wait or stop. The runner of several tasks adds the
+ * task's name.
+ */
 const SCRIPT_MESSAGE =
   /^([\w-]+: )?(refused: |waiting[: ]|gave up |failed to set up |the volume is empty|the password of |the store can't )/;
 const WAITING_MESSAGE = /^waiting[: ]/;

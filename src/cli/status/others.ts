@@ -139,7 +139,10 @@ function findScaledToZeroProblems(workload: KubeObject): Problem[] | undefined {
   return [{ ...objectProblem(workload, { text: 'is scaled to 0', next: 'apply the manifests again' }), state: 'down' }];
 }
 
-/** Returns the problem of a pod that is not Ready. This covers the pods that operators and Spark's driver create, and JobManagers. */
+/**
+ * Returns the problem of a pod that is not Ready. This covers the pods that operators and Spark's driver create, and
+ * JobManagers.
+ */
 function unreadyPodProblems(pod: KubeObject, view: ClusterView): Problem[] {
   if (hasEnded(pod) || isBeingDeleted(pod) || isPodReady(pod, view.inventory)) return [];
   const cause = diagnosePod(pod, view);

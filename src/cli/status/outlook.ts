@@ -49,7 +49,10 @@ export class Forecast {
     return judgeLoss(this.healthy, this.parts, loss);
   }
 
-  /** Judges the drain of each node that has a member. With `mayPause`, a pause is acceptable if no other order of drains avoids it. */
+  /**
+   * Judges the drain of each node that has a member. With `mayPause`, a pause is acceptable if no other order of drains
+   * avoids it.
+   */
   public judgeDrains(mayPause: boolean): DrainVerdict[] {
     const positions = runningPositions(this.members);
     return [...groupByKeys(this.members, ({ node }) => (node === undefined ? [] : [node]))].map(
@@ -84,7 +87,10 @@ function judgeLoss(state: SystemState, parts: SystemDesign['parts'], loss: Loss)
   return { verdict, reason, keepsServing: judgeEvent(state, availabilityParts, `${loss}-loss`).verdict === 'serves' };
 }
 
-/** Returns a part that judges only availability. The verdict `loses-data` hides whether the system keeps serving, as it does after a failover to an asynchronous replica. */
+/**
+ * Returns a part that judges only availability. The verdict `loses-data` hides whether the system keeps serving, as it
+ * does after a failover to an asynchronous replica.
+ */
 function withDataLossIgnored(part: Part): Part {
   return {
     ...part,

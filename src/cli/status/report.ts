@@ -23,7 +23,10 @@ export interface LogSource {
   readonly container: string;
   /** Whether the container has been restarted since it failed. */
   readonly previous: boolean;
-  /** Whether it runs a server or a script of this library. Other programs may log anything, so their lines are not printed. */
+  /**
+   * Whether it runs a server or a script of this library. Other programs may log anything, so their lines are not
+   * printed.
+   */
   readonly isOurs: boolean;
 }
 

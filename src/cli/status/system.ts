@@ -157,7 +157,10 @@ function findPresentProblem({ present: { verdict, reason } }: Forecast): Problem
   return { state: 'down', subjects: [], text: reason.replace(/; [^;]* down already$/, '') };
 }
 
-/** Reports a loss that the system should survive, but would not in its present state. Without declared guarantees, it should survive what a healthy system with its manifests survives. */
+/**
+ * Reports a loss that the system should survive, but would not in its present state. Without declared guarantees, it
+ * should survive what a healthy system with its manifests survives.
+ */
 function findGuaranteeProblem(
   system: System,
   forecast: Forecast,

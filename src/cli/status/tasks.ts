@@ -28,7 +28,10 @@ function runbookHint(page: string | undefined): string | undefined {
   return page && `see ${page}`;
 }
 
-/** Returns the Jobs of the current declaration. A ConfigMap names the one that was applied last; otherwise it is the newest of its task. */
+/**
+ * Returns the Jobs of the current declaration. A ConfigMap names the one that was applied last; otherwise it is the
+ * newest of its task.
+ */
 export function currentJobs(objects: readonly KubeObject[], view: ClusterView): KubeObject[] {
   const currentNames = objects.filter(isCurrentMarker).map((marker) => at(marker, 'data', 'name'));
   const jobs = objects.filter(

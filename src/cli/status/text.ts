@@ -40,7 +40,9 @@ export function progressLines(status: Status, conclusion: Conclusion): string[] 
   return lines.length > 0 ? lines : [conclusion.text];
 }
 
-/** Workloads that this library did not create are listed only if they have a problem, or were named on the command line. */
+/**
+ * Workloads that this library did not create are listed only if they have a problem, or were named on the command line.
+ */
 function entryLines(status: Status, { names, draining }: Arguments): string[] {
   const entries = status.entries.filter(
     ({ type, state }) => type !== 'workload' || !isPassingState(state) || names.length > 0,

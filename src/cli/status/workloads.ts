@@ -65,7 +65,10 @@ export function jobState(job: KubeObject): 'complete' | 'failed' | 'suspended' |
   return job.spec?.suspend ? 'suspended' : 'running';
 }
 
-/** Returns the problems of the pods of a Job that has not completed: those that can't start, or else the last one that failed. */
+/**
+ * Returns the problems of the pods of a Job that has not completed: those that can't start, or else the last one that
+ * failed.
+ */
 export function jobPodProblems(job: KubeObject, view: ClusterView): Problem[] {
   const pods = view.ownedBy(job, 'Pod');
   const active = pods.filter((pod) => !hasEnded(pod) && !isBeingDeleted(pod));

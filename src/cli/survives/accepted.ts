@@ -7,7 +7,10 @@ import { readAcceptedFile } from '../command/accepted-file';
 import { isWorseVerdict } from '../model/judge/explain';
 import { EventName, EVENTS, Report, SystemReport, Verdict, VERDICTS } from '../model/report';
 
-/** The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps tools ignore it. */
+/**
+ * The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps
+ * tools ignore it.
+ */
 export const ACCEPTED_FILE = 'cdk8s-data.survives';
 
 /** A finding that a person reviewed. */
@@ -91,7 +94,10 @@ function parseAcceptedEntry(entry: unknown, place: string): AcceptedEntry {
   };
 }
 
-/** An entry accepts its verdict and better ones. `unknown` may be any verdict, so only an entry for `unknown` or for lost data accepts it. */
+/**
+ * An entry accepts its verdict and better ones. `unknown` may be any verdict, so only an entry for `unknown` or for
+ * lost data accepts it.
+ */
 function acceptsFinding({ system, event, verdict }: Acceptance, report: SystemReport): boolean {
   const actual = report.events[event].verdict;
   return (

@@ -99,7 +99,10 @@ export function parseArguments(args: string[], costOptions: Record<string, Optio
   return { inputs, required, incident, format, strict, all, assumesHealthy, accepted, html, charts, costArguments };
 }
 
-/** Parses one value of `--require`, such as `node=pauses`, into the worst verdict that passes for each event that it names. */
+/**
+ * Parses one value of `--require`, such as `node=pauses`, into the worst verdict that passes for each event that it
+ * names.
+ */
 function parseRequirement(word: string): [EventName, Verdict][] {
   const [, name, level = 'serves'] = /^([^=]*)(?:=(.*))?$/s.exec(word.trim().toLowerCase()) ?? [];
   const events = EVENTS.filter((event) =>

@@ -12,7 +12,10 @@ import { kindAndName } from '../model/words';
 import { asOwner } from '../repository/delivery/owner';
 import { Repository } from '../repository/model';
 
-/** Judges each environment apart, and lists the skipped files that may define data systems. `root`: the folder of the input. */
+/**
+ * Judges each environment apart, and lists the skipped files that may define data systems. `root`: the folder of the
+ * input.
+ */
 export function surveyRepository(repository: Repository, assumesHealthy: boolean = false, root: string = '.'): Report {
   const { environments, skipped, notes } = repository;
   const shared = environments.length > 1 ? new Inventory(sharedObjects(repository)) : undefined;
@@ -44,7 +47,10 @@ export function surveyRepository(repository: Repository, assumesHealthy: boolean
   };
 }
 
-/** Returns the plain manifests and storage classes that have only one definition. A server in another folder may name them. */
+/**
+ * Returns the plain manifests and storage classes that have only one definition. A server in another folder may name
+ * them.
+ */
 function sharedObjects({ environments }: Repository): KubeObject[] {
   const candidates = environments.flatMap(({ objects, renderedFrom }) =>
     renderedFrom === undefined ? objects : objects.filter(({ kind }) => kind === 'StorageClass'),

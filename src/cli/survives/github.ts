@@ -6,7 +6,10 @@ import { groupByKeys } from '../../core/manifests/lookups';
 import { GithubAnnotation, formatGithubAnnotations } from '../command/annotations';
 import { EVENT_LABELS, EventName, SystemReport, VERDICT_LABELS } from '../model/report';
 
-/** Formats the result as annotations of GitHub Actions: errors for failures, and warnings for lost data and for what was not judged. */
+/**
+ * Formats the result as annotations of GitHub Actions: errors for failures, and warnings for lost data and for what was
+ * not judged.
+ */
 export function formatAnnotations(result: SurvivesResult): string {
   const keyOf = (system: SystemReport) => `${system.environment} ${qualifiedSystemName(system)} ${system.objects}`;
   const failures = groupByKeys(result.failures, ({ system }) => [keyOf(system)]);

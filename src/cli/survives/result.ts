@@ -65,7 +65,10 @@ export function judgeInputs({
   return { repository, report, failures, unreviewed, listed, unlistedCount, strict, isGate, passed, remarks, warnings };
 }
 
-/** A repository may have only releases and other custom resources, and a program of this library only jobs. Other input is a mistake. */
+/**
+ * A repository may have only releases and other custom resources, and a program of this library only jobs. Other input
+ * is a mistake.
+ */
 function isWorthReporting({ environments, isRepository }: Repository, { notJudged }: Report): boolean {
   const objects = environments.flatMap((environment) => environment.objects);
   if (objects.some(isLibraryObject)) return true;

@@ -7,7 +7,9 @@ export interface WhatIf extends IncidentResult {
   readonly incident: Incident;
 }
 
-/** Judges an incident for each system: in the running placement if the input has one, and otherwise in the worst one. */
+/**
+ * Judges an incident for each system: in the running placement if the input has one, and otherwise in the worst one.
+ */
 export function judgeWhatIfs({ systems }: Report, requested: Incident): Map<SystemReport, WhatIf> {
   const nodes = [
     ...(requested.lostNodes ?? []),

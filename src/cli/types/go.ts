@@ -3,12 +3,15 @@ import { reserveTypeName, toPascalCase, itemTypeName } from '../../operators/own
 import { TypedKind } from '../../operators/own/typed-kind';
 
 /*
- * The Go types preserve every value: an object that is decoded and encoded again has the same meaning for the API server.
- * - A field may be absent if it is optional or has a default. Such a field is a pointer if its zero value is also valid. Otherwise 0, false and ''
- *   would be encoded as an absent field, and the API server would store the default instead.
- * - Lists and maps have `omitzero`, which keeps empty ones. encoding/json supports it since Go 1.24, k8s.io/apimachinery since 0.34.
- * - Text with a format is a string. The API server accepts more forms than metav1.Duration and metav1.Time can decode, such as `2d`, and one object
- *   that can't be decoded stops the informer for all objects.
+ * The Go types preserve every value: an object that is decoded and encoded again has the same meaning for the API
+ * server.
+ * - A field may be absent if it is optional or has a default. Such a field is a pointer if its zero value is also
+ *   valid. Otherwise 0, false and '' would be encoded as an absent field, and the API server would store the default
+ *   instead.
+ * - Lists and maps have `omitzero`, which keeps empty ones. encoding/json supports it since Go 1.24,
+ *   k8s.io/apimachinery since 0.34.
+ * - Text with a format is a string. The API server accepts more forms than metav1.Duration and metav1.Time can decode,
+ *   such as `2d`, and one object that can't be decoded stops the informer for all objects.
  */
 
 const IMPORTS: Record<string, string> = {

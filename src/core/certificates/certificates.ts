@@ -23,12 +23,13 @@ export interface CertificateIssuerProps extends CertificateLifetime {
  */
 export class Certificates {
   /**
-   * Signs the certificates with a separate root for the workload. cert-manager creates the root and its issuer in the workload's namespace.
-   * Clients must trust this root, and the workload trusts only clients with certificates of this root.
+   * Signs the certificates with a separate root for the workload. cert-manager creates the root and its issuer in the
+   * workload's namespace. Clients must trust this root, and the workload trusts only clients with certificates of this
+   * root.
    *
-   * The root is valid for ten years. It keeps its key when it is renewed, so clients that trust the old root certificate also accept
-   * new certificates. If its Secret `<workload>-ca-tls` is deleted, cert-manager creates a different root, and members that
-   * start afterwards don't trust the members that are already running.
+   * The root is valid for ten years. It keeps its key when it is renewed, so clients that trust the old root
+   * certificate also accept new certificates. If its Secret `<workload>-ca-tls` is deleted, cert-manager creates a
+   * different root, and members that start afterwards don't trust the members that are already running.
    *
    * cert-manager must be installed in the cluster.
    *
@@ -50,9 +51,9 @@ export class Certificates {
   }
 
   /**
-   * Signs the certificates with an existing issuer. It must sign cluster-internal names for servers and clients, and provide
-   * its root (`ca.crt` in the Secret). CA, Vault and Venafi issuers do that, ACME issuers can't.
-   * If the issuer shortens the lifetime, certificates have less time left when a process starts.
+   * Signs the certificates with an existing issuer. It must sign cluster-internal names for servers and clients, and
+   * provide its root (`ca.crt` in the Secret). CA, Vault and Venafi issuers do that, ACME issuers can't. If the issuer
+   * shortens the lifetime, certificates have less time left when a process starts.
    *
    * cert-manager must be installed in the cluster.
    *
@@ -92,7 +93,10 @@ export class Certificates {
   ) {}
 }
 
-/** Returns the name of a certificate's Secret. If `Certificates.secrets()` lacks it, `WorkloadCertificates` fails the synthesis. */
+/**
+ * Returns the name of a certificate's Secret. If `Certificates.secrets()` lacks it, `WorkloadCertificates` fails the
+ * synthesis.
+ */
 export function secretNameForCertificate(
   { _secrets: secretNames = {} }: Certificates,
   workload: string,

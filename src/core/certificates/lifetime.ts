@@ -6,8 +6,8 @@ import { nearestDurationCode } from '../props/hint-code';
  * The lifetime of certificates.
  *
  * A process reads its certificate when it starts, so a renewal only changes the Secret. A process that
- * is not restarted during the whole `renewBefore` period keeps using an expired certificate. Members of some systems, such as Kafka,
- * restart themselves in time. Clients must be restarted by their operators.
+ * is not restarted during the whole `renewBefore` period keeps using an expired certificate. Members of some systems,
+ * such as Kafka, restart themselves in time. Clients must be restarted by their operators.
  */
 export interface CertificateLifetime {
   /**
@@ -18,11 +18,11 @@ export interface CertificateLifetime {
   readonly validFor?: Duration;
 
   /**
-   * The time between the renewal and the expiry of a certificate. When a process starts, its certificate is valid for at least this long.
-   * 5 minutes or more, in whole minutes, and less than `validFor`.
+   * The time between the renewal and the expiry of a certificate. When a process starts, its certificate is valid for
+   * at least this long. 5 minutes or more, in whole minutes, and less than `validFor`.
    *
-   * @default - half of `validFor` if that is set, otherwise 14 months (425 days): a Kubernetes minor version is maintained for that long, after
-   * which all nodes, and therefore all pods, have been replaced
+   * @default - half of `validFor` if that is set, otherwise 14 months (425 days): a Kubernetes minor version is
+   * maintained for that long, after which all nodes, and therefore all pods, have been replaced
    */
   readonly renewBefore?: Duration;
 }

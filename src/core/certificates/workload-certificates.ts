@@ -5,7 +5,10 @@ import { formatMessage, refuse } from '../guarantees/message';
 import { PlainObject } from '../manifests/write/plain-object';
 import { CertificatePlan } from '../plan';
 
-/** An obsolete purpose (RFC 4945), with which TLS rejects a certificate. A certificate that names no purpose would be valid for all. */
+/**
+ * An obsolete purpose (RFC 4945), with which TLS rejects a certificate. A certificate that names no purpose would be
+ * valid for all.
+ */
 const NON_TLS_USAGE = 'ipsec user';
 
 const API_VERSION = 'cert-manager.io/v1';
@@ -14,7 +17,8 @@ const API_VERSION = 'cert-manager.io/v1';
  * ECDSA on P-256 in PKCS#8. A server signs once for each connection, and signatures cost it much less than with RSA.
  * All clients can read it: Kafka and other Java servers try RSA, DSA and EC in turn. Kafka accepts
  * only PKCS#8, but cert-manager writes PKCS#1 by default.
- * https://github.com/apache/kafka/blob/4.3.1/clients/src/main/java/org/apache/kafka/common/security/ssl/DefaultSslEngineFactory.java (PemStore)
+ * https://github.com/apache/kafka/blob/4.3.1/clients/src/main/java/org/apache/kafka/common/security/ssl/DefaultSslEngineFactory.java
+ * (PemStore)
  * https://cert-manager.io/docs/reference/api-docs/#cert-manager.io/v1.CertificatePrivateKey
  */
 const PRIVATE_KEY = { algorithm: 'ECDSA', encoding: 'PKCS8', size: 256 };
@@ -30,7 +34,8 @@ interface WorkloadCertificatesProps {
 }
 
 /**
- * The cert-manager objects that create and renew a workload's certificates. There are none if the user provides the Secrets.
+ * The cert-manager objects that create and renew a workload's certificates. There are none if the user provides the
+ * Secrets.
  *
  * The Secrets don't get the workload's labels (`secretTemplate`). A GitOps tool that selects its objects by label
  * would otherwise delete them, because they are not in git.
@@ -152,7 +157,10 @@ export class WorkloadCertificates extends Construct {
     }
   }
 
-  /** Returns an error for the certificates without a Secret in `Certificates.secrets()`. Users are declared after their cluster, so only synthesis can name all missing Secrets at once. */
+  /**
+   * Returns an error for the certificates without a Secret in `Certificates.secrets()`. Users are declared after their
+   * cluster, so only synthesis can name all missing Secrets at once.
+   */
   private missingSecretErrors(): string[] {
     const given = this.props.certificates._secrets;
     const missing = given ? this.declared.filter(({ name }) => !Object.hasOwn(given, name)) : [];
@@ -169,7 +177,10 @@ export class WorkloadCertificates extends Construct {
     ];
   }
 
-  /** Returns errors for Secrets of certificates that don't exist, which are usually typing errors. They are only known at synthesis. */
+  /**
+   * Returns errors for Secrets of certificates that don't exist, which are usually typing errors. They are only known
+   * at synthesis.
+   */
   private unusedSecretErrors(): string[] {
     const given = Object.keys(this.props.certificates._secrets ?? {});
     const needed = this.declared.map((plan) => plan.name);
@@ -189,7 +200,8 @@ export class WorkloadCertificates extends Construct {
 
 /**
  * Each part of a subject has at most 64 characters; cert-manager's webhook counts bytes.
- * https://www.rfc-editor.org/rfc/rfc5280#appendix-A.1 (ub-common-name, ub-organization-name, ub-organizational-unit-name)
+ * https://www.rfc-editor.org/rfc/rfc5280#appendix-A.1 (ub-common-name, ub-organization-name,
+ * ub-organizational-unit-name)
  */
 function checkSubjectLength(what: string, value: string, path: string) {
   const bytes = Buffer.byteLength(value);

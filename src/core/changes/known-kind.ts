@@ -64,7 +64,10 @@ interface DeclaredSoftware {
   readonly stateVersion?: string;
 }
 
-/** The effects of changes to a kind of custom resource, according to the documentation and source of its operator. The command `check` uses them. */
+/**
+ * The effects of changes to a kind of custom resource, according to the documentation and source of its operator. The
+ * command `check` uses them.
+ */
 export interface KnownKind {
   /** The effects of deleting the object, except on data. */
   readonly deletionEffect?: string;

@@ -1,6 +1,6 @@
 /**
- * The texts of `check` for a system whose members must be drained manually before a scale-in. Its declaration only records that step.
- * `members` is a text such as `members 3, 4`.
+ * The texts of `check` for a system whose members must be drained manually before a scale-in. Its declaration only
+ * records that step. `members` is a text such as `members 3, 4`.
  */
 export interface ManualScaling {
   /** The steps after new members have started. The text continues a sentence. */

@@ -31,7 +31,10 @@ export interface DeclaredSystem {
   readonly workloads: SystemWorkload[];
   /** Files by the name of their ConfigMap. */
   readonly files: Record<string, Record<string, string>>;
-  /** The files of all ConfigMaps in the manifests that its pods mount, also of those that another system wrote for its clients. */
+  /**
+   * The files of all ConfigMaps in the manifests that its pods mount, also of those that another system wrote for its
+   * clients.
+   */
   readonly mounted?: Record<string, string>[];
   /** The specs of custom resources, such as those of an operator that runs the system, by their kind. */
   readonly resources: Record<string, Fields>;
@@ -67,7 +70,10 @@ export function findSameSystem(system: DeclaredSystem, systems: DeclaredSystem[]
   );
 }
 
-/** Returns kubectl's option for the namespace of a system, with a leading space. Empty if the manifests specify no namespace. */
+/**
+ * Returns kubectl's option for the namespace of a system, with a leading space. Empty if the manifests specify no
+ * namespace.
+ */
 export function namespaceOption({ namespace }: DeclaredSystem): string {
   return namespace === undefined ? '' : ` -n ${namespace}`;
 }

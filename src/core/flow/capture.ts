@@ -2,7 +2,10 @@ import { Chart } from 'cdk8s';
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 import { SecretKeyPlan } from '../plan';
 
-/** The prefix of the names of replication slots and publications. A database drops those that have it and are not declared, so it must never change. */
+/**
+ * The prefix of the names of replication slots and publications. A database drops those that have it and are not
+ * declared, so it must never change.
+ */
 export const CAPTURE_PREFIX = 'cdk8s_data_';
 
 /**
@@ -54,6 +57,9 @@ export interface CaptureConnection {
   readonly isReplica: boolean;
   /** The maximum size of the write-ahead log (WAL) that the server retains for the reader, in bytes. */
   readonly keptBytes: number;
-  /** Returns a hint how to make the server retain this many bytes. Undefined if the limit depends on the size of its volume. */
+  /**
+   * Returns a hint how to make the server retain this many bytes. Undefined if the limit depends on the size of its
+   * volume.
+   */
   readonly keepMore?: (bytes: number) => string;
 }

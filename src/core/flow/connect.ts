@@ -44,7 +44,10 @@ function suggestCodeForUrl({ stores }: FlowClient, given: unknown, type: 'Source
   return `${type}.external('${bucket}')`;
 }
 
-/** Returns the flows, and what the pods need for them. Topics of the same cluster return the same files, which are mounted once. */
+/**
+ * Returns the flows, and what the pods need for them. Topics of the same cluster return the same files, which are
+ * mounted once.
+ */
 export function mergeConnections(connections: FlowConnection[]): {
   flows: FlowPlan[];
   secrets: SecretMountPlan[];

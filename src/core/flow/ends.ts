@@ -1,7 +1,8 @@
 import { FlowClient, FlowConnection, SinkUse } from './flow-client';
 
 /**
- * A source that can be read from: `KafkaTopic`, `PostgresDatabase`, `CassandraKeyspace`, `ObjectStore`, `SharedVolume`, `Source`.
+ * A source that can be read from: `KafkaTopic`, `PostgresDatabase`, `CassandraKeyspace`, `ObjectStore`, `SharedVolume`,
+ * `Source`.
  */
 export interface ISource {
   /** A readable name. */
@@ -11,7 +12,8 @@ export interface ISource {
 }
 
 /**
- * A sink that can be written to: `KafkaTopic`, `PostgresDatabase`, `CassandraKeyspace`, `ObjectStore`, `SharedVolume`, `Sink`.
+ * A sink that can be written to: `KafkaTopic`, `PostgresDatabase`, `CassandraKeyspace`, `ObjectStore`, `SharedVolume`,
+ * `Sink`.
  */
 export interface ISink {
   /** A readable name. */

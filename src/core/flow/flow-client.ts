@@ -9,13 +9,22 @@ export interface FlowOptions {
   readonly group?: string;
   /** Whether it creates topics whose names begin with the group and a hyphen. */
   readonly internalTopics?: boolean;
-  /** The transaction timeout in seconds for sinks that declare none. By default it is the longest that the other system allows. */
+  /**
+   * The transaction timeout in seconds for sinks that declare none. By default it is the longest that the other system
+   * allows.
+   */
   readonly transactionSeconds?: number;
   /** Whether it can use object stores and shared volumes as sources and sinks. */
   readonly stores?: boolean;
-  /** The delivery capability with which it writes to a store, unless the sink declares one. By default, repeated records appear more than once. */
+  /**
+   * The delivery capability with which it writes to a store, unless the sink declares one. By default, repeated records
+   * appear more than once.
+   */
   readonly storeEnd?: FlowEnd;
-  /** The package below which a variant of its connector has the classes of the other system's client. It gets client properties for both variants. */
+  /**
+   * The package below which a variant of its connector has the classes of the other system's client. It gets client
+   * properties for both variants.
+   */
   readonly shadedPackage?: string;
 }
 
@@ -58,7 +67,10 @@ export interface FlowConnection {
   readonly flow: FlowPlan;
   /** How many readers can share the work, such as the partitions of a topic; undefined if unknown. */
   readonly pieces?: number;
-  /** The cluster; undefined for an external source or sink. All connections of a client to one cluster have the same object. */
+  /**
+   * The cluster; undefined for an external source or sink. All connections of a client to one cluster have the same
+   * object.
+   */
   readonly server?: FlowServer;
   /** The object store or shared volume, if the source or sink is one. */
   readonly store?: StoreRequest;

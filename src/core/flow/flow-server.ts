@@ -1,7 +1,8 @@
 import { Failure } from '../plan';
 
 /**
- * A cluster that a stream processor reads from or writes to, for applications that write the settings of their clients themselves.
+ * A cluster that a stream processor reads from or writes to, for applications that write the settings of their clients
+ * themselves.
  */
 export interface FlowServer {
   /** The system's name in lower case: `kafka`. */

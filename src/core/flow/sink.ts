@@ -12,8 +12,9 @@ import { checkInstance } from '../props/values';
  */
 export interface TransactionOptions {
   /**
-   * The transaction timeout: a whole number of seconds, at least 1. The records of a transaction that times out are lost, so it must cover a
-   * checkpoint interval, the checkpoint timeout, and a failure with its restart. For Flink it must be longer than `checkpointEvery` plus 710 s.
+   * The transaction timeout: a whole number of seconds, at least 1. The records of a transaction that times out are
+   * lost, so it must cover a checkpoint interval, the checkpoint timeout, and a failure with its restart. For Flink it
+   * must be longer than `checkpointEvery` plus 710 s.
    * @default - the longest timeout that the other system allows, if it is known
    */
   readonly timeout?: Duration;
@@ -29,8 +30,8 @@ export interface TransactionOptions {
  */
 export class Sink implements ISink {
   /**
-   * Declares an external sink without a delivery capability: repeated records appear more than once. Wrap it in `Sink.transactional` or
-   * `Sink.idempotent` if it has one.
+   * Declares an external sink without a delivery capability: repeated records appear more than once. Wrap it in
+   * `Sink.transactional` or `Sink.idempotent` if it has one.
    * @throws if the name is not valid
    */
   public static external(name: string): Sink {
@@ -38,8 +39,8 @@ export class Sink implements ISink {
   }
 
   /**
-   * Declares that the program writes in transactions, which become visible with the checkpoint that they belong to. In Flink this is a sink with
-   * `DeliveryGuarantee.EXACTLY_ONCE`.
+   * Declares that the program writes in transactions, which become visible with the checkpoint that they belong to. In
+   * Flink this is a sink with `DeliveryGuarantee.EXACTLY_ONCE`.
    * @throws if a timeout is not a whole number of seconds
    */
   public static transactional(sink: ISink, options: TransactionOptions = {}): Sink {
@@ -54,7 +55,8 @@ export class Sink implements ISink {
   }
 
   /**
-   * Declares that repeated writes have no further effect, as with upserts, or with a compacted topic if its readers use the last value of each key.
+   * Declares that repeated writes have no further effect, as with upserts, or with a compacted topic if its readers use
+   * the last value of each key.
    */
   public static idempotent(sink: ISink): Sink {
     return Sink.wrap('Sink.idempotent', sink, { end: FlowEnd.IDEMPOTENT });

@@ -15,8 +15,8 @@ export interface ExternalSourceOptions {
 }
 
 /**
- * A source that is not declared in this program. The program that reads it configures the address and the credentials itself. The declaration is only
- * used to check the delivery guarantee.
+ * A source that is not declared in this program. The program that reads it configures the address and the credentials
+ * itself. The declaration is only used to check the delivery guarantee.
  */
 export class Source implements ISource {
   /**

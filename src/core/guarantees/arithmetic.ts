@@ -13,7 +13,10 @@ export function evenShare(members: number, domains: number): number {
   return Math.ceil(members / domains);
 }
 
-/** Returns the largest number of copies in some of the domains, if each domain holds one copy before any domain holds a second one. */
+/**
+ * Returns the largest number of copies in some of the domains, if each domain holds one copy before any domain holds a
+ * second one.
+ */
 export function maxCopiesInDomains(copies: number, domains: number, chosenDomains: number = 1): number {
   return Math.max(chosenDomains, copies - (domains - chosenDomains));
 }

@@ -33,8 +33,8 @@ export function replicatesData(group: GroupPlan): boolean {
 }
 
 /**
- * Whether the work of the group stops when any pod is lost, and continues when the pod has been replaced, as in a gang of
- * stateless workers. More pods don't change that, so rules about numbers don't apply.
+ * Whether the work of the group stops when any pod is lost, and continues when the pod has been replaced, as in a gang
+ * of stateless workers. More pods don't change that, so rules about numbers don't apply.
  */
 export function pausesOnPodLoss(group: GroupPlan): boolean {
   return !replicatesData(group) && group.lossOfOne !== LossEffect.NOTHING;

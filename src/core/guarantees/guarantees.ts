@@ -3,8 +3,8 @@ import { refuse } from './message';
 import { Failure, PromisePlan } from '../plan';
 
 /**
- * The guarantees of a workload. The library derives settings from them. Synthesis fails if a setting would break a guarantee,
- * unless the risk is accepted with a reason.
+ * The guarantees of a workload. The library derives settings from them. Synthesis fails if a setting would break a
+ * guarantee, unless the risk is accepted with a reason.
  */
 export interface Guarantees {
   /**
@@ -19,9 +19,9 @@ export interface Guarantees {
   readonly survives?: Failure;
 
   /**
-   * Whether acknowledged writes survive that failure. Clients must use the acknowledgement settings of the client properties
-   * that the workload provides. The guarantee does not cover writes with weaker acknowledgement,
-   * or several zones that lose power at the same time.
+   * Whether acknowledged writes survive that failure. Clients must use the acknowledgement settings of the client
+   * properties that the workload provides. The guarantee does not cover writes with weaker acknowledgement, or several
+   * zones that lose power at the same time.
    *
    * @default true
    */
@@ -37,14 +37,16 @@ export interface Guarantees {
   readonly servesDuringMaintenance?: boolean;
 
   /**
-   * Recovery point objective (RPO): the most writes that a disaster (a failure larger than `survives`) may lose, as a duration. Synthesis fails if nothing provides it.
+   * Recovery point objective (RPO): the most writes that a disaster (a failure larger than `survives`) may lose, as a
+   * duration. Synthesis fails if nothing provides it.
    *
    * @default - no guarantee
    */
   readonly recoveryPoint?: Duration;
 
   /**
-   * Recovery time objective (RTO): the longest downtime after a disaster (a failure larger than `survives`). Synthesis fails if nothing provides it.
+   * Recovery time objective (RTO): the longest downtime after a disaster (a failure larger than `survives`). Synthesis
+   * fails if nothing provides it.
    *
    * @default - no guarantee
    */

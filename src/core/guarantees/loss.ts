@@ -9,9 +9,9 @@ export function hardPlacementLimit(component: ComponentPlan, over: Domain): numb
 }
 
 /**
- * Returns the largest number of the group's members in one domain. It is the sum of the components' limits, because each component is
- * placed separately. Components without a hard limit count as evenly distributed, because placement/domains reports them
- * and other rules should not report them again.
+ * Returns the largest number of the group's members in one domain. It is the sum of the components' limits, because
+ * each component is placed separately. Components without a hard limit count as evenly distributed, because
+ * placement/domains reports them and other rules should not report them again.
  */
 function maxMembersPerDomain(plan: WorkloadPlan, group: GroupPlan, over: Domain): number {
   return componentsOf(plan, group).reduce((sum, component) => {
@@ -35,10 +35,10 @@ export function failureDomain(failure: Failure): Domain | undefined {
 /**
  * Returns how many copies of one piece a failure can destroy in the worst case.
  *
- * It can't be more than the members in the domain. If the system spreads copies over domains, each domain in use holds one copy
- * before any domain holds a second one. The system chooses where the remaining copies go, and may put all of them into one domain
- * (Cassandra counts the repeated racks in total, and not per rack). So the worst case is copies - (domains - 1),
- * and not ceil(copies / domains).
+ * It can't be more than the members in the domain. If the system spreads copies over domains, each domain in use holds
+ * one copy before any domain holds a second one. The system chooses where the remaining copies go, and may put all of
+ * them into one domain (Cassandra counts the repeated racks in total, and not per rack). So the worst case is copies -
+ * (domains - 1), and not ceil(copies / domains).
  */
 export function maxCopiesLost(plan: WorkloadPlan, group: GroupPlan, failure: Failure): number {
   const domain = failureDomain(failure);

@@ -20,7 +20,10 @@ export interface Problem extends Omit<InvalidValue, 'got' | 'expected'> {
   readonly problem: string;
 }
 
-/** Formats an error as one line: `orders/events: replicas: got 2.5, expected a whole number of 1 or more. Write replicas: 3`. */
+/**
+ * Formats an error as one line: `orders/events: replicas: got 2.5, expected a whole number of 1 or more. Write
+ * replicas: 3`.
+ */
 export function formatMessage(parts: InvalidValue | Problem): string {
   const { path, what } = parts;
   return escapeLineBreaks(`${path}: ${what}: ${formatProblemAndFix(parts)}`);

@@ -64,8 +64,8 @@ function unusedRiskWarnings(path: string, { rule, settings }: AcceptedRiskPlan, 
 }
 
 /**
- * Returns the plan that a rule checks. The loss of a zone can only be calculated with several zones. With fewer, `placement/domains` reports
- * an error, and the other rules check the loss of a node instead.
+ * Returns the plan that a rule checks. The loss of a zone can only be calculated with several zones. With fewer,
+ * `placement/domains` reports an error, and the other rules check the loss of a node instead.
  */
 function planForRule(rule: RuleDefinition, plan: WorkloadPlan, accepted: ReadonlySet<string>): WorkloadPlan {
   const calculable =

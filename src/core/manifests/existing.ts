@@ -1,5 +1,6 @@
 /*
- * The ConfigMap that stands for an existing system in the manifests. The commands read it, because such a system has no pods there.
+ * The ConfigMap that stands for an existing system in the manifests. The commands read it, because such a system has no
+ * pods there.
  */
 
 /** The label of the ConfigMap, with the value `true`. */

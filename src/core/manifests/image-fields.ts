@@ -2,7 +2,10 @@ import { isMap } from './value';
 
 /* Finds the images in any manifest, also in custom resources. */
 
-/** Fields with an image: `image` of containers, `imageName` of CloudNativePG, `serverImage` of k8ssandra, `spark.kubernetes.container.image`. */
+/**
+ * Fields with an image: `image` of containers, `imageName` of CloudNativePG, `serverImage` of k8ssandra,
+ * `spark.kubernetes.container.image`.
+ */
 const IMAGE_FIELD = /^image(Name)?$|[a-z]Image$|^spark\.kubernetes\.(\w+\.)?container\.image$/;
 /** Fields of a map `image` that are whole images: in Confluent's resources, and in image volumes. */
 const IMAGE_MAP_FIELDS = ['application', 'init', 'reference'];

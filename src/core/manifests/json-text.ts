@@ -1,8 +1,13 @@
-/** Private-use characters that mark the digits of a bigint in a string, so that its quotes can be removed from the JSON. */
+/**
+ * Private-use characters that mark the digits of a bigint in a string, so that its quotes can be removed from the JSON.
+ */
 const [BEGIN, END] = ['\ue000', '\ue001'];
 const MARKED_BIGINT = new RegExp(`"${BEGIN}(-?\\d+)${END}"`, 'g');
 
-/** Formats values that were read from manifests as JSON. JSON.stringify can't write their largest whole numbers, which are bigints. */
+/**
+ * Formats values that were read from manifests as JSON. JSON.stringify can't write their largest whole numbers, which
+ * are bigints.
+ */
 export function stringifyJson(value: unknown, indent?: number): string {
   let hasBigint = false;
   const text = JSON.stringify(

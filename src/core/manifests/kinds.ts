@@ -1,8 +1,8 @@
 import { at } from './value';
 
 /*
- * The kinds of the Kubernetes API, of snapshots, and of the certificate issuers in this library's manifests. The effects of changing them are
- * known. Source: Kubernetes, pkg/apis/ and API reference,
+ * The kinds of the Kubernetes API, of snapshots, and of the certificate issuers in this library's manifests. The
+ * effects of changing them are known. Source: Kubernetes, pkg/apis/ and API reference,
  * https://kubernetes.io/docs/reference/kubernetes-api/
  */
 

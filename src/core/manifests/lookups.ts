@@ -1,4 +1,6 @@
-/** Calculates a value once for each argument, so that a lookup for each object does not take longer in larger manifests. */
+/**
+ * Calculates a value once for each argument, so that a lookup for each object does not take longer in larger manifests.
+ */
 export function memoize<T, Key extends object>(compute: (key: Key) => T): (key: Key) => T {
   const cache = new WeakMap<Key, { readonly value: T }>();
   return (key) => {

@@ -1,4 +1,7 @@
-/* Finds the pod specs in objects of any kind. Each kind has them in other fields, so they are recognized by their list of containers. */
+/*
+ * Finds the pod specs in objects of any kind. Each kind has them in other fields, so they are recognized by their list
+ * of containers.
+ */
 import type * as k8s from './k8s';
 import { isMap } from './value';
 

@@ -2,10 +2,15 @@ import { stringifyJson } from './json-text';
 import { annotationOf, KubeObject } from './kube-object';
 import { at, Fields, asMap } from './value';
 
-/** The most bytes that all values of a ConfigMap or a Secret may have together: MaxSecretSize in pkg/apis/core/types.go. */
+/**
+ * The most bytes that all values of a ConfigMap or a Secret may have together: MaxSecretSize in pkg/apis/core/types.go.
+ */
 export const MAX_DATA_BYTES = 1024 * 1024;
 
-/** The most bytes that all annotations of an object may have: TotalAnnotationSizeLimitB in apimachinery, pkg/api/validation/objectmeta.go. */
+/**
+ * The most bytes that all annotations of an object may have: TotalAnnotationSizeLimitB in apimachinery,
+ * pkg/api/validation/objectmeta.go.
+ */
 export const MAX_ANNOTATION_BYTES = 256 * 1024;
 
 /** The annotation in which `kubectl apply` stores the whole object, unless it applies on the server. */

@@ -1,5 +1,6 @@
 /*
- * Manifests from other sources may contain any value anywhere. These functions treat values of an unexpected type as absent.
+ * Manifests from other sources may contain any value anywhere. These functions treat values of an unexpected type as
+ * absent.
  */
 
 export type Fields = Record<string, any>;

@@ -6,7 +6,9 @@ export type Alert = Omit<AlertPlan, 'runbook'>;
 
 export const MINUTE = 60;
 
-/** Returns the address of a page of the manual, such as `valkey/alerts.md`. Manifests contain it, so the page must stay. */
+/**
+ * Returns the address of a page of the manual, such as `valkey/alerts.md`. Manifests contain it, so the page must stay.
+ */
 export function manualPageUrl(page: string): string {
   return `https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/${page}`;
 }
@@ -21,7 +23,10 @@ export function freeVolumeRatioQuery(pvcSelector: string): string {
   return `kubelet_volume_stats_available_bytes${pvcSelector} / kubelet_volume_stats_capacity_bytes${pvcSelector}`;
 }
 
-/** Returns the alert for a volume that is nearly full. The threshold is that of kubernetes-mixin. `effect`: a sentence about the full volume. */
+/**
+ * Returns the alert for a volume that is nearly full. The threshold is that of kubernetes-mixin. `effect`: a sentence
+ * about the full volume.
+ */
 export function volumeFillingAlert(prefix: string, pvcSelector: string, effect: string): Alert {
   return {
     name: `${prefix}VolumeFilling`,

@@ -15,7 +15,10 @@ export interface ExportedMetric {
   /** Its name. */
   readonly name: string;
   readonly type: 'GAUGE' | 'COUNTER';
-  /** The object name of the MBeans. `*` matches the value of a property, which becomes a label with the property's name and `_` for `-`. */
+  /**
+   * The object name of the MBeans. `*` matches the value of a property, which becomes a label with the property's name
+   * and `_` for `-`.
+   */
   readonly bean: string;
   /** The attribute. */
   readonly attribute: string;
@@ -52,7 +55,10 @@ export interface ExporterRule {
 
 /** The configuration of the JMX exporter. */
 export interface ExporterSettings {
-  /** The object names that the exporter queries. Querying all MBeans would take seconds on a server with many partitions or tables. */
+  /**
+   * The object names that the exporter queries. Querying all MBeans would take seconds on a server with many partitions
+   * or tables.
+   */
   readonly objectNames: string[];
   readonly rules: ExporterRule[];
 }
@@ -135,8 +141,8 @@ export function jmxExporterSettings(
 }
 
 /**
- * Returns the file for the JMX exporter, 1.0.1 or later: https://prometheus.github.io/jmx_exporter/configuration/rules. Strings in double quotes
- * are escaped as in JSON, which YAML supports.
+ * Returns the file for the JMX exporter, 1.0.1 or later: https://prometheus.github.io/jmx_exporter/configuration/rules.
+ * Strings in double quotes are escaped as in JSON, which YAML supports.
  */
 export function jmxExporterFile({ objectNames, rules }: ExporterSettings): FilePlan {
   const quote = JSON.stringify;

@@ -4,7 +4,10 @@ import { maxCronIntervalSeconds } from '../props/schedule';
 /** Covers the change from summer time. */
 const MARGIN_SECONDS = 3600;
 
-/** Returns the condition that no Job of a CronJob has succeeded for longer than its schedule allows, and that time. It reads kube-state-metrics. */
+/**
+ * Returns the condition that no Job of a CronJob has succeeded for longer than its schedule allows, and that time. It
+ * reads kube-state-metrics.
+ */
 export function missedScheduleCondition(
   namespaceName: string,
   cronJob: string,
@@ -25,7 +28,10 @@ export function failedJobsCondition(namespaceName: string, namePattern: string):
   return `max by (job_name) (kube_job_failed{namespace="${namespaceName}", job_name=~"${namePattern}", condition="true"}) == 1`;
 }
 
-/** Returns the condition that a Job of a CronJob has failed. Failed Jobs remain after later ones succeed, so only those count that were created after the last success. */
+/**
+ * Returns the condition that a Job of a CronJob has failed. Failed Jobs remain after later ones succeed, so only those
+ * count that were created after the last success.
+ */
 export function failedCronJobCondition(namespaceName: string, cronJob: string): string {
   const namePattern = `${cronJob}-[0-9]+`;
   const created = `max by (job_name) (kube_job_created{namespace="${namespaceName}", job_name=~"${namePattern}"})`;

@@ -19,19 +19,21 @@ export interface MetricsOptions {
    */
   readonly scrape?: Scrape;
   /**
-   * The namespace of the Prometheus server. The network policies only accept connections from there, because the metrics are served over plain HTTP
-   * and contain names of topics.
+   * The namespace of the Prometheus server. The network policies only accept connections from there, because the
+   * metrics are served over plain HTTP and contain names of topics.
    * @default 'monitoring'
    */
   readonly collectorNamespace?: string;
   /**
-   * Whether to create a Grafana dashboard: a ConfigMap with the label `grafana_dashboard: "1"`, which the sidecar of Grafana's
-   * Helm chart imports. Flink, Spark, Kafka Streams and Cassandra on k8ssandra have no dashboard, and print a warning.
+   * Whether to create a Grafana dashboard: a ConfigMap with the label `grafana_dashboard: "1"`, which the sidecar of
+   * Grafana's Helm chart imports. Flink, Spark, Kafka Streams and Cassandra on k8ssandra have no dashboard, and print a
+   * warning.
    * @default false
    */
   readonly dashboard?: boolean;
   /**
-   * The page of the runbooks that alerts link to (`runbook_url`). `#` and the alert's name in lower case are added. Set it to use your own copy.
+   * The page of the runbooks that alerts link to (`runbook_url`). `#` and the alert's name in lower case are added. Set
+   * it to use your own copy.
    * @default - the engine's page in this library's documentation
    */
   readonly runbooks?: string;
@@ -42,8 +44,9 @@ export interface MetricsOptions {
  */
 export interface JmxExporterOptions extends MetricsOptions {
   /**
-   * An image, with tag or digest, that contains the exporter's Java agent (version 1.0.1 or later) and the program `cp`. An init container
-   * copies the agent; nothing else of the image is used. docs/metrics.md shows how to build a small image.
+   * An image, with tag or digest, that contains the exporter's Java agent (version 1.0.1 or later) and the program
+   * `cp`. An init container copies the agent; nothing else of the image is used. docs/metrics.md shows how to build a
+   * small image.
    * @default - Strimzi's Kafka image, which contains the agent, because the exporter's project publishes no image
    */
   readonly image?: string;
@@ -86,9 +89,10 @@ export interface MetricsRequest {
  */
 export class Metrics {
   /**
-   * The Prometheus JMX exporter as a Java agent in the server process, for Kafka, Kafka Streams and Cassandra: https://github.com/prometheus/jmx_exporter.
-   * The engine defines the exported metrics, the alerts and their thresholds. The exporter listens on port 9404, named `metrics`.
-   * Without `image`, these systems get the same from `Metrics.ofSystem()`.
+   * The Prometheus JMX exporter as a Java agent in the server process, for Kafka, Kafka Streams and Cassandra:
+   * https://github.com/prometheus/jmx_exporter.
+   * The engine defines the exported metrics, the alerts and their thresholds. The exporter listens on port 9404, named
+   * `metrics`. Without `image`, these systems get the same from `Metrics.ofSystem()`.
    *
    * @throws if the path is not absolute, or the namespace is not valid
    */
@@ -126,8 +130,8 @@ export class Metrics {
   /**
    * The usual exporter of each system. This value works on every construct, with and without an operator.
    *
-   * Kafka, Kafka Streams and Cassandra get the JMX exporter, Valkey gets redis_exporter, and PostgreSQL gets postgres_exporter. Flink, Spark, trainers
-   * and the pods of operators serve their metrics themselves.
+   * Kafka, Kafka Streams and Cassandra get the JMX exporter, Valkey gets redis_exporter, and PostgreSQL gets
+   * postgres_exporter. Flink, Spark, trainers and the pods of operators serve their metrics themselves.
    *
    * @throws if the namespace is not valid
    */

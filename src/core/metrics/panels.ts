@@ -31,7 +31,10 @@ export function queryPerLabel(expression: string, label = 'pod'): PanelQueryPlan
   return { expression, legend: `{{${label}}}` };
 }
 
-/** Warns if a dashboard is requested for a system that has none. This is no error, because programs pass one value of `metrics` to all constructs. */
+/**
+ * Warns if a dashboard is requested for a system that has none. This is no error, because programs pass one value of
+ * `metrics` to all constructs.
+ */
 export function warnOfMissingDashboard(path: string, { dashboard }: MetricsRequest, system: string): void {
   if (!dashboard) return;
   warn({

@@ -9,7 +9,8 @@ import { nearestDurationCode } from '../props/hint-code';
 export interface PodMonitorOptions {
   /**
    * Labels of the PodMonitor and the PrometheusRule, by which Prometheus selects them (`podMonitorSelector`,
-   * `ruleSelector`). For the chart `kube-prometheus-stack`, use its release name: `{ release: 'kube-prometheus-stack' }`.
+   * `ruleSelector`). For the chart `kube-prometheus-stack`, use its release name:
+   * `{ release: 'kube-prometheus-stack' }`.
    * @default - none: the Prometheus server must select all objects
    */
   readonly labels?: Record<string, string>;
@@ -29,7 +30,8 @@ const MAX_INTERVAL_SECONDS = 60;
 export class Scrape {
   /**
    * With a PodMonitor and, for alerts, a PrometheusRule. The CRDs of the Prometheus operator must be installed
-   * (`monitoring.coreos.com/v1`). If they are missing, the manifests can't be applied, so a missing monitoring setup is noticed.
+   * (`monitoring.coreos.com/v1`). If they are missing, the manifests can't be applied, so a missing monitoring setup is
+   * noticed.
    * @throws if the interval is not a whole number of seconds from 1 to 60
    */
   public static podMonitor(options: PodMonitorOptions = {}): Scrape {
@@ -55,8 +57,8 @@ export class Scrape {
 
   /**
    * With the pod annotations `prometheus.io/scrape`, `prometheus.io/port` and `prometheus.io/path`. Prometheus must be
-   * configured to use this convention. The alerts are a rule file in the ConfigMap `<cluster>-alerts`, which must be listed in the
-   * `rule_files` of Prometheus.
+   * configured to use this convention. The alerts are a rule file in the ConfigMap `<cluster>-alerts`, which must be
+   * listed in the `rule_files` of Prometheus.
    */
   public static annotations(): Scrape {
     return new Scrape({ way: ScrapeWay.ANNOTATIONS });

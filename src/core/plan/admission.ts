@@ -28,7 +28,8 @@ export interface AdmissionSitePlan {
    */
   readonly leastApartCpuMillis?: number;
   /**
-   * The most ephemeral storage of a pod without accelerators, in bytes. Such a platform also uses the request of each container as its limit.
+   * The most ephemeral storage of a pod without accelerators, in bytes. Such a platform also uses the request of each
+   * container as its limit.
    * @default - any size
    */
   readonly mostDiskBytes?: number;

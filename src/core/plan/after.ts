@@ -4,7 +4,10 @@
 export interface AfterPlan {
   /** The API group and version of its object, `batch/v1`. */
   readonly apiVersion: string;
-  /** The plural name of the object's kind, `jobs`. Its status must have the condition Complete, Completed, Succeeded or Failed when it has ended. */
+  /**
+   * The plural name of the object's kind, `jobs`. Its status must have the condition Complete, Completed, Succeeded or
+   * Failed when it has ended.
+   */
   readonly resource: string;
   /** The name of the object. */
   readonly name: string;

@@ -41,7 +41,8 @@ export interface CertificatePlan {
    */
   readonly combined?: boolean;
   /**
-   * The password of `keystore.jks` and `truststore.jks`, which the Secret then also has. It is written into the manifests, so it protects nothing.
+   * The password of `keystore.jks` and `truststore.jks`, which the Secret then also has. It is written into the
+   * manifests, so it protects nothing.
    * @default - no Java keystores
    */
   readonly keystorePassword?: string;

@@ -29,7 +29,8 @@ export interface CheckPlan {
    */
   readonly failures?: number;
   /**
-   * Liveness probes only: seconds after which a container that has failed the probe is killed. A frozen process does not react to the stop signal.
+   * Liveness probes only: seconds after which a container that has failed the probe is killed. A frozen process does
+   * not react to the stop signal.
    * @default - the pod's termination grace period
    */
   readonly graceSeconds?: number;

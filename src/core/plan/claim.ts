@@ -11,7 +11,8 @@ export enum ClaimAccess {
 }
 
 /**
- * A PersistentVolumeClaim that several pods of the workload share. The volumes of StatefulSet members are not listed here.
+ * A PersistentVolumeClaim that several pods of the workload share. The volumes of StatefulSet members are not listed
+ * here.
  */
 export interface ClaimPlan {
   /** Name of the PersistentVolumeClaim (PVC). */

@@ -2,9 +2,9 @@ import { CheckPlan } from './check';
 import { SecretMountPlan, SecretVariablePlan } from './volume';
 
 /**
- * A process that runs in each pod of a component, for work that only the member itself can do, such as a repair with a local tool. It is a
- * further container with the volumes and environment of the main one, and reaches the server at localhost. It must not exit, because the pod is
- * not Ready until Kubernetes has restarted it.
+ * A process that runs in each pod of a component, for work that only the member itself can do, such as a repair with a
+ * local tool. It is a further container with the volumes and environment of the main one, and reaches the server at
+ * localhost. It must not exit, because the pod is not Ready until Kubernetes has restarted it.
  */
 export interface CompanionPlan {
   /** The container's name, such as `repair`. */
@@ -24,7 +24,8 @@ export interface CompanionPlan {
    */
   readonly image?: string;
   /**
-   * The only Secrets of a container that must not read the data or the credentials of the main one, such as an exporter of metrics.
+   * The only Secrets of a container that must not read the data or the credentials of the main one, such as an exporter
+   * of metrics.
    * @default - it has the volumes and the environment of the main container
    */
   readonly isolated?: IsolationPlan;

@@ -94,21 +94,22 @@ export interface ComponentPlan {
   /** Workload type. */
   readonly life: ComponentLife;
   /**
-   * Identifies a run of a component whose Kubernetes object can't be changed. It is the last part of the object's name, so another run
-   * gets another object. Run-to-completion only.
+   * Identifies a run of a component whose Kubernetes object can't be changed. It is the last part of the object's name,
+   * so another run gets another object. Run-to-completion only.
    * @default - the workload has only one run
    */
   readonly run?: string;
   /**
-   * The component that creates these pods. No workload object is rendered for them, and their persistent volumes are deleted with them. Stateless
-   * only.
+   * The component that creates these pods. No workload object is rendered for them, and their persistent volumes are
+   * deleted with them. Stateless only.
    * @default - Kubernetes creates the pods
    */
   readonly launchedBy?: LauncherPlan;
   /** Number of pods, 1 or more. */
   readonly replicas: number;
   /**
-   * Whether its pods are stopped. Its volumes and all other objects stay. Run-to-completion has `finish.suspended` instead.
+   * Whether its pods are stopped. Its volumes and all other objects stay. Run-to-completion has `finish.suspended`
+   * instead.
    * @default false
    */
   readonly suspended?: boolean;
@@ -125,13 +126,14 @@ export interface ComponentPlan {
    */
   readonly command?: string[];
   /**
-   * The arguments for the entry point of the image, if there is no `command`. Kubernetes replaces `$(NAME)` in them with the value of that variable.
+   * The arguments for the entry point of the image, if there is no `command`. Kubernetes replaces `$(NAME)` in them
+   * with the value of that variable.
    * @default - the arguments of the image
    */
   readonly entryPointArgs?: string[];
   /**
-   * A text, such as `{member}`, that stands for the pod's name in `command`, `environment` and the commands of companions. It needs no shell in the
-   * image. Built-in objects only.
+   * A text, such as `{member}`, that stands for the pod's name in `command`, `environment` and the commands of
+   * companions. It needs no shell in the image. Built-in objects only.
    * @default - none
    */
   readonly namePlaceholder?: string;
@@ -153,8 +155,8 @@ export interface ComponentPlan {
   /** Numeric user and group ID of the processes, never 0. */
   readonly user: number;
   /**
-   * The name of that user, if programs look it up in /etc/passwd, as PostgreSQL and Hadoop do. Where the platform assigns another id, an init
-   * container adds an entry with this name. The image needs bash for that.
+   * The name of that user, if programs look it up in /etc/passwd, as PostgreSQL and Hadoop do. Where the platform
+   * assigns another id, an init container adds an entry with this name. The image needs bash for that.
    * @default - the programs need no entry
    */
   readonly userName?: string;
@@ -163,8 +165,8 @@ export interface ComponentPlan {
   /** The ports that the pods listen on. */
   readonly ports: PortPlan[];
   /**
-   * Whether each pod has a Service with its name, whose address stays the same when the pod is replaced. It is for systems that identify members by
-   * their IP address. Members on built-in objects only.
+   * Whether each pod has a Service with its name, whose address stays the same when the pod is replaced. It is for
+   * systems that identify members by their IP address. Members on built-in objects only.
    * @default false
    */
   readonly stableAddresses?: boolean;
@@ -190,7 +192,8 @@ export interface ComponentPlan {
    */
   readonly copiedVariables?: Record<string, string>;
   /**
-   * Environment variables whose values contain `{index}`, a placeholder for the pod's index. Run-to-completion with indexes only.
+   * Environment variables whose values contain `{index}`, a placeholder for the pod's index. Run-to-completion with
+   * indexes only.
    * @default - none
    */
   readonly indexedEnvironment?: Record<string, string>;
@@ -200,7 +203,8 @@ export interface ComponentPlan {
    */
   readonly ranks?: RanksPlan;
   /**
-   * Independent trials, one for each index. Run-to-completion with indexes and a command only; `finish.attempts` applies to each trial.
+   * Independent trials, one for each index. Run-to-completion with indexes and a command only; `finish.attempts`
+   * applies to each trial.
    * @default - the component is not a sweep
    */
   readonly sweep?: SweepPlan;
@@ -220,8 +224,9 @@ export interface ComponentPlan {
    */
   readonly files?: FilePlan[];
   /**
-   * Absolute path of a read-only folder that contains `files` instead of `<runPath>/files`. The ConfigMap is mounted there, so the pods need no init
-   * container. Running pods see changes of all files, usually within two minutes. Not with `prepare`.
+   * Absolute path of a read-only folder that contains `files` instead of `<runPath>/files`. The ConfigMap is mounted
+   * there, so the pods need no init container. Running pods see changes of all files, usually within two minutes. Not
+   * with `prepare`.
    * @default - an init container copies the files
    */
   readonly filesPath?: string;
@@ -236,8 +241,9 @@ export interface ComponentPlan {
    */
   readonly caBundle?: CaBundlePlan;
   /**
-   * Secrets with CAs in PEM format that all Java processes trust beside the CAs of the image. Each needs a `key`. An init container adds them to a copy of
-   * the image's trust store, so the image needs bash, keytool and Java 11 or later.
+   * Secrets with CAs in PEM format that all Java processes trust beside the CAs of the image. Each needs a `key`. An
+   * init container adds them to a copy of the image's trust store, so the image needs bash, keytool and Java 11 or
+   * later.
    * @default - none
    */
   readonly javaAuthorities?: SecretMountPlan[];
@@ -258,8 +264,8 @@ export interface ComponentPlan {
    */
   readonly volumes?: VolumePlan[];
   /**
-   * Values that the persistent volumes are created with and that can't change later, such as `{ racks: 'a b c' }`. `cdk8s-data check` stops a
-   * change of them. Members only.
+   * Values that the persistent volumes are created with and that can't change later, such as `{ racks: 'a b c' }`.
+   * `cdk8s-data check` stops a change of them. Members only.
    * @default - none
    */
   readonly fixedOnDisk?: Record<string, string>;
@@ -314,7 +320,8 @@ export interface ComponentPlan {
    */
   readonly permissions?: PermissionPlan[];
   /**
-   * Readiness probe. It succeeds when the pod is a full member again. Later runs in the same process are cheap and local.
+   * Readiness probe. It succeeds when the pod is a full member again. Later runs in the same process are cheap and
+   * local.
    * @default - the pod is ready as soon as it runs
    */
   readonly gate?: CheckPlan;
@@ -334,13 +341,14 @@ export interface ComponentPlan {
    */
   readonly placement?: PlacementPlan[];
   /**
-   * A node label, such as that of the zone, whose value must be the same on the nodes of all pods. The first pod that gets a node decides the value.
+   * A node label, such as that of the zone, whose value must be the same on the nodes of all pods. The first pod that
+   * gets a node decides the value.
    * @default - none
    */
   readonly togetherBy?: string;
   /**
-   * A node label, such as that of the node pool. All pods run on nodes with one value of it, which no other workload with `exclusiveBy` uses.
-   * It replaces `togetherBy` and the limit of one pod for each node.
+   * A node label, such as that of the node pool. All pods run on nodes with one value of it, which no other workload
+   * with `exclusiveBy` uses. It replaces `togetherBy` and the limit of one pod for each node.
    * @default - none
    */
   readonly exclusiveBy?: string;
@@ -367,7 +375,8 @@ export interface ComponentPlan {
    */
   readonly fullCopies?: boolean;
   /**
-   * Whether the volumes only hold a copy of state that is stored in another system, so that members can be added and removed freely. Members only.
+   * Whether the volumes only hold a copy of state that is stored in another system, so that members can be added and
+   * removed freely. Members only.
    * @default false
    */
   readonly restoresState?: boolean;
@@ -377,12 +386,14 @@ export interface ComponentPlan {
    */
   readonly drainsFirst?: boolean;
   /**
-   * The members' own record of which of them own data. With `drainsFirst`, the API server refuses to list these in `draining`, and to remove them. Members only.
+   * The members' own record of which of them own data. With `drainsFirst`, the API server refuses to list these in
+   * `draining`, and to remove them. Members only.
    * @default - none: the declaration is trusted
    */
   readonly memberRecord?: MemberRecordPlan;
   /**
-   * Whether the API server refuses to restart a Ready member for a changed template while another member is not Ready. Members only.
+   * Whether the API server refuses to restart a Ready member for a changed template while another member is not Ready.
+   * Members only.
    * @default false
    */
   readonly guardedRollout?: boolean;

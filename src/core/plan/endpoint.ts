@@ -20,7 +20,10 @@ export enum EndpointRole {
 export enum RoleTold {
   /** All ready pods have the role. */
   ALL = 'all',
-  /** By ordinal: the primary is the first pod, and standbys are all others. With the role EACH, each pod is selected by its own ordinal. */
+  /**
+   * By ordinal: the primary is the first pod, and standbys are all others. With the role EACH, each pod is selected by
+   * its own ordinal.
+   */
   ORDINAL = 'ordinal',
   /** By a pod label, which the component that runs the election maintains. */
   LABEL = 'label',
@@ -45,8 +48,8 @@ export interface EndpointPlan {
   /** Short name, such as `bootstrap`. */
   readonly name: string;
   /**
-   * The suffix of the Service's name: `rw` gives `<name>-rw`. With the role EACH it follows the member's name: `<name>-node-0-rw`.
-   * Endpoints with the same suffix share a Service, unless they are exposed.
+   * The suffix of the Service's name: `rw` gives `<name>-rw`. With the role EACH it follows the member's name:
+   * `<name>-node-0-rw`. Endpoints with the same suffix share a Service, unless they are exposed.
    * @default - none: the Service has the workload's name
    */
   readonly suffix?: string;

@@ -9,24 +9,26 @@ export enum ExposedBy {
 }
 
 /**
- * How clients outside of the Kubernetes cluster connect to an endpoint. The endpoint gets its own Service. With the role EACH, each
- * member gets its own Service.
+ * How clients outside of the Kubernetes cluster connect to an endpoint. The endpoint gets its own Service. With the
+ * role EACH, each member gets its own Service.
  */
 export interface ExposurePlan {
   /** The type of exposure. */
   readonly by: ExposedBy;
   /**
-   * The host name that clients connect to. The certificate contains it. With the role EACH, `{ordinal}` is a placeholder for the member's ordinal.
+   * The host name that clients connect to. The certificate contains it. With the role EACH, `{ordinal}` is a
+   * placeholder for the member's ordinal.
    */
   readonly host: string;
   /**
-   * The node port. With the role EACH it is the port of the first member; each further member has the next one. Only with NODE_PORT.
+   * The node port. With the role EACH it is the port of the first member; each further member has the next one. Only
+   * with NODE_PORT.
    * @default - none
    */
   readonly nodePort?: number;
   /**
-   * Whether the load balancer has a public address, or one in the platform's private network. Only with LOAD_BALANCER. It has no effect on
-   * platforms that don't distinguish the two.
+   * Whether the load balancer has a public address, or one in the platform's private network. Only with LOAD_BALANCER.
+   * It has no effect on platforms that don't distinguish the two.
    * @default false
    */
   readonly internet?: boolean;

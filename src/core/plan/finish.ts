@@ -31,7 +31,8 @@ export interface SchedulePlan {
 }
 
 /**
- * When a command that makes no progress is stopped. It reports its progress by touching the file in the variable `PROGRESS_FILE`.
+ * When a command that makes no progress is stopped. It reports its progress by touching the file in the variable
+ * `PROGRESS_FILE`.
  */
 export interface StallPlan {
   /** The longest pause in seconds. After it, the pod fails. */
@@ -77,14 +78,15 @@ export interface FinishPlan {
    */
   readonly stall?: StallPlan;
   /**
-   * Whether the command may exit with 0 after SIGTERM although its work is not done. The pod then exits with 143, so that it runs again.
+   * Whether the command may exit with 0 after SIGTERM although its work is not done. The pod then exits with 143, so
+   * that it runs again.
    * @default false
    */
   readonly zeroWhenStopped?: boolean;
   /**
-   * Whether a failed container restarts in its pod. The pauses before restarts grow, and are short again after the container has run for ten minutes.
-   * Every failure counts, including evictions, and all exit codes are treated alike. Otherwise, a new pod replaces the failed one, after pauses that
-   * grow until a pod succeeds.
+   * Whether a failed container restarts in its pod. The pauses before restarts grow, and are short again after the
+   * container has run for ten minutes. Every failure counts, including evictions, and all exit codes are treated alike.
+   * Otherwise, a new pod replaces the failed one, after pauses that grow until a pod succeeds.
    * @default false
    */
   readonly inPlace?: boolean;

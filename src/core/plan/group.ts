@@ -30,7 +30,10 @@ export enum LossEffect {
  * The saved progress from which interrupted work continues, such as checkpoints.
  */
 export interface ProgressPlan {
-  /** Whether it is stored in a place that outlives the pods and the workload: a retained shared volume, or an object store. */
+  /**
+   * Whether it is stored in a place that outlives the pods and the workload: a retained shared volume, or an object
+   * store.
+   */
   readonly keptOutside: boolean;
   /**
    * The interval between checkpoints in seconds. A failure costs at most this much work, plus the time to restart.
@@ -48,7 +51,8 @@ export interface ProgressPlan {
    */
   readonly takesSetting?: string;
   /**
-   * The longest time between a failure and the restart of the work, in seconds, as far as the system's settings define it.
+   * The longest time between a failure and the restart of the work, in seconds, as far as the system's settings define
+   * it.
    * @default - unknown: counted as 0
    */
   readonly resumesSeconds?: number;
@@ -74,7 +78,8 @@ export interface GroupPlan {
   /** Number of copies that must be available to serve. */
   readonly servesWith: number;
   /**
-   * Number of copies that hold a write when the client gets the acknowledgement, with the settings of the client properties.
+   * Number of copies that hold a write when the client gets the acknowledgement, with the settings of the client
+   * properties.
    * @default - the group acknowledges no writes
    */
   readonly acknowledgedBy?: number;
@@ -107,12 +112,14 @@ export interface GroupPlan {
    */
   readonly progress?: ProgressPlan;
   /**
-   * How often the work may restart before it counts as failed. The loss of one member counts once, even if all pods restart with it.
+   * How often the work may restart before it counts as failed. The loss of one member counts once, even if all pods
+   * restart with it.
    * @default - limited only by the attempts of the components
    */
   readonly startOvers?: number;
   /**
-   * The scheduler or queue that starts the members together or not at all (gang scheduling). Only for groups that need all members.
+   * The scheduler or queue that starts the members together or not at all (gang scheduling). Only for groups that need
+   * all members.
    * @default - none: some members may hold resources while they wait for others
    */
   readonly startedTogetherBy?: string;

@@ -4,7 +4,9 @@
 export enum ScrapeWay {
   /** By a PodMonitor, which the Prometheus operator reads. Alerts are rendered as a PrometheusRule. */
   POD_MONITOR = 'pod-monitor',
-  /** By pod annotations, which a Prometheus without the operator can be configured to use. Alerts are written to a file. */
+  /**
+   * By pod annotations, which a Prometheus without the operator can be configured to use. Alerts are written to a file.
+   */
   ANNOTATIONS = 'annotations',
 }
 
@@ -42,14 +44,18 @@ export enum AlertSeverity {
 export interface AlertPlan {
   /** Its name in PascalCase, such as `KafkaOfflinePartitions`. */
   readonly name: string;
-  /** The id of the rule that describes the same condition, which the alert monitors on the running system: `replication/copies`. */
+  /**
+   * The id of the rule that describes the same condition, which the alert monitors on the running system:
+   * `replication/copies`.
+   */
   readonly rule: string;
   /** How urgent it is. */
   readonly severity: AlertSeverity;
   /** The condition, in PromQL. */
   readonly expression: string;
   /**
-   * The component whose number of pods is part of the condition. The alert is omitted if that number is set outside of the program.
+   * The component whose number of pods is part of the condition. The alert is omitted if that number is set outside of
+   * the program.
    * @default - the condition does not depend on a number of pods
    */
   readonly numberOf?: string;

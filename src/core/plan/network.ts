@@ -1,17 +1,17 @@
 /**
- * The destinations outside of a workload that its pods may connect to, in namespaces that deny egress by default. Addresses are ranges (CIDR), such as
- * `10.0.0.0/28`.
+ * The destinations outside of a workload that its pods may connect to, in namespaces that deny egress by default.
+ * Addresses are ranges (CIDR), such as `10.0.0.0/28`.
  */
 export interface EgressPlan {
   /**
-   * The addresses of DNS servers besides the pods in `kube-system` and `openshift-dns`, which are always allowed. NodeLocal DNSCache needs its address,
-   * usually `169.254.20.10/32`, and that of the Service `kube-dns`.
+   * The addresses of DNS servers besides the pods in `kube-system` and `openshift-dns`, which are always allowed.
+   * NodeLocal DNSCache needs its address, usually `169.254.20.10/32`, and that of the Service `kube-dns`.
    * @default - any address, on the ports 53 and 5353
    */
   readonly dnsAddresses?: string[];
   /**
-   * The addresses of the API server: those of the Service `kubernetes` in the namespace `default`, and of its endpoints. Cilium applies them to an API server
-   * on the cluster's nodes only with `policyCIDRMatchMode: nodes`.
+   * The addresses of the API server: those of the Service `kubernetes` in the namespace `default`, and of its
+   * endpoints. Cilium applies them to an API server on the cluster's nodes only with `policyCIDRMatchMode: nodes`.
    * @default - any address, on the API server's ports
    */
   readonly apiServerAddresses?: string[];
@@ -21,7 +21,8 @@ export interface EgressPlan {
    */
   readonly apiServerPorts?: number[];
   /**
-   * The addresses of the object stores outside of the Kubernetes cluster, and of the services that issue tokens for them, such as AWS STS.
+   * The addresses of the object stores outside of the Kubernetes cluster, and of the services that issue tokens for
+   * them, such as AWS STS.
    * @default - any address, on the port of each store
    */
   readonly storeAddresses?: string[];

@@ -19,8 +19,9 @@ export interface PlacementPlan {
   /** Whether a pod stays pending if it would exceed the limit. Otherwise the limit is only a preference. */
   readonly hard: boolean;
   /**
-   * Whether the pods are spread evenly over all zones of the site, so that the pod template does not depend on their number. `atMost` must be the even
-   * share. While a zone is down, only pods that keep the spread even can start. Hard limits over zones only.
+   * Whether the pods are spread evenly over all zones of the site, so that the pod template does not depend on their
+   * number. `atMost` must be the even share. While a zone is down, only pods that keep the spread even can start. Hard
+   * limits over zones only.
    * @default false
    */
   readonly even?: boolean;

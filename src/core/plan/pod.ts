@@ -26,7 +26,10 @@ export interface TolerationPlan {
  * A folder with the keys of a Secret or a ConfigMap as read-only files. Specify either `secretName` or `configMapName`.
  */
 export interface PodMountPlan {
-  /** The absolute path of the folder. Strimzi needs one below `/mnt`. CloudNativePG needs `/projected`, or one below it together with `keys`. */
+  /**
+   * The absolute path of the folder. Strimzi needs one below `/mnt`. CloudNativePG needs `/projected`, or one below it
+   * together with `keys`.
+   */
   readonly path: string;
   /**
    * The name of a Secret in the namespace of the pods. The pods wait until it exists.
@@ -95,14 +98,15 @@ export interface PodPlan {
    */
   readonly mounts?: PodMountPlan[];
   /**
-   * Extra containers, each as in `containers` of a Kubernetes pod spec. For a sidecar that ends with its Job, use `addedInitContainers`.
+   * Extra containers, each as in `containers` of a Kubernetes pod spec. For a sidecar that ends with its Job, use
+   * `addedInitContainers`.
    * @default - none
    */
   readonly sidecars?: any[];
   /**
    * Extra init containers, each as in `initContainers` of a Kubernetes pod spec. They start after those of the library.
-   * With `restartPolicy: 'Always'` one is a native sidecar, such as a database proxy, which needs Kubernetes 1.29 or later.
-   * One without a `securityContext` gets that of the Pod Security Standard `restricted`.
+   * With `restartPolicy: 'Always'` one is a native sidecar, such as a database proxy, which needs Kubernetes 1.29 or
+   * later. One without a `securityContext` gets that of the Pod Security Standard `restricted`.
    * @default - none
    */
   readonly addedInitContainers?: any[];
@@ -122,14 +126,16 @@ export interface PodPlan {
    */
   readonly pullImages?: string;
   /**
-   * The name of a ServiceAccount in the namespace of the pods. The library creates none, and binds the RBAC permissions that the pods need to this one.
-   * Only for batch jobs, training jobs, stream processors, Kafka Connect and `Operator`.
+   * The name of a ServiceAccount in the namespace of the pods. The library creates none, and binds the RBAC permissions
+   * that the pods need to this one. Only for batch jobs, training jobs, stream processors, Kafka Connect and
+   * `Operator`.
    * @default - the library creates a ServiceAccount for each component
    */
   readonly existingServiceAccount?: string;
   /**
-   * The cloud identity of the ServiceAccounts that the library creates: `{ annotations: { 'eks.amazonaws.com/role-arn': '...' } }`.
-   * Only for batch jobs, training jobs, stream processors, Kafka Connect and `Operator`.
+   * The cloud identity of the ServiceAccounts that the library creates:
+   * `{ annotations: { 'eks.amazonaws.com/role-arn': '...' } }`. Only for batch jobs, training jobs, stream processors,
+   * Kafka Connect and `Operator`.
    * @default - the identity of the object stores, if they have one
    */
   readonly cloudIdentity?: IdentityPlan;

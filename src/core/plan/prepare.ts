@@ -4,19 +4,21 @@
  */
 export interface PreparePlan {
   /**
-   * The zones in which the member may run. The init container writes the zone of the node, and fails if it is not in this list.
+   * The zones in which the member may run. The init container writes the zone of the node, and fails if it is not in
+   * this list.
    * @default - the zone is not written
    */
   readonly zones?: string[];
   /**
-   * The name of the persistent volume on which the member stores whether it bootstraps the system. The first ordinal gets `yes` once
-   * in the life of the workload. It gets `no` later, and all other members always do.
+   * The name of the persistent volume on which the member stores whether it bootstraps the system. The first ordinal
+   * gets `yes` once in the life of the workload. It gets `no` later, and all other members always do.
    * @default - no member bootstraps the system
    */
   readonly founderVolume?: string;
   /**
-   * A shell pattern of files on `founderVolume` that are not empty if the member has been part of the system. Such a member restores the record of the
-   * bootstrap if that was lost with the Kubernetes cluster. The first member bootstraps only when the others have reported that they have no such files.
+   * A shell pattern of files on `founderVolume` that are not empty if the member has been part of the system. Such a
+   * member restores the record of the bootstrap if that was lost with the Kubernetes cluster. The first member
+   * bootstraps only when the others have reported that they have no such files.
    * @default - only the first member restores the record
    */
   readonly joinedFiles?: string;

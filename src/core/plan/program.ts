@@ -1,6 +1,6 @@
 /**
- * The user's program, for systems that run submitted programs, such as Flink. An operator submits the program that is described here. With
- * built-in objects the component's command contains the same information.
+ * The user's program, for systems that run submitted programs, such as Flink. An operator submits the program that is
+ * described here. With built-in objects the component's command contains the same information.
  */
 export interface ProgramPlan {
   /**

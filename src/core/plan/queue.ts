@@ -10,7 +10,8 @@ export interface QueueFlavor {
    */
   readonly nodeLabels?: Record<string, string>;
   /**
-   * The tolerations that the queue adds to the pods. One with a `value` has the operator `Equal`, and one without it `Exists`.
+   * The tolerations that the queue adds to the pods. One with a `value` has the operator `Equal`, and one without it
+   * `Exists`.
    * @default - none
    */
   readonly tolerations?: TolerationPlan[];
@@ -29,14 +30,14 @@ export interface QueuePlan {
   /** The kinds of work that it can suspend, as API group and kind in lower case: `batch/job`, `kubeflow.org/tfjob`. */
   readonly kinds: string[];
   /**
-   * Kinds of work that the queue controller can suspend after a change of its configuration. The values are the text to write where the
-   * controller is declared.
+   * Kinds of work that the queue controller can suspend after a change of its configuration. The values are the text to
+   * write where the controller is declared.
    * @default - none
    */
   readonly addedBy?: Record<string, string>;
   /**
-   * A hint how to hold work back in the queue. It is set if only the queue controller decides when work starts, so that it overwrites the
-   * work's own `suspend` field.
+   * A hint how to hold work back in the queue. It is set if only the queue controller decides when work starts, so that
+   * it overwrites the work's own `suspend` field.
    * @default - the `suspend` field of the work is used
    */
   readonly heldBackBy?: string;
@@ -51,7 +52,8 @@ export interface QueuePlan {
    */
   readonly flavors?: QueueFlavor[];
   /**
-   * Annotations of the object that represents the work, if an unknown flavor can overwrite its node selectors or tolerations.
+   * Annotations of the object that represents the work, if an unknown flavor can overwrite its node selectors or
+   * tolerations.
    * @default - none
    */
   readonly annotationsIfOverwritten?: Record<string, string>;

@@ -10,18 +10,21 @@ export interface RolePlan {
   /** Number of pods with this role, 1 or more. Their indexes follow those of the previous roles. */
   readonly replicas: number;
   /**
-   * Environment variables that describe the role and the index of a pod. `{index}` is a placeholder for the pod's index within the role, from 0;
-   * `{host:N}` is one for the host name of the component's pod with the index N. Operators that set these variables themselves ignore this field.
+   * Environment variables that describe the role and the index of a pod. `{index}` is a placeholder for the pod's index
+   * within the role, from 0; `{host:N}` is one for the host name of the component's pod with the index N. Operators
+   * that set these variables themselves ignore this field.
    * @default - none: `RanksPlan.environment` is sufficient
    */
   readonly environment?: Record<string, string>;
   /**
-   * The resources of its pods, if they differ from those of the component. Only for renderers with a template for each role.
+   * The resources of its pods, if they differ from those of the component. Only for renderers with a template for each
+   * role.
    * @default - the resources of the component
    */
   readonly resources?: ResourcePlan;
   /**
-   * The additions to its pods, if they differ from those of the component. For example, pods without devices should not run on nodes with devices.
+   * The additions to its pods, if they differ from those of the component. For example, pods without devices should not
+   * run on nodes with devices.
    * @default - the additions of the component
    */
   readonly pod?: PodPlan;
@@ -60,7 +63,8 @@ export interface RanksPlan {
    */
   readonly elastic?: ElasticPlan;
   /**
-   * Seconds within which the pods must have an address. After that the work fails, so that waiting pods release their devices. Kubernetes Jobs only.
+   * Seconds within which the pods must have an address. After that the work fails, so that waiting pods release their
+   * devices. Kubernetes Jobs only.
    * @default - no limit
    */
   readonly startSeconds?: number;
@@ -70,8 +74,8 @@ export interface RanksPlan {
    */
   readonly startPods?: number;
   /**
-   * Environment variables of all pods. `{index}` is a placeholder for the pod's index within the component, and `{host:N}` for a host name as in the
-   * roles. Operators that set these variables themselves ignore this field.
+   * Environment variables of all pods. `{index}` is a placeholder for the pod's index within the component, and
+   * `{host:N}` for a host name as in the roles. Operators that set these variables themselves ignore this field.
    * @default - none
    */
   readonly environment?: Record<string, string>;

@@ -15,7 +15,8 @@ export enum PairState {
 }
 
 /**
- * One of two Kubernetes clusters that have the same data. The replica reads the writes of the primary from the primary's backups.
+ * One of two Kubernetes clusters that have the same data. The replica reads the writes of the primary from the
+ * primary's backups.
  */
 export interface SitePairPlan {
   /** The name of this site. */

@@ -89,7 +89,9 @@ export interface NodeSizePlan {
 export interface StorageSitePlan {
   /** Classes with volumes that one node at a time can mount. */
   readonly oneNode: string[];
-  /** A class with volumes that many nodes can mount, as text for messages: `'azurefile-csi', which every cluster has`. */
+  /**
+   * A class with volumes that many nodes can mount, as text for messages: `'azurefile-csi', which every cluster has`.
+   */
   readonly manyNodes: string;
   /**
    * Classes for many nodes with volumes that may keep root as their owner.

@@ -2,7 +2,10 @@
  * One trial of a sweep.
  */
 export interface TrialPlan {
-  /** The environment variables of its pod. All trials have the same names. In the command, `{NAME}` is a placeholder for a value. */
+  /**
+   * The environment variables of its pod. All trials have the same names. In the command, `{NAME}` is a placeholder for
+   * a value.
+   */
   readonly environment: Record<string, string>;
 }
 
@@ -20,7 +23,10 @@ export interface RankingPlan {
  * Independent trials of the same program. Each has an index and one pod, and its failures are counted separately.
  */
 export interface SweepPlan {
-  /** The trials, in the order of their indexes. The `replicas` of the component are the number that run at the same time. */
+  /**
+   * The trials, in the order of their indexes. The `replicas` of the component are the number that run at the same
+   * time.
+   */
   readonly trials: TrialPlan[];
   /**
    * The number of trials that may fail. If more fail, the others are stopped.

@@ -60,7 +60,8 @@ export interface TaskPlan {
    */
   readonly timeZone?: string;
   /**
-   * Whether a run starts although an earlier one has not ended. Otherwise a pod on a lost node blocks the schedule until it is removed. Only with `when: SCHEDULE`.
+   * Whether a run starts although an earlier one has not ended. Otherwise a pod on a lost node blocks the schedule
+   * until it is removed. Only with `when: SCHEDULE`.
    * @default false
    */
   readonly concurrent?: boolean;
@@ -83,19 +84,20 @@ export interface TaskPlan {
    */
   readonly temporaryBytes?: number;
   /**
-   * A volume for more data than /tmp should hold. A persistent one is a PVC that is deleted with the pod; otherwise the pod requests that much of the
-   * node's disk. Not with `job`.
+   * A volume for more data than /tmp should hold. A persistent one is a PVC that is deleted with the pod; otherwise the
+   * pod requests that much of the node's disk. Not with `job`.
    * @default - none
    */
   readonly scratch?: VolumePlan;
   /**
-   * Seconds after which a finished Job is deleted with its pods. Only with `when: SCHEDULE`, because a GitOps tool would create another Job again.
+   * Seconds after which a finished Job is deleted with its pods. Only with `when: SCHEDULE`, because a GitOps tool
+   * would create another Job again.
    * @default - until later runs displace it
    */
   readonly keptSeconds?: number;
   /**
-   * CPU request in thousandths of a core. There is no limit. Without a request, the container gets CPU time last, and a namespace with a quota
-   * on requests rejects it.
+   * CPU request in thousandths of a core. There is no limit. Without a request, the container gets CPU time last, and a
+   * namespace with a quota on requests rejects it.
    * @default - no request
    */
   readonly cpuMillis?: number;
@@ -163,7 +165,8 @@ export interface TaskPlan {
    */
   readonly attempts?: number;
   /**
-   * Seconds after which the task is stopped and counts as failed. Without it, a scheduled run that hangs blocks all later ones. Not with `job`.
+   * Seconds after which the task is stopped and counts as failed. Without it, a scheduled run that hangs blocks all
+   * later ones. Not with `job`.
    * @default - no limit
    */
   readonly deadlineSeconds?: number;
@@ -173,14 +176,16 @@ export interface TaskPlan {
    */
   readonly fatalExitCodes?: number[];
   /**
-   * Whether only the newest version of the task may run. The file `/etc/task/current/name` contains the name of the newest Job and is updated
-   * while the task runs. The variable `CURRENT_TASK` contains the name of the task's own Job. Only with `when: ONCE`.
+   * Whether only the newest version of the task may run. The file `/etc/task/current/name` contains the name of the
+   * newest Job and is updated while the task runs. The variable `CURRENT_TASK` contains the name of the task's own Job.
+   * Only with `when: ONCE`.
    * @default false
    */
   readonly exclusive?: boolean;
   /**
-   * The name of a Job that runs this task and others in one pod, in turns. The task's command is then `bash /etc/task/files/<name>.sh`.
-   * Variables that several of these tasks set must have equal values. Only with `when: ONCE`.
+   * The name of a Job that runs this task and others in one pod, in turns. The task's command is then
+   * `bash /etc/task/files/<name>.sh`. Variables that several of these tasks set must have equal values. Only with
+   * `when: ONCE`.
    * @default - a separate Job with the task's name
    */
   readonly job?: string;
@@ -200,7 +205,8 @@ export interface TaskPlan {
    */
   readonly uses?: string[];
   /**
-   * The user's additions to all pods, such as node selectors and pull secrets. Sidecars, init containers, added volumes and the identity are ignored.
+   * The user's additions to all pods, such as node selectors and pull secrets. Sidecars, init containers, added volumes
+   * and the identity are ignored.
    * @default - none
    */
   readonly pod?: PodPlan;

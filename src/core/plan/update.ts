@@ -19,8 +19,8 @@ export interface UpdatePlan {
   /** The order in which pods are replaced. */
   readonly order: UpdateOrder;
   /**
-   * A hint what to declare so that a change takes effect, if it is not rolled out automatically: a clause that begins with a verb, `write ...`.
-   * It becomes part of the manifests.
+   * A hint what to declare so that a change takes effect, if it is not rolled out automatically: a clause that begins
+   * with a verb, `write ...`. It becomes part of the manifests.
    * @default - none: a change creates another object
    */
   readonly asks?: string;

@@ -2,7 +2,10 @@
  * A volume that a component writes to.
  */
 export interface VolumePlan {
-  /** Name in the pod. For persistent volumes it is also the name of the volume claim template: `data` gives the PVC `data-<pod>`. */
+  /**
+   * Name in the pod. For persistent volumes it is also the name of the volume claim template: `data` gives the PVC
+   * `data-<pod>`.
+   */
   readonly name: string;
   /** Absolute mount path. */
   readonly path: string;
@@ -51,7 +54,8 @@ export interface SecretMountPlan {
    */
   readonly keys?: Record<string, string>;
   /**
-   * Whether the pod starts if the Secret does not exist. The files appear within two minutes after the Secret is created.
+   * Whether the pod starts if the Secret does not exist. The files appear within two minutes after the Secret is
+   * created.
    * @default false
    */
   readonly optional?: boolean;
@@ -80,7 +84,8 @@ export interface SharedVolumePlan {
 }
 
 /**
- * A folder of the node that a component reads, such as the libraries of a driver. The pod security level `baseline` refuses such pods.
+ * A folder of the node that a component reads, such as the libraries of a driver. The pod security level `baseline`
+ * refuses such pods.
  */
 export interface NodeFolderPlan {
   /** Name of the volume in the pod. */
@@ -139,21 +144,22 @@ export interface FilePlan {
    */
   readonly rolls?: boolean;
   /**
-   * Whether running pods see changes of the file in `<runPath>/live`, usually within two minutes. A change then restarts no pod. Components only,
-   * and not for run-to-completion.
+   * Whether running pods see changes of the file in `<runPath>/live`, usually within two minutes. A change then
+   * restarts no pod. Components only, and not for run-to-completion.
    * @default false
    */
   readonly live?: boolean;
   /**
-   * The file's name in earlier releases, in which each component had its own ConfigMap. Users' patches of that ConfigMap refer to it.
+   * The file's name in earlier releases, in which each component had its own ConfigMap. Users' patches of that
+   * ConfigMap refer to it.
    * @default - name
    */
   readonly formerName?: string;
 }
 
 /**
- * A file that is copied from another image, such as an agent for the runtime. An init container with that image copies the file. The image
- * needs the program `cp`.
+ * A file that is copied from another image, such as an agent for the runtime. An init container with that image copies
+ * the file. The image needs the program `cp`.
  */
 export interface BorrowedFilePlan {
   /** Short name, such as `agent`. The init container and the volume are named after it. */

@@ -29,14 +29,15 @@ export interface ExistingPlan {
 }
 
 /**
- * The description of a workload, as plain data. An engine creates it; the renderers and the rules read it. The structure is the same for
- * every system, and contains no Kubernetes objects.
+ * The description of a workload, as plain data. An engine creates it; the renderers and the rules read it. The
+ * structure is the same for every system, and contains no Kubernetes objects.
  */
 export interface WorkloadPlan {
   /** The workload's name. All names of its objects begin with it. */
   readonly name: string;
   /**
-   * The name that all runs share, if each run is a separate workload. ServiceAccounts and PVCs have this name, because they outlive a run.
+   * The name that all runs share, if each run is a separate workload. ServiceAccounts and PVCs have this name, because
+   * they outlive a run.
    * @default - name: there is only one run
    */
   readonly workName?: string;
@@ -47,12 +48,14 @@ export interface WorkloadPlan {
   /** The system's version. */
   readonly version: string;
   /**
-   * The version of the stored data and the protocol, if it is raised separately from the binaries: a metadata version or a feature level.
+   * The version of the stored data and the protocol, if it is raised separately from the binaries: a metadata version
+   * or a feature level.
    * @default - none: `version` covers both
    */
   readonly stateVersion?: string;
   /**
-   * The version or feature that the library's own tests don't cover, such as `kafka 4.5`. It becomes part of the manifests.
+   * The version or feature that the library's own tests don't cover, such as `kafka 4.5`. It becomes part of the
+   * manifests.
    * @default - none: the tests cover everything
    */
   readonly unproven?: string;
@@ -100,13 +103,15 @@ export interface WorkloadPlan {
    */
   readonly commonFiles?: string;
   /**
-   * The image for the library's own scripts, which prepare members and create passwords. It needs bash, and a wget that verifies certificates.
+   * The image for the library's own scripts, which prepare members and create passwords. It needs bash, and a wget that
+   * verifies certificates.
    * @default - the images of the components
    */
   readonly scriptImage?: string;
   /**
-   * Whether `DataCluster` gives the user's `pods` to all components and tasks without a `pod`, and moves all images to `imageRegistry`.
-   * If you add it to an installed engine, a node selector that begins to apply can separate pods from their volumes.
+   * Whether `DataCluster` gives the user's `pods` to all components and tasks without a `pod`, and moves all images to
+   * `imageRegistry`. If you add it to an installed engine, a node selector that begins to apply can separate pods from
+   * their volumes.
    * @default false - the engine applies both itself, and synthesis warns if it does not
    */
   readonly takesPodOptions?: boolean;
@@ -129,8 +134,8 @@ export interface WorkloadPlan {
    */
   readonly principals?: PrincipalPlan[];
   /**
-   * Options of the engine that only affect files, environment variables or commands. An operator generates these itself, so it can't apply
-   * the options.
+   * Options of the engine that only affect files, environment variables or commands. An operator generates these
+   * itself, so it can't apply the options.
    * @default - none
    */
   readonly builtinOptions?: string[];
@@ -165,7 +170,8 @@ export interface WorkloadPlan {
    */
   readonly operations?: OperationPlan[];
   /**
-   * Hints how to fix rule violations, by the rule's id. Each hint is the smallest change where the workload is declared.
+   * Hints how to fix rule violations, by the rule's id. Each hint is the smallest change where the workload is
+   * declared.
    * @default - the general hint of the rule
    */
   readonly changes?: Record<string, string>;

@@ -28,13 +28,14 @@ export interface AksProps extends PlatformOptions {
   /**
    * The storage class of volumes that don't specify one.
    *
-   * `managed-csi-premium` provides premium SSDs for production. The default class of the cluster, `managed-csi`, provides standard SSDs for
-   * light use. Both exist in every cluster, and create a volume in the zone where its pod is scheduled. Premium SSDs can only be attached to machine
-   * sizes with premium storage (an `s` in the name).
+   * `managed-csi-premium` provides premium SSDs for production. The default class of the cluster, `managed-csi`,
+   * provides standard SSDs for light use. Both exist in every cluster, and create a volume in the zone where its pod is
+   * scheduled. Premium SSDs can only be attached to machine sizes with premium storage (an `s` in the name).
    *
-   * In a cluster with several zones, both classes create zone-redundant disks since Kubernetes 1.29: every write goes to three zones, the disk costs
-   * more, and it can follow its pod into another zone. A system that replicates its data itself doesn't need that: create an `AzureDiskClass`
-   * and specify its name here, or specify `managed-csi-premium-v2` (1.35 and later, locally redundant).
+   * In a cluster with several zones, both classes create zone-redundant disks since Kubernetes 1.29: every write goes
+   * to three zones, the disk costs more, and it can follow its pod into another zone. A system that replicates its data
+   * itself doesn't need that: create an `AzureDiskClass` and specify its name here, or specify `managed-csi-premium-v2`
+   * (1.35 and later, locally redundant).
    *
    * @see https://learn.microsoft.com/azure/aks/concepts-storage#storage-classes
    * @see https://learn.microsoft.com/azure/aks/create-volume-azure-disk
@@ -44,8 +45,9 @@ export interface AksProps extends PlatformOptions {
   readonly storageClass?: string;
 
   /**
-   * Whether the cluster is AKS Automatic, or enforces Deployment Safeguards and creates nodes with node auto-provisioning. All containers then have
-   * a CPU limit, Services have different selectors, spot nodes have Karpenter's label, and `steadyNodes` is on.
+   * Whether the cluster is AKS Automatic, or enforces Deployment Safeguards and creates nodes with node
+   * auto-provisioning. All containers then have a CPU limit, Services have different selectors, spot nodes have
+   * Karpenter's label, and `steadyNodes` is on.
    *
    * @default false
    */
@@ -56,7 +58,8 @@ export interface AksProps extends PlatformOptions {
 const SPOT_TAINT = { key: 'kubernetes.azure.com/scalesetpriority', value: 'spot', effect: 'NoSchedule' };
 
 /**
- * The safeguards reject Services with equal selectors. They give a container without a CPU limit 500 millicores, and a pod that requests more is then invalid.
+ * The safeguards reject Services with equal selectors. They give a container without a CPU limit 500 millicores, and a
+ * pod that requests more is then invalid.
  * https://learn.microsoft.com/azure/aks/deployment-safeguards
  */
 const AUTOMATIC: Partial<PlatformFacts> = {
@@ -83,11 +86,13 @@ export function aksSite(props: AksProps): SitePlan {
       path,
       platform: 'aks',
       // The label's value is `<region>-<zone>`. For a node that is in no zone, it is the fault domain, `0`.
-      // https://learn.microsoft.com/azure/aks/reliability-zone-resiliency-recommendations (eastus2-1, eastus2-2, eastus2-3)
+      // https://learn.microsoft.com/azure/aks/reliability-zone-resiliency-recommendations (eastus2-1, eastus2-2,
+      // eastus2-3)
       // https://cloud-provider-azure.sigs.k8s.io/topics/availability-zones/
       zones: zones.map((zone) => resolveZoneLabel(zone, region, path)),
       storageClass: props.storageClass ?? 'managed-csi-premium',
-      // https://learn.microsoft.com/azure/aks/concepts-storage#storage-classes, https://learn.microsoft.com/azure/aks/create-volume-azure-files
+      // https://learn.microsoft.com/azure/aks/concepts-storage#storage-classes,
+      // https://learn.microsoft.com/azure/aks/create-volume-azure-files
       storage: {
         oneNode: [
           'default',
@@ -101,11 +106,15 @@ export function aksSite(props: AksProps): SitePlan {
       },
       // https://learn.microsoft.com/azure/aks/workload-identity-overview#service-account-labels-and-annotations
       identityAnnotations: [AZURE_CLIENT_ID],
-      // Cluster autoscaler: 600 s (https://learn.microsoft.com/azure/aks/cluster-autoscaler#use-the-cluster-autoscaler-profile).
-      // An upgrade waits 30 minutes for the whole node, then stops (https://learn.microsoft.com/azure/aks/upgrade-aks-node-pools-rolling#customize-node-drain-timeout).
-      // Node auto-provisioning: the node pool's terminationGracePeriod, if it has one (https://learn.microsoft.com/azure/aks/node-auto-provisioning-disruption).
+      // Cluster autoscaler: 600 s
+      // (https://learn.microsoft.com/azure/aks/cluster-autoscaler#use-the-cluster-autoscaler-profile).
+      // An upgrade waits 30 minutes for the whole node, then stops
+      // (https://learn.microsoft.com/azure/aks/upgrade-aks-node-pools-rolling#customize-node-drain-timeout).
+      // Node auto-provisioning: the node pool's terminationGracePeriod, if it has one
+      // (https://learn.microsoft.com/azure/aks/node-auto-provisioning-disruption).
       drainSeconds: AUTOSCALER_DRAIN_SECONDS,
-      // Load balancers are public by default. For internal ones, the default rule of the network allows the whole virtual network in addition to the ranges.
+      // Load balancers are public by default. For internal ones, the default rule of the network allows the whole
+      // virtual network in addition to the ranges.
       // https://cloud-provider-azure.sigs.k8s.io/topics/loadbalancer/#loadbalancer-annotations
       loadBalancers: {
         internalAnnotations: { 'service.beta.kubernetes.io/azure-load-balancer-internal': 'true' },
@@ -115,7 +124,8 @@ export function aksSite(props: AksProps): SitePlan {
       },
       // Spot nodes also have the label kubernetes.azure.com/scalesetpriority.
       // It is deprecated, but the taint still uses that key: https://learn.microsoft.com/azure/aks/use-labels
-      // A notice of 30 seconds: https://learn.microsoft.com/azure/virtual-machines/spot-vms. AKS drains as much of the node as it can in that time:
+      // A notice of 30 seconds: https://learn.microsoft.com/azure/virtual-machines/spot-vms. AKS drains as much of the
+      // node as it can in that time:
       // https://learn.microsoft.com/azure/aks/node-auto-drain
       interruptible: {
         noticeSeconds: 30,

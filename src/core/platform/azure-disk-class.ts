@@ -23,8 +23,9 @@ export interface AzureDiskClassProps {
 /**
  * A StorageClass for Azure disks that are stored in one zone.
  *
- * Since Kubernetes 1.29, AKS creates zone-redundant disks in multi-zone clusters, also with `managed-csi-premium`. Systems that replicate data
- * across zones themselves, such as Kafka, would then store each copy three times. Pass the name of this class to the platform:
+ * Since Kubernetes 1.29, AKS creates zone-redundant disks in multi-zone clusters, also with `managed-csi-premium`.
+ * Systems that replicate data across zones themselves, such as Kafka, would then store each copy three times. Pass the
+ * name of this class to the platform:
  *
  * `Platform.aks({ region: 'eastus', zones: ['1', '2', '3'], storageClass: 'premium-lrs' })`
  *

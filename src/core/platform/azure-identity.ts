@@ -1,4 +1,7 @@
-/* AKS workload identity: https://learn.microsoft.com/azure/aks/workload-identity-overview#service-account-labels-and-annotations */
+/*
+ * AKS workload identity:
+ * https://learn.microsoft.com/azure/aks/workload-identity-overview#service-account-labels-and-annotations
+ */
 
 /** The annotation of a ServiceAccount that names its managed identity. */
 export const AZURE_CLIENT_ID = 'azure.workload.identity/client-id';

@@ -43,7 +43,10 @@ export function resolvePlatformDefaults(
   };
 }
 
-/** Returns the props of a construct with the defaults of its platform. @throws if its variables from Secrets or its mounts are not valid */
+/**
+ * Returns the props of a construct with the defaults of its platform. @throws if its variables from Secrets or its
+ * mounts are not valid
+ */
 export function withPlatformDefaults<Props extends InheritedProps>(path: string, site: SitePlan, props: Props): Props {
   checkPodReferences(path, props.pods);
   if (site.pods === undefined && site.imageRegistry === undefined) return props;
@@ -54,7 +57,10 @@ export function withPlatformDefaults<Props extends InheritedProps>(path: string,
   };
 }
 
-/** Returns the pod options without the platform's default variables that are overridden. `takenNames` are the variables that the library or another prop sets. */
+/**
+ * Returns the pod options without the platform's default variables that are overridden. `takenNames` are the variables
+ * that the library or another prop sets.
+ */
 export function withoutShadowedVariables(
   { pods: defaults }: SitePlan,
   pod: PodPlan | undefined,
@@ -72,8 +78,8 @@ export function withoutShadowedVariables(
 }
 
 /**
- * Returns the variables and files for pods that only support a workload, such as a pooler: those that the platform declares, with the values of the
- * construct. The construct's other variables are meant for its servers.
+ * Returns the variables and files for pods that only support a workload, such as a pooler: those that the platform
+ * declares, with the values of the construct. The construct's other variables are meant for its servers.
  */
 export function helperPodOptions({ pods: defaults }: SitePlan, pod: PodPlan | undefined): PodPlan {
   const names = variableNames(defaults);

@@ -26,11 +26,12 @@ export interface EksProps extends PlatformOptions {
   readonly zones?: string[];
 
   /**
-   * The storage class of volumes that don't specify one. It is required, because clusters created with Kubernetes 1.30 or later have
-   * no default class, clusters in Auto Mode have no class at all, and a PVC without a class stays pending.
+   * The storage class of volumes that don't specify one. It is required, because clusters created with Kubernetes 1.30
+   * or later have no default class, clusters in Auto Mode have no class at all, and a PVC without a class stays
+   * pending.
    *
-   * For databases use a class of type `gp3`: unlike with `gp2`, its throughput does not depend on the volume size or on burst
-   * credits. Create it with `volumeBindingMode: WaitForFirstConsumer` and `allowVolumeExpansion: true`
+   * For databases use a class of type `gp3`: unlike with `gp2`, its throughput does not depend on the volume size or on
+   * burst credits. Create it with `volumeBindingMode: WaitForFirstConsumer` and `allowVolumeExpansion: true`
    * (provisioner `ebs.csi.aws.com`, in Auto Mode `ebs.csi.eks.amazonaws.com`), or let the EBS CSI driver add-on create
    * it (`defaultStorageClass.enabled`).
    *
@@ -78,7 +79,8 @@ export function eksSite(props: EksProps): SitePlan {
       // https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html (us-west-2a, us-west-2b)
       zones: zones.map((zone) => resolveZoneLabel(zone, region, path)),
       storageClass: props.storageClass,
-      // EBS volumes: https://docs.aws.amazon.com/eks/latest/userguide/ebs-csi.html. Their classes can have any name; these are common ones.
+      // EBS volumes: https://docs.aws.amazon.com/eks/latest/userguide/ebs-csi.html. Their classes can have any name;
+      // these are common ones.
       storage: {
         oneNode: ['ebs-sc', 'auto-ebs-sc', 'gp2', 'gp3'],
         manyNodes:
@@ -87,10 +89,12 @@ export function eksSite(props: EksProps): SitePlan {
       // https://docs.aws.amazon.com/eks/latest/userguide/associate-service-account-role.html
       identityAnnotations: ['eks.amazonaws.com/role-arn'],
       // Cluster autoscaler: 600 s by default. Managed node groups: 15 minutes for each node
-      // (https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html, .../managed-node-groups.html).
-      // Karpenter: the terminationGracePeriod of the NodePool, if set (https://karpenter.sh/docs/concepts/disruption/#terminationgraceperiod).
+      // (https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html,
+      // .../managed-node-groups.html). Karpenter: the terminationGracePeriod of the NodePool, if set
+      // (https://karpenter.sh/docs/concepts/disruption/#terminationgraceperiod).
       drainSeconds: AUTOSCALER_DRAIN_SECONDS,
-      // The label of managed node groups. They have no taint: https://docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html#managed-node-group-capacity-types
+      // The label of managed node groups. They have no taint:
+      // https://docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html#managed-node-group-capacity-types
       // Two minutes: https://docs.aws.amazon.com/AWSEC2/latest/UserGuide/spot-instance-termination-notices.html
       interruptible: { labels: { 'eks.amazonaws.com/capacityType': 'SPOT' }, noticeSeconds: 120 },
       // EKS sets no taints. These are common on node pools with accelerators.
@@ -109,10 +113,12 @@ export function eksSite(props: EksProps): SitePlan {
 }
 
 /**
- * A Network Load Balancer of the AWS Load Balancer Controller or of Auto Mode. Without the type, the older controller in Kubernetes creates a Classic one.
- * The targets are nodes, because they stay registered while pods restart. A restarted pod has a new address, whose registration takes
- * minutes. With pods as targets, the client address and the source ranges would also be lost.
- * https://kubernetes-sigs.github.io/aws-load-balancer-controller/latest/guide/service/annotations/ (lb-type, nlb-target-type, lb-scheme, lb-source-ranges)
+ * A Network Load Balancer of the AWS Load Balancer Controller or of Auto Mode. Without the type, the older controller
+ * in Kubernetes creates a Classic one. The targets are nodes, because they stay registered while pods restart. A
+ * restarted pod has a new address, whose registration takes minutes. With pods as targets, the client address and the
+ * source ranges would also be lost.
+ * https://kubernetes-sigs.github.io/aws-load-balancer-controller/latest/guide/service/annotations/ (lb-type,
+ * nlb-target-type, lb-scheme, lb-source-ranges)
  * https://docs.aws.amazon.com/eks/latest/userguide/auto-configure-nlb.html
  * https://docs.aws.amazon.com/elasticloadbalancing/latest/network/target-group-health-checks.html ("a few minutes")
  */

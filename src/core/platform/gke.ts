@@ -27,10 +27,10 @@ export interface GkeProps extends PlatformOptions {
   /**
    * The storage class of volumes that don't specify one.
    *
-   * `premium-rwo` provides SSD persistent disks for databases, which are created in the zone of their pod. All clusters with
-   * the persistent disk driver have it, and the driver is enabled by default. The default class of the cluster is slower: `standard-rwo`
-   * (balanced disks), or in older clusters `standard` (hard disks that are bound immediately to any zone).
-   * Machine series that only support Hyperdisk (C4, N4) need a custom class.
+   * `premium-rwo` provides SSD persistent disks for databases, which are created in the zone of their pod. All clusters
+   * with the persistent disk driver have it, and the driver is enabled by default. The default class of the cluster is
+   * slower: `standard-rwo` (balanced disks), or in older clusters `standard` (hard disks that are bound immediately to
+   * any zone). Machine series that only support Hyperdisk (C4, N4) need a custom class.
    *
    * @see https://cloud.google.com/kubernetes-engine/docs/how-to/persistent-volumes/ssd-pd
    * @see https://cloud.google.com/kubernetes-engine/docs/how-to/persistent-volumes/gce-pd-csi-driver
@@ -40,8 +40,8 @@ export interface GkeProps extends PlatformOptions {
   readonly storageClass?: string;
 
   /**
-   * Whether the cluster is in Autopilot mode. All containers then declare their CPU limit and ephemeral storage, pods with anti-affinity request at least
-   * 500 millicores, and node affinities use only labels that Autopilot allows.
+   * Whether the cluster is in Autopilot mode. All containers then declare their CPU limit and ephemeral storage, pods
+   * with anti-affinity request at least 500 millicores, and node affinities use only labels that Autopilot allows.
    *
    * @default false
    */
@@ -49,7 +49,8 @@ export interface GkeProps extends PlatformOptions {
 }
 
 /**
- * Autopilot gives a container without ephemeral storage 1 GiB, and evicts the pod above it. Its rules reject larger pods, and small ones with anti-affinity.
+ * Autopilot gives a container without ephemeral storage 1 GiB, and evicts the pod above it. Its rules reject larger
+ * pods, and small ones with anti-affinity.
  * https://cloud.google.com/kubernetes-engine/docs/concepts/autopilot-resource-requests
  */
 const AUTOPILOT: Partial<PlatformFacts> = {
@@ -78,7 +79,8 @@ export function gkeSite(props: GkeProps): SitePlan {
       // https://cloud.google.com/compute/docs/regions-zones: a zone's name is the region, a dash, and a letter
       zones: zones.map((zone) => resolveZoneLabel(zone, region, path)),
       storageClass: props.storageClass ?? 'premium-rwo',
-      // https://cloud.google.com/kubernetes-engine/docs/how-to/persistent-volumes/gce-pd-csi-driver, https://cloud.google.com/filestore/docs/csi-driver
+      // https://cloud.google.com/kubernetes-engine/docs/how-to/persistent-volumes/gce-pd-csi-driver,
+      // https://cloud.google.com/filestore/docs/csi-driver
       storage: {
         oneNode: ['premium-rwo', 'standard', 'standard-rwo'],
         manyNodes:
@@ -91,16 +93,20 @@ export function gkeSite(props: GkeProps): SitePlan {
       // Scale-down: 10 minutes. Node upgrade: one hour.
       // https://cloud.google.com/kubernetes-engine/docs/how-to/extended-duration-pods (about GKE-initiated eviction)
       drainSeconds: AUTOSCALER_DRAIN_SECONDS,
-      // Load balancers are public by default. https://cloud.google.com/kubernetes-engine/docs/concepts/service-load-balancer-parameters
-      // All spot nodes have the label. The taint is used by pools that keep other pods away: https://cloud.google.com/kubernetes-engine/docs/how-to/spot-vms
-      // Of the 30 seconds notice, the last 15 are reserved for system pods: https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms
+      // Load balancers are public by default.
+      // https://cloud.google.com/kubernetes-engine/docs/concepts/service-load-balancer-parameters
+      // All spot nodes have the label. The taint is used by pools that keep other pods away:
+      // https://cloud.google.com/kubernetes-engine/docs/how-to/spot-vms
+      // Of the 30 seconds notice, the last 15 are reserved for system pods:
+      // https://cloud.google.com/kubernetes-engine/docs/concepts/spot-vms
       interruptible: {
         noticeSeconds: 15,
         ...(autopilot && { onRequest: true }),
         labels: { 'cloud.google.com/gke-spot': 'true' },
         taints: [{ key: 'cloud.google.com/gke-spot', value: 'true', effect: 'NoSchedule' }],
       },
-      // https://cloud.google.com/kubernetes-engine/docs/how-to/gpus, https://cloud.google.com/kubernetes-engine/docs/concepts/plan-tpus
+      // https://cloud.google.com/kubernetes-engine/docs/how-to/gpus,
+      // https://cloud.google.com/kubernetes-engine/docs/concepts/plan-tpus
       accelerators: [
         {
           resource: 'nvidia.com/gpu',

@@ -6,7 +6,10 @@ import { refuse } from '../guarantees/message';
  */
 export const MIN_KUBERNETES_MINOR = 27;
 
-/** Returns a hint how to declare the version of the cluster. `minor` is the declared version; charts without a platform have the oldest one. */
+/**
+ * Returns a hint how to declare the version of the cluster. `minor` is the declared version; charts without a platform
+ * have the oldest one.
+ */
 export function suggestDeclaringVersion(minor: number): string {
   return minor === MIN_KUBERNETES_MINOR
     ? "write Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(app) before the first chart, or kubernetesVersion: '1.34' in your platform, with the version of the cluster"

@@ -8,7 +8,8 @@ import { resolveDiskBytes, resolveResources } from '../props/resources';
 import { formatValue } from '../props/values';
 
 /**
- * The limits of all containers that declare none, for namespaces with a ResourceQuota, a LimitRange or a policy that demands limits.
+ * The limits of all containers that declare none, for namespaces with a ResourceQuota, a LimitRange or a policy that
+ * demands limits.
  */
 export interface ContainerLimits {
   /**
@@ -19,8 +20,8 @@ export interface ContainerLimits {
   readonly cpu?: Cpu;
 
   /**
-   * The disk space for logs and temporary files, as request and limit: 64 MiB or more. The limit of a pod's main container also covers
-   * the declared sizes of its temporary volumes. The kubelet evicts a pod that writes more.
+   * The disk space for logs and temporary files, as request and limit: 64 MiB or more. The limit of a pod's main
+   * container also covers the declared sizes of its temporary volumes. The kubelet evicts a pod that writes more.
    *
    * @default Size.gibibytes(1)
    */
@@ -29,7 +30,10 @@ export interface ContainerLimits {
 
 /** Probes start shells and Java processes, and time out with less. */
 const MIN_CPU_MILLIS = 100;
-/** The kubelet keeps up to 50 MiB of logs for each container, and counts them: containerLogMaxSize and containerLogMaxFiles. */
+/**
+ * The kubelet keeps up to 50 MiB of logs for each container, and counts them: containerLogMaxSize and
+ * containerLogMaxFiles.
+ */
 const MIN_DISK_BYTES = 64 * MIB;
 
 /** Validates the option `containerLimits`. */
@@ -76,7 +80,10 @@ export function effectiveCpuLimitMillis(
   return cpuLimitMillis ?? (admission?.limits && Math.max(admission.limits.cpuMillis, cpuMillis));
 }
 
-/** Warns that pods keep `data` on the node's disk within the platform's small limit. `what`: the prop with their resources. */
+/**
+ * Warns that pods keep `data` on the node's disk within the platform's small limit. `what`: the prop with their
+ * resources.
+ */
 export function warnOfDiskLimit(path: string, { admission }: SitePlan, what: string, data: string): void {
   if (!admission?.limits) return;
   warn({
@@ -87,7 +94,10 @@ export function warnOfDiskLimit(path: string, { admission }: SitePlan, what: str
   });
 }
 
-/** Returns the size of a temporary volume, reduced to what the platform admits beside the logs of a pod without accelerators. */
+/**
+ * Returns the size of a temporary volume, reduced to what the platform admits beside the logs of a pod without
+ * accelerators.
+ */
 export function admittedVolumeBytes({ admission }: SitePlan, requestedBytes: number): number {
   const availableBytes = (admission?.mostDiskBytes ?? Infinity) - (admission?.limits?.diskBytes ?? 0);
   return availableBytes > 0 ? Math.min(requestedBytes, availableBytes) : requestedBytes;

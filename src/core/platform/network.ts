@@ -8,12 +8,15 @@ import { formatValue } from '../props/values';
 
 /* The options of a platform that describe its network. */
 
-/** The label that keeps the connections to a Service or a pod away from the waypoint of its namespace. Policies would see the waypoint as their source. */
+/**
+ * The label that keeps the connections to a Service or a pod away from the waypoint of its namespace. Policies would
+ * see the waypoint as their source.
+ */
 export const NO_WAYPOINT = { 'istio.io/use-waypoint': 'none' };
 
 /**
- * The labels and annotations with which a pod leaves a mesh. Clients in the mesh then connect to the pod's own ports, which the policies can tell apart.
- * Between two pods of a mesh, one tunnel carries all ports.
+ * The labels and annotations with which a pod leaves a mesh. Clients in the mesh then connect to the pod's own ports,
+ * which the policies can tell apart. Between two pods of a mesh, one tunnel carries all ports.
  * https://istio.io/latest/docs/ambient/usage/networkpolicy, https://linkerd.io/2/common-errors/network-policy
  */
 const MESH_OPT_OUT: Record<ServiceMesh, PodPlan> = {
@@ -23,7 +26,10 @@ const MESH_OPT_OUT: Record<ServiceMesh, PodPlan> = {
   [ServiceMesh.LINKERD]: { annotations: { 'linkerd.io/inject': 'disabled' } },
 };
 
-/** Validates the options. With a mesh, the result has the platform's additions to all pods together with those for the mesh. */
+/**
+ * Validates the options. With a mesh, the result has the platform's additions to all pods together with those for the
+ * mesh.
+ */
 export function resolveNetworkOptions(
   path: string,
   options: PlatformOptions,
@@ -95,8 +101,9 @@ function checkRanges(path: string, prop: string, ranges: string[] | undefined, m
 }
 
 /**
- * Returns the name by which pods reach `<service>.<namespace>.svc`, or a name below it. musl, the C library of Alpine, adds the cluster's domain only to
- * names with fewer dots than `ndots`: https://wiki.musl-libc.org/functional-differences-from-glibc.html
+ * Returns the name by which pods reach `<service>.<namespace>.svc`, or a name below it. musl, the C library of Alpine,
+ * adds the cluster's domain only to names with fewer dots than `ndots`:
+ * https://wiki.musl-libc.org/functional-differences-from-glibc.html
  */
 export function dnsName({ fullDnsNames, clusterDomain = 'cluster.local' }: SitePlan, name: string): string {
   return fullDnsNames ? `${name}.${clusterDomain}` : name;

@@ -54,7 +54,8 @@ export function onPremFacts(path: string, props: OnPremProps): PlatformFacts {
     storageClass: props.storageClass,
     // The address pool decides which clients can connect: https://metallb.universe.tf/usage/
     loadBalancers: {},
-    // The label is set by GPU feature discovery: https://github.com/NVIDIA/k8s-device-plugin/blob/main/docs/gpu-feature-discovery/README.md
+    // The label is set by GPU feature discovery:
+    // https://github.com/NVIDIA/k8s-device-plugin/blob/main/docs/gpu-feature-discovery/README.md
     accelerators: [
       {
         resource: 'nvidia.com/gpu',
@@ -63,7 +64,8 @@ export function onPremFacts(path: string, props: OnPremProps): PlatformFacts {
       },
       { resource: 'amd.com/gpu', taints: [{ key: 'amd.com/gpu', effect: 'NoSchedule' }] },
     ],
-    // There is no drain limit, because `kubectl drain` waits for the pod's grace period without a timeout (--grace-period=-1, --timeout=0s).
+    // There is no drain limit, because `kubectl drain` waits for the pod's grace period without a timeout
+    // (--grace-period=-1, --timeout=0s).
     // https://kubernetes.io/docs/reference/kubectl/generated/kubectl_drain/
   };
 }

@@ -8,7 +8,8 @@ import { SitePlan } from '../plan';
 export interface OpenShiftProps extends OnPremProps {}
 
 /**
- * In a cloud, a load balancer is public unless it has the annotation of that cloud. Each cloud ignores those of the others.
+ * In a cloud, a load balancer is public unless it has the annotation of that cloud. Each cloud ignores those of the
+ * others.
  * https://kubernetes.io/docs/concepts/services-networking/service/#internal-load-balancer
  */
 const INTERNAL_LB_ANNOTATIONS = {

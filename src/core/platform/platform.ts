@@ -9,9 +9,15 @@ import { warnOfUnusedReplacements } from './unused-images';
 import { refuse } from '../guarantees/message';
 import { SitePlan } from '../plan';
 
-/** The platform of each construct. It is not stored in the tree, because context can't be changed after a construct has children. */
+/**
+ * The platform of each construct. It is not stored in the tree, because context can't be changed after a construct has
+ * children.
+ */
 const platformByScope = new WeakMap<IConstruct, Platform>();
-/** For each scope, a construct below it that has read its platform. A platform that is applied to such a scope later would have no effect. */
+/**
+ * For each scope, a construct below it that has read its platform. A platform that is applied to such a scope later
+ * would have no effect.
+ */
 const platformReaderByScope = new WeakMap<IConstruct, IConstruct>();
 
 /**
@@ -22,7 +28,8 @@ const platformReaderByScope = new WeakMap<IConstruct, IConstruct>();
  */
 export class Platform {
   /**
-   * Azure Kubernetes Service. A node drain waits 10 minutes for a pod (the default of the cluster autoscaler); an upgrade waits 30 minutes.
+   * Azure Kubernetes Service. A node drain waits 10 minutes for a pod (the default of the cluster autoscaler); an
+   * upgrade waits 30 minutes.
    *
    * @throws if the region, the zones or the version are not valid for AKS
    */
@@ -31,8 +38,9 @@ export class Platform {
   }
 
   /**
-   * Amazon Elastic Kubernetes Service. A node drain waits 10 minutes for a pod (the default of the cluster autoscaler); a managed node
-   * group waits 15 minutes. With Karpenter and Auto Mode the node pool defines the time: declare it as `drainLimit`.
+   * Amazon Elastic Kubernetes Service. A node drain waits 10 minutes for a pod (the default of the cluster autoscaler);
+   * a managed node group waits 15 minutes. With Karpenter and Auto Mode the node pool defines the time: declare it as
+   * `drainLimit`.
    *
    * @throws if the region, the zones or the version are not valid for EKS
    */
@@ -50,8 +58,8 @@ export class Platform {
   }
 
   /**
-   * A Kubernetes cluster without a cloud provider's service. A node drain waits for the whole grace period of a pod, as `kubectl drain` does. With a cluster
-   * autoscaler, set `drainLimit` to 10 minutes.
+   * A Kubernetes cluster without a cloud provider's service. A node drain waits for the whole grace period of a pod, as
+   * `kubectl drain` does. With a cluster autoscaler, set `drainLimit` to 10 minutes.
    *
    * @throws if the zones, the labels or the version are not valid
    */
@@ -60,8 +68,8 @@ export class Platform {
   }
 
   /**
-   * Red Hat OpenShift or OKD, with its default security context constraint `restricted-v2`. The manifests name no user, group or `fsGroup`, because
-   * OpenShift assigns them. Everything else is as with `onPrem()`.
+   * Red Hat OpenShift or OKD, with its default security context constraint `restricted-v2`. The manifests name no user,
+   * group or `fsGroup`, because OpenShift assigns them. Everything else is as with `onPrem()`.
    *
    * @throws if the zones, the labels or the version are not valid
    */
@@ -72,10 +80,10 @@ export class Platform {
   /**
    * Returns the platform of a construct: the one that was applied to it, or to the nearest construct above.
    *
-   * If none was applied, it returns defaults that work on all clusters: Kubernetes 1.27, no zones, the cluster's default
-   * storage class, volumes in the zone of their pod, and 10 minutes for a node drain (the default of the cluster autoscaler,
-   * which is the shortest on all supported platforms). Load balancers are not available then, because an unknown platform could
-   * give them public addresses.
+   * If none was applied, it returns defaults that work on all clusters: Kubernetes 1.27, no zones, the cluster's
+   * default storage class, volumes in the zone of their pod, and 10 minutes for a node drain (the default of the
+   * cluster autoscaler, which is the shortest on all supported platforms). Load balancers are not available then,
+   * because an unknown platform could give them public addresses.
    */
   public static of(scope: IConstruct): Platform {
     const platform = Platform._appliedTo(scope);

@@ -3,7 +3,10 @@ import { IConstruct } from 'constructs';
 import { warn } from '../guarantees/message';
 import { hasToken } from '../props/tokens';
 
-/** Warns at synthesis of replacements that no object contains. A new version of the library changes default images, which would then be unpinned. */
+/**
+ * Warns at synthesis of replacements that no object contains. A new version of the library changes default images,
+ * which would then be unpinned.
+ */
 export function warnOfUnusedReplacements(root: IConstruct, path: string, images: Record<string, string>): void {
   let checked = false;
   const validate = () => {

@@ -24,7 +24,10 @@ export class CheckedCalls {
     this.library = { shapes, exported, origins: new WeakMap() };
   }
 
-  /** Returns a proxy of the class that checks its calls. Programs import this proxy. Objects that the library makes with the original class are instances of it too. */
+  /**
+   * Returns a proxy of the class that checks its calls. Programs import this proxy. Objects that the library makes with
+   * the original class are instances of it too.
+   */
   public wrapClass(name: string, original: Function): Function {
     if (!Object.hasOwn(this.shapes.types, name)) return original;
     const { constructs, statics } = this.shapes.types[name];
@@ -66,7 +69,10 @@ export class CheckedCalls {
     return proxy;
   }
 
-  /** Replaces the methods of a prototype, because methods can also return objects of classes that a program does not import. */
+  /**
+   * Replaces the methods of a prototype, because methods can also return objects of classes that a program does not
+   * import.
+   */
   private wrapMethods(type: string, prototype: object): void {
     for (const [method, shape] of Object.entries(this.shapes.types[type].methods)) {
       let owner: any = prototype;

@@ -37,8 +37,8 @@ export function isObjectLiteral(value: unknown): value is object {
 }
 
 /**
- * Returns the code for a value of a type, made from a value that may have another type: `Size.gibibytes(16)` from `'16Gi'`, `[3]` from `3`.
- * Returns undefined if the given value is not enough.
+ * Returns the code for a value of a type, made from a value that may have another type: `Size.gibibytes(16)` from
+ * `'16Gi'`, `[3]` from `3`. Returns undefined if the given value is not enough.
  * @throws for a version that is too old
  */
 export function coerceToCode(library: Library, type: string, value: unknown, depth = 0): string | undefined {
@@ -89,7 +89,10 @@ export function exampleCode({ shapes, exported }: Library, type: string): string
   return props.length === 0 ? '...' : `{ ${props.join(', ')} }`;
 }
 
-/** Returns a struct with the only prop that accepts the value, and its required props. Resources have a request and a limit; of these, it is the request. */
+/**
+ * Returns a struct with the only prop that accepts the value, and its required props. Resources have a request and a
+ * limit; of these, it is the request.
+ */
 function coerceToStructCode(library: Library, struct: string, value: unknown, depth: number): string | undefined {
   const { shapes } = library;
   const props = Object.entries(shapes.structs[struct]).flatMap(([prop, type]) => {
@@ -104,7 +107,10 @@ function coerceToStructCode(library: Library, struct: string, value: unknown, de
   return `{ ${chosen.prop}: ${chosen.code}${missing.join('')} }`;
 }
 
-/** Returns the call of a factory: `KafkaAuthentication.scram()` from the factory itself or from its name, `Risk.accept(...)` from a Risk. */
+/**
+ * Returns the call of a factory: `KafkaAuthentication.scram()` from the factory itself or from its name,
+ * `Risk.accept(...)` from a Risk.
+ */
 function findFactoryCallCode(shapes: Shapes, type: string, value: unknown): string | undefined {
   const factories = Object.entries(shapes.types[type]?.statics ?? {}).filter(([, { gives }]) => gives === type);
   const name = typeof value === 'function' ? value.name : value;

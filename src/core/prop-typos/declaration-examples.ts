@@ -9,7 +9,10 @@ export interface FactoryResult {
   readonly options: Props;
 }
 
-/** The values with which an error completes a declaration, so that it synthesizes. A version class suggests its own value. */
+/**
+ * The values with which an error completes a declaration, so that it synthesizes. A version class suggests its own
+ * value.
+ */
 interface DeclarationExample {
   /** Examples for the required props of the class's constructor and factories. */
   readonly examples: PropsCode;

@@ -19,8 +19,8 @@ const PACKAGE_BY_IMPORT: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns a program that declares a construct, with the user's values and examples for the rest. For the factory of an application or a framework, it
- * declares the construct that takes the result. Returns undefined for other calls.
+ * Returns a program that declares a construct, with the user's values and examples for the rest. For the factory of an
+ * application or a framework, it declares the construct that takes the result. Returns undefined for other calls.
  */
 export function suggestDeclaration(library: Library, call: Invocation): string | undefined {
   const example = DECLARATION_EXAMPLES[call.type];
@@ -115,7 +115,8 @@ function structEntriesCode(
     const code = command || valueCode(library, types[prop], value);
     if (code !== undefined) return `${prop}: ${code}`;
     const example = examples[prop] ?? library.exported(types[prop])?._code?.();
-    // Another construct, a map or a long text is valid although it can't be written as code, so no example may replace it.
+    // Another construct, a map or a long text is valid although it can't be written as code, so no example may replace
+    // it.
     const isValid = typeof value === 'object' ? value !== null : typeof value === types[prop];
     if (isValid) return `/* ${prop}: yours */`;
     return example === undefined ? `/* ${prop}: ... */` : `${prop}: ${example}`;

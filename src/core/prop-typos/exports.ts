@@ -14,8 +14,9 @@ export function definedPackage(): DefinedPackage | undefined {
 }
 
 /**
- * Defines the exports of the package. Each is loaded when it is first read, and its classes check the names of the props
- * that programs give them. The library's own files import each other directly, so that their calls are not checked.
+ * Defines the exports of the package. Each is loaded when it is first read, and its classes check the names of the
+ * props that programs give them. The library's own files import each other directly, so that their calls are not
+ * checked.
  */
 export function defineExports(exports: object, loaders: Record<string, () => unknown>, shapes: () => Shapes): void {
   defined = { exports, shapes };
@@ -30,7 +31,8 @@ export function defineExports(exports: object, loaders: Record<string, () => unk
           value = (calls ??= new CheckedCalls(shapes(), exported)).wrapClass(name, value);
         }
         if (Object.getOwnPropertyDescriptor(exports, name)?.get === get) {
-          Object.defineProperty(exports, name, { configurable: true, enumerable: true, value }); // reading a value is faster
+          // reading a value is faster
+          Object.defineProperty(exports, name, { configurable: true, enumerable: true, value });
         }
       }
       return value;

@@ -89,7 +89,8 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
 };
 
 /**
- * Returns the prop that replaces a name from another tool. The settings of a topic are keys of `config`: `retentionMs` is `retention.ms`.
+ * Returns the prop that replaces a name from another tool. The settings of a topic are keys of `config`: `retentionMs`
+ * is `retention.ms`.
  */
 export function findFamiliarName(struct: string, name: string, value: unknown): FamiliarName | undefined {
   const names = FAMILIAR_NAMES[struct] ?? {};

@@ -18,8 +18,8 @@ export interface Call extends Invocation {
 }
 
 /**
- * Returns one error with all mistakes of a call, so that a program needs no run for each. `misnamed` are its misspelled props, and `thrown` is the error
- * of the call, which is returned if there is nothing to add.
+ * Returns one error with all mistakes of a call, so that a program needs no run for each. `misnamed` are its misspelled
+ * props, and `thrown` is the error of the call, which is returned if there is nothing to add.
  */
 export function errorWithAllMistakes(library: Library, call: Call, misnamed: Problem[], thrown?: unknown): unknown {
   const wrong = validateArguments(library, call);
@@ -80,7 +80,10 @@ function summarizeMissingProps({ path }: Call, missing: WrongValue[]): Problem[]
   ];
 }
 
-/** Returns the mistyped and missing values of a call. Also looks into the calls that made an application, because an application is checked when its construct plans it. */
+/**
+ * Returns the mistyped and missing values of a call. Also looks into the calls that made an application, because an
+ * application is checked when its construct plans it.
+ */
 function validateArguments(library: Library, call: Invocation): WrongValue[] {
   const props = findPropsParameter(library.shapes, call.shape);
   const args = [...call.args];

@@ -1,7 +1,9 @@
 /**
- * The names that users write: props, constructors and methods. `build/entry.mjs` makes the table from the jsii assembly.
+ * The names that users write: props, constructors and methods. `build/entry.mjs` makes the table from the jsii
+ * assembly.
  *
- * A type is `string`, `number`, `boolean`, `any`, or the name of a struct, enum, class or interface; `[]` after it is a list and `{}` a map.
+ * A type is `string`, `number`, `boolean`, `any`, or the name of a struct, enum, class or interface; `[]` after it is a
+ * list and `{}` a map.
  */
 export interface Shapes {
   /** The type of each prop, by struct. */

@@ -95,7 +95,10 @@ function familiarCode(library: Library, type: string, value: unknown): string | 
   return coerceToCode(library, type, value) ?? (isCollection ? formatAbbreviated(value) : undefined);
 }
 
-/** Returns a declaration in which the values of misspelled, misplaced and familiar names are also in the props that were meant. */
+/**
+ * Returns a declaration in which the values of misspelled, misplaced and familiar names are also in the props that were
+ * meant.
+ */
 export function correctPropNames(
   shapes: Shapes,
   type: string,
@@ -195,7 +198,10 @@ function toleratedEdits(length: number): number {
   return length < 10 ? 1 : 2;
 }
 
-/** Returns the structs that a declaration can contain, without those in lists and maps. The outermost struct comes first. */
+/**
+ * Returns the structs that a declaration can contain, without those in lists and maps. The outermost struct comes
+ * first.
+ */
 function nestedStructs(shapes: Shapes, root: string): NestedStruct[] {
   const structs: NestedStruct[] = [{ struct: root, at: [] }];
   for (const { struct, at } of structs) {

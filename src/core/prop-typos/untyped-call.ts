@@ -37,7 +37,10 @@ export class UntypedCall {
   private constructor() {}
 }
 
-/** Renames `cluster_name` to `clusterName` in a struct, at any depth. Unknown names too, because hints know some of them. The keys of maps stay. */
+/**
+ * Renames `cluster_name` to `clusterName` in a struct, at any depth. Unknown names too, because hints know some of
+ * them. The keys of maps stay.
+ */
 function withDeclaredNames(shapes: Shapes, type: string, value: unknown): unknown {
   if (type.endsWith('[]') && Array.isArray(value)) {
     return value.map((item) => withDeclaredNames(shapes, type.slice(0, -2), item));

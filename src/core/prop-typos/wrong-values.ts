@@ -105,7 +105,10 @@ function isPrimitive(shapes: Shapes, type: string): boolean {
   return PRIMITIVES.includes(type) || Object.hasOwn(shapes.enums, type);
 }
 
-/** Whether a value can be one of a primitive type, an enum, a class or an interface. Programs may implement interfaces by functions. */
+/**
+ * Whether a value can be one of a primitive type, an enum, a class or an interface. Programs may implement interfaces
+ * by functions.
+ */
 function isOfType(shapes: Shapes, type: string, value: unknown): boolean {
   if (Object.hasOwn(shapes.enums, type)) {
     return Object.values(shapes.enums[type]).some((member) => typeof member === typeof value);

@@ -7,7 +7,10 @@ export function isAddressRange(range: string): boolean {
   return rest.length === 0 && /^\d{1,3}$/.test(bits ?? '') && Number(bits) <= maxBits;
 }
 
-/** Returns the code for the user's address ranges, with single addresses converted to CIDR notation. Returns `example` if an entry is neither. */
+/**
+ * Returns the code for the user's address ranges, with single addresses converted to CIDR notation. Returns `example`
+ * if an entry is neither.
+ */
 export function addressRangesCode(input: unknown, example: string): string {
   const ranges = [input].flat().map((range) => {
     const bits = { 4: '/32', 6: '/128' }[isIP(String(range))] ?? '';

@@ -4,8 +4,8 @@ import { formatValue } from './values';
 import { refuse } from '../guarantees/message';
 
 /**
- * Checks that a construct is a cdk8s-plus network policy peer of any version. Each version is a separate package with its own classes, so the
- * function checks a member and not the type.
+ * Checks that a construct is a cdk8s-plus network policy peer of any version. Each version is a separate package with
+ * its own classes, so the function checks a member and not the type.
  */
 export function checkNetworkPolicyPeer(path: string, what: string, value: IConstruct): INetworkPolicyPeer {
   const isObject = typeof value === 'object' && value !== null;

@@ -8,8 +8,8 @@ import { AcceptedRiskPlan } from '../plan';
 import { isNamespaceName } from './namespace';
 
 /**
- * Returns the namespace of a chart. The chart of `Testing.chart()` can't be given one, and is never applied, so it counts as `default`. It is
- * recognized by its ID and by the temporary folder of its app.
+ * Returns the namespace of a chart. The chart of `Testing.chart()` can't be given one, and is never applied, so it
+ * counts as `default`. It is recognized by its ID and by the temporary folder of its app.
  */
 export function chartNamespace(chart: Chart): string | undefined {
   if (chart.namespace !== undefined) return chart.namespace;

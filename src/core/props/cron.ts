@@ -1,6 +1,8 @@
 /*
- * The schedules of CronJobs. Kubernetes, the Spark operator and k8ssandra-operator read them with version 3 of https://github.com/robfig/cron.
- * The cron parsers on npm have other dialects: they refuse `@every` and some valid lists or steps, and accept a 7 for Sunday or a sixth field.
+ * The schedules of CronJobs. Kubernetes, the Spark operator and k8ssandra-operator read them with version 3 of
+ * https://github.com/robfig/cron.
+ * The cron parsers on npm have other dialects: they refuse `@every` and some valid lists or steps, and accept a 7 for
+ * Sunday or a sixth field.
  */
 
 /** A schedule with five fields. The values of each field are in ascending order. */
@@ -10,7 +12,9 @@ export interface CalendarCron {
   readonly days: number[];
   readonly months: number[];
   readonly weekdays: number[];
-  /** Whether a date needs to match only its day of the month or its day of the week, which is so if both are restricted. */
+  /**
+   * Whether a date needs to match only its day of the month or its day of the week, which is so if both are restricted.
+   */
   readonly eitherDay: boolean;
 }
 
@@ -77,7 +81,10 @@ export function isIntervalSchedule(schedule: string): boolean {
   return splitCronFields(schedule)[0] === '@every';
 }
 
-/** Converts a valid schedule for version 1 of robfig/cron, whose first field has seconds. That version also treats a day field with an asterisk and a step as unrestricted, and would start only on dates that match both day fields. */
+/**
+ * Converts a valid schedule for version 1 of robfig/cron, whose first field has seconds. That version also treats a day
+ * field with an asterisk and a step as unrestricted, and would start only on dates that match both day fields.
+ */
 export function cronWithSeconds(schedule: string): string {
   if (isIntervalSchedule(schedule)) return normalizeCronSpaces(schedule);
   const fields = splitCronFields(schedule);

@@ -54,7 +54,10 @@ interface DecidedWorkload {
   readonly needs?: string[];
 }
 
-/** Adds the ConfigMap for `cdk8s-data decide` to a workload. @throws if the options are not valid, or contradict the declaration */
+/**
+ * Adds the ConfigMap for `cdk8s-data decide` to a workload. @throws if the options are not valid, or contradict the
+ * declaration
+ */
 export function declareDecision(scope: Construct, options: DecisionOptions, workload: DecidedWorkload): void {
   const { path } = scope.node;
   const { kind, plan, operator } = workload;

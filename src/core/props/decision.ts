@@ -56,8 +56,9 @@ export class Skill {
 }
 
 /**
- * The facts about a team that `cdk8s-data decide` needs besides the declaration. The command answers whether the system should run on Kubernetes, and with
- * which operator. Synthesis writes the facts into a ConfigMap, and changes no other object.
+ * The facts about a team that `cdk8s-data decide` needs besides the declaration. The command answers whether the system
+ * should run on Kubernetes, and with which operator. Synthesis writes the facts into a ConfigMap, and changes no other
+ * object.
  */
 export interface DecisionOptions {
   /**
@@ -91,8 +92,8 @@ export interface DecisionOptions {
    */
   readonly grows?: boolean;
   /**
-   * The name of the record, `decisions/<name>.md`: letters, digits, hyphens and dots. Workloads with the same name in several namespaces need it if
-   * their decisions differ.
+   * The name of the record, `decisions/<name>.md`: letters, digits, hyphens and dots. Workloads with the same name in
+   * several namespaces need it if their decisions differ.
    * @default - the name of the workload, without its run
    */
   readonly name?: string;

@@ -1,6 +1,7 @@
 /*
- * Turns a value as people type it into the code that the library takes, for hints: `'500Gi'` into `Size.gibibytes(500)`. A hint with an example in
- * place of the user's value would be followed, and would change the declaration.
+ * Turns a value as people type it into the code that the library takes, for hints: `'500Gi'` into
+ * `Size.gibibytes(500)`. A hint with an example in place of the user's value would be followed, and would change the
+ * declaration.
  */
 
 const SIZE_UNITS = ['kibibytes', 'mebibytes', 'gibibytes', 'tebibytes', 'pebibyte'];
@@ -52,7 +53,10 @@ export function stringLiteralCode(text: string): string {
   return `'${JSON.stringify(text).slice(1, -1).replace(/\\"/g, '"').replace(/'/g, "\\'")}'`;
 }
 
-/** Returns a text, a number, a Size, a Duration or a Cpu as text. It looks for members, because two copies of a library have different classes. */
+/**
+ * Returns a text, a number, a Size, a Duration or a Cpu as text. It looks for members, because two copies of a library
+ * have different classes.
+ */
 function inputAsText(value: any): string | undefined {
   if (typeof value === 'string' || typeof value === 'number') return String(value).trim();
   if (typeof value?.toKibibytes === 'function') return value.asString?.();
@@ -112,12 +116,17 @@ function millisCode(total: number): string {
   return `Duration.${factory}(${total / millis})`;
 }
 
-/** Returns the code of the valid time in whole seconds that is nearest to the user's. Zero says nothing about the time, and gets the example. */
+/**
+ * Returns the code of the valid time in whole seconds that is nearest to the user's. Zero says nothing about the time,
+ * and gets the example.
+ */
 export function nearestDurationCode(seconds: number, example: string, min = 1, max = Infinity): string {
   return seconds > 0 ? millisCode(1000 * Math.min(max, Math.max(min, Math.ceil(seconds)))) : example;
 }
 
-/** Returns the valid whole number that is nearest to a number or to a text with one, and `fallback` for other values. */
+/**
+ * Returns the valid whole number that is nearest to a number or to a text with one, and `fallback` for other values.
+ */
 export function nearestWholeNumber(input: unknown, fallback: number, min: number, max = Infinity): number {
   const number = Number(inputAsText(input) || NaN);
   return Number.isFinite(number) && number >= min ? Math.min(max, Math.ceil(number)) : fallback;
@@ -138,7 +147,9 @@ function bucketCode(text: string): string | undefined {
   return `ObjectStore.${factory}({ bucket: '${bucket}'${path ? `, path: ${stringLiteralCode(path)}` : ''} })`;
 }
 
-/** Returns the code of a list of texts from a list of other values, or from one text with the items between `separator`. */
+/**
+ * Returns the code of a list of texts from a list of other values, or from one text with the items between `separator`.
+ */
 export function stringListCode(input: unknown, example: string, separator: RegExp = /\s*,\s*/): string {
   const items = Array.isArray(input) ? input : inputAsText(input)?.split(separator);
   const isUsable = items?.length && items.every((item) => ['string', 'number', 'boolean'].includes(typeof item));
@@ -147,7 +158,10 @@ export function stringListCode(input: unknown, example: string, separator: RegEx
   return isUnchanged ? example : code;
 }
 
-/** Returns the code of the valid spelling that keeps most of a text: `'fast-ssd'` for `Fast_SSD`. The caller's `preferred` spellings are tried first. The result is the example if no spelling is valid. */
+/**
+ * Returns the code of the valid spelling that keeps most of a text: `'fast-ssd'` for `Fast_SSD`. The caller's
+ * `preferred` spellings are tried first. The result is the example if no spelling is valid.
+ */
 export function suggestValidSpelling(
   input: unknown,
   valid: RegExp | ((text: string) => boolean),

@@ -46,7 +46,10 @@ export function checkImageRegistry(path: string, registry?: string): string | un
   return registry;
 }
 
-/** Checks the images that replace others. Settings and `check` follow the declared version, so another tag causes a warning. */
+/**
+ * Checks the images that replace others. Settings and `check` follow the declared version, so another tag causes a
+ * warning.
+ */
 export function checkImageReplacements(path: string, images: Record<string, string>): Record<string, string> {
   const tagOf = (image: string) => /:([^:/@]+)(@.*)?$/.exec(image.replace(/@.*/, ''))?.[1];
   for (const [image, replacement] of Object.entries(images)) {
@@ -68,7 +71,10 @@ export function checkImageReplacements(path: string, images: Record<string, stri
   return { ...images };
 }
 
-/** Returns the numbers at the start of the tag, such as `2.2`, if the image is the known one or a mirror with its whole path. */
+/**
+ * Returns the numbers at the start of the tag, such as `2.2`, if the image is the known one or a mirror with its whole
+ * path.
+ */
 export function findVersionInTag(image: string, { repository }: KnownImage): string | undefined {
   const [, name = '', version] = /^([^@]*):v?(\d+(?:\.\d+)*)[^/:@]*(?:@.*)?$/.exec(image) ?? [];
   const onDockerHub = name.replace(/^docker\.io\//, '');
@@ -76,7 +82,10 @@ export function findVersionInTag(image: string, { repository }: KnownImage): str
   return isKnown ? version : undefined;
 }
 
-/** Warns if an official image contains another release than `version`, as far as both have numbers. Returns whether it did. */
+/**
+ * Warns if an official image contains another release than `version`, as far as both have numbers. Returns whether it
+ * did.
+ */
 export function warnOfImageVersionMismatch(path: string, image: string, known: KnownImage, version: string): boolean {
   const tagged = findVersionInTag(image, known);
   if (tagged === undefined || `${version}.`.startsWith(`${tagged}.`) || tagged.startsWith(`${version}.`)) return false;

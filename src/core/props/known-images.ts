@@ -1,6 +1,6 @@
 /*
- * The table of all images that the library uses by default or recommends. Defaults, hints, docs/reference/images.md and the weekly workflow come from it.
- * The images of the operators themselves are chosen by their releases.
+ * The table of all images that the library uses by default or recommends. Defaults, hints, docs/reference/images.md and
+ * the weekly workflow come from it. The images of the operators themselves are chosen by their releases.
  */
 
 /** The contents of an image, according to its Dockerfile. */
@@ -28,7 +28,10 @@ export interface KnownImage {
   readonly build?: ImageBuild;
 }
 
-/** The Debian release of all images with PostgreSQL. Its C library decides the order of text in indexes, so a change between images must keep it. */
+/**
+ * The Debian release of all images with PostgreSQL. Its C library decides the order of text in indexes, so a change
+ * between images must keep it.
+ */
 export const POSTGRES_DEBIAN = 'trixie';
 
 const COMMON_ARCHITECTURES = ['amd64', 'arm64'];
@@ -87,7 +90,8 @@ export const IMAGES = {
       read: '2026-12-26',
     },
   },
-  // The default of CloudNativePG 1.30.2. It is written, so that a mirror and an upgrade of the operator don't change it.
+  // The default of CloudNativePG 1.30.2. It is written, so that a mirror and an upgrade of the operator don't change
+  // it.
   pgbouncer: {
     registry: 'ghcr.io',
     repository: 'cloudnative-pg/pgbouncer',
@@ -295,7 +299,9 @@ export const IMAGES = {
   },
 } satisfies Record<string, KnownImage>;
 
-/** Returns the full name of an image. `registry` replaces the image's own. `version` is needed if the tag contains one. */
+/**
+ * Returns the full name of an image. `registry` replaces the image's own. `version` is needed if the tag contains one.
+ */
 export function imageName(image: KnownImage, registry = image.registry, version = '<version>'): string {
   return `${registry}/${image.repository}:${image.tag.split('<version>').join(version)}`;
 }

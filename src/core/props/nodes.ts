@@ -16,8 +16,9 @@ export function spotNodePlacement(path: string, { platform, interruptible }: Sit
 }
 
 /**
- * Karpenter does not remove nodes with such pods when it consolidates nodes. Pods on spot nodes don't have this annotation: Karpenter would not evict
- * them before an interruption, so they would write no last checkpoint. https://karpenter.sh/docs/concepts/disruption/#pod-level-controls
+ * Karpenter does not remove nodes with such pods when it consolidates nodes. Pods on spot nodes don't have this
+ * annotation: Karpenter would not evict them before an interruption, so they would write no last checkpoint.
+ * https://karpenter.sh/docs/concepts/disruption/#pod-level-controls
  */
 export const DO_NOT_DISRUPT = { 'karpenter.sh/do-not-disrupt': 'true' };
 

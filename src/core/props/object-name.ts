@@ -1,7 +1,10 @@
 const DNS_SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 const MAX_NAME_LENGTH = 253;
 
-/** Whether it can be an object's name: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#dns-subdomain-names */
+/**
+ * Whether it can be an object's name:
+ * https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#dns-subdomain-names
+ */
 export function isObjectName(name: string): boolean {
   return DNS_SUBDOMAIN.test(name) && name.length <= MAX_NAME_LENGTH;
 }

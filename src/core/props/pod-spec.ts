@@ -6,8 +6,9 @@ import { Fields, isMap } from '../manifests/value';
 import { PodPlan } from '../plan';
 
 /*
- * The fields of `pods` that users write as in a Kubernetes pod spec. Their names differ from those of Kubernetes on purpose:
- * released programs may pass `volumes` or `serviceAccountName` without an effect, and the templates of their Jobs can't change.
+ * The fields of `pods` that users write as in a Kubernetes pod spec. Their names differ from those of Kubernetes on
+ * purpose: released programs may pass `volumes` or `serviceAccountName` without an effect, and the templates of their
+ * Jobs can't change.
  */
 
 /** A list of maps in the format of Kubernetes. */

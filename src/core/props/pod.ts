@@ -43,7 +43,8 @@ export function checkTolerations(path: string, what: string, tolerations: Tolera
 }
 
 /**
- * Checks the user's additions to pods as the API server would. Custom resources of operators accept any values, and then no pods are created.
+ * Checks the user's additions to pods as the API server would. Custom resources of operators accept any values, and
+ * then no pods are created.
  */
 export function checkPodsProp(path: string, pods: PodPlan | undefined): PodPlan | undefined {
   const check = checker(path);
@@ -148,7 +149,10 @@ export function variableNames(pods: PodPlan | undefined): string[] {
   return [...Object.keys(pods?.environment ?? {}), ...(pods?.secretVariables ?? []).map(({ name }) => name)];
 }
 
-/** Merges additions to pods. The specific ones win for each key of a map, each variable, each mounted folder and each named item. */
+/**
+ * Merges additions to pods. The specific ones win for each key of a map, each variable, each mounted folder and each
+ * named item.
+ */
 export function mergePodOptions(general: PodPlan, specific: PodPlan = {}): PodPlan {
   const names = variableNames(specific);
   const paths = (specific.mounts ?? []).map(({ path }) => path);

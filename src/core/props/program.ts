@@ -42,7 +42,9 @@ export function checkProgramArguments(path: string, args: string[]): string[] {
   return args;
 }
 
-/** Returns the path that a file would have in an image, for hints. Downloads and relative paths are put into `folder`. */
+/**
+ * Returns the path that a file would have in an image, for hints. Downloads and relative paths are put into `folder`.
+ */
 export function suggestPathInImage(input: unknown, folder: string): string {
   const file = String(input).replace(/^(local|file):\/+/, '/');
   return file.startsWith('/') ? file : `${folder}/${file.split('/').at(-1)}`;

@@ -35,7 +35,10 @@ function toBytes(path: string, what: string, size?: Size): number | undefined {
   return checkInstance(path, what, size, 'toKibibytes', 'Size.gibibytes(4)').toKibibytes() * 1024;
 }
 
-/** Returns the CPU request. A limit also caps the default request, because Kubernetes rejects pods that request more than their limit. */
+/**
+ * Returns the CPU request. A limit also caps the default request, because Kubernetes rejects pods that request more
+ * than their limit.
+ */
 export function requestedCpuMillis({ cpuMillis, cpuLimitMillis }: ResourceRequest, defaultMillis: number): number {
   return cpuMillis ?? Math.min(defaultMillis, cpuLimitMillis ?? defaultMillis);
 }
@@ -60,7 +63,10 @@ export function resolveDiskBytes(
   return limit ?? request;
 }
 
-/** Converts cdk8s-plus resources for a plan. Memory request and limit must be equal. For messages: `what` is the prop, and `diskHint` says how to declare disk space instead of `ephemeralStorage`. */
+/**
+ * Converts cdk8s-plus resources for a plan. Memory request and limit must be equal. For messages: `what` is the prop,
+ * and `diskHint` says how to declare disk space instead of `ephemeralStorage`.
+ */
 export function resolveResources(
   path: string,
   resources: ContainerResources = {},

@@ -76,7 +76,8 @@ function matchingDates({ days, months, weekdays, eitherDay }: CalendarCron): num
 }
 
 /**
- * Returns a schedule for manifests. https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-syntax
+ * Returns a schedule for manifests.
+ * https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#schedule-syntax
  * @throws if a CronJob would refuse it, or it never starts
  */
 export function checkCron(path: string, what: string, schedule: string): string {

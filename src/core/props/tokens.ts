@@ -5,16 +5,21 @@ import { memoize } from '../manifests/lookups';
 import { hasCustomResolvers } from '../manifests/write/resolvers';
 
 /*
- * Tokens of the AWS CDK and of CDKTF: placeholders for values that exist after a deployment, such as the name of a bucket.
+ * Tokens of the AWS CDK and of CDKTF: placeholders for values that exist after a deployment, such as the name of a
+ * bucket.
  *
- * The resolvers of cdk8s for both only accept a text that equals the value of an output, but the library puts values into addresses, files and
- * hashes. So it passes each declared value to the resolvers separately, before objects are rendered.
+ * The resolvers of cdk8s for both only accept a text that equals the value of an output, but the library puts values
+ * into addresses, files and hashes. So it passes each declared value to the resolvers separately, before objects are
+ * rendered.
  * Sources: src/resolve.ts of @cdk8s/awscdk-resolver and of @cdk8s/cdktf-resolver.
  */
 
 const TOKEN = /\$\{(?:Tf)?Token\[[^\]\s]+\]\}/g;
 
-/** The values with tokens that the program passed as props. An output may exist for such a value, but not for its tokens. */
+/**
+ * The values with tokens that the program passed as props. An output may exist for such a value, but not for its
+ * tokens.
+ */
 const declaredTokenValues = new Set<string>();
 
 /** The results of the resolvers of each app, because each call may send a request to a cloud. */
@@ -25,14 +30,20 @@ export function hasToken(value: unknown): boolean {
   return typeof value === 'string' && value.includes('Token[') && value.search(TOKEN) >= 0;
 }
 
-/** Returns whether the value of a prop has a token, so that it can't be validated. Such a value is recorded, so that the resolvers get it as a whole. */
+/**
+ * Returns whether the value of a prop has a token, so that it can't be validated. Such a value is recorded, so that the
+ * resolvers get it as a whole.
+ */
 export function registerIfToken(value: unknown): boolean {
   if (!hasToken(value)) return false;
   declaredTokenValues.add(value as string);
   return true;
 }
 
-/** Whether a text lacks a value that is not deployed yet. Both resolvers write an error in its place, so that the deployment can run. */
+/**
+ * Whether a text lacks a value that is not deployed yet. Both resolvers write an error in its place, so that the
+ * deployment can run.
+ */
 export function hasUndeployedValue(text: string): boolean {
   return hasToken(text) || text.includes('Failed fetching value for output');
 }
@@ -42,7 +53,10 @@ export function withoutTokenNumbers(text: string): string {
   return text.includes('${Token[') ? text.replace(/(\$\{Token\[[^\]\s]*?)\d+\]\}/g, '$1]}') : text;
 }
 
-/** Returns plain data and object stores with the values of their tokens. Tokens for which no resolver has a value remain, for CloudFormation or Terraform. */
+/**
+ * Returns plain data and object stores with the values of their tokens. Tokens for which no resolver has a value
+ * remain, for CloudFormation or Terraform.
+ */
 export function withResolvedTokens<T>(scope: Construct, data: T): T {
   return hasCustomResolvers(scope) ? resolveTokensInData(scope, data) : data;
 }
@@ -114,12 +128,18 @@ function runResolvers(scope: Construct, value: string): string {
   }
 }
 
-/** A pseudo parameter of CloudFormation, such as `stack.region`. It refers to no construct, so the resolver of the AWS CDK finds no output for it. */
+/**
+ * A pseudo parameter of CloudFormation, such as `stack.region`. It refers to no construct, so the resolver of the AWS
+ * CDK finds no output for it.
+ */
 const PSEUDO_PARAMETER = /^\$\{Token\[AWS\.[^\]]*\]\}$/;
 
 const reportedValuesOf = memoize<Set<string>, IConstruct>(() => new Set());
 
-/** Warns once of a value that no resolver has an output for. It is no error, because cdk8s calls the resolvers again at synthesis, when the output may exist. */
+/**
+ * Warns once of a value that no resolver has an output for. It is no error, because cdk8s calls the resolvers again at
+ * synthesis, when the output may exist.
+ */
 function warnOfMissingOutput(scope: Construct, value: string, error: unknown): void {
   const values = reportedValuesOf(scope.node.root);
   if (values.has(value)) return;

@@ -12,7 +12,8 @@ export function formatValue(value: unknown): string {
   try {
     return JSON.stringify(value) ?? typeof value;
   } catch {
-    return `an instance of ${Object(value).constructor?.name ?? 'Object'}`; // constructs and their parts refer to each other
+    // constructs and their parts refer to each other
+    return `an instance of ${Object(value).constructor?.name ?? 'Object'}`;
   }
 }
 
@@ -46,8 +47,8 @@ export function formatSettingCode(value: unknown): string {
 }
 
 /**
- * Formats a prop for a program. Props can be nested, in a list, or in a call: `memory: { metaspace: Size.mebibytes(256) }`,
- * `addTopic('orders', { partitions: 12 })`.
+ * Formats a prop for a program. Props can be nested, in a list, or in a call:
+ * `memory: { metaspace: Size.mebibytes(256) }`, `addTopic('orders', { partitions: 12 })`.
  */
 export function formatPropCode(what: string, value: string): string {
   const [, call, options] = /^(\w+\('[^']*')\)(?:\.(.+))?$/.exec(what) ?? [];
@@ -62,7 +63,10 @@ export function formatPropCode(what: string, value: string): string {
     );
 }
 
-/** Checks a whole number, such as a number of pods. `suggested` is the number for the hint if the given one is no number. */
+/**
+ * Checks a whole number, such as a number of pods. `suggested` is the number for the hint if the given one is no
+ * number.
+ */
 export function checkWholeNumber(path: string, what: string, value: number, min: number, suggested = min): number {
   if (!Number.isSafeInteger(value) || value < min) {
     const nearest = nearestWholeNumber(value, suggested, min);

@@ -5,7 +5,10 @@ import { refuse } from '../guarantees/message';
 export interface SupportedVersions {
   /** The function that users call, such as `KafkaVersion.of`. */
   readonly factory: string;
-  /** Releases with which hints complete a version such as `4.3`. The last one is suggested if the user has typed no number. */
+  /**
+   * Releases with which hints complete a version such as `4.3`. The last one is suggested if the user has typed no
+   * number.
+   */
   readonly suggested: readonly string[];
   /** The oldest accepted version. Each version must have as many numbers. */
   readonly oldest: string;
@@ -35,7 +38,10 @@ export function compareVersions(a: string, b: string): number {
   return compareMinors(a, b) || versionNumbers(a)[2] - versionNumbers(b)[2];
 }
 
-/** Returns a negative number if `a` has an older minor version than `b`, and 0 for the same one. Patch versions are ignored. */
+/**
+ * Returns a negative number if `a` has an older minor version than `b`, and 0 for the same one. Patch versions are
+ * ignored.
+ */
 export function compareMinors(a: string, b: string): number {
   const [[major, minor], [otherMajor, otherMinor]] = [a, b].map(versionNumbers);
   return major - otherMajor || minor - otherMinor;
@@ -47,8 +53,8 @@ export function withoutVPrefix(version: string): string {
 }
 
 /**
- * Returns the first numbers in a text as a whole version with `length` numbers: the last of `known` that begins with them, or otherwise the numbers with
- * zeros. Returns undefined for a text without numbers.
+ * Returns the first numbers in a text as a whole version with `length` numbers: the last of `known` that begins with
+ * them, or otherwise the numbers with zeros. Returns undefined for a text without numbers.
  */
 export function completeVersion(input: unknown, known: readonly string[], length = 3): string | undefined {
   const text = typeof input === 'string' || typeof input === 'number' ? String(input) : '';

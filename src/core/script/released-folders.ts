@@ -1,8 +1,10 @@
 /**
- * The folders of scripts below `src/`, each with the folder below `lib/` that manifests name in the first line of its scripts.
+ * The folders of scripts below `src/`, each with the folder below `lib/` that manifests name in the first line of its
+ * scripts.
  *
- * Never change a value. Pod templates contain that line or its hash, so another path would restart all members, and would change the templates
- * of Jobs, which the API server refuses. If a folder moves, change its key. The build copies the commented scripts to these paths.
+ * Never change a value. Pod templates contain that line or its hash, so another path would restart all members, and
+ * would change the templates of Jobs, which the API server refuses. If a folder moves, change its key. The build copies
+ * the commented scripts to these paths.
  */
 export const RELEASED_FOLDERS: Readonly<Record<string, string>> = {
   'render/builtin/scripts': 'builtin/scripts',
@@ -17,7 +19,10 @@ export const RELEASED_FOLDERS: Readonly<Record<string, string>> = {
   'systems/valkey/scripts': 'cluster/valkey/scripts',
 };
 
-/** Paths below `lib/` that the manifests of a release name, each with the script below `src/` that replaces it under another name. */
+/**
+ * Paths below `lib/` that the manifests of a release name, each with the script below `src/` that replaces it under
+ * another name.
+ */
 export const RENAMED_SCRIPTS: Readonly<Record<string, string>> = {
   'cluster/valkey/scripts/passwords.sh': 'systems/valkey/scripts/users.sh',
 };

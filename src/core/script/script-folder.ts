@@ -6,7 +6,10 @@ import { markForeignTemplate } from '../manifests/write/yaml-quoting';
 /** The folder of the compiled library (`lib`), or `src` if the program runs from the sources. */
 const ROOT = join(__dirname, '../..');
 
-/** Returns a function that reads the scripts of a folder, which the build copies next to the compiled code. Each file is read once. */
+/**
+ * Returns a function that reads the scripts of a folder, which the build copies next to the compiled code. Each file is
+ * read once.
+ */
 export function scriptReader(folder: string): (name: string) => string {
   const texts = new Map<string, string>();
   return (name) => {
@@ -19,7 +22,10 @@ export function scriptReader(folder: string): (name: string) => string {
   };
 }
 
-/** Returns a function that reads the scripts of a folder without their comments, because people review the manifests that contain the scripts. The first line names the file with the comments. */
+/**
+ * Returns a function that reads the scripts of a folder without their comments, because people review the manifests
+ * that contain the scripts. The first line names the file with the comments.
+ */
 export function strippedScriptReader(folder: string): (name: string) => string {
   const read = scriptReader(folder);
   const texts = new Map<string, string>();
@@ -46,8 +52,8 @@ export function documentedFolder(folder: string): string {
 }
 
 /**
- * Returns a script without blank lines and comment lines. It supports all languages in which a comment begins with `#`: shell, awk, YAML,
- * Java's properties.
+ * Returns a script without blank lines and comment lines. It supports all languages in which a comment begins with `#`:
+ * shell, awk, YAML, Java's properties.
  */
 export function withoutComments(text: string, source: string): string {
   const lines = text.split('\n').filter((line) => !/^\s*(#|$)/.test(line));

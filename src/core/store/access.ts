@@ -37,7 +37,10 @@ function accessKeyVariables({ keys }: ObjectStoreRequest): SecretVariablePlan[] 
       ];
 }
 
-/** Checks that the platform supports the cloud identity. Otherwise the pods would have no permissions, and their first checkpoint would fail. */
+/**
+ * Checks that the platform supports the cloud identity. Otherwise the pods would have no permissions, and their first
+ * checkpoint would fail.
+ */
 function checkIdentitySupported(
   path: string,
   { platform, identityAnnotations: supported }: SitePlan,

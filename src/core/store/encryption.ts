@@ -23,7 +23,8 @@ export function caFile({ path, key }: SecretMountPlan): string {
 }
 
 /**
- * Returns the KMS key of written stores for which a client has only one setting. Readers need none, because S3 stores the key's name with each object.
+ * Returns the KMS key of written stores for which a client has only one setting. Readers need none, because S3 stores
+ * the key's name with each object.
  * @throws if the keys differ, because the objects of one store would then be encrypted with the key of another
  */
 export function commonKmsKey(path: string, writtenStores: ObjectStoreRequest[]): string | undefined {
@@ -35,7 +36,8 @@ export function commonKmsKey(path: string, writtenStores: ObjectStoreRequest[]):
 }
 
 /**
- * Returns the settings with which Hadoop's file system for S3 encrypts the objects of each bucket. They exist since Hadoop 3.3.2.
+ * Returns the settings with which Hadoop's file system for S3 encrypts the objects of each bucket. They exist since
+ * Hadoop 3.3.2.
  * https://hadoop.apache.org/docs/r3.3.4/hadoop-aws/tools/hadoop-aws/encryption.html
  */
 export function hadoopKmsSettings(path: string, writtenStores: ObjectStoreRequest[]): Record<string, string> {

@@ -18,10 +18,12 @@ export interface ExistingVolumeOptions {
    */
   readonly access?: ClaimAccess;
   /**
-   * The absolute path at which jobs and stream processors mount the volume: `/fsx`. All uses of the volume in a job share this mount, which is
-   * writable if one of them writes. It hides the image's files there, and no other mount may lie above or below it. The `state` of a stream
-   * processor keeps its own path. Don't change it for a running stream, whose state has the absolute paths of the files that it has read.
-   * @default - a path for each use: `/checkpoints`, `/output`, `/cache`, `/data/<name>`; in `reads` and `writes`, `/data/<claim>`
+   * The absolute path at which jobs and stream processors mount the volume: `/fsx`. All uses of the volume in a job
+   * share this mount, which is writable if one of them writes. It hides the image's files there, and no other mount may
+   * lie above or below it. The `state` of a stream processor keeps its own path. Don't change it for a running stream,
+   * whose state has the absolute paths of the files that it has read.
+   * @default - a path for each use: `/checkpoints`, `/output`, `/cache`, `/data/<name>`; in `reads` and `writes`,
+   * `/data/<claim>`
    */
   readonly mountAt?: string;
 }
@@ -32,8 +34,10 @@ export interface ExistingVolumeOptions {
 export interface CreatedVolumeOptions extends ExistingVolumeOptions {
   /**
    * The name of the StorageClass. It must support volumes for many nodes: Azure Files, EFS, Filestore, NFS, CephFS.
-   * The pods don't run as root, so the root of the volume must be writable for them. Filestore and NFS may ignore `fsGroup`: see docs/kubernetes-platforms.md.
-   * @default - the class of the platform. Synthesis fails if that class is known to support only one node, as on AKS, EKS and GKE
+   * The pods don't run as root, so the root of the volume must be writable for them. Filestore and NFS may ignore
+   * `fsGroup`: see docs/kubernetes-platforms.md.
+   * @default - the class of the platform. Synthesis fails if that class is known to support only one node, as on AKS,
+   * EKS and GKE
    */
   readonly storageClass?: string;
 }

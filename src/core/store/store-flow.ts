@@ -7,7 +7,10 @@ export function storeSource(name: string, store: StoreRequest): FlowConnection {
   return { flow: { name, direction: FlowDirection.IN, end: FlowEnd.REPLAYABLE }, store, secrets: [], configs: [] };
 }
 
-/** Returns a store as a sink. Whether a repeated write duplicates records depends on the program, so the default assumes that it does. */
+/**
+ * Returns a store as a sink. Whether a repeated write duplicates records depends on the program, so the default assumes
+ * that it does.
+ */
 export function storeSink(name: string, store: StoreRequest, client: FlowClient, declared?: SinkUse): FlowConnection {
   const use = declared ?? { end: client.storeEnd ?? FlowEnd.PLAIN };
   return { flow: { name, direction: FlowDirection.OUT, ...use }, store, secrets: [], configs: [] };

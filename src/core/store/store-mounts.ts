@@ -29,7 +29,8 @@ export function storeMount(
 }
 
 /**
- * Returns the mounts of shared volumes. Stores with the same PVC and path share one, which is writable if one of them is written.
+ * Returns the mounts of shared volumes. Stores with the same PVC and path share one, which is writable if one of them
+ * is written.
  * @param volumeName returns the name of a mount's volume from its first store and its position
  */
 export function sharedVolumePlans<P extends StoreMount>(

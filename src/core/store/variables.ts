@@ -19,7 +19,8 @@ export function storeUrl(store: ObjectStoreRequest): string {
 /** Returns the variables of the AWS SDKs, and of fsspec's file system for Azure. */
 export function sdkVariables({ kind, region, endpoint, account }: ObjectStoreRequest): Record<string, string> {
   return withoutUndefined({
-    // boto3 only reads AWS_DEFAULT_REGION: https://boto3.amazonaws.com/v1/documentation/api/latest/guide/configuration.html
+    // boto3 only reads AWS_DEFAULT_REGION:
+    // https://boto3.amazonaws.com/v1/documentation/api/latest/guide/configuration.html
     ...(region !== undefined && { AWS_REGION: region, AWS_DEFAULT_REGION: region }),
     AWS_ENDPOINT_URL: endpoint,
     ...(kind === ObjectStoreKind.ABFS && { AZURE_STORAGE_ACCOUNT_NAME: account! }),
@@ -27,8 +28,9 @@ export function sdkVariables({ kind, region, endpoint, account }: ObjectStoreReq
 }
 
 /**
- * The AWS SDKs have no variable for the KMS key, so a program that uses them passes it on. The first two variables are those of Apache Arrow's object_store.
- * The third is for s3fs: https://filesystem-spec.readthedocs.io/en/latest/features.html#configuration
+ * The AWS SDKs have no variable for the KMS key, so a program that uses them passes it on. The first two variables are
+ * those of Apache Arrow's object_store. The third is for s3fs:
+ * https://filesystem-spec.readthedocs.io/en/latest/features.html#configuration
  */
 export function kmsVariables(key: string | undefined): Record<string, string> {
   if (key === undefined) return {};

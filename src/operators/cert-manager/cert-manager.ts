@@ -11,15 +11,17 @@ import { ExistingOperatorOptions } from '../install/operator-props';
 import { resourceQuantities } from '../install/resources';
 
 /**
- * cert-manager, which issues and renews certificates in Secrets: https://cert-manager.io. Version 1.20.0 or later. A Kubernetes cluster can have only
- * one, because it watches all namespaces. Its leader election uses its own namespace and not `kube-system`, which is the default of the release.
+ * cert-manager, which issues and renews certificates in Secrets: https://cert-manager.io. Version 1.20.0 or later. A
+ * Kubernetes cluster can have only one, because it watches all namespaces. Its leader election uses its own namespace
+ * and not `kube-system`, which is the default of the release.
  *
- * The API server calls its webhook on port 10250, so private control planes need a firewall rule. A Certificate that is applied before the webhook
- * has its own certificate is rejected; the manifests must then be applied again.
+ * The API server calls its webhook on port 10250, so private control planes need a firewall rule. A Certificate that is
+ * applied before the webhook has its own certificate is rejected; the manifests must then be applied again.
  */
 export class CertManager extends Construct implements IInstalledOperator {
   /**
-   * Refers to an existing cert-manager, by default in the namespace `cert-manager`. Nothing is rendered and no files are read.
+   * Refers to an existing cert-manager, by default in the namespace `cert-manager`. Nothing is rendered and no files
+   * are read.
    *
    * @throws if the version is not supported
    */

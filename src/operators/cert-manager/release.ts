@@ -2,8 +2,9 @@ import { CatalogueEntry } from '../vendor/entry';
 
 /**
  * cert-manager 1.20.0 and later, whose chart has a single registry setting for all images.
- * Sources: deploy/charts/cert-manager and deploy/crds at the tags v1.20.0 and v1.21.1 of https://github.com/cert-manager/cert-manager, and
- * make/manifests.mk, which renders the manifests of a release from the chart.
+ * Sources: deploy/charts/cert-manager and deploy/crds at the tags v1.20.0 and v1.21.1 of
+ * https://github.com/cert-manager/cert-manager, and make/manifests.mk, which renders the manifests of a release from
+ * the chart.
  */
 export const CERT_MANAGER: CatalogueEntry = {
   name: 'cert-manager',

@@ -5,7 +5,10 @@ import { InstallRequest } from '../install/installation';
 import { softSpreadConstraints } from '../vendor/controller';
 import { Quantities } from '../vendor/controller-settings';
 
-/** The components of cert-manager, by their chart labels and their keys in the values. The controller's values are at the top level. */
+/**
+ * The components of cert-manager, by their chart labels and their keys in the values. The controller's values are at
+ * the top level.
+ */
 const COMPONENTS = { controller: 'controller', webhook: 'webhook', cainjector: 'cainjector' };
 
 /** Returns the values for cert-manager's chart: deploy/charts/cert-manager/values.yaml at the tag v1.21.1. */

@@ -28,7 +28,10 @@ export interface OperatorBehavior {
   readonly allowsJobs?: boolean;
   /** Adapts the task of such a Job to the operator's pods. Undefined if tasks need no change. */
   readonly task?: (planned: TaskPlan) => TaskPlan;
-  /** Renders a resource inside the system, unless this plan needs no object for it. Undefined if the operator supports none. */
+  /**
+   * Renders a resource inside the system, unless this plan needs no object for it. Undefined if the operator supports
+   * none.
+   */
   readonly content?: (plan: WorkloadPlan, content: ContentPlan) => Manifest | undefined;
   /** Renders a user of the system. Undefined if the operator supports none. */
   readonly principal?: (plan: WorkloadPlan, principal: PrincipalPlan) => Manifest;
@@ -168,7 +171,10 @@ function withExtraVolumes(spec: k8s.PodSpec): k8s.PodSpec {
   return { ...spec, volumes: spec.volumes ?? at(spec, 'extraVolumes', 'volumes') };
 }
 
-/** The rules don't read custom resources, so a patch below `spec` contradicts the guarantees unless it is known to be harmless. */
+/**
+ * The rules don't read custom resources, so a patch below `spec` contradicts the guarantees unless it is known to be
+ * harmless.
+ */
 function withPatchConflicts(plan: WorkloadPlan, patched: PlannedObject[], freeFields: FreeFields = {}): WorkloadPlan {
   const settings = patched.flatMap((object) => {
     const fields = patchedFields(

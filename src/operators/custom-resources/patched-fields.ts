@@ -5,8 +5,8 @@ import { RESERVED_LABELS } from '../../render/builtin/names';
 const OPERATOR_KEY_DOMAINS = ['cassandra.datastax.com', 'cdk8s-data', 'kueue.x-k8s.io', 'volcano.sh'];
 
 /**
- * The fields on which no guarantee depends, by the kind of an operator's resource: `{ Cluster: ['description'] }`. Their paths begin below `spec`.
- * A patch may add them, or add items to their lists.
+ * The fields on which no guarantee depends, by the kind of an operator's resource: `{ Cluster: ['description'] }`.
+ * Their paths begin below `spec`. A patch may add them, or add items to their lists.
  */
 export type FreeFields = Readonly<Record<string, readonly string[]>>;
 
@@ -22,7 +22,10 @@ const FREE_POD_FIELDS = [
   'tolerations',
 ];
 
-/** The lists of pod templates to which a patch may append items, with the field that identifies an item. A repeated one would replace the first. */
+/**
+ * The lists of pod templates to which a patch may append items, with the field that identifies an item. A repeated one
+ * would replace the first.
+ */
 const ITEM_KEY_BY_LIST: Readonly<Record<string, string>> = {
   containers: 'name',
   env: 'name',
@@ -35,8 +38,8 @@ const ITEM_KEY_BY_LIST: Readonly<Record<string, string>> = {
 const PARENT_OF_FREE_FIELDS = /^(\w*[mM]etadata|\w*[tT]emplate|pods?|podSet|deployment|service(Account)?)$/;
 
 /**
- * Returns the paths of the fields in which two specs of a resource differ, such as `spec.instances`. Additions to free fields are omitted. So are
- * new labels and annotations, unless the operator or a selector of the library reads them.
+ * Returns the paths of the fields in which two specs of a resource differ, such as `spec.instances`. Additions to free
+ * fields are omitted. So are new labels and annotations, unless the operator or a selector of the library reads them.
  */
 export function patchedFields(
   apiGroup: string,
@@ -74,7 +77,10 @@ export function patchedFields(
   return compare(before, after, 'spec', 'spec');
 }
 
-/** Whether a patch may create this list. It may not create `containers`, because operators merge that list into their own containers. */
+/**
+ * Whether a patch may create this list. It may not create `containers`, because operators merge that list into their
+ * own containers.
+ */
 function canCreateList(field: string, list: unknown): boolean {
   return field !== 'containers' && Array.isArray(list) && hasUniqueKeys(field, list);
 }

@@ -5,7 +5,10 @@ import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 /** The kinds that run the members on built-in objects and on Strimzi. */
 const REPLACEMENT_KINDS = ['apps/StatefulSet', 'kafka.strimzi.io/Kafka'];
 
-/** Whether the same cluster is declared with another `operator`, or without one. Its Service has the same name, but its PVCs don't. */
+/**
+ * Whether the same cluster is declared with another `operator`, or without one. Its Service has the same name, but its
+ * PVCs don't.
+ */
 export function isReplacedBy(object: KubeObject, added: KubeObject): boolean {
   const [removedIdentity, addedIdentity] = [object, added].map((manifest) => [
     objectNameOf(manifest).namespace,

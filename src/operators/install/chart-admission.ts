@@ -32,7 +32,10 @@ export function rejectedDefaultPaths({ admission }: SitePlan, { fixedIds = [] }:
   return admission?.assignsUsers ? fixedIds : [];
 }
 
-/** Returns values that remove defaults of a chart: https://helm.sh/docs/chart_template_guide/values_files/#deleting-a-default-key */
+/**
+ * Returns values that remove defaults of a chart:
+ * https://helm.sh/docs/chart_template_guide/values_files/#deleting-a-default-key
+ */
 export function nullValues(paths: string[]): Fields {
   return paths.reduce((all, path) => updateAtPath(all, path, () => null), {});
 }

@@ -18,13 +18,18 @@ interface HelmInstallation {
   /** The namespace of the operator. */
   readonly namespaceName: string;
   readonly values: Record<string, any>;
-  /** The paths of defaults that are removed. They can't be null in `values`, because `kubectl apply` drops null from an object. */
+  /**
+   * The paths of defaults that are removed. They can't be null in `values`, because `kubectl apply` drops null from an
+   * object.
+   */
   readonly removed?: string[];
 }
 
 const OCI = 'oci://';
 
-/** Returns the pod settings as chart values. Empty values are omitted, because they would override the chart's defaults. */
+/**
+ * Returns the pod settings as chart values. Empty values are omitted, because they would override the chart's defaults.
+ */
 export function podChartValues(path: string, pods: PodPlan | undefined): Record<string, any> {
   if (pods?.sidecars?.length) {
     refuse({
@@ -57,7 +62,10 @@ export function pullSecretValues(pods: PodPlan | undefined): Record<string, any>
   return imagePullSecrets ? { imagePullSecrets } : {};
 }
 
-/** Rejects pod settings that the chart does not support. `names`: properties of `PodPlan`; `environment` includes `secretVariables`. */
+/**
+ * Rejects pod settings that the chart does not support. `names`: properties of `PodPlan`; `environment` includes
+ * `secretVariables`.
+ */
 export function refuseUnsupportedByChart(
   path: string,
   pods: PodPlan | undefined,
@@ -88,7 +96,10 @@ export function podEnvVars(pods: PodPlan | undefined): k8s.EnvVar[] {
   return [...plain, ...addedSecretVariables(pods)];
 }
 
-/** Returns the same rule as `softSpreadConstraints`, for charts that support affinities but no topology spread constraints. */
+/**
+ * Returns the same rule as `softSpreadConstraints`, for charts that support affinities but no topology spread
+ * constraints.
+ */
 export function softAntiAffinity(
   matchLabels: Record<string, string>,
   { hostLabel, zoneLabel, zones }: SitePlan,
@@ -102,8 +113,9 @@ export function softAntiAffinity(
 }
 
 /**
- * Argo CD renders the chart, including its folder `crds/`, and applies the result. The Application neither prunes nor has a finalizer, so no
- * CRD is deleted with the Application, or when the chart removes it. Registry URLs with a scheme need Argo CD 3.1.
+ * Argo CD renders the chart, including its folder `crds/`, and applies the result. The Application neither prunes nor
+ * has a finalizer, so no CRD is deleted with the Application, or when the chart removes it. Registry URLs with a scheme
+ * need Argo CD 3.1.
  * https://argo-cd.readthedocs.io/en/stable/user-guide/oci/, https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
  */
 export function argoHelmApplication(
@@ -150,7 +162,8 @@ function chartRepositoryUrl({ repository }: ChartSource, version: string): strin
 }
 
 /**
- * Flux installs the chart with Helm, which by default creates CRDs in `crds/` but never updates them. CreateReplace changes that.
+ * Flux installs the chart with Helm, which by default creates CRDs in `crds/` but never updates them. CreateReplace
+ * changes that.
  * https://fluxcd.io/flux/components/helm/helmreleases/#controlling-the-lifecycle-of-custom-resource-definitions
  */
 export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiObjectProps[] {

@@ -3,8 +3,8 @@ import { SitePlan } from '../../core/plan';
 import { InheritedProps, withPlatformDefaults } from '../../core/platform/defaults';
 
 /**
- * Returns the props with those defaults of the platform that an installation supports. Charts have no values for some of them, which must not
- * prevent their use for all other pods. `render` throws for unsupported props.
+ * Returns the props with those defaults of the platform that an installation supports. Charts have no values for some
+ * of them, which must not prevent their use for all other pods. `render` throws for unsupported props.
  */
 export function withSupportedDefaults<Props extends InheritedProps>(
   path: string,

@@ -49,7 +49,10 @@ export interface InstallSettings {
    * @default - the version of the operator
    */
   readonly chartVersion?: string;
-  /** The same settings as values of the project's Helm chart. `inherited`: the props that the platform has defaults for. Not called for operators without a chart. */
+  /**
+   * The same settings as values of the project's Helm chart. `inherited`: the props that the platform has defaults for.
+   * Not called for operators without a chart.
+   */
   readonly values: (inherited: InheritedProps) => Record<string, any>;
 }
 
@@ -331,7 +334,10 @@ function checkEnvironment(path: string, entry: CatalogueEntry, pods: PodPlan | u
 
 const CERT_MANAGER = 'cert-manager';
 
-/** Without cert-manager, its objects are rejected or the webhook gets no certificate. It may be declared later, so this is checked at synthesis. */
+/**
+ * Without cert-manager, its objects are rejected or the webhook gets no certificate. It may be declared later, so this
+ * is checked at synthesis.
+ */
 function requireCertManager(
   scope: Construct,
   { entry, version, namespaceName }: OperatorInstance,
@@ -362,8 +368,8 @@ function requireCertManager(
 }
 
 /**
- * Two operators that watch the same objects would revert each other's changes forever. Even with different namespaces their CRDs and ClusterRoles
- * have the same names.
+ * Two operators that watch the same objects would revert each other's changes forever. Even with different namespaces
+ * their CRDs and ClusterRoles have the same names.
  */
 function registerSoleInstallation(scope: Construct, instance: OperatorInstance): void {
   const { path, root } = scope.node;

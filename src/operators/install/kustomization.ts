@@ -28,7 +28,9 @@ interface DeploymentPatch extends Omit<k8s.Deployment, 'spec'> {
   readonly spec: { replicas?: number; template?: { metadata?: k8s.ObjectMeta; spec?: Partial<k8s.PodSpec> } };
 }
 
-/** Returns the settings as patches of the Deployments. @throws for settings that the project's folder does not support */
+/**
+ * Returns the settings as patches of the Deployments. @throws for settings that the project's folder does not support
+ */
 export function deploymentPatches(
   path: string,
   site: SitePlan,

@@ -8,7 +8,10 @@ interface NamespaceChoice {
   readonly watchesAll?: boolean;
 }
 
-/** Returns the declared namespaces, or all. There is no default, because nothing can be created in these namespaces while the webhooks are down. */
+/**
+ * Returns the declared namespaces, or all. There is no default, because nothing can be created in these namespaces
+ * while the webhooks are down.
+ */
 export function requireWatchedNamespaces(
   path: string,
   { watches, watchesAll }: NamespaceChoice,
@@ -27,7 +30,10 @@ export function requireWatchedNamespaces(
   return resolveWatchedNamespaces(path, watches, watchesAll, operatorNamespace);
 }
 
-/** Returns the terms of a namespace selector. The operator's own namespace and those of the control plane are always excluded. */
+/**
+ * Returns the terms of a namespace selector. The operator's own namespace and those of the control plane are always
+ * excluded.
+ */
 export function namespaceSelectorTerms(watched: WatchedNamespaces, ...excluded: string[]): Record<string, any>[] {
   return [
     watched === 'all'

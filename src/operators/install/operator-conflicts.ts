@@ -19,8 +19,8 @@ export function registerInstalledOperator(scope: Construct, operator: IInstalled
 }
 
 /**
- * Registers the operator that manages the workloads of a namespace. No other operator of the same kind may watch it. The order of the declarations
- * does not matter.
+ * Registers the operator that manages the workloads of a namespace. No other operator of the same kind may watch it.
+ * The order of the declarations does not matter.
  */
 export function registerManagingOperator(scope: Construct, operator: IInstalledOperator, namespaceName: string): void {
   const { path, root } = scope.node;

@@ -59,8 +59,9 @@ interface InstallMethod {
  */
 export class OperatorInstall {
   /**
-   * Uses a release that `npx cdk8s-data vendor <operator>@<version>` added to the repository. All objects are part of the manifests, so you can
-   * review them before they are applied. Synthesis reads only the lock file and the release, and fails if a file was changed.
+   * Uses a release that `npx cdk8s-data vendor <operator>@<version>` added to the repository. All objects are part of
+   * the manifests, so you can review them before they are applied. Synthesis reads only the lock file and the release,
+   * and fails if a file was changed.
    */
   public static vendored(options: VendoredInstallOptions = {}): OperatorInstall {
     const { folder = VENDOR_FOLDER, definitionsIn } = options;
@@ -77,8 +78,9 @@ export class OperatorInstall {
   }
 
   /**
-   * Uses the project's Helm chart, which Argo CD 3.1 or later renders in the cluster: an `Application`. The operator's objects are not part of the
-   * manifests. The Application neither prunes nor has a finalizer, so the operator and its CRDs stay when it is deleted.
+   * Uses the project's Helm chart, which Argo CD 3.1 or later renders in the cluster: an `Application`. The operator's
+   * objects are not part of the manifests. The Application neither prunes nor has a finalizer, so the operator and its
+   * CRDs stay when it is deleted.
    *
    * @throws if a name is not valid
    */
@@ -99,8 +101,9 @@ export class OperatorInstall {
   }
 
   /**
-   * Uses the project's Helm chart, which Flux 2.6 or later installs: a `HelmRelease` and the source of its chart, in the operator's namespace. The
-   * operator's objects are not part of the manifests. CRDs are created and updated with the chart, and stay when the release is deleted.
+   * Uses the project's Helm chart, which Flux 2.6 or later installs: a `HelmRelease` and the source of its chart, in
+   * the operator's namespace. The operator's objects are not part of the manifests. CRDs are created and updated with
+   * the chart, and stay when the release is deleted.
    *
    * @throws if `every` is not a whole number of seconds, 60 or more
    */

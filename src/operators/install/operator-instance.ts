@@ -14,7 +14,10 @@ export interface OperatorInstance {
   readonly watched: WatchedNamespaces;
 }
 
-/** Returns the version without a prefix. `installed`: whether the operator runs already, so that the fix can't be another version number. @throws if the version is not supported */
+/**
+ * Returns the version without a prefix. `installed`: whether the operator runs already, so that the fix can't be
+ * another version number. @throws if the version is not supported
+ */
 export function resolveOperatorVersion(path: string, entry: CatalogueEntry, input: string, installed = false): string {
   const version = withoutVPrefix(input);
   const problem = findVersionProblem(entry, String(version));

@@ -22,8 +22,8 @@ export interface InstalledOperatorProps {
    */
   readonly install?: OperatorInstall;
   /**
-   * Number of pods for each Deployment: a whole number of 1 or more. Several pods elect a leader. They run on different nodes if possible, and node
-   * drains evict one after the other.
+   * Number of pods for each Deployment: a whole number of 1 or more. Several pods elect a leader. They run on different
+   * nodes if possible, and node drains evict one after the other.
    * @default - the number in the release, 1
    */
   readonly replicas?: number;
@@ -33,7 +33,8 @@ export interface InstalledOperatorProps {
    */
   readonly resources?: ContainerResources;
   /**
-   * Labels, node selectors, tolerations, environment variables and other additions to all pods. Sidecars and mounts are not supported with Helm.
+   * Labels, node selectors, tolerations, environment variables and other additions to all pods. Sidecars and mounts are
+   * not supported with Helm.
    * @default - the `pods` of the platform, with which these are merged
    */
   readonly pods?: PodPlan;
@@ -43,7 +44,8 @@ export interface InstalledOperatorProps {
    */
   readonly imageRegistry?: string;
   /**
-   * Whether network policies allow only the API server (for webhooks) and Prometheus to connect to the pods. With Helm the chart decides.
+   * Whether network policies allow only the API server (for webhooks) and Prometheus to connect to the pods. With Helm
+   * the chart decides.
    * @default true
    */
   readonly networkPolicies?: boolean;
@@ -63,7 +65,9 @@ export interface InstalledOperatorProps {
  * An operator that is installed elsewhere.
  */
 export interface ExistingOperatorOptions {
-  /** The installed version with three numbers. docs/reference/versions.md lists the accepted versions of each operator. */
+  /**
+   * The installed version with three numbers. docs/reference/versions.md lists the accepted versions of each operator.
+   */
   readonly version: string;
   /**
    * The namespace of the operator.

@@ -18,8 +18,10 @@ const DEPRECATION_NOTE =
   '[deprecated](https://github.com/kubernetes-sigs/kueue/blob/v0.19.2/site/content/en/docs/tasks/run/kubeflow/_index.md), and may be removed in 0.20';
 
 /**
- * The kinds of work that this library renders. By default Kueue enables all that have no gate, but those of the training-operator only before 0.19.
- * Source: charts/kueue/values.yaml at the tags v0.17.8, v0.18.6 and v0.19.2 of https://github.com/kubernetes-sigs/kueue.
+ * The kinds of work that this library renders. By default Kueue enables all that have no gate, but those of the
+ * training-operator only before 0.19.
+ * Source: charts/kueue/values.yaml at the tags v0.17.8, v0.18.6 and v0.19.2 of
+ * https://github.com/kubernetes-sigs/kueue.
  */
 export const INTEGRATIONS: Integration[] = [
   { name: 'batch/job' },

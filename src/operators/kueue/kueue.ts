@@ -21,21 +21,22 @@ export interface IKueue extends IInstalledOperator {
   /** The kinds of work that it suspends. */
   readonly frameworks: string[];
   /**
-   * Refers to an existing LocalQueue in the namespace of the work. Kueue compares the resources of all pods with a quota; the cluster administrator
-   * must make sure that there are enough nodes for the quota.
+   * Refers to an existing LocalQueue in the namespace of the work. Kueue compares the resources of all pods with a
+   * quota; the cluster administrator must make sure that there are enough nodes for the quota.
    * @throws if the name or an option is not valid
    */
   queue(name: string, options?: KueueQueueOptions): IWorkQueue;
 }
 
 /**
- * Kueue, which suspends jobs until there is quota for all of their pods: https://kueue.sigs.k8s.io. Version 0.17.0 or later, on Kubernetes 1.29 or
- * later, installed with Argo CD or Flux. A Kubernetes cluster can have only one. You must declare which namespaces it manages, because no jobs can be
- * created there while its webhooks are down.
+ * Kueue, which suspends jobs until there is quota for all of their pods: https://kueue.sigs.k8s.io. Version 0.17.0 or
+ * later, on Kubernetes 1.29 or later, installed with Argo CD or Flux. A Kubernetes cluster can have only one. You must
+ * declare which namespaces it manages, because no jobs can be created there while its webhooks are down.
  */
 export class Kueue extends InstalledOperator implements IKueue {
   /**
-   * Refers to an existing Kueue, by default in the namespace `kueue-system` and for all namespaces. Nothing is rendered.
+   * Refers to an existing Kueue, by default in the namespace `kueue-system` and for all namespaces. Nothing is
+   * rendered.
    *
    * @throws if the version or a kind of work is not supported
    */
@@ -62,7 +63,8 @@ export class Kueue extends InstalledOperator implements IKueue {
   public readonly frameworks: string[];
 
   /**
-   * @throws without Argo CD or Flux, without namespaces to manage, if the Kubernetes version is not supported, or if the app has another Kueue
+   * @throws without Argo CD or Flux, without namespaces to manage, if the Kubernetes version is not supported, or if
+   * the app has another Kueue
    */
   constructor(scope: Construct, id: string, props: KueueProps) {
     super(scope, id);

@@ -16,9 +16,10 @@ export interface KueueWatchOptions {
    */
   readonly watchesAll?: boolean;
   /**
-   * The kinds of work that it suspends, by their names in Kueue: `batch/job`, `jobset.x-k8s.io/jobset`, `trainer.kubeflow.org/trainjob`,
-   * `kubeflow.org/tfjob`, `kubeflow.org/pytorchjob`. These two are deprecated since 0.19. `sparkoperator.k8s.io/sparkapplication` is in alpha,
-   * and needs the feature gate `SparkApplicationIntegration`, which the construct enables.
+   * The kinds of work that it suspends, by their names in Kueue: `batch/job`, `jobset.x-k8s.io/jobset`,
+   * `trainer.kubeflow.org/trainjob`, `kubeflow.org/tfjob`, `kubeflow.org/pytorchjob`. These two are deprecated since
+   * 0.19. `sparkoperator.k8s.io/sparkapplication` is in alpha, and needs the feature gate
+   * `SparkApplicationIntegration`, which the construct enables.
    * @default - if it is installed by this app: the first three; if it exists already: the defaults of its version
    */
   readonly frameworks?: string[];
@@ -50,9 +51,11 @@ export interface KueueQueueOptions {
    */
   readonly priorityClass?: string;
   /**
-   * The ResourceFlavors of the queue's ClusterQueue, or an empty list if they have no node labels and no tolerations. Kueue writes these into the work
-   * that it admits. With this list, the manifests do not contradict them, and can be applied again.
-   * @default - unknown: work with a node selector or tolerations gets a warning, and Flux creates it but does not update it or check its health
+   * The ResourceFlavors of the queue's ClusterQueue, or an empty list if they have no node labels and no tolerations.
+   * Kueue writes these into the work that it admits. With this list, the manifests do not contradict them, and can be
+   * applied again.
+   * @default - unknown: work with a node selector or tolerations gets a warning, and Flux creates it but does not
+   * update it or check its health
    */
   readonly flavors?: QueueFlavor[];
 }

@@ -15,10 +15,15 @@ import { checkQueueName } from '../queues';
 /** https://kueue.sigs.k8s.io/docs/reference/labels-and-annotations/ */
 const QUEUE_LABEL = 'kueue.x-k8s.io/queue-name';
 const PRIORITY_LABEL = 'kueue.x-k8s.io/priority-class';
-/** With the value IfNotPresent, Flux only creates an object: https://fluxcd.io/flux/components/kustomize/kustomizations/#controlling-the-apply-behavior-of-resources */
+/**
+ * With the value IfNotPresent, Flux only creates an object:
+ * https://fluxcd.io/flux/components/kustomize/kustomizations/#controlling-the-apply-behavior-of-resources
+ */
 const FLUX_APPLY_ANNOTATION = 'kustomize.toolkit.fluxcd.io/ssa';
 
-/** A LocalQueue. A label of the work selects it, and Kueue suspends the work until there is quota for all of its pods. */
+/**
+ * A LocalQueue. A label of the work selects it, and Kueue suspends the work until there is quota for all of its pods.
+ */
 export class KueueQueue implements IWorkQueue {
   constructor(
     private readonly kueue: IInstalledOperator,
@@ -43,8 +48,9 @@ export class KueueQueue implements IWorkQueue {
       startsTogether: true,
       kinds: this.frameworks,
       addedBy: enableFrameworkHints(this.frameworks),
-      // webhooks of Kueue suspend the work, and Kueue resumes it: https://kueue.sigs.k8s.io/docs/tasks/run/jobs/; the queue can be stopped, and the
-      // work deactivated: https://kueue.sigs.k8s.io/docs/reference/kueue.v1beta1/ (LocalQueueSpec.stopPolicy, WorkloadSpec.active)
+      // webhooks of Kueue suspend the work, and Kueue resumes it: https://kueue.sigs.k8s.io/docs/tasks/run/jobs/; the
+      // queue can be stopped, and the work deactivated: https://kueue.sigs.k8s.io/docs/reference/kueue.v1beta1/
+      // (LocalQueueSpec.stopPolicy, WorkloadSpec.active)
       heldBackBy: `stopPolicy: Hold in the LocalQueue ${this.name}, or active: false in the Workload that Kueue creates`,
       labels: withoutUndefined({ [QUEUE_LABEL]: this.name, [PRIORITY_LABEL]: priorityClass }),
       // a rejected apply of one object would keep Flux from applying all others
@@ -62,7 +68,10 @@ export class KueueQueue implements IWorkQueue {
     if (runtime) this.warnOfReplacedTolerations(path, runtime);
   }
 
-  /** Kueue patches a TrainJob with the tolerations of the flavor alone. JobSet keeps the others only until it creates the Jobs again. */
+  /**
+   * Kueue patches a TrainJob with the tolerations of the flavor alone. JobSet keeps the others only until it creates
+   * the Jobs again.
+   */
   private warnOfReplacedTolerations(path: string, runtime: PlannedObject): void {
     const lost = lostTolerationKeys(this.options.flavors ?? [], runtime.content());
     if (lost.length === 0) return;

@@ -1,8 +1,10 @@
 import { CatalogueEntry } from '../vendor/entry';
 
 /**
- * Kueue 0.17.0 and later. It is only installed with its chart, which derives the selectors of the webhooks from the configuration.
- * Sources: charts/kueue, README.md (Kubernetes 1.29) and site/content/en/docs at the tag v0.19.2 of https://github.com/kubernetes-sigs/kueue.
+ * Kueue 0.17.0 and later. It is only installed with its chart, which derives the selectors of the webhooks from the
+ * configuration.
+ * Sources: charts/kueue, README.md (Kubernetes 1.29) and site/content/en/docs at the tag v0.19.2 of
+ * https://github.com/kubernetes-sigs/kueue.
  */
 export const KUEUE: CatalogueEntry = {
   name: 'kueue',

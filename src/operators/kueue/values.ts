@@ -51,8 +51,8 @@ export function kueueValues(
 }
 
 /**
- * Returns the whole configuration, because the chart expects it as a single text: the default of that version with the managed namespaces and kinds
- * of work.
+ * Returns the whole configuration, because the chart expects it as a single text: the default of that version with the
+ * managed namespaces and kinds of work.
  */
 function managerConfigYaml(
   operatorNamespace: string,

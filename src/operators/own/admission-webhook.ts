@@ -4,7 +4,9 @@
 export enum AdmissionOperation {
   /** The object is created. */
   CREATE = 'CREATE',
-  /** The spec or the metadata is changed. Changes through the subresources `status` and `scale` do not call the webhook. */
+  /**
+   * The spec or the metadata is changed. Changes through the subresources `status` and `scale` do not call the webhook.
+   */
   UPDATE = 'UPDATE',
   /** The object is deleted. */
   DELETE = 'DELETE',
@@ -23,7 +25,8 @@ export enum AdmissionFailurePolicy {
 /**
  * A webhook of the controller that validates a custom resource before the API server stores it.
  *
- * It must have no side effects, because it is also called for dry runs, and because other webhooks can refuse an object that it has accepted.
+ * It must have no side effects, because it is also called for dry runs, and because other webhooks can refuse an object
+ * that it has accepted.
  *
  * @see https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/
  */
@@ -42,7 +45,8 @@ export interface AdmissionWebhook {
   readonly operations?: AdmissionOperation[];
   /**
    * The URL path of the webhook.
-   * @default - the path in controller-runtime: '/validate-' or '/mutate-', then the group with hyphens for dots, version and kind
+   * @default - the path in controller-runtime: '/validate-' or '/mutate-', then the group with hyphens for dots,
+   * version and kind
    */
   readonly path?: string;
   /**
@@ -62,7 +66,8 @@ export interface AdmissionWebhook {
  */
 export interface MutatingWebhook extends AdmissionWebhook {
   /**
-   * Whether the webhook is called again if another webhook has changed the object after it. It must then accept objects that it has already changed.
+   * Whether the webhook is called again if another webhook has changed the object after it. It must then accept objects
+   * that it has already changed.
    * @default false
    */
   readonly reinvoked?: boolean;

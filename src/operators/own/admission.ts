@@ -14,7 +14,8 @@ import type * as k8s from '../../core/manifests/k8s';
 
 /*
  * The webhook configurations, with which the API server calls the controller before it stores custom resources.
- * Source: k8s.io/api v0.36.3, admissionregistration/v1/types.go; k8s.io/kubernetes v1.36.3, pkg/apis/admissionregistration/validation/validation.go.
+ * Source: k8s.io/api v0.36.3, admissionregistration/v1/types.go; k8s.io/kubernetes v1.36.3,
+ * pkg/apis/admissionregistration/validation/validation.go.
  */
 
 const MAX_TIMEOUT_SECONDS = 30;
@@ -53,7 +54,10 @@ interface AdmissionRequest {
   readonly annotations: Record<string, string>;
 }
 
-/** Returns one configuration with all mutating webhooks, and one with all validating webhooks. A configuration without webhooks is omitted. */
+/**
+ * Returns one configuration with all mutating webhooks, and one with all validating webhooks. A configuration without
+ * webhooks is omitted.
+ */
 export function admissionManifests(request: AdmissionRequest): WebhookConfiguration[] {
   const {
     webhook: { validating = [], mutating = [] },
@@ -175,7 +179,9 @@ function checkOperations(path: string, what: string, action: WebhookAction, { op
   }
 }
 
-/** Refuses two mutating or two validating webhooks for the same version of a kind, and two webhooks with the same path. */
+/**
+ * Refuses two mutating or two validating webhooks for the same version of a kind, and two webhooks with the same path.
+ */
 function checkUniqueWebhooks({ path, resources }: AdmissionRequest, webhooks: ResolvedWebhook[]): void {
   const owners = new Map<string, string>(
     resources.some(({ converts }) => converts) ? [[CONVERSION_PATH, 'the conversion between versions']] : [],
@@ -210,7 +216,10 @@ function checkUniqueWebhooks({ path, resources }: AdmissionRequest, webhooks: Re
   }
 }
 
-/** The API server requires three or more parts, separated by dots. The name always has them, because a group contains a dot. */
+/**
+ * The API server requires three or more parts, separated by dots. The name always has them, because a group contains a
+ * dot.
+ */
 function webhookName({ resource: { plural, group }, version }: ResolvedWebhook): string {
   return `${version.name}.${plural}.${group}`;
 }
@@ -242,7 +251,10 @@ function webhookManifest(request: AdmissionRequest, webhook: ResolvedWebhook): k
   };
 }
 
-/** By default, excludes the namespaces of the system and of the controller, so that a broken webhook can't block their repair. */
+/**
+ * By default, excludes the namespaces of the system and of the controller, so that a broken webhook can't block their
+ * repair.
+ */
 function namespaceSelector({ watched, target: { namespaceName } }: AdmissionRequest): k8s.LabelSelector {
   const matching = watched
     ? { operator: 'In', values: [...watched].sort() }

@@ -35,7 +35,10 @@ import { MANAGED_BY_VALUE } from '../../render/builtin/names';
 const COMPONENT = 'controller';
 const WEBHOOK = 'webhook';
 const MEBIBYTE = 1024 * 1024;
-/** The user in the image that kubebuilder generates: github.com/kubernetes-sigs/kubebuilder v4.15.0, testdata/project-v4/Dockerfile. */
+/**
+ * The user in the image that kubebuilder generates: github.com/kubernetes-sigs/kubebuilder v4.15.0,
+ * testdata/project-v4/Dockerfile.
+ */
 const DEFAULT_USER_ID = 65532;
 /** The settings of the probes that kubebuilder generates. Source: config/manager/manager.yaml in the same project. */
 const LIVENESS_TIMING = { everySeconds: 20, timeoutSeconds: 1 };
@@ -163,7 +166,8 @@ function controllerComponent(request: ControllerRequest, electsLeader: boolean, 
 }
 
 /**
- * Never two pods on one node. Different zones are only preferred, because a standby pod in the same zone is better than one that can't be scheduled.
+ * Never two pods on one node. Different zones are only preferred, because a standby pod in the same zone is better than
+ * one that can't be scheduled.
  */
 function placementRules(site: SitePlan): PlacementPlan[] {
   return [
@@ -259,7 +263,10 @@ function checkCollectorNamespace(path: string, name: string): string {
       });
 }
 
-/** The path must be absolute: Kubernetes resolves a relative path from the root, but the program resolves it from its working directory. */
+/**
+ * The path must be absolute: Kubernetes resolves a relative path from the root, but the program resolves it from its
+ * working directory.
+ */
 function resolveCertificatePath(
   path: string,
   { certificatePath: configured = DEFAULT_CERTIFICATE_PATH }: OperatorWebhook,

@@ -59,10 +59,14 @@ export interface PrinterColumn {
 export interface ScaleSubresource {
   /** The path of the desired number of pods, such as `.spec.replicas`: a whole number in the spec. */
   readonly specReplicasPath: string;
-  /** The path at which the controller writes the current number of pods, such as `.status.replicas`: a whole number in the status. */
+  /**
+   * The path at which the controller writes the current number of pods, such as `.status.replicas`: a whole number in
+   * the status.
+   */
   readonly statusReplicasPath: string;
   /**
-   * The path at which the controller writes the label selector of the pods as text, such as `.status.selector`. HorizontalPodAutoscalers need it.
+   * The path at which the controller writes the label selector of the pods as text, such as `.status.selector`.
+   * HorizontalPodAutoscalers need it.
    * @default - none
    */
   readonly labelSelectorPath?: string;
@@ -77,13 +81,15 @@ export interface CustomResourceVersion {
   /** The schema of the spec, which users write. It must be an object. */
   readonly spec: Schema;
   /**
-   * The schema of the status, which the controller writes. It must be an object. `observedGeneration` and `conditions` (by type) are added to it, so
-   * that GitOps tools can detect whether the controller has processed a change, and whether the object is `Ready`.
+   * The schema of the status, which the controller writes. It must be an object. `observedGeneration` and `conditions`
+   * (by type) are added to it, so that GitOps tools can detect whether the controller has processed a change, and
+   * whether the object is `Ready`.
    * @default - only these two fields
    */
   readonly status?: Schema;
   /**
-   * Validation rules for the whole object. They can read `self.spec` and `self.status`, but of the metadata only `name` and `generateName`.
+   * Validation rules for the whole object. They can read `self.spec` and `self.status`, but of the metadata only `name`
+   * and `generateName`.
    * @default - none
    */
   readonly rules?: SchemaRule[];
@@ -93,13 +99,14 @@ export interface CustomResourceVersion {
    */
   readonly served?: boolean;
   /**
-   * Whether this is the storage version, in which objects are stored. There must be exactly one. A former storage version must not be removed until
-   * its objects are migrated.
+   * Whether this is the storage version, in which objects are stored. There must be exactly one. A former storage
+   * version must not be removed until its objects are migrated.
    * @default - true if there is only one version
    */
   readonly storage?: boolean;
   /**
-   * The warning for clients that use this version, on one line of at most 256 bytes. It also marks the version as deprecated.
+   * The warning for clients that use this version, on one line of at most 256 bytes. It also marks the version as
+   * deprecated.
    * @default - the version is not deprecated
    */
   readonly deprecationWarning?: string;
@@ -109,8 +116,8 @@ export interface CustomResourceVersion {
    */
   readonly printerColumns?: PrinterColumn[];
   /**
-   * Fields by which objects can be selected with `--field-selector`, such as `.spec.color`: at most 8 strings, whole numbers or booleans.
-   * Needs Kubernetes 1.31.
+   * Fields by which objects can be selected with `--field-selector`, such as `.spec.color`: at most 8 strings, whole
+   * numbers or booleans. Needs Kubernetes 1.31.
    * @default - only name and namespace
    */
   readonly selectableFields?: string[];
@@ -155,8 +162,8 @@ export interface CustomResource {
   /** The versions. */
   readonly versions: CustomResourceVersion[];
   /**
-   * Whether the controller's webhook converts objects between the versions, at `/convert`. Without it, a conversion only changes `apiVersion`, and
-   * fields that the storage version does not have are lost.
+   * Whether the controller's webhook converts objects between the versions, at `/convert`. Without it, a conversion
+   * only changes `apiVersion`, and fields that the storage version does not have are lost.
    * @default false
    */
   readonly conversionWebhook?: boolean;

@@ -11,8 +11,8 @@ import { isObjectName } from '../../core/props/object-name';
 
 /*
  * Checks for definitions that the API server would refuse, or accept but never establish.
- * Sources: k8s.io/apiextensions-apiserver v0.36.3, pkg/apis/apiextensions/validation/validation.go, pkg/apihelpers/helpers.go (protected
- * groups).
+ * Sources: k8s.io/apiextensions-apiserver v0.36.3, pkg/apis/apiextensions/validation/validation.go,
+ * pkg/apihelpers/helpers.go (protected groups).
  */
 
 /** A label of RFC 1035. Source: k8s.io/apimachinery, pkg/util/validation. */
@@ -21,7 +21,8 @@ const MAX_NAME_LENGTH = 253;
 const MAX_WARNING_BYTES = 256;
 const MAX_SELECTABLE_FIELDS = 8;
 /**
- * The first minor version of Kubernetes in which the feature is enabled: k8s.io/apiextensions-apiserver, pkg/features, CustomResourceFieldSelectors.
+ * The first minor version of Kubernetes in which the feature is enabled: k8s.io/apiextensions-apiserver, pkg/features,
+ * CustomResourceFieldSelectors.
  */
 const MINOR_WITH_SELECTABLE_FIELDS = 31;
 

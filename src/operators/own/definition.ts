@@ -68,7 +68,10 @@ export function resolveCustomResource(path: string, group: string, declared: Cus
   };
 }
 
-/** Returns the version in which objects are written: the storage version if it is served, otherwise the last version that is served. */
+/**
+ * Returns the version in which objects are written: the storage version if it is served, otherwise the last version
+ * that is served.
+ */
 export function preferredServedVersion({ versions }: ResolvedResource): ResourceVersion {
   const served = versions.filter((each) => each.served);
   return served.find(({ storage }) => storage) ?? served.at(-1)!;

@@ -18,8 +18,8 @@ const LIMIT_KEYWORDS = [
 ];
 
 /**
- * Converts an OpenAPI schema from a CustomResourceDefinition. The result does not contain CEL rules and other keywords without a counterpart in
- * `Schema`; the definition itself keeps them.
+ * Converts an OpenAPI schema from a CustomResourceDefinition. The result does not contain CEL rules and other keywords
+ * without a counterpart in `Schema`; the definition itself keeps them.
  */
 export function fromOpenApi(openApiSchema: unknown, optional = false): Schema {
   const keywords = asMap(openApiSchema);

@@ -4,9 +4,10 @@ import { formatSchemaValue } from './validate-value';
 import { refuse } from '../../core/guarantees/message';
 
 /*
- * The names by which kubectl and the API server find kinds. They must be unique within a group, otherwise the later definition is never established:
- * k8s.io/apiextensions-apiserver v0.36.3, pkg/controller/status/naming_controller.go. kubectl searches all groups for short names, and categories
- * before short names: k8s.io/client-go v0.34.4, restmapper/shortcut.go; k8s.io/cli-runtime v0.34.4, pkg/resource/builder.go.
+ * The names by which kubectl and the API server find kinds. They must be unique within a group, otherwise the later
+ * definition is never established: k8s.io/apiextensions-apiserver v0.36.3, pkg/controller/status/naming_controller.go.
+ * kubectl searches all groups for short names, and categories before short names: k8s.io/client-go v0.34.4,
+ * restmapper/shortcut.go; k8s.io/cli-runtime v0.34.4, pkg/resource/builder.go.
  */
 
 /** Returns a name that both kinds have, formatted for a message. */

@@ -4,7 +4,10 @@ import { SchemaRule } from './schema-options';
 import type * as k8s from '../../core/manifests/k8s';
 import { withoutUndefined } from '../../core/plan/absent';
 
-/** The OpenAPI keywords for each kind. Atomic is the default type of lists, but is written so that readers of the definition see it. */
+/**
+ * The OpenAPI keywords for each kind. Atomic is the default type of lists, but is written so that readers of the
+ * definition see it.
+ */
 const KEYWORDS_BY_KIND: Record<SchemaKind, k8s.JSONSchemaProps> = {
   object: { type: 'object' },
   string: { type: 'string' },
@@ -20,7 +23,10 @@ const KEYWORDS_BY_KIND: Record<SchemaKind, k8s.JSONSchemaProps> = {
   anything: { 'x-kubernetes-preserve-unknown-fields': true },
 };
 
-/** Returns the structural schema without fields that the API server would drop, such as empty maps and lists and `nullable: false`. */
+/**
+ * Returns the structural schema without fields that the API server would drop, such as empty maps and lists and
+ * `nullable: false`.
+ */
 export function toOpenApi(schema: Schema): k8s.JSONSchemaProps {
   const { kind, options, properties, items, keys, limits, exactlyOneOf, atomic } = schema._shape;
   const names = Object.keys(properties ?? {});

@@ -21,7 +21,8 @@ export interface OperatorMetrics {
    */
   readonly scrape?: Scrape;
   /**
-   * The namespace of the metrics collector. The network policy allows no other namespace to connect to the metrics port.
+   * The namespace of the metrics collector. The network policy allows no other namespace to connect to the metrics
+   * port.
    * @default 'monitoring'
    */
   readonly collectorNamespace?: string;
@@ -32,8 +33,8 @@ export interface OperatorMetrics {
  */
 export interface OperatorWebhook {
   /**
-   * The port that serves the webhook over TLS. The network policy allows connections from every address, because the address of the API server
-   * is not known.
+   * The port that serves the webhook over TLS. The network policy allows connections from every address, because the
+   * address of the API server is not known.
    * @default 9443
    */
   readonly port?: number;
@@ -49,24 +50,25 @@ export interface OperatorWebhook {
   readonly certificatePath?: string;
   /**
    * The certificate authority (CA) with which the API server verifies the server certificate: PEM, encoded in Base64.
-   * @default - cert-manager writes it into the CRDs and webhook configurations. With Certificates.secrets, it reads `ca.crt` of the Secret,
-   * which must have the annotation `cert-manager.io/allow-direct-injection: "true"`
+   * @default - cert-manager writes it into the CRDs and webhook configurations. With Certificates.secrets, it reads
+   * `ca.crt` of the Secret, which must have the annotation `cert-manager.io/allow-direct-injection: "true"`
    */
   readonly caBundle?: string;
   /**
-   * Webhooks that validate custom resources before the API server stores them. They apply to `watchedNamespaces`, or by default to all namespaces
-   * except `kube-system` and the controller's own.
+   * Webhooks that validate custom resources before the API server stores them. They apply to `watchedNamespaces`, or by
+   * default to all namespaces except `kube-system` and the controller's own.
    * @default - none
    */
   readonly validating?: AdmissionWebhook[];
   /**
-   * Webhooks that may change custom resources before the API server stores them. They apply to the same namespaces as `validating`.
+   * Webhooks that may change custom resources before the API server stores them. They apply to the same namespaces as
+   * `validating`.
    * @default - none
    */
   readonly mutating?: MutatingWebhook[];
   /**
-   * Kinds for which the controller converts objects between versions, at `/convert`. This is for kinds of `definitions`; those of `resources` have
-   * the option `conversionWebhook`.
+   * Kinds for which the controller converts objects between versions, at `/convert`. This is for kinds of
+   * `definitions`; those of `resources` have the option `conversionWebhook`.
    * @default - the kinds that already have a conversion webhook in their CRD
    */
   readonly converting?: string[];
@@ -75,9 +77,10 @@ export interface OperatorWebhook {
 /**
  * The program that reconciles the custom resources.
  *
- * It is configured with environment variables: `WATCH_NAMESPACE` (names separated by commas; not set if it watches all namespaces),
- * `OPERATOR_NAMESPACE`, `LEADER_ELECTION` (`true` or `false`), `LEADER_ELECTION_LEASE` (the name of the Lease in the controller's namespace),
- * `HEALTH_PORT`, `METRICS_PORT`, and with a webhook `WEBHOOK_PORT` and `WEBHOOK_CERTIFICATES` (the folder).
+ * It is configured with environment variables: `WATCH_NAMESPACE` (names separated by commas; not set if it watches all
+ * namespaces), `OPERATOR_NAMESPACE`, `LEADER_ELECTION` (`true` or `false`), `LEADER_ELECTION_LEASE` (the name of the
+ * Lease in the controller's namespace), `HEALTH_PORT`, `METRICS_PORT`, and with a webhook `WEBHOOK_PORT` and
+ * `WEBHOOK_CERTIFICATES` (the folder).
  */
 export interface OperatorController {
   /** The image, with tag or digest. */
@@ -88,14 +91,14 @@ export interface OperatorController {
    */
   readonly command?: string[];
   /**
-   * The number of pods. Only the leader works; with a second pod, the loss of a node interrupts the controller for seconds only. Two or more pods
-   * run on different nodes, and a drain evicts one at a time.
+   * The number of pods. Only the leader works; with a second pod, the loss of a node interrupts the controller for
+   * seconds only. Two or more pods run on different nodes, and a drain evicts one at a time.
    * @default 1
    */
   readonly replicas?: number;
   /**
-   * Whether the pods elect a leader with a Lease. Without leader election there can be only one pod, which is stopped before its replacement
-   * starts.
+   * Whether the pods elect a leader with a Lease. Without leader election there can be only one pod, which is stopped
+   * before its replacement starts.
    * @default true
    */
   readonly leaderElection?: boolean;
@@ -105,24 +108,26 @@ export interface OperatorController {
    */
   readonly leaseName?: string;
   /**
-   * The namespaces in which the controller reconciles custom resources. Apart from leader election, `permissions` and `grants`, its RBAC permissions on
-   * namespaced objects are limited to them.
+   * The namespaces in which the controller reconciles custom resources. Apart from leader election, `permissions` and
+   * `grants`, its RBAC permissions on namespaced objects are limited to them.
    * @default - all namespaces
    */
   readonly watchedNamespaces?: string[];
   /**
-   * Kinds of objects that the controller creates, changes and deletes for its custom resources, such as `ApiResource.STATEFUL_SETS`.
+   * Kinds of objects that the controller creates, changes and deletes for its custom resources, such as
+   * `ApiResource.STATEFUL_SETS`.
    * @default - none
    */
   readonly owns?: ApiResource[];
   /**
-   * Other kinds of objects that the controller reads, such as `ApiResource.SECRETS`. A controller that watches Secrets in all namespaces can read
-   * all Secrets.
+   * Other kinds of objects that the controller reads, such as `ApiResource.SECRETS`. A controller that watches Secrets
+   * in all namespaces can read all Secrets.
    * @default - none
    */
   readonly watches?: ApiResource[];
   /**
-   * Kinds of custom resources to which the controller adds a finalizer, so that it can clean up before an object is deleted.
+   * Kinds of custom resources to which the controller adds a finalizer, so that it can clean up before an object is
+   * deleted.
    * @default - none
    */
   readonly finalizes?: string[];
@@ -132,8 +137,9 @@ export interface OperatorController {
    */
   readonly permissions?: PermissionPlan[];
   /**
-   * RBAC permissions that the controller grants to others with the Roles that it owns. The controller gets them too, because the API server lets it
-   * grant only permissions that it has. Without `namespaces` or `clusterWide` they apply to the namespaces in which it reconciles custom resources.
+   * RBAC permissions that the controller grants to others with the Roles that it owns. The controller gets them too,
+   * because the API server lets it grant only permissions that it has. Without `namespaces` or `clusterWide` they apply
+   * to the namespaces in which it reconciles custom resources.
    * @default - none
    */
   readonly grants?: PermissionPlan[];
@@ -195,7 +201,8 @@ export interface OperatorController {
  */
 export interface OperatorProps {
   /**
-   * The API group of `resources`: a domain that you own, with at least one dot, such as `cache.example.com`. It can't be changed later.
+   * The API group of `resources`: a domain that you own, with at least one dot, such as `cache.example.com`. It can't
+   * be changed later.
    * @default - none, which is valid if there are only `definitions`
    */
   readonly group?: string;
@@ -205,8 +212,8 @@ export interface OperatorProps {
    */
   readonly resources?: CustomResource[];
   /**
-   * Files or folders with CustomResourceDefinitions that another program generates, such as `config/crd/bases` of controller-gen. Their schemas
-   * are not changed. Relative paths start at the working directory.
+   * Files or folders with CustomResourceDefinitions that another program generates, such as `config/crd/bases` of
+   * controller-gen. Their schemas are not changed. Relative paths start at the working directory.
    * @default - none
    */
   readonly definitions?: string[];
@@ -223,12 +230,14 @@ export interface OperatorProps {
    */
   readonly definitionsIn?: Construct;
   /**
-   * Whether users who may view, edit or administer a namespace may do the same with its custom resources. Cluster-scoped kinds are not included.
+   * Whether users who may view, edit or administer a namespace may do the same with its custom resources.
+   * Cluster-scoped kinds are not included.
    * @default true
    */
   readonly userRoles?: boolean;
   /**
-   * Only for a group under `k8s.io` or `kubernetes.io`: the URL of the approval by the Kubernetes project, or a reason that begins with `unapproved`.
+   * Only for a group under `k8s.io` or `kubernetes.io`: the URL of the approval by the Kubernetes project, or a reason
+   * that begins with `unapproved`.
    * @see https://github.com/kubernetes/enhancements/pull/1111
    * @default - none
    */

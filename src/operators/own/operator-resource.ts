@@ -65,8 +65,8 @@ export class OperatorResource {
   }
 
   /**
-   * Creates a custom resource. Its spec is validated against the schema, and written as the API server stores it: with defaults, and with
-   * quantities in canonical form. CEL rules are only evaluated by the API server.
+   * Creates a custom resource. Its spec is validated against the schema, and written as the API server stores it: with
+   * defaults, and with quantities in canonical form. CEL rules are only evaluated by the API server.
    *
    * @throws if the spec is invalid, with a line for each error that contains the path in the spec
    */
@@ -153,8 +153,8 @@ function validatePatchedSpec(object: PlannedObject, version: ResourceVersion): s
 }
 
 /**
- * Finds nulls that would change the meaning of the value because cdk8s omits them: a field would get its default, and a list would lose an item. All
- * other valid nulls have the same meaning as a missing field.
+ * Finds nulls that would change the meaning of the value because cdk8s omits them: a field would get its default, and a
+ * list would lose an item. All other valid nulls have the same meaning as a missing field.
  */
 function validateNulls(schema: Schema, value: any, path: string): ValueError[] {
   const { kind, properties = {}, items, options } = schema._shape;

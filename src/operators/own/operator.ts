@@ -45,8 +45,8 @@ function readGeneratedCrds(path: string, files: string[]): ResolvedResource[] {
 }
 
 /**
- * An optional tool for a custom operator: its CustomResourceDefinitions (CRDs), and the Deployment of the controller that reconciles them, with only the RBAC permissions that it
- * needs. You provide the program of the controller.
+ * An optional tool for a custom operator: its CustomResourceDefinitions (CRDs), and the Deployment of the controller
+ * that reconciles them, with only the RBAC permissions that it needs. You provide the program of the controller.
  */
 export class Operator extends Construct {
   /** The name of the operator, from which the names of all objects except the CRDs are derived. */
@@ -62,8 +62,8 @@ export class Operator extends Construct {
   private readonly certificates?: WorkloadCertificates;
 
   /**
-   * @throws if the props are invalid. The message contains the construct's path, the problem and a fix. Invalid CRDs are reported with a line
-   * for each mistake
+   * @throws if the props are invalid. The message contains the construct's path, the problem and a fix. Invalid CRDs
+   * are reported with a line for each mistake
    */
   constructor(scope: Construct, id: string, props: OperatorProps) {
     super(scope, id);

@@ -7,15 +7,18 @@ import { PermissionPlan } from '../../core/plan';
 
 /** The controller's cache lists the objects and then watches them. `get` reads an object without the cache. */
 const READ_VERBS = ['get', 'list', 'watch'];
-/** The controller creates missing objects, changes different ones (with a patch or an update), and deletes those that are no longer needed. */
+/**
+ * The controller creates missing objects, changes different ones (with a patch or an update), and deletes those that
+ * are no longer needed.
+ */
 const OWNED_OBJECT_VERBS = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'];
 /** The status is written through its subresource, and read with the object. */
 const STATUS_VERBS = ['patch', 'update'];
 /** Finalizers are in the metadata of the object. */
 const FINALIZER_VERBS = ['patch', 'update'];
 /**
- * An owned object refers to its owner with `blockOwnerDeletion`. If the admission plugin OwnerReferencesPermissionEnforcement is enabled, this
- * requires the right to update finalizers:
+ * An owned object refers to its owner with `blockOwnerDeletion`. If the admission plugin
+ * OwnerReferencesPermissionEnforcement is enabled, this requires the right to update finalizers:
  * https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#ownerreferencespermissionenforcement
  */
 const OWNER_REFERENCE_VERBS = ['update'];
@@ -72,7 +75,8 @@ export function controllerPermissions(access: ControllerAccess): PermissionPlan[
   } = access;
   const scopeFor = (isClusterScoped: boolean) =>
     isClusterScoped || !namespaces ? { clusterWide: true } : { namespaces };
-  // Events of cluster-scoped objects are in the namespace default; those of the leader election are in the namespace of the Lease
+  // Events of cluster-scoped objects are in the namespace default; those of the leader election are in the namespace of
+  // the Lease
   const eventScope = namespaces
     ? {
         namespaces: [

@@ -1,7 +1,9 @@
 import { isRequired, Schema } from './schema';
 import { SchemaRule } from './schema-options';
 
-/** Reserved words, which a rule must escape if they are names of fields. Source: k8s.io/apiserver, pkg/cel/escaping.go. */
+/**
+ * Reserved words, which a rule must escape if they are names of fields. Source: k8s.io/apiserver, pkg/cel/escaping.go.
+ */
 const CEL_RESERVED_WORDS = [
   'true',
   'false',
@@ -35,8 +37,9 @@ export function celFieldName(name: string): string | undefined {
 }
 
 /**
- * Returns all rules of a schema, including those for immutable fields. The API server does not evaluate `self == oldSelf` when a field is added or
- * removed, so the parent object gets an additional rule for each optional immutable field.
+ * Returns all rules of a schema, including those for immutable fields. The API server does not evaluate
+ * `self == oldSelf` when a field is added or removed, so the parent object gets an additional rule for each optional
+ * immutable field.
  */
 export function effectiveCelRules({ _shape: { options, properties } }: Schema): SchemaRule[] {
   const optionalImmutable = Object.entries(properties ?? {}).filter(

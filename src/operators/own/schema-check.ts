@@ -26,9 +26,9 @@ const BOUNDS = [
 ];
 
 /**
- * Returns a message for each mistake in a schema, with its path. These are schemas that the API server would refuse, and schemas that it would accept
- * but that can't work. Sources: k8s.io/apiextensions-apiserver v0.36.3, pkg/apis/apiextensions/validation/validation.go and
- * pkg/apiserver/schema/validation.go.
+ * Returns a message for each mistake in a schema, with its path. These are schemas that the API server would refuse,
+ * and schemas that it would accept but that can't work. Sources: k8s.io/apiextensions-apiserver v0.36.3,
+ * pkg/apis/apiextensions/validation/validation.go and pkg/apiserver/schema/validation.go.
  * @param root the schema with the fields that rules can read in every resource: `apiVersion`, `kind`, `metadata`
  * @param path the path of the construct, followed by the kind and the version
  */
@@ -362,7 +362,9 @@ function validateNullable({ schema, above }: SchemaNode): Finding[] {
   ];
 }
 
-/** Whether rules can read the value. They can't read free JSON, because it has no type, nor lists and maps of free JSON. */
+/**
+ * Whether rules can read the value. They can't read free JSON, because it has no type, nor lists and maps of free JSON.
+ */
 function isVisibleToRules({ _shape: { kind, items } }: Schema): boolean {
   return kind !== 'anything' && (items === undefined || isVisibleToRules(items));
 }
@@ -429,8 +431,8 @@ function hasFieldAtPath(schema: Schema, path: string): boolean {
 }
 
 /**
- * Refuses comparisons with the old value in lists without keys and in atomic objects, because the API server can't match their parts with the old
- * ones.
+ * Refuses comparisons with the old value in lists without keys and in atomic objects, because the API server can't
+ * match their parts with the old ones.
  */
 function validateTransitionRules({ schema, above }: SchemaNode): Finding[] {
   const unkeyedAncestor = above.find(

@@ -13,23 +13,25 @@ export enum SchemaRuleReason {
 }
 
 /**
- * A validation rule in the Common Expression Language (CEL). The API server evaluates it for every object; synth does not.
+ * A validation rule in the Common Expression Language (CEL). The API server evaluates it for every object; synth does
+ * not.
  *
- * The API server estimates the worst-case cost of a rule before it accepts the CRD. Set `maxItems`, `maxLength` and `maxProperties` on all
- * values over which a rule iterates.
+ * The API server estimates the worst-case cost of a rule before it accepts the CRD. Set `maxItems`, `maxLength` and
+ * `maxProperties` on all values over which a rule iterates.
  *
  * @see https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#validation-rules
  */
 export interface SchemaRule {
   /**
-   * An expression that is true for valid values, such as `self.minReplicas <= self.replicas`. With `oldSelf`, it is only evaluated if the value
-   * already existed before the update.
+   * An expression that is true for valid values, such as `self.minReplicas <= self.replicas`. With `oldSelf`, it is
+   * only evaluated if the value already existed before the update.
    */
   readonly rule: string;
   /** The error message, which describes the expected value on one line. */
   readonly message: string;
   /**
-   * An expression that returns the error message, for messages that contain values. If its evaluation fails, `message` is used.
+   * An expression that returns the error message, for messages that contain values. If its evaluation fails, `message`
+   * is used.
    * @default - none
    */
   readonly messageExpression?: string;
@@ -70,9 +72,10 @@ export interface SchemaOptions {
    */
   readonly nullable?: boolean;
   /**
-   * Whether the value can't be changed once the object exists. An optional field can't be added or removed either. Fields in lists without keys can't
-   * be immutable.
-   * If the field is in an optional object, it can still be removed together with that object. To prevent this, make the object immutable or required.
+   * Whether the value can't be changed once the object exists. An optional field can't be added or removed either.
+   * Fields in lists without keys can't be immutable.
+   * If the field is in an optional object, it can still be removed together with that object. To prevent this, make the
+   * object immutable or required.
    * @default false
    */
   readonly immutable?: boolean;
@@ -216,7 +219,8 @@ export interface ReferenceSchemaOptions extends SchemaOptions {
    */
   readonly kind?: string;
   /**
-   * Whether the object may be in another namespace. All users who may write the custom resource can then read such objects through the controller.
+   * Whether the object may be in another namespace. All users who may write the custom resource can then read such
+   * objects through the controller.
    * @default false
    */
   readonly namespaced?: boolean;

@@ -28,8 +28,8 @@ const METADATA_FIELD_TYPES: Record<string, 'string' | 'integer' | 'date'> = {
 const PATH_STEP = /\.[^.[\]]+|\[[^\]]*\]/g;
 
 /**
- * Returns the target of a JSON path such as `.status.conditions[?(@.type=="Ready")].status` in a schema, or undefined if the schema has no such
- * field.
+ * Returns the target of a JSON path such as `.status.conditions[?(@.type=="Ready")].status` in a schema, or undefined
+ * if the schema has no such field.
  */
 export function findPathTarget(root: Schema, path: string): PathTarget | undefined {
   const steps = path.match(PATH_STEP) ?? [];

@@ -43,20 +43,23 @@ export interface SchemaShape {
   readonly atomic?: boolean;
 }
 
-/** The maximum length of an object's name: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#dns-subdomain-names */
+/**
+ * The maximum length of an object's name:
+ * https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#dns-subdomain-names
+ */
 const MAX_NAME_LENGTH = 253;
 const MAX_NAMESPACE_LENGTH = 63;
 
 /**
- * The schema of a field in a custom resource. It is rendered as a structural schema in the CustomResourceDefinition, and synth validates custom
- * resources against it.
+ * The schema of a field in a custom resource. It is rendered as a structural schema in the CustomResourceDefinition,
+ * and synth validates custom resources against it.
  *
  * @see https://kubernetes.io/docs/tasks/extend-kubernetes/custom-resources/custom-resource-definitions/#specifying-a-structural-schema
  */
 export class Schema {
   /**
-   * An object with fixed fields. A field is required unless it has a default or is `optional`. Unknown fields are refused at synth, and dropped by
-   * the API server.
+   * An object with fixed fields. A field is required unless it has a default or is `optional`. Unknown fields are
+   * refused at synth, and dropped by the API server.
    */
   public static object(properties: Record<string, Schema>, options: ObjectSchemaOptions = {}): Schema {
     return new Schema({
@@ -125,15 +128,18 @@ export class Schema {
   }
 
   /**
-   * A list of unique strings, numbers or booleans. In server-side apply, several field managers can each own items. The order has no meaning.
+   * A list of unique strings, numbers or booleans. In server-side apply, several field managers can each own items. The
+   * order has no meaning.
    */
   public static set(items: Schema, options: ListSchemaOptions = {}): Schema {
     return new Schema({ kind: 'set', options, items, limits: listLimits(options) });
   }
 
   /**
-   * A list of objects that are identified by some of their fields. In server-side apply, several field managers can each own items.
-   * @param keys the names of these fields. Each must be a string, a whole number or a boolean, and must be required or have a default
+   * A list of objects that are identified by some of their fields. In server-side apply, several field managers can
+   * each own items.
+   * @param keys the names of these fields. Each must be a string, a whole number or a boolean, and must be required or
+   * have a default
    */
   public static mapList(keys: string[], items: Schema, options: ListSchemaOptions = {}): Schema {
     return new Schema({ kind: 'mapList', options, items, keys: [...keys], limits: listLimits(options) });
@@ -151,8 +157,9 @@ export class Schema {
   }
 
   /**
-   * A reference to another object by its name: `{ name }`. With `namespaced` there is also an optional `namespace`, with `key` also the `key` in a
-   * Secret or ConfigMap. In server-side apply, one field manager owns the whole reference.
+   * A reference to another object by its name: `{ name }`. With `namespaced` there is also an optional `namespace`,
+   * with `key` also the `key` in a Secret or ConfigMap. In server-side apply, one field manager owns the whole
+   * reference.
    */
   public static reference(options: ReferenceSchemaOptions = {}): Schema {
     const kind = options.kind ?? 'object';
@@ -179,8 +186,8 @@ export class Schema {
   }
 
   /**
-   * Any JSON, which is stored without changes. Use it for values that the controller passes on, such as a pod template. It is not validated, rules
-   * can't read it, and in server-side apply one field manager owns the whole value.
+   * Any JSON, which is stored without changes. Use it for values that the controller passes on, such as a pod template.
+   * It is not validated, rules can't read it, and in server-side apply one field manager owns the whole value.
    */
   public static anything(options: SchemaOptions = {}): Schema {
     return new Schema({ kind: 'anything', options, limits: {} });

@@ -3,8 +3,9 @@ import { SchemaFormat } from './schema-options';
 import { refuse } from '../../core/guarantees/message';
 
 /**
- * The fields from which GitOps tools read the health of an object: kstatus and the health checks of Argo CD compare `observedGeneration` with the
- * object's generation, and read the condition `Ready`. Source of the fields and limits: k8s.io/apimachinery, pkg/apis/meta/v1, Condition.
+ * The fields from which GitOps tools read the health of an object: kstatus and the health checks of Argo CD compare
+ * `observedGeneration` with the object's generation, and read the condition `Ready`. Source of the fields and limits:
+ * k8s.io/apimachinery, pkg/apis/meta/v1, Condition.
  */
 const GENERATION = 'observedGeneration';
 const CONDITIONS = 'conditions';

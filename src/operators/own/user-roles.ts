@@ -4,7 +4,8 @@ import type * as k8s from '../../core/manifests/k8s';
 import { policyRule } from '../../render/builtin/rbac/role';
 
 /*
- * The RBAC permissions of users. Kubernetes adds these rules to its roles view, edit and admin, each of which includes the previous one:
+ * The RBAC permissions of users. Kubernetes adds these rules to its roles view, edit and admin, each of which includes
+ * the previous one:
  * https://kubernetes.io/docs/reference/access-authn-authz/rbac/#user-facing-roles
  * As with built-in kinds, none of these roles may write a status.
  */

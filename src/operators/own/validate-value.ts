@@ -20,7 +20,10 @@ interface ValidatedValue {
   readonly errors: ValueError[];
 }
 
-/** Validates a value like the API server: sets the defaults first, then checks the value against the schema. CEL rules are not evaluated. */
+/**
+ * Validates a value like the API server: sets the defaults first, then checks the value against the schema. CEL rules
+ * are not evaluated.
+ */
 export function validateValue(schema: Schema, input: any, path: string): ValidatedValue {
   const errors: ValueError[] = [];
   const value = normalizeValue(schema, input, path, errors);
@@ -245,7 +248,10 @@ const FORMAT_TESTS: Partial<Record<SchemaFormat, (value: string) => boolean>> = 
   [SchemaFormat.UUID]: (value) => /^[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}$/i.test(value),
 };
 
-/** Converts an RE2 pattern, which the API server uses, to JavaScript. Returns undefined if the meaning could differ; text can't be checked then. */
+/**
+ * Converts an RE2 pattern, which the API server uses, to JavaScript. Returns undefined if the meaning could differ;
+ * text can't be checked then.
+ */
 export function re2ToRegExp(pattern: string): RegExp | undefined {
   // \s matches fewer characters in RE2, and JavaScript has no classes such as [[:alpha:]]
   if (/\\s|\\S|\[:/.test(pattern)) return undefined;

@@ -26,8 +26,9 @@ export interface PrometheusDefinitionsProps {
 }
 
 /**
- * The CustomResourceDefinitions of the Prometheus operator, for clusters in which they are not installed. With them the API server accepts
- * `PodMonitor`, `PrometheusRule` and other kinds, which any compatible program can read. They contain no descriptions.
+ * The CustomResourceDefinitions of the Prometheus operator, for clusters in which they are not installed. With them the
+ * API server accepts `PodMonitor`, `PrometheusRule` and other kinds, which any compatible program can read. They
+ * contain no descriptions.
  */
 export class PrometheusDefinitions extends Construct {
   /** Its CustomResourceDefinitions. */

@@ -1,9 +1,11 @@
 import { CatalogueEntry } from '../vendor/entry';
 
 /**
- * The CRDs of the Prometheus operator, which PodMonitor and PrometheusRule need, without the operator itself. The release contains them without
- * descriptions, because with descriptions six of them are too large for client-side apply (0.93.0: scripts and release.yaml of
- * https://github.com/prometheus-operator/prometheus-operator). They need Kubernetes 1.25, because they contain CEL rules.
+ * The CRDs of the Prometheus operator, which PodMonitor and PrometheusRule need, without the operator itself. The
+ * release contains them without descriptions, because with descriptions six of them are too large for client-side apply
+ * (0.93.0: scripts and release.yaml of
+ * https://github.com/prometheus-operator/prometheus-operator). They need Kubernetes 1.25, because they contain CEL
+ * rules.
  */
 export const PROMETHEUS_OPERATOR: CatalogueEntry = {
   name: 'prometheus-operator',

@@ -91,7 +91,10 @@ export class BuiltinWorkload implements Rendering {
     return this.rendered.patched;
   }
 
-  /** Returns an object. For a task's Job, use the name without the hash. The name of an object in another namespace ends with ` in <namespace>`. */
+  /**
+   * Returns an object. For a task's Job, use the name without the hash. The name of an object in another namespace ends
+   * with ` in <namespace>`.
+   */
   public object(kind: string, name: string): PlannedObject {
     return this.rendered.object(kind, name);
   }
@@ -209,7 +212,10 @@ export class BuiltinWorkload implements Rendering {
     }
   }
 
-  /** Adds one ClusterRole and binding for all components that read their zone. Each component gets an alias, because users' programs look the objects up by its name. */
+  /**
+   * Adds one ClusterRole and binding for all components that read their zone. Each component gets an alias, because
+   * users' programs look the objects up by its name.
+   */
   private addZoneReader(readers: ComponentPlan[]): void {
     for (const manifest of zoneReaderRole(this.plan, readers)) {
       const object = this.add(manifest);

@@ -16,7 +16,10 @@ export function sortedJson(value: unknown, mapString = (text: string) => text): 
   return `{${fields}}`;
 }
 
-/** Longer texts are scripts. There are few of them, they are the same in all workloads, and hashing them each time is slow. */
+/**
+ * Longer texts are scripts. There are few of them, they are the same in all workloads, and hashing them each time is
+ * slow.
+ */
 const MIN_SCRIPT_LENGTH = 2500;
 const scriptHashes = new Map<string, string>();
 

@@ -13,7 +13,10 @@ export const MANAGED_BY_VALUE = 'cdk8s-data';
 /** The labels that are reserved for the library. */
 export const RESERVED_LABELS = [NAME_LABEL, INSTANCE_LABEL, COMPONENT_LABEL, MANAGED_BY_LABEL];
 
-/** Returns the selector of a component's pods. It must never change, because the selector of a StatefulSet can't be changed. */
+/**
+ * Returns the selector of a component's pods. It must never change, because the selector of a StatefulSet can't be
+ * changed.
+ */
 export function selectorLabels(plan: WorkloadPlan, component: string): Record<string, string> {
   return { [NAME_LABEL]: plan.system, [INSTANCE_LABEL]: plan.name, [COMPONENT_LABEL]: component };
 }
@@ -38,7 +41,10 @@ export function workloadLabels(plan: WorkloadPlan): Record<string, string> {
   return { [NAME_LABEL]: plan.system, [INSTANCE_LABEL]: plan.name, [MANAGED_BY_LABEL]: MANAGED_BY_VALUE };
 }
 
-/** Returns the labels of objects that all runs of a job share. `part`: the component or task, if the object belongs to one. */
+/**
+ * Returns the labels of objects that all runs of a job share. `part`: the component or task, if the object belongs to
+ * one.
+ */
 export function crossRunLabels(plan: WorkloadPlan, part?: string): Record<string, string> {
   const planWithoutRun = { ...plan, name: nameWithoutRun(plan) };
   return part === undefined ? workloadLabels(planWithoutRun) : componentLabels(planWithoutRun, part);
@@ -49,7 +55,10 @@ export function partName(plan: Pick<WorkloadPlan, 'name'>, part: string): string
   return `${plan.name}-${part}`;
 }
 
-/** Returns the name of a component's or task's ServiceAccount. All runs of a job share it, because platforms and registries grant permissions to its name. */
+/**
+ * Returns the name of a component's or task's ServiceAccount. All runs of a job share it, because platforms and
+ * registries grant permissions to its name.
+ */
 export function serviceAccountName(plan: WorkloadPlan, part: string): string {
   const existing = plan.components.find(({ name }) => name === part)?.pod?.existingServiceAccount;
   return existing ?? `${nameWithoutRun(plan)}-${part}`;
@@ -60,7 +69,10 @@ function nameWithoutRun({ workName: name, name: run }: WorkloadPlan): string {
   return name ?? run;
 }
 
-/** Returns the name of the object that owns a component's pods, and of its ConfigMap. It includes the run if each run has separate objects. */
+/**
+ * Returns the name of the object that owns a component's pods, and of its ConfigMap. It includes the run if each run
+ * has separate objects.
+ */
 export function podOwnerName(plan: WorkloadPlan, component: ComponentPlan): string {
   const name = partName(plan, component.name);
   return component.run === undefined ? name : `${name}-${component.run}`;
@@ -72,8 +84,8 @@ export function endpointServiceName(plan: WorkloadPlan, endpoint: EndpointPlan):
 }
 
 /**
- * Returns the DNS names of a Service for certificates: `events.orders.svc`, with and without the cluster domain. Clients use both forms, and TLS
- * compares the name that the client used.
+ * Returns the DNS names of a Service for certificates: `events.orders.svc`, with and without the cluster domain.
+ * Clients use both forms, and TLS compares the name that the client used.
  */
 export function serviceDnsNames(service: string, { clusterDomain = 'cluster.local' }: SitePlan): string[] {
   return [service, `${service}.${clusterDomain}`];
@@ -165,7 +177,10 @@ function checkNameLength(path: string, plan: WorkloadPlan, kind: string, name: s
   });
 }
 
-/** Returns a hint how to shorten the plan's name. If the plan is a run of a job, the job's name must be shortened and not that of the run. */
+/**
+ * Returns a hint how to shorten the plan's name. If the plan is a run of a job, the job's name must be shortened and
+ * not that of the run.
+ */
 export function shortenNameRemedy(plan: WorkloadPlan, excessLength: number): string {
   const name = nameWithoutRun(plan);
   const maxLength = name.length - excessLength;

@@ -57,8 +57,8 @@ const NANO_DIGITS = 9;
 const MAX_BINARY_QUANTITY = 2n ** 63n - 1n;
 
 /**
- * Formats a quantity as the API server does: with the largest unit that needs no fraction, of the same family of units (binary or decimal).
- * Returns undefined if the quantity is not valid, or if Kubernetes would change its value.
+ * Formats a quantity as the API server does: with the largest unit that needs no fraction, of the same family of units
+ * (binary or decimal). Returns undefined if the quantity is not valid, or if Kubernetes would change its value.
  */
 export function canonicalQuantity(text: string): string | undefined {
   const match = /^([+-]?)(\d+\.?\d*|\.\d+)(?:([eE])([+-]?\d+)|([numkMGTPE]|[KMGTPE]i))?$/.exec(text);

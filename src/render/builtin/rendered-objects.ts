@@ -12,7 +12,10 @@ const CROSS_RUN_KINDS = ['ServiceAccount', 'PersistentVolumeClaim'];
 /** The shared objects of each app, by their manifest. */
 const crossRunObjects = memoize<Map<string, PlannedObject>, IConstruct>(() => new Map());
 
-/** Returns an identical object that another run of the same job in this app has created, so that it is rendered once, or else a new one. The labels contain the job's name, so objects of other jobs are different. */
+/**
+ * Returns an identical object that another run of the same job in this app has created, so that it is rendered once, or
+ * else a new one. The labels contain the job's name, so objects of other jobs are different.
+ */
 function reuseOrCreateObject(scope: IConstruct, manifest: Manifest, create: () => PlannedObject): PlannedObject {
   if (!CROSS_RUN_KINDS.includes(manifest.kind)) return create();
   const objects = crossRunObjects(scope.node.root);
@@ -64,7 +67,10 @@ export class RenderedObjects {
     );
   }
 
-  /** Registers a former name of an object, because users' programs patch it by that name. `paths`: maps changed paths of the old object to the current ones. */
+  /**
+   * Registers a former name of an object, because users' programs patch it by that name. `paths`: maps changed paths of
+   * the old object to the current ones.
+   */
   public addAlias(name: string, object: PlannedObject, paths: Record<string, string> = {}): void {
     const addJsonPatch = (...patches: JsonPatch[]) =>
       object.addJsonPatch(...patches.map((patch) => withMappedPaths(patch, paths)));
@@ -76,7 +82,10 @@ export class RenderedObjects {
     );
   }
 
-  /** Replaces the content of objects with the manifests at the same positions, which were rendered from a plan with other pods. */
+  /**
+   * Replaces the content of objects with the manifests at the same positions, which were rendered from a plan with
+   * other pods.
+   */
   public replace(objects: PlannedObject[], manifests: Manifest[]): void {
     manifests.forEach((manifest, position) => {
       if (manifest.spec === undefined || CROSS_RUN_KINDS.includes(manifest.kind)) return;
@@ -111,7 +120,8 @@ export class RenderedObjects {
     const namespaceSuffix = namespace === undefined || namespace === this.namespaceName ? '' : ` in ${namespace}`;
     const key = `${kind} ${name}${namespaceSuffix}`;
     const existing = this.rendered.get(key);
-    // A scheduled task and a one-shot task of the same name share their ServiceAccount, and so the access that a cloud has granted to its name.
+    // A scheduled task and a one-shot task of the same name share their ServiceAccount, and so the access that a cloud
+    // has granted to its name.
     if (
       existing &&
       kind === 'ServiceAccount' &&

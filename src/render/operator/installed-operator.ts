@@ -18,7 +18,8 @@ export interface IInstalledOperator {
    *
    * @param path the path of the caller, for the message
    * @param namespaceName the namespace of the custom resources
-   * @throws if it does not watch the namespace, because the API server would accept the custom resources, but no operator would process them
+   * @throws if it does not watch the namespace, because the API server would accept the custom resources, but no
+   * operator would process them
    */
   checkWatches(path: string, namespaceName: string): void;
   /**

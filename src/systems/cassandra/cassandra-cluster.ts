@@ -32,12 +32,14 @@ export interface CassandraClusterProps extends ClusterProps, CassandraOptions {}
 export interface CassandraDevelopmentProps extends DevelopmentClusterProps, CassandraOptions {}
 
 /**
- * Apache Cassandra: one ring in which each zone is a rack, on built-in objects or on k8ssandra-operator. Keyspaces, users and grants are the same for both.
+ * Apache Cassandra: one ring in which each zone is a rack, on built-in objects or on k8ssandra-operator. Keyspaces,
+ * users and grants are the same for both.
  */
 export class CassandraCluster extends DataCluster {
   /**
-   * Declares Cassandra for development: one member with 200m CPU, 1152 MiB of memory and a volume of 2 GiB, which survives no failure.
-   * It has the same names and grants as a cluster from the constructor, and `props` can override each value.
+   * Declares Cassandra for development: one member with 200m CPU, 1152 MiB of memory and a volume of 2 GiB, which
+   * survives no failure. It has the same names and grants as a cluster from the constructor, and `props` can override
+   * each value.
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   public static development(scope: Construct, id: string, props: CassandraDevelopmentProps): CassandraCluster {
@@ -98,7 +100,10 @@ export class CassandraCluster extends DataCluster {
     });
   }
 
-  /** The file with the CA certificate in the containers of a grant, for the values of a chart: `/etc/cassandra/users/trust/ca.crt`. */
+  /**
+   * The file with the CA certificate in the containers of a grant, for the values of a chart:
+   * `/etc/cassandra/users/trust/ca.crt`.
+   */
   public get caFile(): string {
     return this.users.clients.caFile;
   }
@@ -129,8 +134,8 @@ export class CassandraCluster extends DataCluster {
   }
 
   /**
-   * Declares a user. Grants create users themselves, so this is needed for clients outside of this program, and for workloads that share a user.
-   * A user that is removed from the program loses its role.
+   * Declares a user. Grants create users themselves, so this is needed for clients outside of this program, and for
+   * workloads that share a user. A user that is removed from the program loses its role.
    * @param name lower-case letters, digits and hyphens
    * @throws if the name is declared twice or is not valid
    */
@@ -144,8 +149,8 @@ export class CassandraCluster extends DataCluster {
   }
 
   /**
-   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the password and the CA certificate,
-   * and a network policy admits the pods.
+   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the password
+   * and the CA certificate, and a network policy admits the pods.
    * @param chart a chart with the namespace of the workloads
    * @throws if the cluster has no `secretSync`
    */

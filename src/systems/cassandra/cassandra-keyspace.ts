@@ -14,8 +14,9 @@ import { UserGrants } from '../../workloads/cluster/clients/user-grants';
  */
 export interface CassandraKeyspaceOptions {
   /**
-   * Statements that create or extend tables, types and indexes, each with `IF NOT EXISTS`. They run in the keyspace, and again whenever keyspaces
-   * or users change. An edited statement has no effect on an existing table: add an `ALTER TABLE` instead.
+   * Statements that create or extend tables, types and indexes, each with `IF NOT EXISTS`. They run in the keyspace,
+   * and again whenever keyspaces or users change. An edited statement has no effect on an existing table: add an
+   * `ALTER TABLE` instead.
    * @default - none: the workloads create their tables
    */
   readonly schema?: string[];
@@ -31,7 +32,8 @@ export interface CassandraGrantOptions extends PasswordGrantOptions {
    */
   readonly user?: CassandraUser;
   /**
-   * The beginning of the variables' names: `USERS_` gives `USERS_CASSANDRA_PORT`. A workload that uses two clusters needs it for one of them.
+   * The beginning of the variables' names: `USERS_` gives `USERS_CASSANDRA_PORT`. A workload that uses two clusters
+   * needs it for one of them.
    * @default - none
    */
   readonly variablePrefix?: string;
@@ -52,8 +54,9 @@ const NO_TRANSACTIONS = {
 };
 
 /**
- * A keyspace of a `CassandraCluster`, with NetworkTopologyStrategy. If it is removed from the program, it stays in Cassandra with its data. In `reads`
- * of a job or processor it gives `grantRead()`, and in `writes` it gives `grantReadWrite()`.
+ * A keyspace of a `CassandraCluster`, with NetworkTopologyStrategy. If it is removed from the program, it stays in
+ * Cassandra with its data. In `reads` of a job or processor it gives `grantRead()`, and in `writes` it gives
+ * `grantReadWrite()`.
  */
 export class CassandraKeyspace implements ISource, ISink {
   /** @internal */
@@ -77,7 +80,10 @@ export class CassandraKeyspace implements ISource, ISink {
     return `${this.context.clusterName}/${this.keyspaceName}`;
   }
 
-  /** Returns the keyspace for `reads` or `writes`, with options for the grant: `profiles.withOptions({ variablePrefix: 'USERS_' })`. */
+  /**
+   * Returns the keyspace for `reads` or `writes`, with options for the grant:
+   * `profiles.withOptions({ variablePrefix: 'USERS_' })`.
+   */
   public withOptions(options: CassandraGrantOptions): DatabaseFlow {
     return databaseFlow({
       flowName: this.flowName,
@@ -99,12 +105,14 @@ export class CassandraKeyspace implements ISource, ISink {
   }
 
   /**
-   * Lets a workload read and write all tables, and create new ones. It gets a user with a password, a network policy, and the variables
-   * `CASSANDRA_CONTACT_POINTS`, `CASSANDRA_PORT`, `CASSANDRA_LOCAL_DATACENTER`, `CASSANDRA_KEYSPACE`, `CASSANDRA_CONSISTENCY`, `CASSANDRA_USERNAME`,
-   * `CASSANDRA_PASSWORD` and `CASSANDRA_CA_FILE`. Variables that it already has are kept. Set the driver's level to `CASSANDRA_CONSISTENCY`: with
-   * `keepsAcknowledgedWrites`, the cluster refuses writes with `LOCAL_ONE`, which is the default of most drivers.
+   * Lets a workload read and write all tables, and create new ones. It gets a user with a password, a network policy,
+   * and the variables `CASSANDRA_CONTACT_POINTS`, `CASSANDRA_PORT`, `CASSANDRA_LOCAL_DATACENTER`, `CASSANDRA_KEYSPACE`,
+   * `CASSANDRA_CONSISTENCY`, `CASSANDRA_USERNAME`, `CASSANDRA_PASSWORD` and `CASSANDRA_CA_FILE`. Variables that it
+   * already has are kept. Set the driver's level to `CASSANDRA_CONSISTENCY`: with `keepsAcknowledgedWrites`, the
+   * cluster refuses writes with `LOCAL_ONE`, which is the default of most drivers.
    * @param workload anything with pods, as `GrantOptions` lists
-   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
+   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no
+   * `secretSync`
    */
   public grantReadWrite(workload: IConstruct, options: CassandraGrantOptions = {}): CassandraUser {
     const user = this.connect(workload, options);

@@ -1,4 +1,7 @@
-/** The names, ports and paths of a Cassandra cluster. Volumes and clients depend on them, so they must never change. docs/reference/identity.md lists them. */
+/**
+ * The names, ports and paths of a Cassandra cluster. Volumes and clients depend on them, so they must never change.
+ * docs/reference/identity.md lists them.
+ */
 
 export const SYSTEM = 'cassandra';
 

@@ -20,7 +20,10 @@ export function checkKeyspaceName(path: string, name: string): void {
   }
 }
 
-/** Returns the statements of a keyspace without their final semicolons. They run again with each change, so they must be repeatable. */
+/**
+ * Returns the statements of a keyspace without their final semicolons. They run again with each change, so they must be
+ * repeatable.
+ */
 export function resolveSchema(path: string, name: string, options: { readonly schema?: string[] }): string[] {
   const complaint = { path, what: `addKeyspace('${name}')` };
   const { schema = [] } = options;

@@ -87,7 +87,10 @@ export const EXPORTED_METRICS: readonly ExportedMetric[] = [
   FAILED_RANGES,
 ];
 
-/** The values of MBean properties that are exported. Other scopes are omitted, because Cassandra counts each request again by its consistency level. */
+/**
+ * The values of MBean properties that are exported. Other scopes are omitted, because Cassandra counts each request
+ * again by its consistency level.
+ */
 export const EXPORTED_PROPERTY_VALUES = {
   scope: ['Read', 'Write', 'RangeSlice', 'CASRead', 'CASWrite'],
   repairType: ['FULL', 'full'],

@@ -38,7 +38,10 @@ export interface MemberSpec {
   readonly decommissioned: number[];
 }
 
-/** Checks and returns `jvmOptions`. An option must not contain blanks, because the start script splits the options there. */
+/**
+ * Checks and returns `jvmOptions`. An option must not contain blanks, because the start script splits the options
+ * there.
+ */
 export function checkJvmOptions(path: string, options: string[] = []): string[] {
   for (const option of Array.isArray(options) ? options : [undefined]) {
     if (typeof option !== 'string' || !/^-\S+$/.test(option)) {
@@ -103,7 +106,10 @@ export function serverJvmOptions({
   ];
 }
 
-/** Returns the variables and permissions with which a new member finds its zone. A member with data reads its rack from the volume. */
+/**
+ * Returns the variables and permissions with which a new member finds its zone. A member with data reads its rack from
+ * the volume.
+ */
 function zoneLookup(
   { name, replicas, site }: PlanRequest,
   { zones }: Ring,
@@ -124,10 +130,16 @@ function zoneLookup(
       };
 }
 
-/** member.py writes the file when nodetool has reported the mode NORMAL. Until then nothing restarts a member, because a bootstrap can take days. */
+/**
+ * member.py writes the file when nodetool has reported the mode NORMAL. Until then nothing restarts a member, because a
+ * bootstrap can take days.
+ */
 const READY_FILE = `${RUN_PATH}/ready`;
 
-/** Begins the handshake of Java RMI on the port of nodetool, because the kernel still accepts the connections of a frozen JVM. */
+/**
+ * Begins the handshake of Java RMI on the port of nodetool, because the kernel still accepts the connections of a
+ * frozen JVM.
+ */
 const JVM_CHECK_COMMAND = "exec 3<>/dev/tcp/127.0.0.1/7199 && printf 'JRMI\\0\\2K' >&3 && read -t 10 -n 1 <&3";
 
 /** The probes use no file of the ConfigMap, because a rollback would remove it from all running members at once. */
@@ -170,7 +182,8 @@ export function nodeComponent(request: PlanRequest, member: MemberSpec): Compone
       { ...CQL_PORT, audience: Audience.CLIENTS, peers: [NODE] },
       { ...INTERNODE_PORT, audience: Audience.PEERS, peers: [NODE] },
     ],
-    // Cassandra 5 identifies its members by their addresses, and fails if a new pod gets the former address of another (CASSANDRA-19221).
+    // Cassandra 5 identifies its members by their addresses, and fails if a new pod gets the former address of another
+    // (CASSANDRA-19221).
     stableAddresses: true,
     environment: {
       ADMIN,

@@ -16,7 +16,9 @@ import { backupBytesPerSecond, fullCopyBackupPlan, restorePlan } from '../../wor
 import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { PlanRequest } from '../../workloads/cluster/engine';
 
-/** An allowance for one start of a member. During a restore the operator starts each member twice, one after the other. */
+/**
+ * An allowance for one start of a member. During a restore the operator starts each member twice, one after the other.
+ */
 const MEMBER_START_SECONDS = 120;
 
 /** Returns the superusers that the operator creates. Each has a Secret with the same name. */
@@ -96,7 +98,8 @@ function nodeForOperator(builtin: ComponentPlan, member: MemberSpec, image: stri
 
 function certificatesForOperator(request: PlanRequest): CertificatePlan[] {
   const { name, namespaceName, site } = request;
-  // Java's driver checks the name that DNS has for a member's address, which can belong to any of the Services that select it.
+  // Java's driver checks the name that DNS has for a member's address, which can belong to any of the Services that
+  // select it.
   const services = [
     name,
     `${name}-seed-service`,
@@ -163,7 +166,10 @@ function backupAgeTask(
   };
 }
 
-/** Lets the setup task log in as the operator's superuser. It keeps the official image, which its scripts are tested with. */
+/**
+ * Lets the setup task log in as the operator's superuser. It keeps the official image, which its scripts are tested
+ * with.
+ */
 export function withOperatorLogin({ name, version }: WorkloadPlan, task: TaskPlan, imageRegistry?: string): TaskPlan {
   const { admin } = operatorRoles(name);
   return {

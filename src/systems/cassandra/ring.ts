@@ -20,7 +20,10 @@ export interface Ring {
 /** The code that lets an operator run the cluster, for hints. */
 export const OPERATOR_PROP_CODE = "operator: K8ssandraOperator.existing({ version: '1.32.5', watches: [...] })";
 
-/** How a person removes members. Without the cleanup, the remaining members have old rows of the ranges that they get back, but not their deletions. */
+/**
+ * How a person removes members. Without the cleanup, the remaining members have old rows of the ranges that they get
+ * back, but not their deletions.
+ */
 export function describeRemovalSteps(decommissioned = 'them as decommissioned'): string {
   return (
     'run nodetool cleanup on each member that stays, or deleted rows come back; ' +
@@ -78,7 +81,9 @@ export function rackZones({ components: [node] }: WorkloadPlan): string[] {
   return racks === SINGLE_RACK ? [] : racks.split(' ');
 }
 
-/** A member can't change its rack, so if zones are racks, the spread over zones is required whatever the guarantees are. */
+/**
+ * A member can't change its rack, so if zones are racks, the spread over zones is required whatever the guarantees are.
+ */
 export function ringPlacement({ promise, site, replicas }: PlanRequest, { zones }: Ring): PlacementPlan[] {
   return memberPlacement(promise, site, replicas).map((placement) =>
     placement.over === Domain.ZONE && zones.length > 0 ? { ...placement, hard: true } : placement,
@@ -101,7 +106,10 @@ export function ringGroup({ promise }: PlanRequest, { copies, zones }: Ring): Gr
   };
 }
 
-/** Returns the members that a person has decommissioned. Kafka's `draining` is refused, because nothing would move the data. */
+/**
+ * Returns the members that a person has decommissioned. Kafka's `draining` is refused, because nothing would move the
+ * data.
+ */
 export function resolveDecommissioned(
   { path, replicas, operatorName }: PlanRequest,
   options: CassandraOptions,

@@ -47,7 +47,10 @@ function durableWriteSettings({ copies }: Ring): Settings {
   };
 }
 
-/** Returns the settings that apply with and without an operator, each as a YAML value, and those of the user that contradict a guarantee. */
+/**
+ * Returns the settings that apply with and without an operator, each as a YAML value, and those of the user that
+ * contradict a guarantee.
+ */
 export function resolveSettings(request: PlanRequest, ring: Ring, config: Settings, isKnownVersion: boolean) {
   const {
     path,
@@ -60,7 +63,8 @@ export function resolveSettings(request: PlanRequest, ring: Ring, config: Settin
     // By default the process stays alive without its ports, so that Kubernetes would not restart it.
     disk_failure_policy: 'die',
     commit_failure_policy: 'die',
-    // By default a new ring writes the formats of Cassandra 4, and needs two more rolling restarts before the next major version.
+    // By default a new ring writes the formats of Cassandra 4, and needs two more rolling restarts before the next
+    // major version.
     storage_compatibility_mode: 'NONE',
     ...(keepsAcknowledgedWrites ? durableWriteSettings(ring) : { commitlog_sync: 'periodic' }),
     ...config,
@@ -81,7 +85,10 @@ export function resolveSettings(request: PlanRequest, ring: Ring, config: Settin
   return { settings, conflicts: keepsAcknowledgedWrites ? settingConflicts(config, ring) : [] };
 }
 
-/** The members take turns, and each repairs its ranges once a day. The user's values are added, because Cassandra's own default is no repair. */
+/**
+ * The members take turns, and each repairs its ranges once a day. The user's values are added, because Cassandra's own
+ * default is no repair.
+ */
 function autoRepairSettings(path: string, declared: unknown): Settings {
   const userSettings = asMap(declared);
   const types = asMap(userSettings.repair_type_overrides);

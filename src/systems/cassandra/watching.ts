@@ -178,8 +178,8 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
 }
 
 /**
- * A thread that waits for a page of the commit log stops the whole JVM, and with it the exporter. One that waits for fsync
- * blocks only the writes. A pod that waits for its turn to join has never had metrics.
+ * A thread that waits for a page of the commit log stops the whole JVM, and with it the exporter. One that waits for
+ * fsync blocks only the writes. A pod that waits for its turn to join has never had metrics.
  */
 function stalledMembers(request: PlanRequest): string {
   const series = seriesSelector(request);

@@ -30,7 +30,10 @@ function formatSameStartSavepoint(before: DeclaredRun, name: string): string {
   return formatRestoreFrom({ ...before, name }).replace('restoreFrom: ', '');
 }
 
-/** Returns the advice to stop the job with a savepoint in one commit, and to start the changed program from it in the next. */
+/**
+ * Returns the advice to stop the job with a savepoint in one commit, and to start the changed program from it in the
+ * next.
+ */
 export function describeTwoCommits(before: DeclaredRun, savepoint: string): string {
   const resumed = before.suspended ? 'without suspended and ' : '';
   return (
@@ -39,7 +42,10 @@ export function describeTwoCommits(before: DeclaredRun, savepoint: string): stri
   );
 }
 
-/** Returns the `restoreFrom` of a named run followed by " and ", for advice in which it must stay. Empty for the first run and for a release. */
+/**
+ * Returns the `restoreFrom` of a named run followed by " and ", for advice in which it must stay. Empty for the first
+ * run and for a release.
+ */
 export function describeKeptRestoreFrom(before: DeclaredRun): string {
   return before.name === undefined || before.release !== undefined ? '' : `${formatRestoreFrom(before)} and `;
 }
@@ -63,7 +69,10 @@ export function formatEmptyRestore(before: DeclaredRun, after: DeclaredRun): str
   return `restoreFrom: Savepoint.none('${after.release === undefined ? name : '<new name>'}')`;
 }
 
-/** Returns the finding for `suspended`. `savepoint`: a name for `upgrade`, if the job has transactions that may time out. */
+/**
+ * Returns the finding for `suspended`. `savepoint`: a name for `upgrade`, if the job has transactions that may time
+ * out.
+ */
 export function suspensionFinding(savepoint?: string): ProcessorChange {
   const transactionHint =
     savepoint === undefined
@@ -74,7 +83,11 @@ export function suspensionFinding(savepoint?: string): ProcessorChange {
   return { effect: Effect.RESOURCES_CHANGED, path: ['suspended'], is: true, remedy };
 }
 
-/** Returns advice for the case that no TaskManager of `before` ever ran, so that the store has no record of its start. Neither the manifests nor the store show that. The run `after` then waits, or continues from the state that `before` was meant to replace. */
+/**
+ * Returns advice for the case that no TaskManager of `before` ever ran, so that the store has no record of its start.
+ * Neither the manifests nor the store show that. The run `after` then waits, or continues from the state that `before`
+ * was meant to replace.
+ */
 export function describeNeverStartedCase(before: DeclaredRun, after: DeclaredRun): string {
   const needsStartRecord = isRollback(after)
     ? after.savepoint === before.name

@@ -34,9 +34,9 @@ import {
 } from '../../core/changes/system-change';
 
 /*
- * Each run of a stream processor with state is a separate Job. It starts from the last checkpoint of the previous run, or from a savepoint. Flink
- * stores the result of an ended job under the ID of its run, and never starts that run again (docs/flink/named-runs.md). release-changes.ts judges
- * processors with `release`.
+ * Each run of a stream processor with state is a separate Job. It starts from the last checkpoint of the previous run,
+ * or from a savepoint. Flink stores the result of an ended job under the ID of its run, and never starts that run again
+ * (docs/flink/named-runs.md). release-changes.ts judges processors with `release`.
  */
 
 /** Reports how changed manifests affect the state of each processor. */
@@ -256,7 +256,10 @@ function canFindState(before: DeclaredRun, after: DeclaredRun): boolean {
   );
 }
 
-/** The manifests don't show the maxParallelism of a run before the previous one. It can differ if the previous run started without state. */
+/**
+ * The manifests don't show the maxParallelism of a run before the previous one. It can differ if the previous run
+ * started without state.
+ */
 function judgeEarlierMaxParallelism(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   if (before.maxParallelism === after.maxParallelism && !before.startsEmpty) return undefined;
   const remedy = `the job only starts if run ${after.savepoint} had the maxParallelism ${after.maxParallelism} too`;
@@ -295,7 +298,10 @@ function judgeRollback(before: DeclaredRun, after: DeclaredRun): ProcessorChange
   return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
-/** A run that starts from a checkpoint of the previous run. Another state backend can read savepoints, but no checkpoints. */
+/**
+ * A run that starts from a checkpoint of the previous run. Another state backend can read savepoints, but no
+ * checkpoints.
+ */
 function judgeStartFromCheckpoint(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   if (after.name === undefined || !after.fallsBackToLastState) return undefined;
   const firstStep = `To change it, ${describeTwoCommits(before, after.name)}`;
@@ -313,7 +319,11 @@ function judgeStartFromCheckpoint(before: DeclaredRun, after: DeclaredRun): Proc
   return { effect: Effect.RESOURCES_CHANGED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
-/** Returns advice for the case that the `restoreFrom` of `before` never took effect. The store shows that a run has replaced the state only if its TaskManagers have recorded that. Otherwise the last checkpoint belongs to an earlier run. */
+/**
+ * Returns advice for the case that the `restoreFrom` of `before` never took effect. The store shows that a run has
+ * replaced the state only if its TaskManagers have recorded that. Otherwise the last checkpoint belongs to an earlier
+ * run.
+ */
 function describeUnappliedRestore(before: DeclaredRun, after: DeclaredRun): string {
   if (before.recordsStart || before.name === undefined || before.name === before.savepoint) {
     return describeNeverStartedCase(before, after);
@@ -321,7 +331,10 @@ function describeUnappliedRestore(before: DeclaredRun, after: DeclaredRun): stri
   return `. If run ${before.name} has never completed a checkpoint, write ${formatRestoreFrom({ ...before, name: after.name })} instead`;
 }
 
-/** A run that follows `upgrade`. If the job never ran, there is no savepoint, and the run starts from the last state in the store. */
+/**
+ * A run that follows `upgrade`. If the job never ran, there is no savepoint, and the run starts from the last state in
+ * the store.
+ */
 function judgeStartFromSavepoint(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   if (after.path !== undefined) return judgeReplacedState(before, after);
   const hadOtherStart = before.name !== undefined && before.name !== before.savepoint;
@@ -344,7 +357,10 @@ function judgeStateFolder(before: DeclaredRun, after: DeclaredRun): ProcessorCha
   return { effect: Effect.STATE_REPLACED, path: ['state'], was: before.folder, is: after.folder, remedy };
 }
 
-/** An operator takes over. It starts the job from the declared path of a savepoint, and without a path it starts the job without state. */
+/**
+ * An operator takes over. It starts the job from the declared path of a savepoint, and without a path it starts the job
+ * without state.
+ */
 function judgeMoveToOperator(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   if (after.path !== undefined && before.upgrade !== undefined) {
     return judgeMaxParallelism(before, after) ?? judgeReplacedState(before, after);

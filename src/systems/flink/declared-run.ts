@@ -30,7 +30,10 @@ export interface DeclaredRun {
   readonly path?: string;
   /** The name of that savepoint, if the declaration contains no path. */
   readonly savepoint?: string;
-  /** Whether it starts from the last state of the previous run if that savepoint does not exist. In manifests of release 7a4735d, the JobManagers wait for the savepoint. */
+  /**
+   * Whether it starts from the last state of the previous run if that savepoint does not exist. In manifests of release
+   * 7a4735d, the JobManagers wait for the savepoint.
+   */
   readonly fallsBackToLastState: boolean;
   /** Whether it is declared with `Savepoint.none`. */
   readonly startsEmpty: boolean;
@@ -161,7 +164,10 @@ function readOperatorRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
   };
 }
 
-/** Reads the file with facts. Manifests of 622ad5b have none, but show the Kafka clusters in the names of the volumes in `template`. */
+/**
+ * Reads the file with facts. Manifests of 622ad5b have none, but show the Kafka clusters in the names of the volumes in
+ * `template`.
+ */
 function readFacts(
   { files }: DeclaredSystem,
   template: string,
@@ -194,7 +200,10 @@ export function formatRestoreFrom({ name, path, savepoint, redeploys }: Declared
   return `restoreFrom: Savepoint.named('${savepoint}'${savepoint === name ? '' : `, '${name}'`})`;
 }
 
-/** Whether the run goes back to the savepoint of another run: `Savepoint.named` with two names. That savepoint must exist. */
+/**
+ * Whether the run goes back to the savepoint of another run: `Savepoint.named` with two names. That savepoint must
+ * exist.
+ */
 export function isRollback({ name, savepoint }: DeclaredRun): boolean {
   return savepoint !== undefined && savepoint !== name;
 }
@@ -234,7 +243,10 @@ export function suggestRunName(...names: (string | undefined)[]): string {
   return `${parts.stem}${Math.max(...usedNumbers) + 1}`.slice(-MAX_SAVEPOINT_NAME_LENGTH).replace(/^-+/, '');
 }
 
-/** Splits `r8` into `r` and 8. The hash of a commit can also end with digits, but the rest is rarely equal to that of another hash. */
+/**
+ * Splits `r8` into `r` and 8. The hash of a commit can also end with digits, but the rest is rarely equal to that of
+ * another hash.
+ */
 function parseNumberedName(name: string): { stem: string; number: number } | undefined {
   const [, stem, digits] = /^(.*?)(\d+)$/.exec(name) ?? [];
   return digits === undefined ? undefined : { stem, number: Number(digits) };

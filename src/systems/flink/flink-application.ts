@@ -20,11 +20,15 @@ const SCRIPT_PATH = /^(\/[\w.+-]+)+\.(py|zip)$/;
 const USER_FOLDER = '/opt/flink/usrlib';
 const JAR_URI = /^local:\/\/(\/[\w.+-]+)+\.jar$/;
 
-/** The main class for Python programs: https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/resource-providers/standalone/docker/ */
+/**
+ * The main class for Python programs:
+ * https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/resource-providers/standalone/docker/
+ */
 const PYTHON_DRIVER = 'org.apache.flink.client.python.PythonDriver';
 
 /**
- * A program on Apache Flink 1.20 or later, in application mode: each program has separate JobManagers (`leader` in names) and TaskManagers (`worker`).
+ * A program on Apache Flink 1.20 or later, in application mode: each program has separate JobManagers (`leader` in
+ * names) and TaskManagers (`worker`).
  */
 export class FlinkApplication implements IStreamApplication {
   /**
@@ -81,7 +85,8 @@ export class FlinkApplication implements IStreamApplication {
   }
 
   /**
-   * A program in Flink SQL, on Flink 2.0 or later. It needs no jar: the image only adds the connectors to the official one.
+   * A program in Flink SQL, on Flink 2.0 or later. It needs no jar: the image only adds the connectors to the official
+   * one.
    * @throws if the statements start several jobs, or change settings that belong into `config`
    */
   public static sql(options: FlinkSqlOptions): FlinkApplication {

@@ -33,19 +33,21 @@ export enum FlinkLogLevel {
  */
 export interface FlinkMemoryOptions {
   /**
-   * The fraction of Flink's memory (the total without metaspace and overhead of the JVM) for RocksDB, sorting and Python: from 0 to less than 1.
-   * @default - 0.4, as in Flink; 0 for a program in a jar with `FlinkStateBackend.HASHMAP`, which needs no managed memory
+   * The fraction of Flink's memory (the total without metaspace and overhead of the JVM) for RocksDB, sorting and
+   * Python: from 0 to less than 1.
+   * @default - 0.4, as in Flink; 0 for a program in a jar with `FlinkStateBackend.HASHMAP`, which needs no managed
+   * memory
    */
   readonly managedFraction?: number;
   /**
-   * The fraction of Flink's memory for network buffers: from 0 to less than 1. They get at least 64 MiB. Many shuffles at a high parallelism need
-   * more.
+   * The fraction of Flink's memory for network buffers: from 0 to less than 1. They get at least 64 MiB. Many shuffles
+   * at a high parallelism need more.
    * @default - 0.1, as in Flink
    */
   readonly networkFraction?: number;
   /**
-   * Memory for loaded classes: 64 MiB or more. Programs with many dependencies need more than the default. If it is too small, the program fails with
-   * `OutOfMemoryError: Metaspace`.
+   * Memory for loaded classes: 64 MiB or more. Programs with many dependencies need more than the default. If it is too
+   * small, the program fails with `OutOfMemoryError: Metaspace`.
    * @default - Size.mebibytes(256), as in Flink
    */
   readonly metaspace?: Size;
@@ -88,8 +90,8 @@ export interface FlinkOptions {
   /** The version of Flink in the image. */
   readonly version: FlinkVersion;
   /**
-   * The image with Flink and the program: the official image (`docker.io/library/flink`) with the program added. It needs bash and curl, which the
-   * official image contains.
+   * The image with Flink and the program: the official image (`docker.io/library/flink`) with the program added. It
+   * needs bash and curl, which the official image contains.
    */
   readonly image: string;
   /**
@@ -98,19 +100,21 @@ export interface FlinkOptions {
    */
   readonly arguments?: string[];
   /**
-   * Number of task slots of each TaskManager: 1 to 128. Each slot runs one parallel instance of the program. The slots share the TaskManager's memory.
+   * Number of task slots of each TaskManager: 1 to 128. Each slot runs one parallel instance of the program. The slots
+   * share the TaskManager's memory.
    * @default 1
    */
   readonly slotsPerWorker?: number;
   /**
-   * Number of TaskManagers. Those that the parallelism does not need are standbys. They replace a lost TaskManager immediately, before its pod runs again.
+   * Number of TaskManagers. Those that the parallelism does not need are standbys. They replace a lost TaskManager
+   * immediately, before its pod runs again.
    * @default - as many as the parallelism needs
    */
   readonly workers?: number;
   /**
-   * The highest parallelism that the state ever allows: 1 to 32768. It is the number of key groups into which Flink divides the state. It can't be
-   * changed once there is state, because Flink can't read state that was written with a different number. A number with many divisors distributes the
-   * state evenly.
+   * The highest parallelism that the state ever allows: 1 to 32768. It is the number of key groups into which Flink
+   * divides the state. It can't be changed once there is state, because Flink can't read state that was written with a
+   * different number. A number with many divisors distributes the state evenly.
    * @see https://nightlies.apache.org/flink/flink-docs-stable/docs/dev/datastream/execution/parallel/#setting-the-maximum-parallelism
    * @default 720
    */
@@ -121,8 +125,8 @@ export interface FlinkOptions {
    */
   readonly stateBackend?: FlinkStateBackend;
   /**
-   * Whether the run drops the state of operators that its program no longer has. Remove it with the next release, because it also drops the state of an
-   * operator whose `uid` changes by mistake.
+   * Whether the run drops the state of operators that its program no longer has. Remove it with the next release,
+   * because it also drops the state of an operator whose `uid` changes by mistake.
    * @default false - a job with such state does not start
    */
   readonly ignoreUnclaimedState?: boolean;
@@ -132,8 +136,9 @@ export interface FlinkOptions {
    */
   readonly leaderResources?: ContainerResources;
   /**
-   * CPU, memory and disk of each TaskManager. `ephemeralStorage` is the disk space for the state in RocksDB. The node must have this much
-   * free space, and a TaskManager that uses more is evicted. It can't be combined with `localRecovery`, which adds a volume for the state.
+   * CPU, memory and disk of each TaskManager. `ephemeralStorage` is the disk space for the state in RocksDB. The node
+   * must have this much free space, and a TaskManager that uses more is evicted. It can't be combined with
+   * `localRecovery`, which adds a volume for the state.
    * @default - one core for each slot, 4 GiB of memory, no limit for the disk
    */
   readonly workerResources?: ContainerResources;
@@ -143,13 +148,14 @@ export interface FlinkOptions {
    */
   readonly memory?: FlinkMemoryOptions;
   /**
-   * Adds a volume to each TaskManager, from which it recovers its state after a restart, instead of reading it from the store. TaskManagers are then updated
-   * one after the other.
+   * Adds a volume to each TaskManager, from which it recovers its state after a restart, instead of reading it from the
+   * store. TaskManagers are then updated one after the other.
    * @default - none: restarted TaskManagers read all state from the store
    */
   readonly localRecovery?: FlinkLocalRecoveryOptions;
   /**
-   * The level of Log4j's root logger in JobManagers and TaskManagers. With `state` and without an operator, a change needs a higher `release`.
+   * The level of Log4j's root logger in JobManagers and TaskManagers. With `state` and without an operator, a change
+   * needs a higher `release`.
    * @default FlinkLogLevel.INFO
    */
   readonly logLevel?: FlinkLogLevel;
@@ -166,8 +172,8 @@ export interface FlinkOptions {
    */
   readonly secretEnvironment?: FlinkSecretVariable[];
   /**
-   * Additional settings of Flink. Settings that the library derives are rejected, also under their older names, and so are settings that contradict a
-   * guarantee or contain secrets.
+   * Additional settings of Flink. Settings that the library derives are rejected, also under their older names, and so
+   * are settings that contradict a guarantee or contain secrets.
    * @see https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/config/
    * @default - none
    */
@@ -205,11 +211,12 @@ export interface FlinkPythonOptions extends FlinkOptions {
  */
 export interface FlinkSqlOptions extends FlinkOptions {
   /**
-   * The statements, each with a semicolon at its end: definitions of tables, views and functions, and then one `INSERT` or one
-   * `EXECUTE STATEMENT SET`. They are part of the manifests, so they must not contain secrets.
+   * The statements, each with a semicolon at its end: definitions of tables, views and functions, and then one `INSERT`
+   * or one `EXECUTE STATEMENT SET`. They are part of the manifests, so they must not contain secrets.
    *
-   * Each topic and store in `reads` and `writes` is a table without columns that has the options for the connection. A table inherits them with
-   * `LIKE` and the name in backticks: `<cluster>/<topic>` for a topic, the address for a store, such as `s3://<bucket>/<path>`.
+   * Each topic and store in `reads` and `writes` is a table without columns that has the options for the connection. A
+   * table inherits them with `LIKE` and the name in backticks: `<cluster>/<topic>` for a topic, the address for a
+   * store, such as `s3://<bucket>/<path>`.
    */
   readonly statements: string;
 }

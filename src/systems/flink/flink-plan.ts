@@ -97,7 +97,8 @@ import { storeExample } from '../../core/store/example';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /**
- * The plan of a Flink application: leaders (JobManagers), of which one is active and the others are standbys, and workers (TaskManagers).
+ * The plan of a Flink application: leaders (JobManagers), of which one is active and the others are standbys, and
+ * workers (TaskManagers).
  */
 
 /** The program of a job, without the savepoint from which it starts. */
@@ -129,7 +130,10 @@ const UNLIMITED_ATTEMPTS = 2147483647;
 const SHUTDOWN_TIMES: FarewellPlan = { waitSeconds: 0, stopSeconds: 30, graceSeconds: 60 };
 const MAX_ARGUMENT_BYTES = 100 * 1024;
 
-/** Returns the plan of a program. `python`: whether it is a Python program, which also needs managed memory for its Python processes. */
+/**
+ * Returns the plan of a program. `python`: whether it is a Python program, which also needs managed memory for its
+ * Python processes.
+ */
 export function flinkPlan(
   request: StreamRequest,
   options: FlinkOptions,
@@ -209,7 +213,10 @@ export function flinkPlan(
   };
 }
 
-/** Returns the state backend. A processor without state needs no disk, so it keeps its working state on the heap by default. */
+/**
+ * Returns the state backend. A processor without state needs no disk, so it keeps its working state on the heap by
+ * default.
+ */
 function resolveStateBackend(path: string, options: FlinkOptions, keepsState: boolean): FlinkStateBackend {
   const { stateBackend = keepsState ? FlinkStateBackend.ROCKSDB : FlinkStateBackend.HASHMAP } = options;
   if (Object.values(FlinkStateBackend).includes(stateBackend)) return stateBackend;
@@ -346,7 +353,10 @@ const NAMED_RUN_REMEDY =
   "write restoreFrom: Savepoint.named('...') with a new name, so that the changed program continues from the last checkpoint. To stop the current program with a savepoint first, apply upgrade: Savepoint.to('...') with the same name";
 const RELEASE_REMEDY = 'raise release, so that the changed program continues from the last checkpoint';
 
-/** Returns the fields of leaders with state. Their metadata is stored under the ID of the run, so a changed program needs a new run. */
+/**
+ * Returns the fields of leaders with state. Their metadata is stored under the ID of the run, so a changed program
+ * needs a new run.
+ */
 function statefulLeaderFields(request: StreamRequest): Pick<ComponentPlan, 'life' | 'run' | 'update' | 'finish'> {
   return {
     life: ComponentLife.RUN_TO_COMPLETION,
@@ -356,20 +366,25 @@ function statefulLeaderFields(request: StreamRequest): Pick<ComponentPlan, 'life
   };
 }
 
-/** Leaders that are stopped keep their metadata in the API server, so the same run continues from its last checkpoint. */
+/**
+ * Leaders that are stopped keep their metadata in the API server, so the same run continues from its last checkpoint.
+ */
 function suspendedField({ suspended }: StreamRequest): { suspended?: boolean } {
   return suspended ? { suspended } : {};
 }
 
-/** The fields of a leader without state. It is stopped before the changed one starts, because two at the same time would both read and write. */
+/**
+ * The fields of a leader without state. It is stopped before the changed one starts, because two at the same time would
+ * both read and write.
+ */
 const STATELESS_LEADER_FIELDS: Pick<ComponentPlan, 'life' | 'update'> = {
   life: ComponentLife.STATELESS,
   update: { order: UpdateOrder.ALL_AT_ONCE },
 };
 
 /**
- * Returns the permissions of leaders. `create`, `list` and `watch` can't be limited to names. The other verbs are limited if the names of the
- * ConfigMaps are known for the version.
+ * Returns the permissions of leaders. `create`, `list` and `watch` can't be limited to names. The other verbs are
+ * limited if the names of the ConfigMaps are known for the version.
  */
 function leaderPermissions(
   request: StreamRequest,
@@ -387,7 +402,10 @@ function leaderPermissions(
   ];
 }
 
-/** Returns the arguments of start-leader.sh. Everything after `--` is passed to the program, even if it looks like an option of Flink. */
+/**
+ * Returns the arguments of start-leader.sh. Everything after `--` is passed to the program, even if it looks like an
+ * option of Flink.
+ */
 function leaderArguments({ archive, entry, arguments: args }: Program): string[] {
   return [
     ...(entry === undefined ? [] : ['--job-classname', entry]),
@@ -397,7 +415,10 @@ function leaderArguments({ archive, entry, arguments: args }: Program): string[]
   ];
 }
 
-/** Returns the mounted ConfigMap with the path from which the leaders start. They wait until the Job of `upgrade` or the first worker creates it. */
+/**
+ * Returns the mounted ConfigMap with the path from which the leaders start. They wait until the Job of `upgrade` or the
+ * first worker creates it.
+ */
 function savepointMount(request: StreamRequest): ConfigMountPlan[] {
   const record = findStartRecordName(request);
   return record === undefined ? [] : [{ name: 'savepoint', configMapName: record, path: SAVEPOINT_PATH }];
@@ -589,7 +610,10 @@ function scriptProbe(kind: 'ready' | 'alive'): CheckPlan {
 
 const WORKER_ALIVE_SCRIPT = 'worker-alive.sh';
 
-/** Four failures take as long as Flink's `heartbeat.timeout`. A worker keeps nothing that a kill would lose, and a frozen one ignores SIGTERM. */
+/**
+ * Four failures take as long as Flink's `heartbeat.timeout`. A worker keeps nothing that a kill would lose, and a
+ * frozen one ignores SIGTERM.
+ */
 function workerLivenessProbe(): CheckPlan {
   return {
     ...scriptProbe('alive'),
@@ -623,8 +647,8 @@ function podPlacement({ promise, site }: StreamRequest, replicas: number): Place
 }
 
 /**
- * Returns the groups. The leaders elect an active leader through the API server. All state of the workers is also in the store: if a worker is lost,
- * the work pauses, and continues from the store.
+ * Returns the groups. The leaders elect an active leader through the API server. All state of the workers is also in
+ * the store: if a worker is lost, the work pauses, and continues from the store.
  */
 function processorGroups({ state, request, work, settings }: Processor, [leaders]: ComponentPlan[]): GroupPlan[] {
   return [

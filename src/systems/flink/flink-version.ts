@@ -2,7 +2,9 @@ import { resolveVersion, minorOf, SupportedVersions, versionCode, versionNumbers
 
 /** The oldest version that the library accepts. */
 export const OLDEST_FLINK = '1.20.0';
-/** Minor versions that this library's tests run on a real cluster: the suites `flink`, `flink-controls` and `pipeline`. */
+/**
+ * Minor versions that this library's tests run on a real cluster: the suites `flink`, `flink-controls` and `pipeline`.
+ */
 export const TESTED_FLINK_MINORS = ['2.3'];
 /** The last minor version of Flink 2 for which the names of its ConfigMaps are known. */
 const LAST_KNOWN_MINOR = 3;
@@ -26,9 +28,11 @@ export class FlinkVersion {
   public static readonly V2_3_0 = FlinkVersion.of('2.3.0');
 
   /**
-   * Returns any version from 1.20 on. A minor version other than those of the constants is accepted and marked as untested in the manifests.
+   * Returns any version from 1.20 on. A minor version other than those of the constants is accepted and marked as
+   * untested in the manifests.
    * @param version `major.minor.patch`
-   * @throws below 1.20, because older versions have other names for the settings that define where and how often checkpoints are written
+   * @throws below 1.20, because older versions have other names for the settings that define where and how often
+   * checkpoints are written
    */
   public static of(version: string): FlinkVersion {
     return new FlinkVersion(version);
@@ -45,7 +49,10 @@ export class FlinkVersion {
   public readonly minor: string;
   /** Whether this library's tests cover this minor version. */
   public readonly proven: boolean;
-  /** Whether it reads its configuration from `config.yaml`, as standard YAML. Older versions read `flink-conf.yaml` line by line. */
+  /**
+   * Whether it reads its configuration from `config.yaml`, as standard YAML. Older versions read `flink-conf.yaml` line
+   * by line.
+   */
   public readonly standardYaml: boolean;
 
   /** Whether the names of the ConfigMaps that this minor version creates are known. @internal */

@@ -23,8 +23,9 @@ const MAX_WHOLE_RELEASE_LENGTH = 7;
 const RELEASE_SUFFIX_LENGTH = 4;
 
 /**
- * Returns the name of a run, or undefined for the first named run. That of a release is its number, or the end of a long one, and a hash:
- * `1-4-2-5c8a1e`. The hash keeps it apart from earlier named runs, whose names may be versions too.
+ * Returns the name of a run, or undefined for the first named run. That of a release is its number, or the end of a
+ * long one, and a hash: `1-4-2-5c8a1e`. The hash keeps it apart from earlier named runs, whose names may be versions
+ * too.
  */
 export function runName({ release, restoreFrom }: Pick<StreamRequest, 'release' | 'restoreFrom'>): string | undefined {
   if (release === undefined) return restoreFrom?.name;
@@ -34,9 +35,9 @@ export function runName({ release, restoreFrom }: Pick<StreamRequest, 'release' 
 }
 
 /**
- * Returns the name under which a run finds its metadata in the API server. Each run has a different one. Names of processors contain no dots, so this
- * name can't be equal to that of a run of another processor. Flink derives names of ConfigMaps and values of labels from it
- * (KubernetesLeaderElectionHaServices), which may contain dots.
+ * Returns the name under which a run finds its metadata in the API server. Each run has a different one. Names of
+ * processors contain no dots, so this name can't be equal to that of a run of another processor. Flink derives names of
+ * ConfigMaps and values of labels from it (KubernetesLeaderElectionHaServices), which may contain dots.
  */
 export function kubernetesClusterId(request: StreamRequest): string {
   const run = runName(request);
@@ -49,8 +50,8 @@ export function haClusterId(request: StreamRequest): string {
 }
 
 /**
- * Returns the job's ID, which Flink derives from `high-availability.cluster-id`: its Java hash code in the upper half of 128 bits. Sources: Flink
- * 1.20.3 (ApplicationDispatcherBootstrap) and 2.3.0 (ApplicationJobUtils).
+ * Returns the job's ID, which Flink derives from `high-availability.cluster-id`: its Java hash code in the upper half
+ * of 128 bits. Sources: Flink 1.20.3 (ApplicationDispatcherBootstrap) and 2.3.0 (ApplicationJobUtils).
  */
 export function deriveJobId(haId: string): string {
   const hash = [...haId].reduce((sum, letter) => BigInt.asIntN(32, 31n * sum + BigInt(letter.charCodeAt(0))), 0n);
@@ -58,8 +59,8 @@ export function deriveJobId(haId: string): string {
 }
 
 /**
- * Returns the names of the ConfigMaps in which leaders store their metadata (KubernetesLeaderElectionHaServices): the active leader, and the path of
- * the last checkpoint.
+ * Returns the names of the ConfigMaps in which leaders store their metadata (KubernetesLeaderElectionHaServices): the
+ * active leader, and the path of the last checkpoint.
  */
 export function haConfigMapNames(request: StreamRequest): string[] {
   const cluster = kubernetesClusterId(request);
@@ -72,8 +73,8 @@ export function savepointRecordName(name: string, savepoint: string): string {
 }
 
 /**
- * Returns the name of the ConfigMap with the path from which this run starts. Undefined if it starts without state, and if the declaration contains
- * the path.
+ * Returns the name of the ConfigMap with the path from which this run starts. Undefined if it starts without state, and
+ * if the declaration contains the path.
  */
 export function findStartRecordName(request: StreamRequest): string | undefined {
   const { name, release, restoreFrom } = request;
@@ -87,16 +88,24 @@ export function emptySavepointPath(folder: string): string {
   return `${folder}/runs/empty`;
 }
 
-/** The maximum length of a label's value and of a pod's host name, and therefore of the names of Jobs and their pods. */
+/**
+ * The maximum length of a label's value and of a pod's host name, and therefore of the names of Jobs and their pods.
+ */
 const MAX_LABEL_LENGTH = 63;
-/** The longest suffix of a later name: a hash for the Job that stops the processor, or the name of a run and an index for the leaders' pods. */
+/**
+ * The longest suffix of a later name: a hash for the Job that stops the processor, or the name of a run and an index
+ * for the leaders' pods.
+ */
 const MAX_SUFFIX_LENGTH = Math.max(
   '-savepoint-0123456789'.length,
   `-${LEADER}-`.length + MAX_SAVEPOINT_NAME_LENGTH + '-0'.length,
 );
 const MAX_NAME_LENGTH = MAX_LABEL_LENGTH - MAX_SUFFIX_LENGTH;
 
-/** Checks the name of a processor with state. The state is found by this name, so it must be short enough for the suffixes of all later names. */
+/**
+ * Checks the name of a processor with state. The state is found by this name, so it must be short enough for the
+ * suffixes of all later names.
+ */
 export function checkProcessorNameLength({ path, name }: StreamRequest): void {
   if (name.length <= MAX_NAME_LENGTH) return;
   refuse({

@@ -7,7 +7,10 @@ import { versionNumbers } from '../../core/props/version';
 /** The project publishes the same images under both names. */
 const OFFICIAL_IMAGES = [IMAGES.flink, { ...IMAGES.flink, repository: 'apache/flink' }];
 
-/** Warns if an official image may contain another version. Even its patch number counts, because the names of the plugins' jars have it. */
+/**
+ * Warns if an official image may contain another version. Even its patch number counts, because the names of the
+ * plugins' jars have it.
+ */
 export function warnOfImageVersion(path: string, image: string, { version }: FlinkVersion): void {
   for (const official of OFFICIAL_IMAGES) {
     const tagged = findVersionInTag(image, official);

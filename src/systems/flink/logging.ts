@@ -6,7 +6,10 @@ import { formatValue } from '../../core/props/values';
 
 const LOG_FILE = 'log4j-console.properties';
 
-/** Returns Log4j's configuration. The default level leaves the file unchanged, because it is in the immutable ConfigMap of installed JobManagers. */
+/**
+ * Returns Log4j's configuration. The default level leaves the file unchanged, because it is in the immutable ConfigMap
+ * of installed JobManagers.
+ */
 export function log4jConfigFile(path: string, level: FlinkLogLevel = FlinkLogLevel.INFO): FilePlan {
   if (!Object.values(FlinkLogLevel).includes(level)) {
     refuse({

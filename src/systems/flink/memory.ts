@@ -5,9 +5,10 @@ import { GIB, MIB } from '../../core/props/bytes';
 import { checkInstance, formatValue, formatPropCode } from '../../core/props/values';
 
 /**
- * Divides the memory of Flink's processes with the algorithm of org.apache.flink.runtime.util.config.memory (ProcessMemoryUtils,
- * TaskExecutorFlinkMemoryUtils, JobManagerFlinkMemoryUtils), which bin/config.sh calls before a process starts. If the parts need more than the whole
- * memory, the process never starts, so this is checked at synthesis.
+ * Divides the memory of Flink's processes with the algorithm of org.apache.flink.runtime.util.config.memory
+ * (ProcessMemoryUtils, TaskExecutorFlinkMemoryUtils, JobManagerFlinkMemoryUtils), which bin/config.sh calls before a
+ * process starts. If the parts need more than the whole memory, the process never starts, so this is checked at
+ * synthesis.
  */
 
 /** Flink's defaults: org.apache.flink.configuration.TaskManagerOptions and JobManagerOptions. */
@@ -21,8 +22,8 @@ export const DEFAULT_MANAGED_FRACTION = 0.4;
 const DEFAULT_NETWORK_FRACTION = 0.1;
 
 /**
- * JobManagerOptions.MIN_JVM_HEAP_SIZE. With a smaller heap, Flink only logs a warning. For the tasks of workers, Flink has no minimum; this is the
- * library's.
+ * JobManagerOptions.MIN_JVM_HEAP_SIZE. With a smaller heap, Flink only logs a warning. For the tasks of workers, Flink
+ * has no minimum; this is the library's.
  */
 const MIN_HEAP_BYTES = 128 * MIB;
 /** The largest fraction of the memory that the rule memory/heap allows for the heap. */
@@ -59,8 +60,8 @@ export interface MemoryDivision {
 }
 
 /**
- * Returns a fraction of a number of bytes, rounded down. Flink stores fractions in single precision, and MemorySize.multiply calculates with the
- * decimal digits that Java prints for them.
+ * Returns a fraction of a number of bytes, rounded down. Flink stores fractions in single precision, and
+ * MemorySize.multiply calculates with the decimal digits that Java prints for them.
  */
 export function fractionOfBytes(bytes: number, fraction: number): number {
   const [digits, exponent] = Math.fround(fraction).toExponential().split('e');
@@ -76,14 +77,14 @@ function defaultOverhead(process: number): number {
 }
 
 /**
- * Divides a worker's memory as Flink does. In addition, it limits the heap to three quarters of the memory. The heap of the tasks is negative if the
- * other parts need more than the whole memory.
+ * Divides a worker's memory as Flink does. In addition, it limits the heap to three quarters of the memory. The heap of
+ * the tasks is negative if the other parts need more than the whole memory.
  */
 export function workerMemory(process: number, division: MemoryDivision): WorkerMemory {
   let memory = divideWorkerMemory(process, division, defaultOverhead(process));
   const surplus = () => memory.frameworkHeap + memory.taskHeap - Math.floor(process * MAX_HEAP_FRACTION);
-  // More overhead also reduces network buffers and managed memory, so it must grow by more than the surplus. Rounding can leave a surplus of some
-  // bytes.
+  // More overhead also reduces network buffers and managed memory, so it must grow by more than the surplus. Rounding
+  // can leave a surplus of some bytes.
   while (surplus() > 0) {
     const extraOverhead = surplus() / (1 - division.networkFraction - division.managedFraction);
     memory = divideWorkerMemory(process, division, memory.overhead + Math.ceil(extraOverhead));

@@ -3,8 +3,8 @@ import { ProgressPlan } from '../../core/plan';
 import { parseDurationMillis } from '../../core/props/hint-code';
 
 /**
- * How long a checkpoint and the recovery from a failure may take: CheckpointingOptions, HeartbeatManagerOptions and RestartStrategyOptions of
- * Flink 1.20 and 2.3.
+ * How long a checkpoint and the recovery from a failure may take: CheckpointingOptions, HeartbeatManagerOptions and
+ * RestartStrategyOptions of Flink 1.20 and 2.3.
  */
 
 const TIMEOUT_KEY = 'execution.checkpointing.timeout';
@@ -24,8 +24,9 @@ const DEFAULTS: Record<string, string> = {
 /**
  * Returns the checkpoints from which the work continues after a failure.
  * - `takesSeconds`: if some checkpoints may fail, transactions wait for the next complete one, so its time is included.
- * - `resumesSeconds`: a worker that no longer responds counts as lost after `heartbeat.timeout`, and the job restarts after `max-backoff` at the
- *   latest. The time to start the worker's pod and to read its state is unknown and not included.
+ * - `resumesSeconds`: a worker that no longer responds counts as lost after `heartbeat.timeout`, and the job restarts
+ *   after `max-backoff` at the latest. The time to start the worker's pod and to read its state is unknown and not
+ *   included.
  */
 export function checkpointProgress(
   path: string,
@@ -57,8 +58,8 @@ export function checkpointProgress(
 }
 
 /**
- * https://github.com/apache/flink/blob/release-2.0/flink-core/src/main/java/org/apache/flink/util/TimeUtils.java; numbers without a unit are
- * milliseconds.
+ * https://github.com/apache/flink/blob/release-2.0/flink-core/src/main/java/org/apache/flink/util/TimeUtils.java;
+ * numbers without a unit are milliseconds.
  */
 const UNITS: [RegExp, number][] = [
   [/^(d|days?)$/, 86400],

@@ -11,7 +11,8 @@ import { Effect } from '../../core/changes/known-kind';
 import { compareReleases } from '../../workloads/stream/release-number';
 
 /*
- * Changes of a processor that has `release` before or after the change. scripts/start-release.sh has the behaviour that they predict.
+ * Changes of a processor that has `release` before or after the change. scripts/start-release.sh has the behaviour that
+ * they predict.
  */
 
 type OptionalChange = ProcessorChange | undefined;

@@ -9,13 +9,16 @@ import { SavepointRequest } from '../../workloads/stream/savepoint';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /*
- * The parts of the plan for a processor with `release`. A release is a run whose name is derived from its number. scripts/start-release.sh decides
- * which state it starts from, and then the scripts of named runs take over.
+ * The parts of the plan for a processor with `release`. A release is a run whose name is derived from its number.
+ * scripts/start-release.sh decides which state it starts from, and then the scripts of named runs take over.
  */
 
 export const START_RELEASE_SCRIPT = 'start-release.sh';
 
-/** The advice for named runs in the messages of their scripts. These scripts are part of released manifests, so they can't have a case for releases. */
+/**
+ * The advice for named runs in the messages of their scripts. These scripts are part of released manifests, so they
+ * can't have a case for releases.
+ */
 const ADVICE_FOR_NAMED_RUNS: readonly (readonly [RegExp, string])[] = [
   [
     /write restoreFrom: Savepoint\.named\('<new name>'\)( and delete the Job of the present leaders)?/g,
@@ -34,7 +37,10 @@ export function releaseScripts(): FilePlan[] {
   return [...runScripts, plainScript('releases.sh')];
 }
 
-/** Returns the variables that identify a release. The Job of the JobManagers has them too, so that they can't change under the same number. */
+/**
+ * Returns the variables that identify a release. The Job of the JobManagers has them too, so that they can't change
+ * under the same number.
+ */
 export function releaseVariables({ release, restoreFrom }: StreamRequest): Record<string, string> {
   if (release === undefined) return {};
   return withoutUndefined({
@@ -57,8 +63,9 @@ export function restoreVariables(request: StreamRequest, state?: FlinkState): Re
 }
 
 /**
- * Returns `restoreFrom` as it is written in a program, or undefined if it only names the last state. The records of releases identify it by a hash
- * of this text, so the text must never change: the job would go back to that state again.
+ * Returns `restoreFrom` as it is written in a program, or undefined if it only names the last state. The records of
+ * releases identify it by a hash of this text, so the text must never change: the job would go back to that state
+ * again.
  */
 function formatSavepointRequest({ name, path, savepoint, release, empty }: SavepointRequest): string | undefined {
   if (release !== undefined) return `Savepoint.startOfRelease('${release}')`;

@@ -3,10 +3,11 @@ import { StreamRequest } from '../../workloads/stream/stream-application';
 import { StreamProcessorProps } from '../../workloads/stream/stream-processor-props';
 
 /*
- * A TaskManager that restarts in its pod keeps its address, to which the JobManager still sends heartbeats. If both connect at the same moment, the
- * JobManager answers on a connection that the TaskManager has stopped reading. The TaskManager then can't register, and exits after five minutes.
- * So each process must send only on the connections that it opened. Flink has no setting for that, but Pekko, its RPC library, reads a system
- * property. conformance/systems/flink/seen.md has the measurements.
+ * A TaskManager that restarts in its pod keeps its address, to which the JobManager still sends heartbeats. If both
+ * connect at the same moment, the JobManager answers on a connection that the TaskManager has stopped reading. The
+ * TaskManager then can't register, and exits after five minutes. So each process must send only on the connections that
+ * it opened. Flink has no setting for that, but Pekko, its RPC library, reads a system property.
+ * conformance/systems/flink/seen.md has the measurements.
  */
 
 const NO_PASSIVE_CONNECTIONS = '-Dpekko.remote.classic.use-passive-connections=off';
@@ -14,7 +15,10 @@ const NO_PASSIVE_CONNECTIONS = '-Dpekko.remote.classic.use-passive-connections=o
 /** Flink puts these options before those of `env.java.opts.all`. */
 const DEFAULT_JVM_OPTIONS_KEY = 'env.java.default-opts.all';
 
-/** Returns the settings for built-in objects. A named run gets none, because the configuration of its installed JobManagers is immutable. */
+/**
+ * Returns the settings for built-in objects. A named run gets none, because the configuration of its installed
+ * JobManagers is immutable.
+ */
 export function rpcSettings(request: StreamRequest, config: Record<string, string> = {}): Record<string, string> {
   if (hasNamedRuns(request)) return {};
   const declared = config[DEFAULT_JVM_OPTIONS_KEY];

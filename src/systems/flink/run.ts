@@ -38,8 +38,9 @@ export function workerArguments(request: StreamRequest, state: FlinkState): stri
 }
 
 /**
- * Returns the permissions of workers. They list and watch ConfigMaps to find the active leader. They read only one ConfigMap by name, which contains
- * the path from which the run starts (conformance/systems/flink/seen.md). Only a run that continues the previous one waits for its pods.
+ * Returns the permissions of workers. They list and watch ConfigMaps to find the active leader. They read only one
+ * ConfigMap by name, which contains the path from which the run starts (conformance/systems/flink/seen.md). Only a run
+ * that continues the previous one waits for its pods.
  */
 export function workerPermissions(request: StreamRequest): PermissionPlan[] {
   const [configMaps, pods] = [
@@ -64,7 +65,10 @@ export function savepointPathVariable({ release, restoreFrom }: StreamRequest): 
   return release !== undefined || restoreFrom?.path === undefined ? {} : { SAVEPOINT: restoreFrom.path };
 }
 
-/** Returns the savepoint from which an operator starts the program. The operator can only replace state with a path, so `Savepoint.none` becomes the path of an empty savepoint. */
+/**
+ * Returns the savepoint from which an operator starts the program. The operator can only replace state with a path, so
+ * `Savepoint.none` becomes the path of an empty savepoint.
+ */
 export function initialStateFields(
   { restoreFrom }: StreamRequest,
   state?: FlinkState,
@@ -89,7 +93,10 @@ export function factsFile({ flows, servers = [] }: StreamRequest, { version }: F
   return { name: FACTS_FILE, content: lines.map((line) => `${line}\n`).join(''), rolls: false };
 }
 
-/** Returns the setting with which an operator's job skips the state of removed operators. Built-in objects need ignore-unclaimed.sh. */
+/**
+ * Returns the setting with which an operator's job skips the state of removed operators. Built-in objects need
+ * ignore-unclaimed.sh.
+ */
 export function unclaimedStateSettings(
   { path, state }: StreamRequest,
   { ignoreUnclaimedState, config = {} }: FlinkOptions,

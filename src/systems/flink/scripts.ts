@@ -6,8 +6,9 @@ const readWithComments = scriptReader(join(__dirname, 'scripts'));
 const readWithoutComments = strippedScriptReader(join(__dirname, 'scripts'));
 
 /**
- * Returns a script of this folder with its comments. Never change a script of the leaders, not even a comment: their ConfigMap is
- * immutable, so that the API server would reject the new manifests for each installed run. Add features to keep-run.sh, which runs beside each worker.
+ * Returns a script of this folder with its comments. Never change a script of the leaders, not even a comment: their
+ * ConfigMap is immutable, so that the API server would reject the new manifests for each installed run. Add features to
+ * keep-run.sh, which runs beside each worker.
  */
 export function script(name: string): FilePlan {
   return { name, content: readWithComments(name) };

@@ -27,8 +27,8 @@ export const WORK_PATH = '/var/lib/flink/work';
  * Returns the settings that apply with built-in objects and with an operator.
  * - `restart-strategy.type`: a stream has no end, so the job restarts after every failure, at growing intervals.
  * - `web.*`: the declaration defines the job, so it can't be submitted, cancelled or rescaled in the web UI.
- * - `execution.checkpointing.externalized-checkpoint-retention`: the last checkpoint is kept, so that a person can restore it if there is no
- *   savepoint.
+ * - `execution.checkpointing.externalized-checkpoint-retention`: the last checkpoint is kept, so that a person can
+ *   restore it if there is no savepoint.
  */
 export function jobSettings(
   work: WorkDistribution,
@@ -60,16 +60,17 @@ export function jobSettings(
 }
 
 /**
- * Returns the settings that identify the metadata of a run. A standby finds the metadata by these names when it takes over. Each run has different
- * names. The results of ended jobs are kept (`delete-on-commit: false`). Otherwise, a standby that takes over after the job was stopped finds no
- * result, and runs the job again without state (seen on Flink 2.3.0). If there is a result, the standby ends, and so does a Job that is applied
- * again.
+ * Returns the settings that identify the metadata of a run. A standby finds the metadata by these names when it takes
+ * over. Each run has different names. The results of ended jobs are kept (`delete-on-commit: false`). Otherwise, a
+ * standby that takes over after the job was stopped finds no result, and runs the job again without state (seen on
+ * Flink 2.3.0). If there is a result, the standby ends, and so does a Job that is applied again.
  */
 export function identitySettings(namespaceName: string, clusterId: string, haId: string): Record<string, string> {
   return {
     'kubernetes.cluster-id': clusterId,
     'kubernetes.namespace': namespaceName,
-    // It also defines the folder of the blobs and the job's ID. The default is the same for all processors that share a store.
+    // It also defines the folder of the blobs and the job's ID. The default is the same for all processors that share a
+    // store.
     'high-availability.cluster-id': haId,
     'job-result-store.delete-on-commit': 'false',
     'application-result-store.delete-on-commit': 'false',
@@ -97,9 +98,10 @@ export function addressSettings(rpcAddress?: string): Record<string, string> {
 }
 
 /**
- * Returns the settings of Flink's Prometheus reporter, which is part of the distribution. Each series has a label with the processor.
- * - `filterLabelValueCharacters`: by default, the reporter replaces all characters except letters, digits and colons with `_`
- *   (AbstractPrometheusReporter), also in this label.
+ * Returns the settings of Flink's Prometheus reporter, which is part of the distribution. Each series has a label with
+ * the processor.
+ * - `filterLabelValueCharacters`: by default, the reporter replaces all characters except letters, digits and colons
+ *   with `_` (AbstractPrometheusReporter), also in this label.
  */
 export function metricSettings(processor: string): Record<string, string> {
   return {
@@ -111,7 +113,10 @@ export function metricSettings(processor: string): Record<string, string> {
   };
 }
 
-/** The label that identifies the processor, `<namespace>/<name>`. It does not depend on the labels that Prometheus adds when it scrapes. */
+/**
+ * The label that identifies the processor, `<namespace>/<name>`. It does not depend on the labels that Prometheus adds
+ * when it scrapes.
+ */
 export const PROCESSOR_LABEL = 'flink_processor';
 
 /** The settings for local recovery: a restarted worker reads its state from its volume. */
@@ -120,7 +125,10 @@ export const LOCAL_RECOVERY_SETTINGS = {
   'execution.state-recovery.from-local': 'true',
 };
 
-/** Prefixes of the names of settings that the library derives from the declaration, followed by older names of these settings. */
+/**
+ * Prefixes of the names of settings that the library derives from the declaration, followed by older names of these
+ * settings.
+ */
 const RESERVED_PREFIXES = [
   'application-result-store.',
   'blob.',
@@ -197,10 +205,16 @@ const RESERVED_PREFIXES = [
 /** Names of derived settings that are also prefixes of settings that users may set. */
 const RESERVED_NAMES = ['high-availability', 'restart-strategy', 'state.backend'];
 
-/** Names of settings with secret values, which would be readable in a ConfigMap. The class name of a key provider is not secret. */
+/**
+ * Names of settings with secret values, which would be readable in a ConfigMap. The class name of a key provider is not
+ * secret.
+ */
 const SECRET_SETTING_NAME = /secret|passw(or)?d|(^|[.-])token($|[.-])|(access|account|private)[.-]?key(?!provider)/i;
 
-/** Returns the user's settings. @throws if a setting is derived, contradicts a guarantee, contains a secret or is not valid */
+/**
+ * Returns the user's settings. @throws if a setting is derived, contradicts a guarantee, contains a secret or is not
+ * valid
+ */
 export function checkFlinkConfig(
   path: string,
   version: FlinkVersion,
@@ -303,7 +317,8 @@ const CHECKPOINTING_MODE = 'execution.checkpointing.mode';
 
 /**
  * Returns the settings.
- * @throws if a value is empty and the version is 1.x, which ignores lines without a value and logs a warning (GlobalConfiguration)
+ * @throws if a value is empty and the version is 1.x, which ignores lines without a value and logs a warning
+ * (GlobalConfiguration)
  */
 export function checkEmptyValues(
   path: string,
@@ -321,7 +336,10 @@ export function checkEmptyValues(
   });
 }
 
-/** Returns the configuration file, sorted by name, in the format of the version: YAML, or the lines of Flink 1.x, which supports no quotes. */
+/**
+ * Returns the configuration file, sorted by name, in the format of the version: YAML, or the lines of Flink 1.x, which
+ * supports no quotes.
+ */
 export function configFile(version: FlinkVersion, settings: Record<string, string>): { name: string; content: string } {
   const quoteIfNeeded = (text: string) =>
     !version.standardYaml || (PLAIN_YAML_SCALAR.test(text) && !/^null$/i.test(text)) ? text : JSON.stringify(text);

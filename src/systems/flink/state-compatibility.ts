@@ -86,7 +86,10 @@ export function judgeMaxParallelism(before: DeclaredRun, after: DeclaredRun): Pr
   };
 }
 
-/** Returns the finding for a run that could read a savepoint of `before`, but not its checkpoint. `advice`: how to take the savepoint. */
+/**
+ * Returns the finding for a run that could read a savepoint of `before`, but not its checkpoint. `advice`: how to take
+ * the savepoint.
+ */
 export function judgeUnreadableCheckpoint(
   before: DeclaredRun,
   after: DeclaredRun,

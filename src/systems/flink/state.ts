@@ -12,12 +12,15 @@ const VOLUME_PATH = '/var/lib/flink/state';
 /** A store, described as Flink needs it. */
 export interface FlinkState {
   /**
-   * The folder of this processor, without a slash at its end. It is unique, because Flink would mix the state of several processors in one folder.
+   * The folder of this processor, without a slash at its end. It is unique, because Flink would mix the state of
+   * several processors in one folder.
    */
   readonly root: string;
   /** Settings of the file system. */
   readonly settings: Record<string, string>;
-  /** The jar of the file system plugin in the folder `opt` of the distribution. It must have the same version as Flink. */
+  /**
+   * The jar of the file system plugin in the folder `opt` of the distribution. It must have the same version as Flink.
+   */
   readonly plugin?: string;
   readonly secretVariables: SecretVariablePlan[];
   readonly claims: ClaimPlan[];
@@ -44,7 +47,8 @@ function stateInObjectStore(
     root: [`${scheme}://${authority}`, store.path, folder].filter((part) => part !== '').join('/'),
     settings,
     plugin: `${plugin}-${version.version}.jar`,
-    // The file system reads the keys from environment variables, so they are neither in the configuration nor on a command line.
+    // The file system reads the keys from environment variables, so they are neither in the configuration nor on a
+    // command line.
     secretVariables: store.keys
       ? [
           { name: 'AWS_ACCESS_KEY_ID', secretName: store.keys.secretName, key: store.keys.accessKey },
@@ -57,8 +61,9 @@ function stateInObjectStore(
 }
 
 /**
- * The AWS SDK in Flink's plugin derives the region from host names that begin with `s3`, also from those of other stores (AwsHostNameUtils.parseRegion).
- * Stores with another region answer with 400 Bad Request (observed with Flink 2.3.0 and versitygw 1.8.0).
+ * The AWS SDK in Flink's plugin derives the region from host names that begin with `s3`, also from those of other
+ * stores (AwsHostNameUtils.parseRegion). Stores with another region answer with 400 Bad Request (observed with Flink
+ * 2.3.0 and versitygw 1.8.0).
  */
 export function warnOfGuessedRegion(path: string, what: string, { endpoint, region }: ObjectStoreRequest): void {
   const [, guessedRegion] = /^https?:\/\/s3[.-]([a-z0-9-]+)\./.exec(endpoint ?? '') ?? [];
@@ -81,10 +86,12 @@ interface FileSystem {
 
 /**
  * Returns the plugin and the settings for an object store. Sources:
- * https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/filesystems/overview/, and the code of the plugins in Flink 1.20.0 and 2.3.0,
- * because that page describes few settings. The plugins pass settings that begin with `s3.`, `fs.s3a.` or `fs.azure.` to Hadoop 3.3.4.
- * - S3: Flink has two plugins, and this one also supports Flink's file sinks. Its default list of credential providers lacks web identities (IRSA).
- *   The list of the bundled AWS SDK contains them, and also EKS Pod Identity from Flink 1.20.1 on.
+ * https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/filesystems/overview/, and the code of the
+ * plugins in Flink 1.20.0 and 2.3.0, because that page describes few settings. The plugins pass settings that begin
+ * with `s3.`, `fs.s3a.` or `fs.azure.` to Hadoop 3.3.4.
+ * - S3: Flink has two plugins, and this one also supports Flink's file sinks. Its default list of credential providers
+ *   lacks web identities (IRSA). The list of the bundled AWS SDK contains them, and also EKS Pod Identity from Flink
+ *   1.20.1 on.
  * - GCS: without a credentials file, the plugin uses the metadata server, so it needs no settings.
  */
 export function flinkFileSystem(store: ObjectStoreRequest): FileSystem {
@@ -106,9 +113,10 @@ export function flinkFileSystem(store: ObjectStoreRequest): FileSystem {
         scheme: 'abfss',
         authority: `${bucket}@${host}`,
         plugin: 'flink-azure-fs-hadoop',
-        // The plugin bundles hadoop-azure 3.3.4, which gets the identity from the node. Workload identity needs 3.4.1 (HADOOP-18610).
-        // The provider class has the same name as in Hadoop, because Flink 1.20.0 and 2.3.0 relocate only Hadoop's dependencies. The tenant is
-        // a required setting, but it can be empty: the node then uses its own tenant.
+        // The plugin bundles hadoop-azure 3.3.4, which gets the identity from the node. Workload identity needs 3.4.1
+        // (HADOOP-18610). The provider class has the same name as in Hadoop, because Flink 1.20.0 and 2.3.0 relocate
+        // only Hadoop's dependencies. The tenant is a required setting, but it can be empty: the node then uses its own
+        // tenant.
         settings: {
           'fs.azure.account.auth.type': 'OAuth',
           'fs.azure.account.oauth.provider.type': 'org.apache.hadoop.fs.azurebfs.oauth2.MsiTokenProvider',

@@ -83,7 +83,10 @@ export function storeAddresses(request: StreamRequest): string[] {
   return [...new Set(dataLocations(request).map(storeAddress))];
 }
 
-/** Returns the object stores as the pods use them. Flink's plugin for Azure gets its token from the node, and not with the identity of the pods. */
+/**
+ * Returns the object stores as the pods use them. Flink's plugin for Azure gets its token from the node, and not with
+ * the identity of the pods.
+ */
 export function objectStoresOfPods({ state, stores = [] }: StreamRequest): ObjectStoreRequest[] {
   const objectStores = [state, ...stores.map(({ store }) => store)].flatMap((store) => store?.objects ?? []);
   return objectStores.map((store) => (store.kind === ObjectStoreKind.ABFS ? { ...store, identity: undefined } : store));
@@ -137,7 +140,10 @@ function checkSameS3Keys(path: string, stores: ObjectStoreRequest[]): void {
   }
 }
 
-/** The first store of each kind defines the settings of its plugin. So the store of the state has the same settings with and without others. */
+/**
+ * The first store of each kind defines the settings of its plugin. So the store of the state has the same settings with
+ * and without others.
+ */
 function fileSystemSettings(path: string, stores: ObjectStoreRequest[]): Record<string, string> {
   const firstOfEachKind = stores.filter((store) => store === stores.find(({ kind }) => kind === store.kind));
   return Object.assign(
@@ -148,8 +154,8 @@ function fileSystemSettings(path: string, stores: ObjectStoreRequest[]): Record<
 }
 
 /**
- * Returns the settings for buckets with another endpoint or region than the first. The plugin passes both `s3.` and `fs.s3a.` to Hadoop, and both are
- * used because the Flink operator refuses a key that is the prefix of another one.
+ * Returns the settings for buckets with another endpoint or region than the first. The plugin passes both `s3.` and
+ * `fs.s3a.` to Hadoop, and both are used because the Flink operator refuses a key that is the prefix of another one.
  * https://hadoop.apache.org/docs/r3.3.4/hadoop-aws/tools/hadoop-aws/index.html#Configuring_different_S3_buckets_with_Per-Bucket_Configuration
  */
 function bucketSettings(path: string, stores: ObjectStoreRequest[]): Record<string, string> {

@@ -11,7 +11,8 @@ import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /**
  * The alerts of a processor. They use the metrics of Flink's Prometheus reporter:
- * https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/metrics/. docs/flink/README.md describes what to do for each alert.
+ * https://nightlies.apache.org/flink/flink-docs-stable/docs/ops/metrics/. docs/flink/README.md describes what to do for
+ * each alert.
  */
 
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/streaming.md';
@@ -24,7 +25,8 @@ const LONGER_THAN_MAINTENANCE = 15 * MINUTE;
 const MISSED_CHECKPOINTS = 5;
 const HALF_AN_HOUR = 30 * MINUTE;
 /**
- * Drained nodes cause fewer restarts in half an hour. A job that fails every three minutes restarts seven times, with the longest pause in between.
+ * Drained nodes cause fewer restarts in half an hour. A job that fails every three minutes restarts seven times, with
+ * the longest pause in between.
  */
 const RESTART_THRESHOLD = 5;
 const FAILED_CHECKPOINT_THRESHOLD = 3;
@@ -153,8 +155,8 @@ function alerts(request: StreamRequest, components: ComponentPlan[], runbooks = 
 }
 
 /**
- * Returns the age of the oldest record that a source has last emitted. The age grows while a source is blocked. An idle source keeps its last value,
- * so it is omitted (InternalSourceReaderMetricGroup).
+ * Returns the age of the oldest record that a source has last emitted. The age grows while a source is blocked. An idle
+ * source keeps its last value, so it is omitted (InternalSourceReaderMetricGroup).
  */
 function lagSecondsExpression(processor: string): string {
   const series = (metric: string) => `flink_taskmanager_job_task_operator_${metric}{${PROCESSOR_LABEL}="${processor}"}`;

@@ -4,7 +4,10 @@ import { formatValue, checkWholeNumber } from '../../core/props/values';
 
 /** KeyGroupRangeAssignment.UPPER_BOUND_MAX_PARALLELISM. */
 const MAX_KEY_GROUPS = 2 ** 15;
-/** A number with 30 divisors. It does not depend on the parallelism, because Flink can't read state that was written with a different number. */
+/**
+ * A number with 30 divisors. It does not depend on the parallelism, because Flink can't read state that was written
+ * with a different number.
+ */
 const DEFAULT_KEY_GROUPS = 720;
 const MAX_SLOTS = 128;
 

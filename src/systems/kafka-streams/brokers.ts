@@ -5,7 +5,8 @@ import { ConflictPlan, Delivery, Failure, FlowDirection, FlowEnd } from '../../c
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 /*
- * A Kafka Streams program is a client of one Kafka cluster, which holds its sources, its sinks, its state and its transactions.
+ * A Kafka Streams program is a client of one Kafka cluster, which holds its sources, its sinks, its state and its
+ * transactions.
  */
 
 /** Returns the declared cluster of a processor, or undefined for an external one. */

@@ -18,7 +18,10 @@ export const VERSION_FILE = 'version';
 export const RUN_PATH = '/run/member';
 export const FILES_PATH = `${RUN_PATH}/files`;
 
-/** The name of a topic has at most 249 characters. The rest is for the name of a store and a suffix such as `-repartition`. */
+/**
+ * The name of a topic has at most 249 characters. The rest is for the name of a store and a suffix such as
+ * `-repartition`.
+ */
 const MAX_ID_LENGTH = 150;
 
 /** Checks an application id. It is the beginning of topic names, and the name of a folder. */

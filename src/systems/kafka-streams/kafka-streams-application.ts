@@ -29,8 +29,8 @@ const UNSUPPORTED_PROPS: [keyof StreamProcessorProps, string, string][] = [
 ];
 
 /**
- * A program that uses the library Kafka Streams, 3.5 or later. It runs as a StatefulSet, and loads its settings from the file that the environment
- * variable `KAFKA_STREAMS_CONFIG` names.
+ * A program that uses the library Kafka Streams, 3.5 or later. It runs as a StatefulSet, and loads its settings from
+ * the file that the environment variable `KAFKA_STREAMS_CONFIG` names.
  */
 export class KafkaStreamsApplication implements IStreamApplication {
   /** A program in an image. */

@@ -7,7 +7,10 @@ import { SecretVariablePlan } from '../../core/plan';
  * The volume of each pod for its state stores.
  */
 export interface KafkaStreamsVolumeOptions {
-  /** The size: 1 GiB or more. It must hold the active and standby tasks of a pod, also after it took over those of a lost pod. */
+  /**
+   * The size: 1 GiB or more. It must hold the active and standby tasks of a pod, also after it took over those of a
+   * lost pod.
+   */
   readonly size: Size;
   /**
    * Name of the StorageClass.
@@ -20,16 +23,19 @@ export interface KafkaStreamsVolumeOptions {
  * The HTTP server of a program.
  */
 export interface KafkaStreamsHttpOptions {
-  /** The port. The pods of the processor may connect to it, and `application.server` names it, for interactive queries. */
+  /**
+   * The port. The pods of the processor may connect to it, and `application.server` names it, for interactive queries.
+   */
   readonly port: number;
   /**
-   * A path that responds with a status from 200 to 399 only in the state RUNNING, such as `/ready`. A rolling update waits for it.
+   * A path that responds with a status from 200 to 399 only in the state RUNNING, such as `/ready`. A rolling update
+   * waits for it.
    * @default - none: a rolling update waits 30 s after each pod has started
    */
   readonly readinessPath?: string;
   /**
-   * A path that responds with a status from 200 to 399 unless the state is ERROR or NOT_RUNNING. The container is restarted after two minutes
-   * without such a response. The path must also respond while state is restored.
+   * A path that responds with a status from 200 to 399 unless the state is ERROR or NOT_RUNNING. The container is
+   * restarted after two minutes without such a response. The path must also respond while state is restored.
    * @default - none: the container is restarted only if its process ends
    */
   readonly livenessPath?: string;
@@ -49,14 +55,15 @@ export interface KafkaStreamsOptions {
    */
   readonly command?: string[];
   /**
-   * `application.id`: the consumer group, and the prefix of the internal topics and transactional IDs. It must never change, because the state and the
-   * offsets are found by it. Set it to take over a program that already runs.
+   * `application.id`: the consumer group, and the prefix of the internal topics and transactional IDs. It must never
+   * change, because the state and the offsets are found by it. Set it to take over a program that already runs.
    * @default - the processor's name
    */
   readonly applicationId?: string;
   /**
-   * Any text. Change it together with a program that has other stores, sub-topologies or topics. The restarted pods then join as new members, so that
-   * Kafka Streams creates the new internal topics and assigns the new tasks. Without that, each pod gets its previous tasks again.
+   * Any text. Change it together with a program that has other stores, sub-topologies or topics. The restarted pods
+   * then join as new members, so that Kafka Streams creates the new internal topics and assigns the new tasks. Without
+   * that, each pod gets its previous tasks again.
    * @default - none
    */
   readonly topologyVersion?: string;
@@ -66,14 +73,15 @@ export interface KafkaStreamsOptions {
    */
   readonly threadsPerPod?: number;
   /**
-   * Number of state stores of the program: one for each aggregation or table, and three for each windowed store, which has several segments. A
-   * join of streams has two windowed stores. Synthesis estimates the memory of RocksDB from it.
+   * Number of state stores of the program: one for each aggregation or table, and three for each windowed store, which
+   * has several segments. A join of streams has two windowed stores. Synthesis estimates the memory of RocksDB from it.
    * With 0 the pods have no volumes and no standby replicas.
    * @default 1
    */
   readonly stateStores?: number;
   /**
-   * Number of further copies of each state store, which other pods keep up to date so that they can take over without restoring it.
+   * Number of further copies of each state store, which other pods keep up to date so that they can take over without
+   * restoring it.
    * @default - 1; 0 with `Failure.NONE` or without state stores
    */
   readonly standbyReplicas?: number;
@@ -83,8 +91,9 @@ export interface KafkaStreamsOptions {
    */
   readonly volume?: KafkaStreamsVolumeOptions;
   /**
-   * How long the tasks of a stopped pod wait for it, before other pods take them over. It should be longer than a restart, so that restarts move no
-   * state. It is also the pause after a pod is lost or removed. The grace period of a pod and the transaction timeout are 30 s longer.
+   * How long the tasks of a stopped pod wait for it, before other pods take them over. It should be longer than a
+   * restart, so that restarts move no state. It is also the pause after a pod is lost or removed. The grace period of a
+   * pod and the transaction timeout are 30 s longer.
    * @default Duration.minutes(2)
    */
   readonly sessionTimeout?: Duration;
@@ -120,26 +129,30 @@ export interface KafkaStreamsOptions {
    */
   readonly user?: number;
   /**
-   * Environment variables with values from Secrets. `config` can refer to them as `${env:NAME}`. Plain variables belong in `pods.environment`.
+   * Environment variables with values from Secrets. `config` can refer to them as `${env:NAME}`. Plain variables belong
+   * in `pods.environment`.
    * @default - none
    * @deprecated use `pods.secretVariables` of the construct
    */
   readonly secretEnvironment?: SecretVariablePlan[];
   /**
-   * Names of Secrets that are mounted under `/etc/secrets/<name>`, such as the certificates for an external Kafka cluster.
+   * Names of Secrets that are mounted under `/etc/secrets/<name>`, such as the certificates for an external Kafka
+   * cluster.
    * @default - none
    * @deprecated use `pods.mounts` of the construct
    */
   readonly secretFiles?: string[];
   /**
-   * Additional settings of Kafka Streams and its clients. Settings that the library derives are refused, also with a prefix such as `consumer.`.
-   * For a Kafka cluster that is not declared in this program, write `bootstrap.servers` and the security settings here.
+   * Additional settings of Kafka Streams and its clients. Settings that the library derives are refused, also with a
+   * prefix such as `consumer.`. For a Kafka cluster that is not declared in this program, write `bootstrap.servers` and
+   * the security settings here.
    * @see https://kafka.apache.org/43/streams/developer-guide/config-streams/
    * @default - none
    */
   readonly config?: Record<string, string>;
   /**
-   * The image of the init container that finds the zone, with bash and a wget that verifies certificates. Only used with `Failure.ZONE`.
+   * The image of the init container that finds the zone, with bash and a wget that verifies certificates. Only used
+   * with `Failure.ZONE`.
    * @default - docker.io/library/bash:5.2.37
    */
   readonly scriptImage?: string;

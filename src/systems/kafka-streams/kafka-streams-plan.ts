@@ -46,10 +46,15 @@ import { checkInstance, formatValue, checkWholeNumber } from '../../core/props/v
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
 const POD_PLACEHOLDER = '{cdk8s-data:pod}';
-/** StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_VALUE_LENGTH, without the line break at the end of the file with the zone. */
+/**
+ * StreamsConfig.MAX_RACK_AWARE_ASSIGNMENT_TAG_VALUE_LENGTH, without the line break at the end of the file with the
+ * zone.
+ */
 const MAX_ZONE_LENGTH = 29;
 
-/** Returns the plan of a Kafka Streams program: one StatefulSet, whose pods are static members of one consumer group. */
+/**
+ * Returns the plan of a Kafka Streams program: one StatefulSet, whose pods are static members of one consumer group.
+ */
 export function kafkaStreamsPlan(request: StreamRequest, options: KafkaStreamsOptions): WorkloadPlan {
   const { name, namespaceName, promise, site, flows, metrics } = request;
   const { version, config = {} } = options;
@@ -134,7 +139,10 @@ function workerComponent(
   };
 }
 
-/** A thread finishes a running rebalance before it commits and closes its stores. After a SIGKILL, exactly-once delivery discards them. */
+/**
+ * A thread finishes a running rebalance before it commits and closes its stores. After a SIGKILL, exactly-once delivery
+ * discards them.
+ */
 function shutdownTimes({ sessionMs }: Timeouts): FarewellPlan {
   const seconds = maxRebalanceSeconds(sessionMs);
   return { waitSeconds: 0, stopSeconds: seconds, graceSeconds: seconds };
@@ -224,8 +232,8 @@ function secretFileMounts(path: string, { secretFiles: names = [] }: KafkaStream
 }
 
 /**
- * Returns the groups. Any pod can take over any task, because the state is in Kafka; standby replicas only make that faster. The tasks of a stopped pod
- * pause, and continue from their last commit.
+ * Returns the groups. Any pod can take over any task, because the state is in Kafka; standby replicas only make that
+ * faster. The tasks of a stopped pod pause, and continue from their last commit.
  */
 function workerGroups({ pods, threads }: WorkDistribution, { commitMs }: Timeouts): GroupPlan[] {
   const common = {

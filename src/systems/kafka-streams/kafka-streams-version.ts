@@ -16,17 +16,19 @@ const SUPPORTED: SupportedVersions = {
 };
 
 /**
- * The version of the library kafka-streams in a program. It may differ from the version of the brokers. The constants are versions that this library's
- * tests run on real clusters. All patch versions of their minor versions are accepted.
+ * The version of the library kafka-streams in a program. It may differ from the version of the brokers. The constants
+ * are versions that this library's tests run on real clusters. All patch versions of their minor versions are accepted.
  */
 export class KafkaStreamsVersion {
   /** Kafka Streams 4.3.1. */
   public static readonly V4_3_1 = KafkaStreamsVersion.of('4.3.1');
 
   /**
-   * Returns any version from 3.5 on. A minor version other than those of the constants is accepted and marked as untested in the manifests.
+   * Returns any version from 3.5 on. A minor version other than those of the constants is accepted and marked as
+   * untested in the manifests.
    * @param version `major.minor.patch`
-   * @throws below 3.5, because older versions can't read the name of the pod from an environment variable (EnvVarConfigProvider)
+   * @throws below 3.5, because older versions can't read the name of the pod from an environment variable
+   * (EnvVarConfigProvider)
    */
   public static of(version: string): KafkaStreamsVersion {
     return new KafkaStreamsVersion(version);

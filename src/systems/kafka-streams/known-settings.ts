@@ -2,8 +2,8 @@ import { SETTING_NAMES } from './setting-names';
 import { nearestWord } from '../../core/guarantees/nearest';
 
 /*
- * Kafka Streams ignores unknown settings, because programs, serdes and interceptors read their own from the same file. So only a name that is close
- * to a known one counts as a mistake.
+ * Kafka Streams ignores unknown settings, because programs, serdes and interceptors read their own from the same file.
+ * So only a name that is close to a known one counts as a mistake.
  */
 
 const { streams, clients, topic } = SETTING_NAMES;
@@ -14,7 +14,9 @@ const [consumer, producer, admin] = [SETTING_NAMES.consumer, SETTING_NAMES.produ
 /** Kafka Streams passes all settings with this prefix to the brokers when it creates an internal topic. */
 export const TOPIC_PREFIX = 'topic.';
 
-/** The prefixes of StreamsConfig with their settings. Without a prefix, a setting applies to each client that has it. */
+/**
+ * The prefixes of StreamsConfig with their settings. Without a prefix, a setting applies to each client that has it.
+ */
 const SETTINGS_BY_PREFIX: Record<string, string[]> = {
   '': [...streams, ...consumer, ...producer, ...admin],
   'consumer.': consumer,

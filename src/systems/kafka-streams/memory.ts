@@ -9,7 +9,10 @@ import { requestedCpuMillis, resolveResources } from '../../core/props/resources
 import { resolveRenamedProp, checkInstance, formatValue } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
-/** The most memory of a store in one task: a block cache of 50 MiB and three write buffers of 16 MiB (RocksDBStore 4.3.1). */
+/**
+ * The most memory of a store in one task: a block cache of 50 MiB and three write buffers of 16 MiB (RocksDBStore
+ * 4.3.1).
+ */
 const MAX_STORE_BYTES = 98 * MIB;
 /** An allowance for the memory of Java outside of the heap: classes, compiled code, threads and network buffers. */
 const JVM_OVERHEAD_BYTES = 192 * MIB;
@@ -45,7 +48,10 @@ export function resolveStreamsResources(
   return { cpuMillis, cpuLimitMillis, memoryBytes, heapBytes };
 }
 
-/** Returns the value of JAVA_TOOL_OPTIONS, which each Java process reads. A process that runs out of memory exits, so that it is restarted. */
+/**
+ * Returns the value of JAVA_TOOL_OPTIONS, which each Java process reads. A process that runs out of memory exits, so
+ * that it is restarted.
+ */
 export function javaToolOptions(path: string, options: KafkaStreamsOptions, { heapBytes = 0 }: ResourcePlan): string {
   const userOptions = resolveRenamedProp(path, options, 'jvmOptions', 'javaOptions') ?? [];
   const what = options.javaOptions === undefined ? 'jvmOptions' : 'javaOptions';
@@ -73,7 +79,10 @@ export function javaToolOptions(path: string, options: KafkaStreamsOptions, { he
   return [`-Xmx${heapBytes / MIB}m`, '-XX:+ExitOnOutOfMemoryError', ...userOptions].join(' ');
 }
 
-/** Warns if RocksDB can exceed the memory limit, in a pod that took over the tasks of lost pods. A program with a config setter has its own limits. */
+/**
+ * Warns if RocksDB can exceed the memory limit, in a pod that took over the tasks of lost pods. A program with a config
+ * setter has its own limits.
+ */
 export function warnOfRocksDbMemory(
   request: StreamRequest,
   options: KafkaStreamsOptions,

@@ -8,7 +8,10 @@ import { formatValue } from '../../core/props/values';
 const URL_PATH = /^\/\S*$/;
 
 const PORT_NAME = 'http';
-/** Without a readiness probe, a rolling update waits this long, so that it stops at a program that exits soon after its start. */
+/**
+ * Without a readiness probe, a rolling update waits this long, so that it stops at a program that exits soon after its
+ * start.
+ */
 const MIN_READY_SECONDS = 30;
 
 /** Returns the port of the program's HTTP server, the probes, and how a rolling update waits for a pod. */

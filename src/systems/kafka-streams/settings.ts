@@ -69,8 +69,9 @@ export function streamsSettings(
 }
 
 /**
- * Returns a hash of the values on which the assignment of tasks depends, apart from the number of pods. A static member that restarts gets its previous
- * assignment without a rebalance, whatever has changed (GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin). With another id it is new.
+ * Returns a hash of the values on which the assignment of tasks depends, apart from the number of pods. A static member
+ * that restarts gets its previous assignment without a rebalance, whatever has changed
+ * (GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin). With another id it is new.
  */
 function assignmentHash({
   topologyVersion = '',
@@ -108,7 +109,8 @@ const SECRET_SETTING_NAME = /(^|\.)(password|secret|keystore\.key|jaas\.config|a
 function checkConfig(path: string, config: Record<string, string>, server?: FlowServer): void {
   for (const [key, value] of Object.entries(config)) {
     const what = `config['${key}']`;
-    // characters that Java's Properties would interpret: separators and comments in names, spaces before a value, and everything beyond Latin-1
+    // characters that Java's Properties would interpret: separators and comments in names, spaces before a value, and
+    // everything beyond Latin-1
     if (!/^[A-Za-z][\w.-]*$/.test(key)) {
       refuse({
         path,

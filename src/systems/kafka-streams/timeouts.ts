@@ -37,9 +37,10 @@ export interface Timeouts {
 }
 
 /**
- * Returns the transaction timeout for sinks that declare none. No pod can commit while a rebalance waits for an absent member, which takes up to the
- * session timeout. A transaction that times out loses no records, but its tasks discard their stores (StateManagerUtil.closeStateManager). Without
- * stores the timeout is short, because readers wait for the open transaction of a lost pod.
+ * Returns the transaction timeout for sinks that declare none. No pod can commit while a rebalance waits for an absent
+ * member, which takes up to the session timeout. A transaction that times out loses no records, but its tasks discard
+ * their stores (StateManagerUtil.closeStateManager). Without stores the timeout is short, because readers wait for the
+ * open transaction of a lost pod.
  */
 export function resolveTransactionSeconds(path: string, options: KafkaStreamsOptions): number {
   const defaultMs =

@@ -150,7 +150,10 @@ export function monitoring(request: StreamRequest, metrics: MetricsRequest, work
   };
 }
 
-/** Restarts are read from kube-state-metrics, because a program can exit between two scrapes. A program may also replace a failed thread itself. */
+/**
+ * Restarts are read from kube-state-metrics, because a program can exit between two scrapes. A program may also replace
+ * a failed thread itself.
+ */
 function streamsCrashLoopAlert(request: StreamRequest): StreamAlert {
   const containerRestarts = `kube_pod_container_status_restarts_total{namespace="${request.namespaceName}", pod=~"${request.name}-${WORKER}-[0-9]+", container="${WORKER}"}`;
   // a failed thread changes its counter twice if the program then restarts
@@ -163,7 +166,8 @@ function streamsCrashLoopAlert(request: StreamRequest): StreamAlert {
 function lagAlerts(request: StreamRequest): StreamAlert[] {
   const { maxLagSeconds } = request;
   if (maxLagSeconds === undefined) return [];
-  // The first and the last nodes of a task report an age. The lowest is that of its input, because results may wait for the end of a window.
+  // The first and the last nodes of a task report an age. The lowest is that of its input, because results may wait for
+  // the end of a window.
   const age = `max(min by (pod, task_id) (${series(RECORD_AGE, request)})) / 1000`;
   // a pod that only fills standby replicas delays no record
   const unread = series(LAG_RECORDS, request, ', client_id!~".*-(restore|global)-consumer"');

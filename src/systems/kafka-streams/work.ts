@@ -48,9 +48,10 @@ export function resolveWorkDistribution(
 }
 
 /**
- * Returns the limits of pods per node and zone. Kafka Streams puts the copies of a store into different pods, so one pod per node puts them on different
- * nodes. Without stores it is enough that the pods don't all run on one node. With stores, the limits don't depend on the number of pods, because
- * scaling would otherwise restart all pods during its rebalance.
+ * Returns the limits of pods per node and zone. Kafka Streams puts the copies of a store into different pods, so one
+ * pod per node puts them on different nodes. Without stores it is enough that the pods don't all run on one node. With
+ * stores, the limits don't depend on the number of pods, because scaling would otherwise restart all pods during its
+ * rebalance.
  */
 export function workerPlacement({ promise, site }: StreamRequest, { pods, stores }: WorkDistribution): PlacementPlan[] {
   if (pods === 1) return [];

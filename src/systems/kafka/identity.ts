@@ -2,8 +2,8 @@ import { createHash } from 'crypto';
 import { refuse } from '../../core/guarantees/message';
 
 /**
- * The identity of a Kafka cluster: its names, node IDs and cluster ID. They must never change, because the existing disks
- * would then belong to another cluster. docs/reference/identity.md lists them, and a test checks them.
+ * The identity of a Kafka cluster: its names, node IDs and cluster ID. They must never change, because the existing
+ * disks would then belong to another cluster. docs/reference/identity.md lists them, and a test checks them.
  */
 
 /** Broker N has the node ID N. */
@@ -14,13 +14,19 @@ export const CONTROLLER_ID_OFFSET = 1000;
 export const BROKER = 'broker';
 export const CONTROLLER = 'controller';
 
-/** The mount path of the volume. Kafka's log directory is the subfolder `log`, because the root of a volume may contain other folders, with which Kafka does not start. */
+/**
+ * The mount path of the volume. Kafka's log directory is the subfolder `log`, because the root of a volume may contain
+ * other folders, with which Kafka does not start.
+ */
 export const DATA_PATH = '/var/lib/kafka/data';
 
 /** The user ID of the official image. */
 export const KAFKA_USER = 1000;
 
-/** Returns a Kafka UUID (16 bytes) from namespace and name, so that the same declaration always gives the same cluster ID. */
+/**
+ * Returns a Kafka UUID (16 bytes) from namespace and name, so that the same declaration always gives the same cluster
+ * ID.
+ */
 export function deriveClusterId(namespaceName: string, name: string): string {
   const bytes = createHash('sha256').update(`cdk8s-data/kafka/${namespaceName}/${name}`).digest().subarray(0, 16);
   return bytes.toString('base64url');

@@ -51,8 +51,8 @@ export interface KafkaClusterProps extends ClusterProps, KafkaClusterOptions {}
  */
 export interface KafkaClusterOptions extends KafkaOptions {
   /**
-   * Create topics and ACLs with kafkactl: `kafkactl: {}`. Use it for hundreds of them, because Kafka's own tools start a JVM for each.
-   * The Job then needs the image of kafkactl. It can't be combined with `operator`.
+   * Create topics and ACLs with kafkactl: `kafkactl: {}`. Use it for hundreds of them, because Kafka's own tools start
+   * a JVM for each. The Job then needs the image of kafkactl. It can't be combined with `operator`.
    * @default - the Job uses only Kafka's image
    */
   readonly kafkactl?: KafkactlOptions;
@@ -63,7 +63,8 @@ export interface KafkaClusterOptions extends KafkaOptions {
  */
 export interface KafkactlOptions {
   /**
-   * The image from which the Job copies `/usr/local/bin/kafkactl`. It needs `cp`, which the tags that end in `-scratch` lack.
+   * The image from which the Job copies `/usr/local/bin/kafkactl`. It needs `cp`, which the tags that end in `-scratch`
+   * lack.
    * @default - docker.io/deviceinsight/kafkactl:v5.20.0
    */
   readonly image?: string;
@@ -79,8 +80,9 @@ export interface KafkaDevelopmentProps extends DevelopmentClusterProps, KafkaClu
  */
 export class KafkaCluster extends DataCluster implements IKafkaCluster {
   /**
-   * Declares Kafka for development: one broker and one controller, each with 50m CPU, 768 MiB of memory and a volume of 2 GiB, which survive no failure.
-   * It has the same names and grants as a cluster from the constructor, and `props` can override each value.
+   * Declares Kafka for development: one broker and one controller, each with 50m CPU, 768 MiB of memory and a volume of
+   * 2 GiB, which survive no failure. It has the same names and grants as a cluster from the constructor, and `props`
+   * can override each value.
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   public static development(scope: Construct, id: string, props: KafkaDevelopmentProps): KafkaCluster {
@@ -92,8 +94,9 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   }
 
   /**
-   * Refers to a cluster that this program does not declare, such as Amazon MSK or Confluent Cloud. It takes the same topics and grants, which give
-   * workloads its address, its CA and a login of yours. With `admin` a Job creates the topics. **A grant limits nothing without `acls`.**
+   * Refers to a cluster that this program does not declare, such as Amazon MSK or Confluent Cloud. It takes the same
+   * topics and grants, which give workloads its address, its CA and a login of yours. With `admin` a Job creates the
+   * topics. **A grant limits nothing without `acls`.**
    * @throws if a prop is not valid; the error contains the construct's path, the problem and the fix
    */
   public static existing(scope: Construct, id: string, props: ExistingKafkaProps): IKafkaCluster {
@@ -122,7 +125,8 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     const engine = new KafkaEngine(props);
     super(scope, id, { ...props, engine });
     this.plaintext = props.plaintext ?? false;
-    this.replicas = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length; // without draining brokers
+    // without draining brokers
+    this.replicas = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length;
     this.config = props.config ?? {};
     this.promise = this.plan.promise;
     this.external = props.externalAccess;
@@ -170,8 +174,8 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   }
 
   /**
-   * Declares a topic, which a Job creates and updates. Partitions can be added and settings can change later. A smaller number of
-   * partitions or another replication factor is rejected.
+   * Declares a topic, which a Job creates and updates. Partitions can be added and settings can change later. A smaller
+   * number of partitions or another replication factor is rejected.
    */
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
     checkTopic(this.node.path, name, options, this.replicas);
@@ -213,8 +217,8 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   }
 
   /**
-   * Removes all permissions and the password of a user that is no longer declared. Synthesis does not know earlier declarations, so a user
-   * whose declaration is only deleted keeps its permissions.
+   * Removes all permissions and the password of a user that is no longer declared. Synthesis does not know earlier
+   * declarations, so a user whose declaration is only deleted keeps its permissions.
    * @param principal the principal in Kafka, `User:shop` or `User:CN=shop,OU=events,O=orders`
    */
   public revoke(principal: string): void {
@@ -278,8 +282,8 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   }
 
   /**
-   * Returns the properties of a Java client with which the guarantees hold: the bootstrap address, trusted certificates, credentials,
-   * and writes that are only acknowledged when enough brokers have them (`acks=all`).
+   * Returns the properties of a Java client with which the guarantees hold: the bootstrap address, trusted
+   * certificates, credentials, and writes that are only acknowledged when enough brokers have them (`acks=all`).
    */
   public clientProperties(user?: KafkaUser, options: KafkaClientOptions = {}): Record<string, string> {
     if (user === undefined && !this.plaintext) {
@@ -294,16 +298,20 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     return clientPropertiesWithOptions(declaredClusterConnection(servers, this.users.clients.mountPath, user), options);
   }
 
-  /** Returns the file with the CA certificate in the containers that are connected as a user, for the values of a chart. */
+  /**
+   * Returns the file with the CA certificate in the containers that are connected as a user, for the values of a chart.
+   */
   public caFile(user: KafkaUser): string {
     return this._clients.caFile(user);
   }
 
   /**
-   * Connects a workload as a user. Credentials, trusted certificates and `client.properties` are mounted under `/etc/kafka/<cluster>` into the
-   * existing containers and sidecars of the workload, or into those that `options` names. A network policy allows its connections. Grants call this method.
+   * Connects a workload as a user. Credentials, trusted certificates and `client.properties` are mounted under
+   * `/etc/kafka/<cluster>` into the existing containers and sidecars of the workload, or into those that `options`
+   * names. A network policy allows its connections. Grants call this method.
    * @param workload anything with pods, as `GrantOptions` lists
-   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
+   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no
+   * `secretSync`
    */
   public connect(workload: IConstruct, user: KafkaUser, options: GrantOptions = {}): void {
     this.users.checkBelongsToCluster(`connect(${workload?.node?.path ?? 'workload'})`, user);
@@ -311,7 +319,8 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   }
 
   /**
-   * Connects a workload with all options of a grant, but adds no permissions. Give them to the returned user, such as with `allow()`.
+   * Connects a workload with all options of a grant, but adds no permissions. Give them to the returned user, such as
+   * with `allow()`.
    * @param workload anything with pods, as `GrantOptions` lists
    * @throws as `connect()` does
    */
@@ -320,9 +329,9 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   }
 
   /**
-   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the credentials and a ConfigMap with
-   * `client.properties`, both named `<user>.<cluster>.<namespace of the cluster>`, and a network policy admits the pods. The other team mounts them, for
-   * example with `SharedUser`.
+   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the
+   * credentials and a ConfigMap with `client.properties`, both named `<user>.<cluster>.<namespace of the cluster>`, and
+   * a network policy admits the pods. The other team mounts them, for example with `SharedUser`.
    * @param chart a chart with the namespace of the workloads
    * @throws if the cluster has no `secretSync`
    */
@@ -332,9 +341,10 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   }
 
   /**
-   * Allows connections from a peer that is not declared in this program. A network policy opens the port for the user's credentials. The peer must
-   * still authenticate.
-   * @param peer pods, namespaces or addresses of any cdk8s-plus version: `Namespaces.select(...)`, `NetworkPolicyIpBlock.ipv4(...)`
+   * Allows connections from a peer that is not declared in this program. A network policy opens the port for the user's
+   * credentials. The peer must still authenticate.
+   * @param peer pods, namespaces or addresses of any cdk8s-plus version: `Namespaces.select(...)`,
+   * `NetworkPolicyIpBlock.ipv4(...)`
    * @param user the user as which the peer authenticates; its credentials decide which port is opened
    * @throws if it is not such a peer
    */
@@ -347,7 +357,10 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     this.users.checkBelongsToCluster(what, user);
   }
 
-  /** Warns about users that can connect neither from outside nor from inside. This is no error, because their declaration is valid. */
+  /**
+   * Warns about users that can connect neither from outside nor from inside. This is no error, because their
+   * declaration is valid.
+   */
   private warnOfUnreachableUsers(): string[] {
     const users = this.users.all.filter(
       (user) => this.external && user.authentication.password !== this.external._password,
@@ -372,7 +385,10 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     return [];
   }
 
-  /** Returns a warning for each user that is declared after its revocation. `revoke()` itself refuses the users that are declared before it. */
+  /**
+   * Returns a warning for each user that is declared after its revocation. `revoke()` itself refuses the users that are
+   * declared before it.
+   */
   private revocationWarnings(): string[] {
     return this.users.all
       .filter(({ principal }) => this.revokedPrincipals.includes(principal))

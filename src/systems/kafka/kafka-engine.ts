@@ -270,7 +270,10 @@ export class KafkaEngine implements LibraryEngine {
     return { ...rest, durable: true, retain: durable ? rest.retain : true, bytes: Math.min(10 * GIB, bytes) };
   }
 
-  /** A member stores on its disk that it has bootstrapped the quorum. A quorum whose disks are all empty would never start again. */
+  /**
+   * A member stores on its disk that it has bootstrapped the quorum. A quorum whose disks are all empty would never
+   * start again.
+   */
   private checkQuorumStorage(request: PlanRequest, what: string, storage: StorageRequest): StorageRequest {
     if (!storage.durable) {
       refuse({
@@ -373,7 +376,10 @@ function replicationGroups(members: MemberGroup[], replication: Replication, req
   ];
 }
 
-/** Brokers and controllers are evicted one at a time: each eviction waits until the previous member is in sync again. A single member has no budget. */
+/**
+ * Brokers and controllers are evicted one at a time: each eviction waits until the previous member is in sync again. A
+ * single member has no budget.
+ */
 function disruptionBudgets(members: MemberGroup[]): BudgetPlan[] {
   return members.filter((m) => m.replicas > 1).map((m) => ({ components: [m.name], maxUnavailable: 1 }));
 }

@@ -18,8 +18,8 @@ export interface KafkaExternalAccessOptions {
    */
   readonly authentication?: KafkaAuthentication;
   /**
-   * Whether external-dns publishes the names, by annotations of the Services. Both annotation prefixes are written: the one of
-   * external-dns up to 0.21, and the one since 0.22.0.
+   * Whether external-dns publishes the names, by annotations of the Services. Both annotation prefixes are written: the
+   * one of external-dns up to 0.21, and the one since 0.22.0.
    * @see https://kubernetes-sigs.github.io/external-dns/latest/docs/sources/service/
    * @default false - you publish the names by other means
    */
@@ -36,19 +36,23 @@ export interface KafkaExternalAccessOptions {
  */
 export interface KafkaLoadBalancerOptions extends KafkaExternalAccessOptions {
   /**
-   * The DNS name of each broker. `{ordinal}` is a placeholder for its number, starting at 0: `broker-{ordinal}.kafka.example.com`.
+   * The DNS name of each broker. `{ordinal}` is a placeholder for its number, starting at 0:
+   * `broker-{ordinal}.kafka.example.com`.
    */
   readonly brokerHost: string;
   /**
-   * Whether the load balancers have public addresses. Otherwise their addresses are in the private network of the platform, such as the VPC or virtual network.
-   * It has no effect with `Platform.onPrem()`, where the address pool of the load balancer decides.
+   * Whether the load balancers have public addresses. Otherwise their addresses are in the private network of the
+   * platform, such as the VPC or virtual network. It has no effect with `Platform.onPrem()`, where the address pool of
+   * the load balancer decides.
    * @default false
    */
   readonly internet?: boolean;
   /**
-   * Address ranges (CIDR) from which the load balancers accept connections: `['203.0.113.0/24']`. The platform must support
-   * `loadBalancerSourceRanges`, as AKS, EKS and GKE do. The ranges don't protect the node ports behind the load balancers.
-   * @default - all; on EKS, unless `internet` is true, the ranges of the VPC, which the AWS Load Balancer Controller uses by default
+   * Address ranges (CIDR) from which the load balancers accept connections: `['203.0.113.0/24']`. The platform must
+   * support `loadBalancerSourceRanges`, as AKS, EKS and GKE do. The ranges don't protect the node ports behind the load
+   * balancers.
+   * @default - all; on EKS, unless `internet` is true, the ranges of the VPC, which the AWS Load Balancer Controller
+   * uses by default
    * @see https://kubernetes-sigs.github.io/aws-load-balancer-controller/latest/guide/service/annotations/#lb-source-ranges
    */
   readonly allowedSourceRanges?: string[];
@@ -69,8 +73,9 @@ export interface KafkaNodePortOptions extends KafkaExternalAccessOptions {
    */
   readonly brokerHost?: string;
   /**
-   * The first node port, from 30000 to 32767. It leads to all brokers, and broker N has the port `firstNodePort + 1 + N`. Keep the following ports free for
-   * further brokers. Since 1.28, Kubernetes assigns the ports from 30000 to 30085 automatically only if no others are free.
+   * The first node port, from 30000 to 32767. It leads to all brokers, and broker N has the port
+   * `firstNodePort + 1 + N`. Keep the following ports free for further brokers. Since 1.28, Kubernetes assigns the
+   * ports from 30000 to 30085 automatically only if no others are free.
    * @see https://kubernetes.io/docs/concepts/services-networking/service/#avoid-nodeport-collisions
    */
   readonly firstNodePort: number;
@@ -84,21 +89,24 @@ const MAX_ORDINAL = '999';
 const [MIN_NODE_PORT, MAX_NODE_PORT] = [30000, 32767];
 
 /**
- * The limit for names in a certificate. A certificate and its chain are sent in one handshake message, for which Java has a limit of 32 KiB. Half of it is for the names.
- * https://github.com/openjdk/jdk/blob/master/src/java.base/share/classes/sun/security/ssl/SSLConfiguration.java (jdk.tls.maxHandshakeMessageSize)
+ * The limit for names in a certificate. A certificate and its chain are sent in one handshake message, for which Java
+ * has a limit of 32 KiB. Half of it is for the names.
+ * https://github.com/openjdk/jdk/blob/master/src/java.base/share/classes/sun/security/ssl/SSLConfiguration.java
+ * (jdk.tls.maxHandshakeMessageSize)
  */
 const MAX_DNS_NAMES_BYTES = 16 * 1024;
 
 /**
- * External access to the brokers, for clients outside of the Kubernetes cluster. A Kafka client asks any broker for the addresses of all brokers, and then
- * connects to the leaders of its partitions. So each broker needs an external address that is known when it starts, and a certificate with that name.
+ * External access to the brokers, for clients outside of the Kubernetes cluster. A Kafka client asks any broker for the
+ * addresses of all brokers, and then connects to the leaders of its partitions. So each broker needs an external
+ * address that is known when it starts, and a certificate with that name.
  */
 export class KafkaExternalAccess {
   /**
    * Creates a load balancer for each broker, and one for all of them. The platform charges for each.
    *
-   * The names must resolve to the load balancers (`externalDns`, or manual DNS records). Requires `Platform.aks()`, `Platform.eks()`, `Platform.gke()` or
-   * `Platform.onPrem()`, which define the annotations of load balancers.
+   * The names must resolve to the load balancers (`externalDns`, or manual DNS records). Requires `Platform.aks()`,
+   * `Platform.eks()`, `Platform.gke()` or `Platform.onPrem()`, which define the annotations of load balancers.
    *
    * @throws if a name, range or annotation is not valid
    */
@@ -145,8 +153,9 @@ export class KafkaExternalAccess {
   }
 
   /**
-   * Opens ports on every node, one for each broker and one for all of them. Any node forwards connections to the right broker, so the name may
-   * resolve to any nodes or to an external load balancer. Clients try all addresses of a name. The brokers don't see the client's address.
+   * Opens ports on every node, one for each broker and one for all of them. Any node forwards connections to the right
+   * broker, so the name may resolve to any nodes or to an external load balancer. Clients try all addresses of a name.
+   * The brokers don't see the client's address.
    *
    * @throws if a name, port or annotation is not valid
    */
@@ -192,7 +201,10 @@ export function externalDnsNames(access: KafkaExternalAccess, replicas: number):
   return [...new Set([access._bootstrap.host, ...brokers])];
 }
 
-/** Checks limits that depend on the number of brokers. `issuesCertificate` is false if the user provides the certificate. */
+/**
+ * Checks limits that depend on the number of brokers. `issuesCertificate` is false if the user provides the
+ * certificate.
+ */
 export function checkExternalAccess(
   path: string,
   access: KafkaExternalAccess,

@@ -8,8 +8,8 @@ import { GrantOptions } from '../../workloads/cluster/clients/grant-options';
 import { ShareOptions } from '../../workloads/cluster/clients/share-options';
 
 /**
- * Kafka as its clients see it: a `KafkaCluster`, or the result of `KafkaCluster.existing()`. **On an existing cluster without `acls`, a grant limits
- * nothing.** It connects the workload, which then has all permissions of its login.
+ * Kafka as its clients see it: a `KafkaCluster`, or the result of `KafkaCluster.existing()`. **On an existing cluster
+ * without `acls`, a grant limits nothing.** It connects the workload, which then has all permissions of its login.
  */
 export interface IKafkaCluster extends IConstruct {
   /** Its name in this program. */
@@ -31,7 +31,9 @@ export interface IKafkaCluster extends IConstruct {
   /** Returns the properties of a Java client. */
   clientProperties(user?: KafkaUser, options?: KafkaClientOptions): Record<string, string>;
 
-  /** Returns the file with the CA certificate in the containers that are connected as a user, for the values of a chart. */
+  /**
+   * Returns the file with the CA certificate in the containers that are connected as a user, for the values of a chart.
+   */
   caFile(user: KafkaUser): string;
 
   /** Connects a workload as a user. */
@@ -40,7 +42,10 @@ export interface IKafkaCluster extends IConstruct {
   /** Connects a workload with all options of a grant, but adds no permissions. Returns its user. */
   grantConnect(workload: IConstruct, options?: KafkaGrantOptions): KafkaUser;
 
-  /** Admits pods that are no workloads of this program in the network policy. An existing cluster has no such policy, so nothing is written for it. */
+  /**
+   * Admits pods that are no workloads of this program in the network policy. An existing cluster has no such policy, so
+   * nothing is written for it.
+   */
   admit(peer: IConstruct, user?: KafkaUser): void;
 
   /** Provides the credentials and the properties of a user in the namespace of a chart. */

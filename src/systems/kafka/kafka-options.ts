@@ -9,13 +9,15 @@ import { DataStorage } from '../../workloads/cluster/data-storage';
  */
 export interface KafkaRebalanceOptions {
   /**
-   * The bandwidth of each broker for moving partitions, in bytes per second, for incoming and outgoing data: at least 1 kB. If clients write more than this to a broker,
-   * its new copies never catch up.
-   * @default - 50 MB, the example in Kafka's documentation, which is less than half of what a gigabit network or a standard cloud volume (125 MB/s) supports
+   * The bandwidth of each broker for moving partitions, in bytes per second, for incoming and outgoing data: at least 1
+   * kB. If clients write more than this to a broker, its new copies never catch up.
+   * @default - 50 MB, the example in Kafka's documentation, which is less than half of what a gigabit network or a
+   * standard cloud volume (125 MB/s) supports
    */
   readonly bytesPerSecond?: number;
   /**
-   * The number of partitions that a broker receives at the same time: 1 to 100. More are moved at once only if that takes less than a second.
+   * The number of partitions that a broker receives at the same time: 1 to 100. More are moved at once only if that
+   * takes less than a second.
    * @default 5, the default of Cruise Control (num.concurrent.partition.movements.per.broker)
    */
   readonly partitionsAtOnce?: number;
@@ -28,9 +30,10 @@ export interface KafkaOptions {
   /** The Kafka version of the binaries. */
   readonly version: KafkaVersion;
   /**
-   * The version of the cluster's metadata, such as `4.2`. A Job raises it, and the features of a release, when all brokers and controllers
-   * support it. It is never lowered. For an upgrade that can be reverted, set it to the old version before you raise `version`. Then raise it in
-   * a later commit. It must be at least 3.9, the oldest version with which controllers can join the quorum automatically.
+   * The version of the cluster's metadata, such as `4.2`. A Job raises it, and the features of a release, when all
+   * brokers and controllers support it. It is never lowered. For an upgrade that can be reverted, set it to the old
+   * version before you raise `version`. Then raise it in a later commit. It must be at least 3.9, the oldest version
+   * with which controllers can join the quorum automatically.
    * @default - the minor of `version`
    * @throws if the binaries don't support it
    */
@@ -41,14 +44,16 @@ export interface KafkaOptions {
    */
   readonly controllers?: number;
   /**
-   * Make the brokers also the controllers. Unless `survives` is `Failure.NONE`, you must accept the risk `Rule.QUORUM_DEDICATED`:
-   * Kafka's documentation does not recommend it for production, because a broker under load slows down the quorum.
+   * Make the brokers also the controllers. Unless `survives` is `Failure.NONE`, you must accept the risk
+   * `Rule.QUORUM_DEDICATED`: Kafka's documentation does not recommend it for production, because a broker under load
+   * slows down the quorum.
    * @default false
    */
   readonly combined?: boolean;
   /**
    * The storage of each controller. It must be persistent.
-   * @default - volumes of 10 GiB, or of the brokers' size if that is smaller, with the brokers' storage class; Kafka's documentation calls 5 GB typical
+   * @default - volumes of 10 GiB, or of the brokers' size if that is smaller, with the brokers' storage class; Kafka's
+   * documentation calls 5 GB typical
    */
   readonly controllerStorage?: DataStorage;
   /**
@@ -62,28 +67,32 @@ export interface KafkaOptions {
    */
   readonly heap?: Size;
   /**
-   * Additional settings of brokers and controllers. Settings that Kafka can change at run time are applied to the whole cluster by a Job. All others are in the `server.properties`
-   * of each member, and a change restarts the members one by one (docs/kafka/changes.md lists both). Settings for addresses, identities and
-   * security can't be set. A value that contradicts a guarantee is an error. With the Kafka versions that this library knows, invalid values and names that differ from a known name in one or two
-   * letters are errors, too. Other unknown names are accepted, because plugins have their own settings.
+   * Additional settings of brokers and controllers. Settings that Kafka can change at run time are applied to the whole
+   * cluster by a Job. All others are in the `server.properties` of each member, and a change restarts the members one
+   * by one (docs/kafka/changes.md lists both). Settings for addresses, identities and security can't be set. A value
+   * that contradicts a guarantee is an error. With the Kafka versions that this library knows, invalid values and names
+   * that differ from a known name in one or two letters are errors, too. Other unknown names are accepted, because
+   * plugins have their own settings.
    * @default - none
    * @throws if a name or value is not valid
    */
   readonly config?: Record<string, string>;
   /**
-   * Ordinals of brokers that are being drained, so that a later commit can reduce `replicas`. They get no new partitions, and their
-   * partitions move to the others. These must be the highest ordinals, because Kubernetes removes members from the end.
+   * Ordinals of brokers that are being drained, so that a later commit can reduce `replicas`. They get no new
+   * partitions, and their partitions move to the others. These must be the highest ordinals, because Kubernetes removes
+   * members from the end.
    * @default - none
    */
   readonly draining?: number[];
   /**
-   * The speed of rebalances, when brokers are added or drained. With Strimzi it becomes the template of a KafkaRebalance.
+   * The speed of rebalances, when brokers are added or drained. With Strimzi it becomes the template of a
+   * KafkaRebalance.
    * @default - 50 MB per second, five partitions at once
    */
   readonly rebalance?: KafkaRebalanceOptions;
   /**
-   * The container image, with tag or digest. Without an operator it must be `apache/kafka` or built from it; `kafka-native` and the images of Bitnami
-   * and Confluent are refused.
+   * The container image, with tag or digest. Without an operator it must be `apache/kafka` or built from it;
+   * `kafka-native` and the images of Bitnami and Confluent are refused.
    * @default - docker.io/apache/kafka:<version>
    */
   readonly image?: string;
@@ -94,12 +103,14 @@ export interface KafkaOptions {
   readonly clusterId?: string;
   /**
    * Disable encryption and authentication for clients and between members.
-   * You must accept the risks `Rule.SECURITY_ENCRYPTED` and `Rule.SECURITY_AUTHENTICATED`. Users and grants are not available.
+   * You must accept the risks `Rule.SECURITY_ENCRYPTED` and `Rule.SECURITY_AUTHENTICATED`. Users and grants are not
+   * available.
    * @default false
    */
   readonly plaintext?: boolean;
   /**
-   * Access for clients outside of the Kubernetes cluster, encrypted and with a user's credentials. It can't be combined with `plaintext`.
+   * Access for clients outside of the Kubernetes cluster, encrypted and with a user's credentials. It can't be combined
+   * with `plaintext`.
    * @default - none
    */
   readonly externalAccess?: KafkaExternalAccess;

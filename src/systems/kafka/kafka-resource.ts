@@ -13,7 +13,9 @@ export enum KafkaOperation {
   CREATE = 'CREATE',
   /** Delete a topic or its records, or a group or its offsets. */
   DELETE = 'DELETE',
-  /** Add partitions to a topic. On the cluster it includes changing ACLs, so the user can give itself every permission. */
+  /**
+   * Add partitions to a topic. On the cluster it includes changing ACLs, so the user can give itself every permission.
+   */
   ALTER = 'ALTER',
   /** See a resource and its offsets. On the cluster it includes listing ACLs and log directories. */
   DESCRIBE = 'DESCRIBE',

@@ -21,11 +21,13 @@ export interface KafkaTopicOptions {
   readonly partitions: number;
   /**
    * Number of copies of each partition. It can't be changed later without moving data.
-   * @default - derived from the guarantees: 3, or the number of brokers if that is smaller; on an existing cluster its `replicationFactor`
+   * @default - derived from the guarantees: 3, or the number of brokers if that is smaller; on an existing cluster its
+   * `replicationFactor`
    */
   readonly replicationFactor?: number;
   /**
-   * Settings of the topic, such as `cleanup.policy` or `retention.ms`. A removed setting returns to the cluster's default.
+   * Settings of the topic, such as `cleanup.policy` or `retention.ms`. A removed setting returns to the cluster's
+   * default.
    * @default - the cluster's settings
    */
   readonly config?: Record<string, string>;
@@ -37,11 +39,13 @@ export interface KafkaTopicOptions {
 export interface KafkaGrantOptions extends PasswordGrantOptions {
   /**
    * The user as which the workload connects.
-   * @default - a separate user, named after the workload's construct ID, with a client certificate (mTLS) or the `login` of an existing cluster
+   * @default - a separate user, named after the workload's construct ID, with a client certificate (mTLS) or the
+   * `login` of an existing cluster
    */
   readonly user?: KafkaUser;
   /**
-   * Environment variables with the address, the login and the consumer group. Variables that the container already has are kept.
+   * Environment variables with the address, the login and the consumer group. Variables that the container already has
+   * are kept.
    * @default - none; Java clients read `config/client.properties`
    */
   readonly variables?: KafkaVariables;
@@ -85,8 +89,9 @@ export interface TopicContext {
 }
 
 /**
- * A topic of a Kafka cluster. A stream processor can read from it and write to it (`reads`, `writes`). The processor gets a user with a certificate. The user and
- * the consumer group have the processor's name, and its transactional IDs begin with that name and a hyphen.
+ * A topic of a Kafka cluster. A stream processor can read from it and write to it (`reads`, `writes`). The processor
+ * gets a user with a certificate. The user and the consumer group have the processor's name, and its transactional IDs
+ * begin with that name and a hyphen.
  */
 export class KafkaTopic implements ISource, ISink {
   /** @internal */
@@ -163,11 +168,12 @@ export class KafkaTopic implements ISource, ISink {
   }
 
   /**
-   * Allows a workload to write to the topic. The workload gets a user with the necessary permissions, mounted credentials as
-   * described at `KafkaCluster.connect()`, and a network policy that allows its connections.
+   * Allows a workload to write to the topic. The workload gets a user with the necessary permissions, mounted
+   * credentials as described at `KafkaCluster.connect()`, and a network policy that allows its connections.
    * @param workload anything with pods, as `GrantOptions` lists
    * @returns the user as which the workload connects
-   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
+   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no
+   * `secretSync`
    */
   public grantProduce(workload: IConstruct, options: KafkaProduceOptions = {}): KafkaUser {
     const user = this.context.connectWorkload(workload, options);
@@ -176,10 +182,12 @@ export class KafkaTopic implements ISource, ISink {
   }
 
   /**
-   * Allows a workload to read from the topic in a consumer group. Credentials and network policies are those of `grantProduce()`.
+   * Allows a workload to read from the topic in a consumer group. Credentials and network policies are those of
+   * `grantProduce()`.
    * @param workload anything with pods, as `GrantOptions` lists
    * @returns the user as which the workload connects
-   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
+   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no
+   * `secretSync`
    */
   public grantConsume(workload: IConstruct, options: KafkaConsumeOptions): KafkaUser {
     const user = this.context.connectWorkload(workload, options, options?.group);

@@ -19,12 +19,14 @@ export interface KafkaUserOptions {
   readonly authentication?: KafkaAuthentication;
   /**
    * The user that this one replaces, in the same cluster. While both are declared, both have the permissions of
-   * either. Clients can then move to the new password while the old one still works, because a Kafka user has only one password.
+   * either. Clients can then move to the new password while the old one still works, because a Kafka user has only one
+   * password.
    * @default - none
    */
   readonly successorOf?: KafkaUser;
   /**
-   * The user's own login on an existing cluster. A declared cluster ignores it and creates the user, so that one function can serve both.
+   * The user's own login on an existing cluster. A declared cluster ignores it and creates the user, so that one
+   * function can serve both.
    * @default - its name with the Secret of `KafkaAuthentication.scram()`, otherwise the `login` of the cluster
    */
   readonly login?: LoginSecret;
@@ -50,7 +52,8 @@ export interface KafkaAcl {
 }
 
 /**
- * A user of a Kafka cluster. It has only the permissions that are granted to it. On an existing cluster it also has those of its login.
+ * A user of a Kafka cluster. It has only the permissions that are granted to it. On an existing cluster it also has
+ * those of its login.
  */
 export class KafkaUser {
   /** @internal */
@@ -67,7 +70,10 @@ export class KafkaUser {
 
   /** Its name. */
   public readonly userName: string;
-  /** The principal in Kafka: `User:CN=shop,OU=events,O=orders`, or `User:shop` with a password. Empty if that of an existing login is unknown. */
+  /**
+   * The principal in Kafka: `User:CN=shop,OU=events,O=orders`, or `User:shop` with a password. Empty if that of an
+   * existing login is unknown.
+   */
   public readonly principal: string;
   /** The Secret with its certificate and key, or with its password. */
   public readonly secretName: string;
@@ -148,7 +154,8 @@ export class KafkaUser {
   }
 
   /**
-   * Grants operations on any resources, such as all topics with a prefix. `READ`, `WRITE`, `DELETE` and `ALTER` imply `DESCRIBE`.
+   * Grants operations on any resources, such as all topics with a prefix. `READ`, `WRITE`, `DELETE` and `ALTER` imply
+   * `DESCRIBE`.
    * @throws if Kafka does not have an operation for this type of resource
    */
   public allow(resource: KafkaResource, operations: KafkaOperation[]): void {
@@ -172,8 +179,8 @@ export class KafkaUser {
   }
 
   /**
-   * Grants the permissions of a read-only UI or an exporter of consumer lag: it sees all brokers, topics, groups and ACLs, with their settings and
-   * offsets. It can't read records.
+   * Grants the permissions of a read-only UI or an exporter of consumer lag: it sees all brokers, topics, groups and
+   * ACLs, with their settings and offsets. It can't read records.
    */
   public allowInspect(): void {
     const { DESCRIBE, DESCRIBE_CONFIGS } = KafkaOperation;
@@ -183,10 +190,11 @@ export class KafkaUser {
   }
 
   /**
-   * Grants the permissions of a schema registry that stores its schemas in a topic, such as Confluent's. Declare the topic with one partition and
-   * `cleanup.policy: compact`.
+   * Grants the permissions of a schema registry that stores its schemas in a topic, such as Confluent's. Declare the
+   * topic with one partition and `cleanup.policy: compact`.
    * @param topicName its setting `kafkastore.topic`; by default `_schemas`
-   * @param groupPrefix the beginning of the groups in which it elects a leader and reads the topic; by default `schema-registry`
+   * @param groupPrefix the beginning of the groups in which it elects a leader and reads the topic; by default
+   * `schema-registry`
    */
   public allowSchemaRegistry(topicName = '_schemas', groupPrefix = 'schema-registry'): void {
     const { DESCRIBE, DESCRIBE_CONFIGS, READ, WRITE } = KafkaOperation;
@@ -195,8 +203,9 @@ export class KafkaUser {
   }
 
   /**
-   * Grants the permissions on the internal topics of Kafka Streams. It needs DELETE to remove processed records from repartition topics.
-   * Transactions are always allowed, so that running pods keep their permissions when the delivery guarantee changes.
+   * Grants the permissions on the internal topics of Kafka Streams. It needs DELETE to remove processed records from
+   * repartition topics. Transactions are always allowed, so that running pods keep their permissions when the delivery
+   * guarantee changes.
    * @internal
    */
   public _allowInternalTopics(prefix: string): void {
@@ -205,7 +214,8 @@ export class KafkaUser {
   }
 
   /**
-   * Grants the permissions of the workers of Kafka Connect: their group, their topics, and the transactions of their leader and of source tasks.
+   * Grants the permissions of the workers of Kafka Connect: their group, their topics, and the transactions of their
+   * leader and of source tasks.
    * https://kafka.apache.org/43/kafka-connect/user-guide/#acl-requirements
    * @internal
    */
@@ -216,19 +226,26 @@ export class KafkaUser {
     this.addAcls('TRANSACTIONAL_ID', `${group}-`, true, 'DESCRIBE', 'WRITE');
   }
 
-  /** Grants the permissions with which a mirror reads topics and the positions of groups. It joins no group. @internal */
+  /**
+   * Grants the permissions with which a mirror reads topics and the positions of groups. It joins no group. @internal
+   */
   public _allowMirrorSource(topicNames: string[], groups: string[]): void {
     for (const name of topicNames) this.addAcls('TOPIC', name, false, 'DESCRIBE', 'DESCRIBE_CONFIGS', 'READ');
     for (const group of groups) this.addAcls('GROUP', group, false, 'DESCRIBE');
   }
 
-  /** Grants the permissions with which a mirror keeps its own topics, and commits the positions of groups, which needs READ. @internal */
+  /**
+   * Grants the permissions with which a mirror keeps its own topics, and commits the positions of groups, which needs
+   * READ. @internal
+   */
   public _allowMirrorTarget(topicNames: string[], internalTopics: string[], groups: string[]): void {
     for (const name of internalTopics) this.addAcls('TOPIC', name, false, 'DESCRIBE', 'READ', 'WRITE');
     for (const group of groups) for (const name of topicNames) this.allowConsume(name, group);
   }
 
-  /** Warns of a `*` in a name, which Kafka matches literally. A star alone is Kafka's wildcard, unless it is a prefix. */
+  /**
+   * Warns of a `*` in a name, which Kafka matches literally. A star alone is Kafka's wildcard, unless it is a prefix.
+   */
   private warnOfLiteralStar(method: string, name: string | undefined, factory: string, operation: string): void {
     const isPrefix = factory === 'transactionalIdPrefix';
     if (typeof name !== 'string' || !name.includes(WILDCARD) || (name === WILDCARD && !isPrefix)) return;

@@ -8,13 +8,15 @@ export enum KafkaVariables {
   /** `SPRING_KAFKA_*`, with which Spring Boot configures its producers, consumers and admin clients. */
   SPRING_BOOT = 'spring-boot',
   /**
-   * One variable for each setting of librdkafka, such as `KAFKA_SSL_CA_LOCATION` for `ssl.ca.location`. librdkafka reads no variables, so the
-   * program passes them to its client.
+   * One variable for each setting of librdkafka, such as `KAFKA_SSL_CA_LOCATION` for `ssl.ca.location`. librdkafka
+   * reads no variables, so the program passes them to its client.
    */
   LIBRDKAFKA = 'librdkafka',
 }
 
-/** The settings that Spring Boot would replace, or give to the wrong clients, if they were in `spring.kafka.properties`. */
+/**
+ * The settings that Spring Boot would replace, or give to the wrong clients, if they were in `spring.kafka.properties`.
+ */
 const SPRING_NAMES: Record<string, string> = {
   'bootstrap.servers': 'bootstrap.servers',
   'security.protocol': 'security.protocol',

@@ -8,7 +8,8 @@ import {
 } from '../../core/props/version';
 
 /**
- * The oldest metadata version with which controllers can join and leave the quorum (`kraft.version` 1). The next version was 4.0.
+ * The oldest metadata version with which controllers can join and leave the quorum (`kraft.version` 1). The next
+ * version was 4.0.
  * https://github.com/apache/kafka/blob/4.3.1/server-common/src/main/java/org/apache/kafka/server/common/KRaftVersion.java
  */
 export const OLDEST_METADATA = '3.9';
@@ -42,10 +43,11 @@ export class KafkaVersion {
   public static readonly V4_4_0 = KafkaVersion.of('4.4.0');
 
   /**
-   * Returns any version from 4.2 on. A newer minor version than those of the constants is accepted and marked as untested in the manifests.
+   * Returns any version from 4.2 on. A newer minor version than those of the constants is accepted and marked as
+   * untested in the manifests.
    * @param version `major.minor.patch`
-   * @throws below 4.2, because a controller with an empty disk could not rejoin the quorum automatically (`controller.quorum.auto.join.enable`,
-   * KIP-1186, is in 4.2.0 and not in 4.1.2)
+   * @throws below 4.2, because a controller with an empty disk could not rejoin the quorum automatically
+   * (`controller.quorum.auto.join.enable`, KIP-1186, is in 4.2.0 and not in 4.1.2)
    */
   public static of(version: string): KafkaVersion {
     return new KafkaVersion(version);
@@ -69,7 +71,10 @@ export class KafkaVersion {
     this.proven = TESTED_KAFKA_MINORS.includes(this.minor);
   }
 
-  /** Whether this version supports metadata of the version `minor`, such as `4.2`: its own or an older one, down to 3.9, the last before 4.0. */
+  /**
+   * Whether this version supports metadata of the version `minor`, such as `4.2`: its own or an older one, down to 3.9,
+   * the last before 4.0.
+   */
   public speaks(minor: string): boolean {
     if (minor === OLDEST_METADATA) return true;
     return majorOf(minor) >= 4 && compareMinors(minor, this.minor) <= 0;

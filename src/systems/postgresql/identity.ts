@@ -1,5 +1,6 @@
 /*
- * Names, paths and ports that existing clusters depend on. They must never change; docs/reference/identity.md lists them.
+ * Names, paths and ports that existing clusters depend on. They must never change; docs/reference/identity.md lists
+ * them.
  */
 
 import { contentHash } from '../../render/builtin/content-hash';
@@ -25,11 +26,16 @@ export const IMPORT = 'import';
 export const SUPERUSER = 'postgres';
 export const PORT = { name: 'postgresql', number: 5432 };
 
-/** The mount path of the volume. The data is in a folder below it, because initdb refuses a folder that contains lost+found. */
+/**
+ * The mount path of the volume. The data is in a folder below it, because initdb refuses a folder that contains
+ * lost+found.
+ */
 export const VOLUME_PATH = '/var/lib/postgresql/data';
 export const DATA_PATH = `${VOLUME_PATH}/pgdata`;
 
-/** The group of all users that a program has ever declared. It tells removed users from those that people have created. */
+/**
+ * The group of all users that a program has ever declared. It tells removed users from those that people have created.
+ */
 export const DECLARED_USERS = 'cdk8s_data_users';
 /** The group of the users that may create databases. The server lets them connect to the database `postgres`. */
 export const CREATORS = 'cdk8s_data_creators';

@@ -39,7 +39,8 @@ export interface IPostgresCluster extends IConstruct {
   share(user: PostgresUser, chart: Chart, options?: ShareOptions): void;
 
   /**
-   * Allows connections from a peer that is not declared in this program. An existing server has no network policy, so there it has no effect.
+   * Allows connections from a peer that is not declared in this program. An existing server has no network policy, so
+   * there it has no effect.
    * @param peer pods, namespaces or addresses of any cdk8s-plus version
    */
   admit(peer: IConstruct): void;

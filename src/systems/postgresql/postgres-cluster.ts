@@ -60,14 +60,15 @@ export interface PostgresClusterProps extends ClusterProps, PostgresClusterOptio
  */
 export interface PostgresClusterOptions extends PostgresOptions {
   /**
-   * Makes it one of two clusters with the same data in different Kubernetes clusters: `sites.site('aws')`. It needs CloudNativePG, and has backups in
-   * the store of the site. A replica ignores `restore`.
+   * Makes it one of two clusters with the same data in different Kubernetes clusters: `sites.site('aws')`. It needs
+   * CloudNativePG, and has backups in the store of the site. A replica ignores `restore`.
    * @default - the data is in one Kubernetes cluster
    */
   readonly site?: PostgresSite;
   /**
-   * Whether the cluster is prepared for change data capture (CDC) by `KafkaConnect` even if it has no capture. Set it when you remove the last capture, so that the setup Job drops
-   * its slot; a later change may remove it. On built-in objects it also lets you choose the time of the restart that the first capture needs.
+   * Whether the cluster is prepared for change data capture (CDC) by `KafkaConnect` even if it has no capture. Set it
+   * when you remove the last capture, so that the setup Job drops its slot; a later change may remove it. On built-in
+   * objects it also lets you choose the time of the restart that the first capture needs.
    * @default - while it has a capture
    */
   readonly allowsCaptures?: boolean;
@@ -79,12 +80,14 @@ export interface PostgresClusterOptions extends PostgresOptions {
 export interface PostgresDevelopmentProps extends DevelopmentClusterProps, PostgresClusterOptions {}
 
 /**
- * PostgreSQL: one instance on built-in objects, or a primary with standbys on CloudNativePG. Databases, users and grants are the same for both.
+ * PostgreSQL: one instance on built-in objects, or a primary with standbys on CloudNativePG. Databases, users and
+ * grants are the same for both.
  */
 export class PostgresCluster extends DataCluster implements IPostgresCluster {
   /**
-   * Describes a server that this program does not declare, such as a managed service. Its databases take the same grants. With `login`, all clients
-   * use that login, and a grant limits nothing. With `admin`, a Job creates the databases, users and privileges, and changes nothing else.
+   * Describes a server that this program does not declare, such as a managed service. Its databases take the same
+   * grants. With `login`, all clients use that login, and a grant limits nothing. With `admin`, a Job creates the
+   * databases, users and privileges, and changes nothing else.
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   public static existing(scope: Construct, id: string, props: ExistingPostgresProps): IPostgresCluster {
@@ -92,8 +95,9 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   }
 
   /**
-   * Declares PostgreSQL for development: one instance with 50m CPU, 256 MiB of memory and a volume of 2 GiB, which survives no failure.
-   * It has the same names and grants as a cluster from the constructor, and `props` can override each value.
+   * Declares PostgreSQL for development: one instance with 50m CPU, 256 MiB of memory and a volume of 2 GiB, which
+   * survives no failure. It has the same names and grants as a cluster from the constructor, and `props` can override
+   * each value.
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   public static development(scope: Construct, id: string, props: PostgresDevelopmentProps): PostgresCluster {
@@ -199,7 +203,10 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     });
   }
 
-  /** The file with the CA certificate in the containers of a grant, for the values of a chart: `/etc/postgresql/db/trust/ca.crt`. */
+  /**
+   * The file with the CA certificate in the containers of a grant, for the values of a chart:
+   * `/etc/postgresql/db/trust/ca.crt`.
+   */
   public get caFile(): string {
     return this.users.clients.caFile;
   }
@@ -244,8 +251,8 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   }
 
   /**
-   * Declares a user. Grants create users themselves, so this is needed for clients outside of this program, and for workloads that share a user.
-   * A user that is removed from the program can't log in any more.
+   * Declares a user. Grants create users themselves, so this is needed for clients outside of this program, and for
+   * workloads that share a user. A user that is removed from the program can't log in any more.
    * @param name lower-case letters, digits and hyphens. Its role has underscores instead of the hyphens.
    * @throws if the name is declared twice, or would need quotes in SQL
    */
@@ -270,8 +277,9 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   }
 
   /**
-   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the password and a ConfigMap with the
-   * cluster's URL, both named `<user>.<cluster>.<namespace of the cluster>`, and a network policy admits the pods.
+   * Provides a user to workloads that another team declares in another namespace. The chart gets a copy of the password
+   * and a ConfigMap with the cluster's URL, both named `<user>.<cluster>.<namespace of the cluster>`, and a network
+   * policy admits the pods.
    * @param chart a chart with the namespace of the workloads
    * @throws if the cluster has no `secretSync`
    */
@@ -282,7 +290,8 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
 
   /**
    * Allows connections from a peer that is not declared in this program. The peer must still authenticate.
-   * @param peer pods, namespaces or addresses of any cdk8s-plus version: `Namespaces.select(...)`, `NetworkPolicyIpBlock.ipv4(...)`
+   * @param peer pods, namespaces or addresses of any cdk8s-plus version: `Namespaces.select(...)`,
+   * `NetworkPolicyIpBlock.ipv4(...)`
    * @throws if it is not such a peer
    */
   public admit(peer: IConstruct): void {
@@ -316,7 +325,9 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     ];
   }
 
-  /** Sets `wal_level` on built-in objects. An operator's renderer derives its settings from the roles that replicate. */
+  /**
+   * Sets `wal_level` on built-in objects. An operator's renderer derives its settings from the roles that replicate.
+   */
   private enableLogicalDecoding(): void {
     if (this.props.operator !== undefined || this.props.config?.wal_level !== undefined) return;
     this._changePods(SERVER, (server) => ({ ...server, command: [...server.command!, '--wal_level=logical'] }));

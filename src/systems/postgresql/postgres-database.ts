@@ -18,23 +18,28 @@ import { UserGrants } from '../../workloads/cluster/clients/user-grants';
  */
 export interface PostgresDatabaseOptions {
   /**
-   * Extensions to create, such as `vector`. The image must contain them. An extension that is removed from the list stays in the database.
+   * Extensions to create, such as `vector`. The image must contain them. An extension that is removed from the list
+   * stays in the database.
    * @default - none
    */
   readonly extensions?: string[];
   /**
-   * SQL that runs once, in one transaction, as the owner of the database. Later changes have no effect. The manifests contain it, so it must not contain passwords.
+   * SQL that runs once, in one transaction, as the owner of the database. Later changes have no effect. The manifests
+   * contain it, so it must not contain passwords.
    * @default - none
    */
   readonly initSql?: string[];
   /**
-   * The locale for sorting and comparing text, such as `en_US.utf8`. It can't be changed after the database was created.
-   * @default 'C.UTF-8' - sorts by code point; in clusters that were created with version 17 or later, without the C library of the image
+   * The locale for sorting and comparing text, such as `en_US.utf8`. It can't be changed after the database was
+   * created.
+   * @default 'C.UTF-8' - sorts by code point; in clusters that were created with version 17 or later, without the C
+   * library of the image
    */
   readonly locale?: string;
   /**
-   * A database of another server that a Job copies into this one, once. No client can connect until the copy is complete. Declare the `locale` of the
-   * source too, and remove `importFrom` afterwards. Only for declared clusters, and not with `initSql`.
+   * A database of another server that a Job copies into this one, once. No client can connect until the copy is
+   * complete. Declare the `locale` of the source too, and remove `importFrom` afterwards. Only for declared clusters,
+   * and not with `initSql`.
    * @default - the database starts empty
    */
   readonly importFrom?: PostgresImport;
@@ -50,7 +55,8 @@ export interface PostgresGrantOptions extends UrlGrantOptions {
    */
   readonly user?: PostgresUser;
   /**
-   * The beginning of the variables' names: `ORDERS_` gives `ORDERS_PGHOST`. A workload that uses two clusters needs it for one of them.
+   * The beginning of the variables' names: `ORDERS_` gives `ORDERS_PGHOST`. A workload that uses two clusters needs it
+   * for one of them.
    * @default - none
    */
   readonly variablePrefix?: string;
@@ -62,7 +68,10 @@ interface DatabaseContext {
   readonly clusterName: string;
   readonly address: ServerAddress;
   readonly keepsAcknowledgedWrites: boolean;
-  /** The reason why it has no two-phase commits, and the fix: https://www.postgresql.org/docs/17/sql-prepare-transaction.html */
+  /**
+   * The reason why it has no two-phase commits, and the fix:
+   * https://www.postgresql.org/docs/17/sql-prepare-transaction.html
+   */
   readonly withoutTransactions?: { readonly because: string; readonly change: string };
   readonly users: ClusterUsers<PostgresUser>;
   readonly captures: { add(database: PostgresDatabase, reader: CaptureReader): CaptureConnection };
@@ -73,8 +82,8 @@ interface DatabaseContext {
 }
 
 /**
- * A database of a `PostgresCluster`. If it is removed from the program, it stays in PostgreSQL with its data. In `reads` of a job or
- * processor it gives `grantRead()`, and in `writes` it gives `grantReadWrite()`.
+ * A database of a `PostgresCluster`. If it is removed from the program, it stays in PostgreSQL with its data. In
+ * `reads` of a job or processor it gives `grantRead()`, and in `writes` it gives `grantReadWrite()`.
  */
 export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   /** @internal */
@@ -90,7 +99,10 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   public readonly ownerRole: string;
   /** The group that can read all tables. */
   public readonly readerRole: string;
-  /** The group that can read and change rows, but owns nothing. It exists from the first `grantReadWriteData()` or `allowReadWriteData()` on. */
+  /**
+   * The group that can read and change rows, but owns nothing. It exists from the first `grantReadWriteData()` or
+   * `allowReadWriteData()` on.
+   */
   public readonly writerRole: string;
   /** The groups that exist. @internal */
   public readonly _roles: string[] = [];
@@ -116,7 +128,10 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
     return `${this.context.clusterName}/${this.databaseName}`;
   }
 
-  /** Returns the database for `reads` or `writes`, with options for the grant: `orders.withOptions({ url: 'JDBC_URL', urlDialect: UrlDialect.JDBC })`. */
+  /**
+   * Returns the database for `reads` or `writes`, with options for the grant:
+   * `orders.withOptions({ url: 'JDBC_URL', urlDialect: UrlDialect.JDBC })`.
+   */
   public withOptions(options: PostgresGrantOptions): DatabaseFlow {
     const { keepsAcknowledgedWrites, withoutTransactions } = this.context;
     return databaseFlow({
@@ -144,11 +159,13 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   }
 
   /**
-   * Lets a workload create, read and change all tables. Its sessions act as `ownerRole`, so row-level security does not apply to them, and they see
-   * and cancel their own queries only after `SET ROLE NONE`. It gets a user with a password, a network policy, and the variables
-   * `PGHOST`, `PGPORT`, `PGDATABASE`, `PGUSER`, `PGPASSWORD`, `PGSSLMODE` and `PGSSLROOTCERT`. Variables that it already has are kept.
+   * Lets a workload create, read and change all tables. Its sessions act as `ownerRole`, so row-level security does not
+   * apply to them, and they see and cancel their own queries only after `SET ROLE NONE`. It gets a user with a
+   * password, a network policy, and the variables `PGHOST`, `PGPORT`, `PGDATABASE`, `PGUSER`, `PGPASSWORD`, `PGSSLMODE`
+   * and `PGSSLROOTCERT`. Variables that it already has are kept.
    * @param workload anything with pods, as `GrantOptions` lists
-   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no `secretSync`
+   * @throws if it is not such a workload, has no containers yet, or is in another namespace and the cluster has no
+   * `secretSync`
    */
   public grantReadWrite(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {
     const user = this.connect(workload, options);
@@ -157,8 +174,9 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   }
 
   /**
-   * Lets a workload select, insert, update and delete the rows of all tables, and create temporary tables. It can't create, alter, truncate or drop other
-   * tables, row-level security applies to it, and it can see and cancel its own queries. It gets the same user and variables as with `grantReadWrite()`.
+   * Lets a workload select, insert, update and delete the rows of all tables, and create temporary tables. It can't
+   * create, alter, truncate or drop other tables, row-level security applies to it, and it can see and cancel its own
+   * queries. It gets the same user and variables as with `grantReadWrite()`.
    * @param workload anything with pods, as `GrantOptions` lists
    */
   public grantReadWriteData(workload: IConstruct, options: PostgresGrantOptions = {}): PostgresUser {

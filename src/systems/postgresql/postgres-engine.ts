@@ -27,11 +27,17 @@ import { PlanRequest } from '../../workloads/cluster/engine';
 import { LibraryEngine } from '../../workloads/cluster/own-engine';
 import { BackupRequest } from '../../workloads/cluster/rclone';
 
-/** The engine for PostgreSQL. `setup`: whether the plan contains the setup task. `PostgresCluster` adds its own, with databases and users. */
+/**
+ * The engine for PostgreSQL. `setup`: whether the plan contains the setup task. `PostgresCluster` adds its own, with
+ * databases and users.
+ */
 export class PostgresEngine implements LibraryEngine {
   public readonly isOfLibrary = true;
 
-  /** The drill task, if the plan omits the setup task. `PostgresCluster` then adds both, because the drill's database is declared later. */
+  /**
+   * The drill task, if the plan omits the setup task. `PostgresCluster` then adds both, because the drill's database is
+   * declared later.
+   */
   public drill?: TaskPlan;
 
   constructor(
@@ -168,12 +174,17 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
   };
 }
 
-/** With an operator no Job logs in as the superuser. Existing Secrets may include only the server's certificate, which then has both purposes. */
+/**
+ * With an operator no Job logs in as the superuser. Existing Secrets may include only the server's certificate, which
+ * then has both purposes.
+ */
 function hasSuperuserCertificate({ operatorName, secretNames }: PlanRequest): boolean {
   return operatorName === undefined && (secretNames === undefined || Object.hasOwn(secretNames, SUPERUSER));
 }
 
-/** An operator also has Services for standbys, for all instances and for a pooler, which all present this certificate. */
+/**
+ * An operator also has Services for standbys, for all instances and for a pooler, which all present this certificate.
+ */
 function serverCertificate(request: PlanRequest): CertificatePlan {
   const operated = request.operatorName !== undefined;
   const names = (operated ? [PRIMARY, 'ro', 'r', POOLER] : [PRIMARY]).flatMap((suffix) => [

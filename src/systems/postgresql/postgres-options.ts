@@ -4,8 +4,8 @@ import { DrillOptions } from '../../workloads/cluster/drill-options';
 import { ObjectStore } from '../../workloads/store/object-store';
 
 /**
- * A regular trial restore of PostgreSQL. With an operator, the CronJob `<cluster>-heartbeat` also commits empty transactions, so that the drill can tell
- * an idle database from an archive that has stopped.
+ * A regular trial restore of PostgreSQL. With an operator, the CronJob `<cluster>-heartbeat` also commits empty
+ * transactions, so that the drill can tell an idle database from an archive that has stopped.
  */
 export interface PostgresDrillOptions extends DrillOptions {
   /**
@@ -16,11 +16,13 @@ export interface PostgresDrillOptions extends DrillOptions {
 }
 
 /**
- * Regular backups. Without an operator they are dumps of all databases. With CloudNativePG they are copies of the files together with the
- * write-ahead log (WAL), which allows point-in-time recovery (PITR).
+ * Regular backups. Without an operator they are dumps of all databases. With CloudNativePG they are copies of the files
+ * together with the write-ahead log (WAL), which allows point-in-time recovery (PITR).
  */
 export interface PostgresBackupOptions {
-  /** The store. The backups are in a folder with the cluster's name, so clusters of the same name need different paths. */
+  /**
+   * The store. The backups are in a folder with the cluster's name, so clusters of the same name need different paths.
+   */
   readonly store: ObjectStore;
   /**
    * When backups start: a schedule in the syntax of CronJobs, such as `0 3 * * MON-FRI` or `@daily`, in UTC.
@@ -33,7 +35,8 @@ export interface PostgresBackupOptions {
    */
   readonly keep?: Duration;
   /**
-   * The data that a backup or a restore processes in one second. `recoveryPoint` (RPO) and `recoveryTime` (RTO) are calculated with it, for a full volume.
+   * The data that a backup or a restore processes in one second. `recoveryPoint` (RPO) and `recoveryTime` (RTO) are
+   * calculated with it, for a full volume.
    * @default Size.mebibytes(10) - an assumption; replace it with the result of a drill
    */
   readonly speed?: Size;
@@ -59,8 +62,8 @@ export interface PostgresRestoreOptions {
   /** The name of that cluster. Either both clusters have an operator, or neither has. */
   readonly clusterName: string;
   /**
-   * A time in UTC, such as `2026-12-25T10:00:00Z`. CloudNativePG restores the data of that moment. Without an operator, the last backup that began before
-   * it is restored.
+   * A time in UTC, such as `2026-12-25T10:00:00Z`. CloudNativePG restores the data of that moment. Without an operator,
+   * the last backup that began before it is restored.
    * @default - the newest data
    */
   readonly before?: string;
@@ -109,43 +112,50 @@ export interface PostgresOptions {
   /** The version. Data of another major version needs a migration; see docs/postgresql/README.md. */
   readonly version: PostgresVersion;
   /**
-   * An image with further extensions, such as `docker.io/pgvector/pgvector:0.8.7-pg17-trixie`. It must be based on the default image, with the same
-   * release of Debian, and contain the same major version. Another C library can corrupt existing indexes.
-   * @default - `postgres` of Docker's official images, based on Debian; with CloudNativePG, the operator's `standard` image
+   * An image with further extensions, such as `docker.io/pgvector/pgvector:0.8.7-pg17-trixie`. It must be based on the
+   * default image, with the same release of Debian, and contain the same major version. Another C library can corrupt
+   * existing indexes.
+   * @default - `postgres` of Docker's official images, based on Debian; with CloudNativePG, the operator's `standard`
+   * image
    */
   readonly image?: string;
   /**
-   * Settings by their names in postgresql.conf: `{ max_connections: '200' }`. Without an operator a change restarts the server.
-   * @default - memory settings from the memory limit, and the limits of the WAL and of temporary files from the volume's size
+   * Settings by their names in postgresql.conf: `{ max_connections: '200' }`. Without an operator a change restarts the
+   * server.
+   * @default - memory settings from the memory limit, and the limits of the WAL and of temporary files from the
+   * volume's size
    */
   readonly config?: Record<string, string>;
   /**
-   * Regular backups. `guarantees.recoveryPoint` (RPO) and `guarantees.recoveryTime` (RTO) need them. Without an operator, a server with an empty volume
-   * waits until the store can be read, and refuses to start without its newest backup.
+   * Regular backups. `guarantees.recoveryPoint` (RPO) and `guarantees.recoveryTime` (RTO) need them. Without an
+   * operator, a server with an empty volume waits until the store can be read, and refuses to start without its newest
+   * backup.
    * @default - none
    */
   readonly backup?: PostgresBackupOptions;
   /**
-   * The backup from which the cluster starts. It has no effect on a cluster that has data. Without an operator, a cluster that has made backups
-   * itself starts only from the newest of them, unless `initializeAgain` has a new token.
+   * The backup from which the cluster starts. It has no effect on a cluster that has data. Without an operator, a
+   * cluster that has made backups itself starts only from the newest of them, unless `initializeAgain` has a new token.
    * @default - the cluster starts empty
    */
   readonly restore?: PostgresRestoreOptions;
   /**
-   * The image from which the Jobs for backups, restores and drills copy `/usr/local/bin/rclone` and `/etc/ssl/certs/ca-certificates.crt`. It needs `cp`.
-   * With CloudNativePG only drills use it.
+   * The image from which the Jobs for backups, restores and drills copy `/usr/local/bin/rclone` and
+   * `/etc/ssl/certs/ca-certificates.crt`. It needs `cp`. With CloudNativePG only drills use it.
    * @default 'docker.io/rclone/rclone:1.76.0'
    */
   readonly rcloneImage?: string;
   /**
-   * The image for `metrics`, with postgres_exporter 0.19 or later at `/bin/postgres_exporter`. CloudNativePG does not use it.
+   * The image for `metrics`, with postgres_exporter 0.19 or later at `/bin/postgres_exporter`. CloudNativePG does not
+   * use it.
    * @default 'quay.io/prometheuscommunity/postgres-exporter:v0.19.0'
    */
   readonly exporterImage?: string;
   /**
-   * Permits one more initialization after the volume was lost: a one-time token that this cluster has not used before, such as `lost-2026-12`. Without it, a cluster
-   * that once had data refuses to start on an empty volume; in a new Kubernetes cluster, it accepts only its newest backup.
-   * It never changes a volume with data. Not with an operator, which copies the data from another instance.
+   * Permits one more initialization after the volume was lost: a one-time token that this cluster has not used before,
+   * such as `lost-2026-12`. Without it, a cluster that once had data refuses to start on an empty volume; in a new
+   * Kubernetes cluster, it accepts only its newest backup. It never changes a volume with data. Not with an operator,
+   * which copies the data from another instance.
    * @default - the volume is initialized only once
    */
   readonly initializeAgain?: string;
@@ -155,8 +165,9 @@ export interface PostgresOptions {
    */
   readonly pooler?: PostgresPoolerOptions;
   /**
-   * Whether declared users can also connect without TLS, at the same host and port, for charts that have no setting for it. It needs the accepted risk
-   * `Rule.SECURITY_ENCRYPTED`. A grant with `plaintext: true` uses it. Without an operator a change restarts the server.
+   * Whether declared users can also connect without TLS, at the same host and port, for charts that have no setting for
+   * it. It needs the accepted risk `Rule.SECURITY_ENCRYPTED`. A grant with `plaintext: true` uses it. Without an
+   * operator a change restarts the server.
    * @default false
    */
   readonly acceptsPlaintext?: boolean;

@@ -8,8 +8,8 @@ import { LoginSecret } from '../../workloads/cluster/existing/existing-props';
  */
 export interface PostgresUserOptions {
   /**
-   * A Secret in the cluster's namespace with the password under the key `password`. CloudNativePG also needs the type `kubernetes.io/basic-auth`, the role's
-   * name under the key `username`, and the label `cnpg.io/reload: "true"`.
+   * A Secret in the cluster's namespace with the password under the key `password`. CloudNativePG also needs the type
+   * `kubernetes.io/basic-auth`, the role's name under the key `username`, and the label `cnpg.io/reload: "true"`.
    * @default - a random password is created in the cluster, in the Secret `<cluster>-<user>-password`
    */
   readonly passwordSecret?: ISecret;
@@ -20,13 +20,14 @@ export interface PostgresUserOptions {
    */
   readonly successorOf?: PostgresUser;
   /**
-   * Whether it may create databases, as the test runners of Django and Rails do. For that it may connect to the database `postgres`, from where it
-   * can also drop each database for which it has `grantReadWrite()`.
+   * Whether it may create databases, as the test runners of Django and Rails do. For that it may connect to the
+   * database `postgres`, from where it can also drop each database for which it has `grantReadWrite()`.
    * @default false
    */
   readonly createsDatabases?: boolean;
   /**
-   * The user's own login on an existing server without `admin`. Other clusters ignore it and create the user, so that one function can serve all.
+   * The user's own login on an existing server without `admin`. Other clusters ignore it and create the user, so that
+   * one function can serve all.
    * @default - its name with `passwordSecret`, otherwise the `login` of the server
    */
   readonly login?: LoginSecret;
@@ -62,8 +63,8 @@ export class PostgresUser {
     /** The name under which it was declared. */
     public readonly userName: string,
     /**
-     * The name of its role in PostgreSQL: the user's name with underscores instead of hyphens. With a `login` it is the `username` of that, or the
-     * placeholder `{secretUsername}` if only the Secret has the name.
+     * The name of its role in PostgreSQL: the user's name with underscores instead of hyphens. With a `login` it is the
+     * `username` of that, or the placeholder `{secretUsername}` if only the Secret has the name.
      */
     public readonly roleName: string,
     /** The location of its credentials. @internal */

@@ -20,13 +20,17 @@ const SUPPORTED: SupportedVersions = {
  * A PostgreSQL version. A new minor version only needs a restart; a new major version needs a migration of the data.
  */
 export class PostgresVersion {
-  /** PostgreSQL 17, in the minor version that this library's tests run. A later release of the library may raise the minor version; `of()` pins it. */
+  /**
+   * PostgreSQL 17, in the minor version that this library's tests run. A later release of the library may raise the
+   * minor version; `of()` pins it.
+   */
   public static readonly V17 = PostgresVersion.of('17.12');
   /** PostgreSQL 18. A later release of the library may raise the minor version; `of()` pins it. */
   public static readonly V18 = PostgresVersion.of('18.7');
 
   /**
-   * Returns any version from 15 on. Other major versions than those of the constants are accepted and marked as untested in the manifests.
+   * Returns any version from 15 on. Other major versions than those of the constants are accepted and marked as
+   * untested in the manifests.
    * @param version `major.minor`, such as `18.7`
    * @throws below 15, because every user could create tables in the schema `public` of older versions
    */

@@ -49,7 +49,8 @@ import {
 import { BatchRequest } from '../../workloads/batch';
 
 /*
- * The parts of the plan that batch jobs and stream processors have in common: a driver, and the executors that it creates.
+ * The parts of the plan that batch jobs and stream processors have in common: a driver, and the executors that it
+ * creates.
  */
 
 /** A program with its options. */
@@ -96,7 +97,8 @@ const BLOCK_MANAGER_PORT: PortPlan = {
 const DRIVER_PORTS: PortPlan[] = [
   { name: 'rpc', number: RPC_PORT, audience: Audience.PEERS, peers: [EXECUTOR] },
   { ...BLOCK_MANAGER_PORT, peers: [EXECUTOR] },
-  // The web UI has no authentication and can end jobs, so only kubectl port-forward and, with metrics, Prometheus reach it.
+  // The web UI has no authentication and can end jobs, so only kubectl port-forward and, with metrics, Prometheus reach
+  // it.
   { name: UI_PORT_NAME, number: UI_PORT, audience: Audience.PEERS },
 ];
 
@@ -217,7 +219,10 @@ export function sparkPlan(request: SparkRequest, application: Application): Omit
   };
 }
 
-/** Returns the resources of a pod. They have no `heapBytes`, because Spark's own factors leave less beside the heap than the rule memory/heap. */
+/**
+ * Returns the resources of a pod. They have no `heapBytes`, because Spark's own factors leave less beside the heap than
+ * the rule memory/heap.
+ */
 function resolvePodResources(
   path: string,
   role: typeof DRIVER | typeof EXECUTOR,

@@ -92,13 +92,19 @@ const YARN_AND_MESOS_SETTINGS = /^spark\.(mesos\.|yarn\.(am\.|appMasterEnv\.|exe
 
 /** The OAuth2 client of a REST catalog, as `id:secret`. */
 const CREDENTIAL = /\.credential$/;
-/** Iceberg's REST catalog reads `env:NAME` with any Spark. Only newer versions of Spark replace `${env:NAME}` in the options of catalogs. */
+/**
+ * Iceberg's REST catalog reads `env:NAME` with any Spark. Only newer versions of Spark replace `${env:NAME}` in the
+ * options of catalogs.
+ */
 const CATALOG_ENV_REFERENCE = /^env:\w+$|\$\{env:\w+\}$/;
 
 /** A value that only refers to an environment variable contains no secret. */
 const ENV_REFERENCE = /^\$\{env[.:]\w+\}$/;
 
-/** Returns the user's settings. They must not contradict `metricsSettings`. @throws for settings that the library derives, and for secrets */
+/**
+ * Returns the user's settings. They must not contradict `metricsSettings`. @throws for settings that the library
+ * derives, and for secrets
+ */
 export function checkSparkConfig(
   path: string,
   config: Record<string, string> = {},

@@ -6,7 +6,9 @@ import { checkPodsProp, IDENTITY_FIELDS, mergePodOptions, refusePodFields } from
 import { resolveDiskBytes } from '../../core/props/resources';
 import { checkInstance } from '../../core/props/values';
 
-/** Spark keeps shuffle data and spills in the volumes whose names begin with `spark-local-dir-` (LocalDirsFeatureStep). */
+/**
+ * Spark keeps shuffle data and spills in the volumes whose names begin with `spark-local-dir-` (LocalDirsFeatureStep).
+ */
 const LOCAL_DIR = { name: 'spark-local-dir-0', path: '/var/data/spark' };
 const MIN_LOCAL_DISK_KIB = 1024 * 1024;
 /** The longest notice of spot nodes, and enough to move the shuffle data of most executors. */

@@ -3,8 +3,9 @@ import { refuse } from '../../core/guarantees/message';
 import { checkInstance, formatValue } from '../../core/props/values';
 
 /*
- * Spark gives a pod the sum of heap, overhead and off-heap memory (ResourceProfile.getResourcesForClusterManager). Users declare that sum, so this
- * is the inverse. The factors and the least overhead are those of https://spark.apache.org/docs/latest/configuration.html.
+ * Spark gives a pod the sum of heap, overhead and off-heap memory (ResourceProfile.getResourcesForClusterManager).
+ * Users declare that sum, so this is the inverse. The factors and the least overhead are those of
+ * https://spark.apache.org/docs/latest/configuration.html.
  */
 
 const KIB_IN_MIB = 1024;

@@ -4,8 +4,10 @@ import { ObjectStoreKind } from '../../core/plan';
 import { StoreRequest } from '../../core/store/store';
 
 /*
- * Spark's default committer and its writer of checkpoints depend on atomic renames, which S3 lacks: https://spark.apache.org/docs/latest/cloud-integration.html.
- * The library does not set the replacements, because they need another jar, and refuse other file systems and dynamic partition overwrites.
+ * Spark's default committer and its writer of checkpoints depend on atomic renames, which S3 lacks:
+ * https://spark.apache.org/docs/latest/cloud-integration.html.
+ * The library does not set the replacements, because they need another jar, and refuse other file systems and dynamic
+ * partition overwrites.
  */
 
 /** The settings that replace renames. The first one chooses the replacement. */
@@ -56,8 +58,8 @@ export function warnOfS3Renames(
 }
 
 /**
- * Checks the dynamic overwrite mode, in which the committers for S3 fail at their start. Table formats such as Iceberg use that mode without a
- * committer, so a program that declares one is not refused.
+ * Checks the dynamic overwrite mode, in which the committers for S3 fail at their start. Table formats such as Iceberg
+ * use that mode without a committer, so a program that declares one is not refused.
  */
 export function checkOverwriteMode(path: string, sinks: StoreRequest[], { version, config = {} }: SparkOptions): void {
   const { [OVERWRITE_MODE]: mode, [PROTOCOL]: protocol, [COMMITTER_NAME]: committer } = config;

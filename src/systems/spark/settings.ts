@@ -3,8 +3,8 @@ import { SparkVersion } from './spark-version';
 import { PermissionPlan, ResourcePlan } from '../../core/plan';
 
 /*
- * Sources: https://spark.apache.org/docs/latest/running-on-kubernetes.html, https://spark.apache.org/docs/latest/security.html, and
- * KubernetesClusterSchedulerBackend in Spark.
+ * Sources: https://spark.apache.org/docs/latest/running-on-kubernetes.html,
+ * https://spark.apache.org/docs/latest/security.html, and KubernetesClusterSchedulerBackend in Spark.
  */
 
 type Settings = Record<string, string>;
@@ -33,7 +33,10 @@ export function defaultSettings(version: SparkVersion, graceSeconds: number): Se
   };
 }
 
-/** The ports that the network policies allow, and the settings with which the driver needs no permission for Services, PVCs and ConfigMaps. */
+/**
+ * The ports that the network policies allow, and the settings with which the driver needs no permission for Services,
+ * PVCs and ConfigMaps.
+ */
 export const FIXED_SETTINGS: Settings = {
   'spark.blockManager.port': String(BLOCKS_PORT),
   'spark.driver.port': String(RPC_PORT),
@@ -69,7 +72,9 @@ export function keepsExecutors(settings: Settings): boolean {
   return settings['spark.kubernetes.executor.deleteOnTermination']?.toLowerCase() === 'false';
 }
 
-/** Returns the permissions of the driver. It changes the labels and annotations of executors only with some settings. */
+/**
+ * Returns the permissions of the driver. It changes the labels and annotations of executors only with some settings.
+ */
 export function driverPermissions(settings: Settings): PermissionPlan[] {
   const patchesExecutors =
     keepsExecutors(settings) ||

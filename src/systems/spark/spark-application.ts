@@ -15,11 +15,13 @@ import { BatchRequest, IBatchApplication } from '../../workloads/batch';
 import { IStreamApplication, StreamProcessorProps, StreamRequest } from '../../workloads/stream';
 
 /**
- * A program on Apache Spark 3.5 or later, for a `BatchJob` or, with Structured Streaming, for a `StreamProcessor`. Each program has its own driver, which
- * creates its executors through the Kubernetes API. A driver may create and delete all pods of its namespace, so give Spark a namespace of its own.
+ * A program on Apache Spark 3.5 or later, for a `BatchJob` or, with Structured Streaming, for a `StreamProcessor`. Each
+ * program has its own driver, which creates its executors through the Kubernetes API. A driver may create and delete
+ * all pods of its namespace, so give Spark a namespace of its own.
  *
- * A scheduled run reads its time from the variable `SCHEDULED_TIME`. A stream names its queries, and sets their trigger from `CHECKPOINT_EVERY_SECONDS`.
- * The settings for topics are in `/etc/kafka/<cluster>/config`; docs/spark/streaming.md shows how to pass them to Spark.
+ * A scheduled run reads its time from the variable `SCHEDULED_TIME`. A stream names its queries, and sets their trigger
+ * from `CHECKPOINT_EVERY_SECONDS`. The settings for topics are in `/etc/kafka/<cluster>/config`;
+ * docs/spark/streaming.md shows how to pass them to Spark.
  *
  * @example
  * import { Size } from 'cdk8s';

@@ -9,7 +9,8 @@ import { IStore } from '../../core/store';
  */
 export interface SparkMemoryOptions {
   /**
-   * Memory beside the heap, as a multiple of the heap: more than 0. It is at least 384 MiB. Raise it if pods are killed with `OOMKilled`.
+   * Memory beside the heap, as a multiple of the heap: more than 0. It is at least 384 MiB. Raise it if pods are killed
+   * with `OOMKilled`.
    * @default - as in Spark: 0.1 for a jar, and 0.4 for Python, whose processes use this memory
    */
   readonly overheadFactor?: number;
@@ -40,8 +41,9 @@ export interface SparkOptions {
   /** The version of Spark in the image. */
   readonly version: SparkVersion;
   /**
-   * The image with Spark and the program: the official image (`docker.io/apache/spark`) with the program added, and with the jars for the object stores
-   * and for Kafka if the program uses them. The file system is read-only, except for the working directory `/tmp`.
+   * The image with Spark and the program: the official image (`docker.io/apache/spark`) with the program added, and
+   * with the jars for the object stores and for Kafka if the program uses them. The file system is read-only, except
+   * for the working directory `/tmp`.
    */
   readonly image: string;
   /**
@@ -60,8 +62,8 @@ export interface SparkOptions {
    */
   readonly driverResources?: ContainerResources;
   /**
-   * CPU, memory and disk of each executor. The memory is that of the whole pod: 896 MiB or more. `ephemeralStorage` is the space on the node's disk for
-   * shuffle data and spills. An executor that uses more is evicted.
+   * CPU, memory and disk of each executor. The memory is that of the whole pod: 896 MiB or more. `ephemeralStorage` is
+   * the space on the node's disk for shuffle data and spills. An executor that uses more is evicted.
    * @default - `coresPerExecutor` cores, 4 GiB of memory, no limit for the disk
    */
   readonly executorResources?: ContainerResources;
@@ -76,13 +78,14 @@ export interface SparkOptions {
    */
   readonly localDisk?: SparkLocalDiskOptions;
   /**
-   * Whether the executors run on interruptible nodes (spot nodes). The driver avoids nodes with the platform's `spotLabels`, and
-   * Karpenter's spot nodes.
+   * Whether the executors run on interruptible nodes (spot nodes). The driver avoids nodes with the platform's
+   * `spotLabels`, and Karpenter's spot nodes.
    * @default false
    */
   readonly spot?: boolean;
   /**
-   * Labels, node selectors, tolerations and other additions to the executors only, on top of `pods` of the job or processor.
+   * Labels, node selectors, tolerations and other additions to the executors only, on top of `pods` of the job or
+   * processor.
    * @default - none
    */
   readonly executorPods?: PodPlan;
@@ -104,7 +107,8 @@ export interface SparkOptions {
    */
   readonly secretEnvironment?: SecretVariablePlan[];
   /**
-   * Additional settings of Spark. Settings that the library derives are rejected, and so are settings that contain secrets.
+   * Additional settings of Spark. Settings that the library derives are rejected, and so are settings that contain
+   * secrets.
    * @see https://spark.apache.org/docs/latest/configuration.html
    * @default - none
    */

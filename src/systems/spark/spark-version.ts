@@ -24,7 +24,8 @@ export class SparkVersion {
   public static readonly V4_3_0 = SparkVersion.of('4.3.0');
 
   /**
-   * Returns any version from 3.5 on. A minor version other than those of the constants is accepted and marked as untested in the manifests.
+   * Returns any version from 3.5 on. A minor version other than those of the constants is accepted and marked as
+   * untested in the manifests.
    * @param version `major.minor.patch`
    * @throws below 3.5, because older drivers replace failing executors without a limit
    */

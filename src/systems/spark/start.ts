@@ -7,7 +7,8 @@ import { documentedFolder, scriptReader, withoutComments } from '../../core/scri
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 
 /*
- * The command of a driver without an operator. All settings are arguments, so the image's own spark-defaults.conf still applies.
+ * The command of a driver without an operator. All settings are arguments, so the image's own spark-defaults.conf still
+ * applies.
  */
 
 const SCRIPTS = join(__dirname, 'scripts');
@@ -68,7 +69,10 @@ export function driverStartFields(
   };
 }
 
-/** Returns the command of a driver that Spark creates in cluster mode. It deletes the executors of earlier drivers, and keeps Spark's arguments. */
+/**
+ * Returns the command of a driver that Spark creates in cluster mode. It deletes the executors of earlier drivers, and
+ * keeps Spark's arguments.
+ */
 export function cleanupAndStartCommand(): string[] {
   return inlineScriptsCommand(['delete-executors.sh', 'entry-point.sh']);
 }

@@ -22,8 +22,8 @@ export function hadoopUri({ store: { objects }, mount }: StoreMount, folder = ''
 }
 
 /**
- * Returns the settings of Hadoop's file systems. Each applies to one bucket or account, and so it wins over a setting for all of them.
- * Credential providers are omitted if `config` has some.
+ * Returns the settings of Hadoop's file systems. Each applies to one bucket or account, and so it wins over a setting
+ * for all of them. Credential providers are omitted if `config` has some.
  * @throws if stores need different values
  */
 export function storeSettings(
@@ -105,8 +105,8 @@ function withRenamedKeys(settings: Record<string, string>, renameKey: (key: stri
 }
 
 /**
- * S3A's own list of credential providers reads keys from the environment, but lacks web identities (IRSA). The list of the AWS SDK has them. Spark 4
- * comes with Hadoop 3.4 or later, which uses version 2 of the SDK.
+ * S3A's own list of credential providers reads keys from the environment, but lacks web identities (IRSA). The list of
+ * the AWS SDK has them. Spark 4 comes with Hadoop 3.4 or later, which uses version 2 of the SDK.
  */
 function s3Settings(version: SparkVersion, { endpoint, region, keys }: ObjectStoreRequest): Record<string, string> {
   const providers = version._isAtLeast(4, 0)

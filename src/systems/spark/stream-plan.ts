@@ -36,8 +36,8 @@ export function checkStreamProps(path: string, props: StreamProcessorProps): voi
 }
 
 /**
- * Returns the plan of a stream processor. Its driver is the only member of a StatefulSet, which never runs two pods at the same time. Two drivers
- * would write the same checkpoint.
+ * Returns the plan of a stream processor. Its driver is the only member of a StatefulSet, which never runs two pods at
+ * the same time. Two drivers would write the same checkpoint.
  */
 export function streamPlan(request: StreamRequest, application: Application): WorkloadPlan {
   const { path, name, namespaceName, site, state, checkpointSeconds, promise } = request;
@@ -85,7 +85,10 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
   return { ...plan, promise, groups: [driverGroup(request), executorGroup], operations: STREAM_OPERATIONS };
 }
 
-/** A pod of a StatefulSet on a lost node is replaced when the Node object is deleted. During the outage of a zone, no platform guarantees that. */
+/**
+ * A pod of a StatefulSet on a lost node is replaced when the Node object is deleted. During the outage of a zone, no
+ * platform guarantees that.
+ */
 function driverGroup({ site, promise }: StreamRequest): GroupPlan {
   const isDriverReplaced =
     promise.survives === Failure.NONE ||

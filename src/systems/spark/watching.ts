@@ -11,8 +11,9 @@ import { StreamRequest } from '../../workloads/stream';
 import { crashLoopingAlert, laggingAlert, stuckPodsQuery } from '../../workloads/stream/alerts';
 
 /*
- * The metrics and alerts of Spark. The alerts read the driver's PrometheusServlet (https://spark.apache.org/docs/latest/monitoring.html#metrics) and
- * kube-state-metrics. docs/spark/alerts.md describes what to do for each.
+ * The metrics and alerts of Spark. The alerts read the driver's PrometheusServlet
+ * (https://spark.apache.org/docs/latest/monitoring.html#metrics) and kube-state-metrics. docs/spark/alerts.md describes
+ * what to do for each.
  */
 
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/spark-alerts.md';
@@ -20,7 +21,10 @@ const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/spark-
 const METRICS_PATH = '/metrics/prometheus';
 const MINUTE = 60;
 const HALF_AN_HOUR = 30 * MINUTE;
-/** Drained nodes cause fewer restarts in half an hour. Kubernetes restarts a container that always fails at least every five minutes. */
+/**
+ * Drained nodes cause fewer restarts in half an hour. Kubernetes restarts a container that always fails at least every
+ * five minutes.
+ */
 const RESTART_THRESHOLD = 4;
 /** Kubernetes shortens the name of a Job to this length in the names of its pods. */
 const MAX_POD_PREFIX_LENGTH = 58;
@@ -144,7 +148,8 @@ const queryGauge = (gauge: string, query = '.+') => `metrics_spark_driver_spark_
 const queryGaugeSeries = (gauge: string, driver: string) => `{__name__=~"${queryGauge(gauge)}", ${driver}}`;
 
 function driverCrashLoopAlert({ name, namespaceName }: StreamRequest, driver: string): Alert {
-  // Kubernetes restarts the container, and the operator replaces the pod. A new pod of the StatefulSet is a release or an eviction.
+  // Kubernetes restarts the container, and the operator replaces the pod. A new pod of the StatefulSet is a release or
+  // an eviction.
   const podCreationTime = `max(kube_pod_created{namespace="${namespaceName}", pod="${name}-${DRIVER}"})`;
   const restarts = (range: string) =>
     `max(changes(kube_pod_container_status_restarts_total{${driver}}[${range}]) or changes(${podCreationTime}[${range}:1m]))`;
@@ -153,8 +158,9 @@ function driverCrashLoopAlert({ name, namespaceName }: StreamRequest, driver: st
 }
 
 /**
- * Spark exports no lag. A micro-batch without a limit reads all waiting records, so its duration is the time that they wait. With a limit, only the
- * watermark shows a backlog. It stands still without input, and is 0 in queries that have none.
+ * Spark exports no lag. A micro-batch without a limit reads all waiting records, so its duration is the time that they
+ * wait. With a limit, only the watermark shows a backlog. It stands still without input, and is 0 in queries that have
+ * none.
  */
 function lagAlerts({ path, maxLagSeconds, checkpointSeconds = 0 }: StreamRequest, driver: string): Alert[] {
   if (maxLagSeconds === undefined) return [];

@@ -6,8 +6,8 @@ import { sortedJson } from '../../render/builtin/content-hash';
 import { INSTANCE_LABEL, MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
 
 /*
- * Changes of training runs that the API server accepts. Runs are recognized by their variable TRAINING_RUN and not by their system, because a run
- * can change its framework, and programs can add frameworks.
+ * Changes of training runs that the API server accepts. Runs are recognized by their variable TRAINING_RUN and not by
+ * their system, because a run can change its framework, and programs can add frameworks.
  */
 
 /** A run, as its manifests describe it. */
@@ -49,7 +49,10 @@ export function findTrainingRun(object: KubeObject): string | undefined {
   return labelOf(object, MANAGED_BY_LABEL) === MANAGED_BY_VALUE ? findRunVariable(object.spec) : undefined;
 }
 
-/** Returns the value of the variable TRAINING_RUN at any depth, because each controller has its pod templates in another field. */
+/**
+ * Returns the value of the variable TRAINING_RUN at any depth, because each controller has its pod templates in another
+ * field.
+ */
 function findRunVariable(value: unknown): string | undefined {
   if (!isMap(value) && !Array.isArray(value)) return undefined;
   if (at(value, 'name') === 'TRAINING_RUN') return String(at(value, 'value'));

@@ -6,7 +6,8 @@ import { Alert, MINUTE, volumeFillingAlert } from '../../core/metrics/alerts';
 import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 
 /*
- * The alerts that read redis_exporter and the kubelet. docs/valkey/alerts.md has their runbooks, and the reasons for their thresholds.
+ * The alerts that read redis_exporter and the kubelet. docs/valkey/alerts.md has their runbooks, and the reasons for
+ * their thresholds.
  */
 
 const { CRITICAL, WARNING } = AlertSeverity;
@@ -111,7 +112,10 @@ function replicaMissingAlert(plan: WorkloadPlan): Alert {
   };
 }
 
-/** The lag that the primary reports is only the time since a replica's last answer, however little it has applied. So this compares offsets. */
+/**
+ * The lag that the primary reports is only the time since a replica's last answer, however little it has applied. So
+ * this compares offsets.
+ */
 function replicaBehindAlert(plan: WorkloadPlan): Alert {
   const applied = exporterSeries(plan, 'redis_connected_slave_offset_bytes', 'slave_state="online"');
   return {
@@ -135,7 +139,10 @@ function memoryFillingAlert(plan: WorkloadPlan): Alert {
   };
 }
 
-/** The proxies give each of their ports an equal share of `maxclients` (scripts/proxy.sh), and all clients may use the same port. */
+/**
+ * The proxies give each of their ports an equal share of `maxclients` (scripts/proxy.sh), and all clients may use the
+ * same port.
+ */
 function connectionsNearLimitAlert(plan: WorkloadPlan): Alert {
   const ports = plan.components[0].replicas > 1 && plan.endpoints.some(({ name }) => name === PLAIN) ? 2 : 1;
   return {

@@ -6,7 +6,9 @@ import { ObjectStore } from '../../workloads/store/object-store';
  * Regular snapshots of all keys in an object store. With replicas, one of them writes the snapshot.
  */
 export interface ValkeyBackupOptions {
-  /** The store. The backups are in a folder with the cluster's name, so clusters of the same name need different paths. */
+  /**
+   * The store. The backups are in a folder with the cluster's name, so clusters of the same name need different paths.
+   */
   readonly store: ObjectStore;
   /**
    * When backups start: a schedule in the syntax of CronJobs, such as `0 3 * * MON-FRI` or `@daily`, in UTC.
@@ -19,7 +21,8 @@ export interface ValkeyBackupOptions {
    */
   readonly keep?: Duration;
   /**
-   * The data that a backup or a restore processes in one second. `recoveryPoint` (RPO) and `recoveryTime` (RTO) are calculated with it, for the size of `maxMemory`.
+   * The data that a backup or a restore processes in one second. `recoveryPoint` (RPO) and `recoveryTime` (RTO) are
+   * calculated with it, for the size of `maxMemory`.
    * @default Size.mebibytes(10) - an assumption; replace it with the result of a drill
    */
   readonly speed?: Size;

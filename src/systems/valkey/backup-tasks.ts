@@ -29,8 +29,8 @@ const BACKUP_LOGIN: UserRules = {
 };
 
 /**
- * `valkey-cli --rdb` names no version, so Valkey 9.1 streams the format of version 8 to it, and fails at a hash whose fields expire. Without REPLCONF the client
- * can't ask for a stream, and gets a file in the server's own format.
+ * `valkey-cli --rdb` names no version, so Valkey 9.1 streams the format of version 8 to it, and fails at a hash whose
+ * fields expire. Without REPLCONF the client can't ask for a stream, and gets a file in the server's own format.
  */
 const FILE_BACKUP_LOGIN: UserRules = {
   userName: FILE_BACKUP_USER,

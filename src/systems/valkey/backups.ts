@@ -105,7 +105,10 @@ export function withRecovery(
   return restore ? withRestoreClient(request, guarded, restore) : guarded;
 }
 
-/** Returns the file with the two keys that the servers read from the ConfigMap `<cluster>-initialized`. Only an empty volume needs them, so a change restarts nothing. */
+/**
+ * Returns the file with the two keys that the servers read from the ConfigMap `<cluster>-initialized`. Only an empty
+ * volume needs them, so a change restarts nothing.
+ */
 function backupSearchFile(request: BackupRequest, backup: BackupPlan, initializeAgain?: string): FilePlan {
   return {
     name: 'backup-question',

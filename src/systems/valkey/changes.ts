@@ -212,7 +212,9 @@ function lostAclChanges(before: string, after?: string): ClusterChange[] {
       ];
 }
 
-/** A replica copies the primary as a snapshot, and a new major version may write snapshots that older ones can't read. */
+/**
+ * A replica copies the primary as a snapshot, and a new major version may write snapshots that older ones can't read.
+ */
 export const valkeyTransition: Transition = (from, to) =>
   majorOf(to.version) < majorOf(from.version)
     ? [

@@ -17,7 +17,10 @@ import { resolveUrlDialect } from '../../workloads/cluster/clients/url';
 import { ExistingCluster, futureConstructPath } from '../../workloads/cluster/existing/existing-cluster';
 import { resolveHost, resolvePort } from '../../workloads/cluster/existing/existing-server';
 
-/** A server that the program does not declare. Providers block the commands that create users, so the library only connects clients. */
+/**
+ * A server that the program does not declare. Providers block the commands that create users, so the library only
+ * connects clients.
+ */
 export class ExistingValkey extends ExistingCluster implements IValkeyCluster {
   public readonly host: string;
   public readonly port: number;

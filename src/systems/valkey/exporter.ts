@@ -11,7 +11,10 @@ import { PlanRequest } from '../../workloads/cluster/engine';
 
 export const METRICS_PORT: PortPlan = { name: 'metrics', number: 9121, audience: Audience.MONITORING };
 
-/** The exporter's user can only run INFO. With CONFIG GET it could read the administrator's password, and with SLOWLOG keys and values. */
+/**
+ * The exporter's user can only run INFO. With CONFIG GET it could read the administrator's password, and with SLOWLOG
+ * keys and values.
+ */
 export const EXPORTER_USER: UserRules = {
   userName: METRICS_USER,
   rules: ['-@all', '+info'],
@@ -27,7 +30,10 @@ const INFO_ONLY_FLAGS = [
   '--exclude-commandlog-metrics',
 ];
 
-/** Adds the exporter to each pod. It gets neither the data, nor the administrator's password, nor the key of the certificate. */
+/**
+ * Adds the exporter to each pod. It gets neither the data, nor the administrator's password, nor the key of the
+ * certificate.
+ */
 export function withExporter(server: ComponentPlan, request: PlanRequest, image: string): ComponentPlan {
   const command = [
     '/redis_exporter',

@@ -62,13 +62,19 @@ function appendOnlySettings(rewrites?: RewriteThresholds): Setting[] {
   ];
 }
 
-/** A check of a silent server fails after a second, so the proxies keep its connections for as many seconds as checks must fail. */
+/**
+ * A check of a silent server fails after a second, so the proxies keep its connections for as many seconds as checks
+ * must fail.
+ */
 function proxyFile(failoverSeconds: number): FilePlan {
   const { name, content } = script('haproxy.cfg');
   return { name, content: `${content}  default-server fall ${failoverSeconds}\n` };
 }
 
-/** https://github.com/valkey-io/valkey/blob/8.0.1/valkey.conf. The names are those that Redis 7.2 has too. A later line replaces an earlier one. */
+/**
+ * https://github.com/valkey-io/valkey/blob/8.0.1/valkey.conf. The names are those that Redis 7.2 has too. A later line
+ * replaces an earlier one.
+ */
 function serverSettings({
   replicas,
   memory,

@@ -11,18 +11,20 @@ export interface ValkeyConnectOptions extends UrlGrantOptions {
    */
   readonly user?: ValkeyUser;
   /**
-   * The text before the names of the environment variables, for workloads that use several clusters: `QUEUE_` gives `QUEUE_VALKEY_HOST`.
+   * The text before the names of the environment variables, for workloads that use several clusters: `QUEUE_` gives
+   * `QUEUE_VALKEY_HOST`.
    * @default - none
    */
   readonly variablePrefix?: string;
   /**
-   * The number of the logical database in the URL and in `{database}`. Give a cache another one than a queue, because clearing a cache empties its database.
-   * Permissions are the same in all databases.
+   * The number of the logical database in the URL and in `{database}`. Give a cache another one than a queue, because
+   * clearing a cache empties its database. Permissions are the same in all databases.
    * @default 0
    */
   readonly database?: number;
   /**
-   * Whether the client sends a password without a user name. It then has all permissions of the administrator, so the cluster needs `acceptsPasswordOnly`.
+   * Whether the client sends a password without a user name. It then has all permissions of the administrator, so the
+   * cluster needs `acceptsPasswordOnly`.
    * @default false
    */
   readonly passwordOnly?: boolean;

@@ -1,4 +1,7 @@
-/** The names, ports and paths of a Valkey cluster. Volumes and clients depend on them, so they must never change. docs/reference/identity.md lists them. */
+/**
+ * The names, ports and paths of a Valkey cluster. Volumes and clients depend on them, so they must never change.
+ * docs/reference/identity.md lists them.
+ */
 
 export const SYSTEM = 'valkey';
 
@@ -17,7 +20,10 @@ export const FILE_BACKUP_USER = 'cdk8s-data-backup-file';
 export const SERVER_PORT = 6379;
 export const PROXY_PORT = 6380;
 export const SENTINEL_PORT = 26379;
-/** The ports without TLS, and the suffix of their Service. That Service has the usual port, because some charts have no setting for it. */
+/**
+ * The ports without TLS, and the suffix of their Service. That Service has the usual port, because some charts have no
+ * setting for it.
+ */
 export const PLAIN_SERVER_PORT = 6381;
 export const PLAIN_PROXY_PORT = 6382;
 export const PLAIN = 'plain';

@@ -21,7 +21,8 @@ export interface MemoryLayout {
 }
 
 /**
- * Divides the memory. A server that forks leaves a quarter for the pages that change while the child process writes its copy.
+ * Divides the memory. A server that forks leaves a quarter for the pages that change while the child process writes its
+ * copy.
  * https://valkey.io/topics/admin/ (Memory), and `maxmemory` in valkey.conf
  */
 export function resolveMemoryLayout(path: string, limitBytes: number, forks: boolean, maxMemory?: Size): MemoryLayout {
@@ -57,8 +58,9 @@ function resolveMaxMemory(path: string, maxMemory: Size, maxMebibytes: number): 
 }
 
 /**
- * The multiple of `maxmemory` that a persistent volume needs. During a rewrite it holds the former copy of the data, a log of the same size, the new
- * copy, and the writes meanwhile. A replica that copies the primary holds the received snapshot instead of those writes.
+ * The multiple of `maxmemory` that a persistent volume needs. During a rewrite it holds the former copy of the data, a
+ * log of the same size, the new copy, and the writes meanwhile. A replica that copies the primary holds the received
+ * snapshot instead of those writes.
  */
 const VOLUME_FACTOR = 4;
 
@@ -71,8 +73,9 @@ export interface RewriteThresholds {
 }
 
 /**
- * Returns limits with which the log takes half of the space beside two copies of the data, and at most Valkey's defaults. The other half is for the writes during
- * a rewrite. Each rewrite writes all data, so the log may always grow by a tenth.
+ * Returns limits with which the log takes half of the space beside two copies of the data, and at most Valkey's
+ * defaults. The other half is for the writes during a rewrite. Each rewrite writes all data, so the log may always grow
+ * by a tenth.
  */
 export function rewriteThresholds({ bytes }: StorageRequest, { data }: MemoryLayout): RewriteThresholds {
   const logSize = (bytes / MIB - 2 * data) / 2;
@@ -82,7 +85,10 @@ export function rewriteThresholds({ bytes }: StorageRequest, { data }: MemoryLay
   };
 }
 
-/** A volume must hold the data twice: the former append-only file and the new one, or in a cache two snapshots that a replica has received. */
+/**
+ * A volume must hold the data twice: the former append-only file and the new one, or in a cache two snapshots that a
+ * replica has received.
+ */
 export function checkVolume(path: string, { bytes, durable }: StorageRequest, { data }: MemoryLayout): void {
   const size = Math.floor(bytes / MIB);
   const enlarged = `DataStorage.persistent(Size.gibibytes(${Math.ceil((VOLUME_FACTOR * data) / 1024)}))`;

@@ -11,12 +11,18 @@ export const MAX_REPLICAS = 7;
 
 /** A replica counts for `min-replicas-to-write` until it has been silent for longer than this. */
 export const MAX_LAG_SECONDS = 10;
-/** The longest period whose writes a failure can lose. It exceeds `MAX_LAG_SECONDS`, because the lag is counted in whole seconds and checked once a second, and to allow for a busy server. */
+/**
+ * The longest period whose writes a failure can lose. It exceeds `MAX_LAG_SECONDS`, because the lag is counted in whole
+ * seconds and checked once a second, and to allow for a busy server.
+ */
 const MAX_LOSS_SECONDS = 15;
 
 /** Also the default of `failoverAfter`, and that of Valkey's `busy-reply-threshold`. */
 const MIN_FAILOVER_SECONDS = 5;
-/** Replicas drop their connection to a primary that is silent for 60 s (`repl-timeout`), and its last ping may be 10 s old. */
+/**
+ * Replicas drop their connection to a primary that is silent for 60 s (`repl-timeout`), and its last ping may be 10 s
+ * old.
+ */
 const MAX_FAILOVER_SECONDS = 50;
 
 /** Returns the time for which a primary may be silent or busy. */
@@ -39,7 +45,10 @@ export function resolveFailoverSeconds(path: string, failoverAfter?: Duration): 
   });
 }
 
-/** Returns the number of replicas that a primary needs to accept writes. Together with the primary they are a majority, so the minority side of a network partition has too few. */
+/**
+ * Returns the number of replicas that a primary needs to accept writes. Together with the primary they are a majority,
+ * so the minority side of a network partition has too few.
+ */
 export function minReplicasToWrite(replicas: number): number {
   return majorityOf(replicas) - 1;
 }

@@ -37,7 +37,10 @@ import { headlessDnsName } from '../../workloads/cluster/members/addresses';
 import { dataVolume } from '../../workloads/cluster/members/data-volume';
 import { memberPlacement } from '../../workloads/cluster/members/placement';
 
-/** The name of the port behind the Service. It is the same with and without a proxy, so that the Service reaches both kinds of pods during a change. */
+/**
+ * The name of the port behind the Service. It is the same with and without a proxy, so that the Service reaches both
+ * kinds of pods during a change.
+ */
 export const CLIENT_PORT_NAME = 'client';
 
 const PROBE_SECONDS = 3;
@@ -83,7 +86,10 @@ export function withPlaintextPort(component: ComponentPlan): ComponentPlan {
   return { ...component, ports: [...component.ports, ...plain] };
 }
 
-/** A Service can only select the primary by a label, which needs an operator, or by readiness, which would block restarts and drains. So each pod has a proxy. */
+/**
+ * A Service can only select the primary by a label, which needs an operator, or by readiness, which would block
+ * restarts and drains. So each pod has a proxy.
+ */
 function sidecars(images: Images): CompanionPlan[] {
   return [
     {
@@ -105,7 +111,10 @@ function sidecars(images: Images): CompanionPlan[] {
   ];
 }
 
-/** The Secret with a user's password. It is optional, because a missing password must only lock out its user. The name of a volume has at most 63 characters. */
+/**
+ * The Secret with a user's password. It is optional, because a missing password must only lock out its user. The name
+ * of a volume has at most 63 characters.
+ */
 export function passwordMount(user: string, secretName: string): SecretMountPlan {
   const name = `password-${user.length <= 50 ? user : contentHash(user, 16)}`;
   return { name, secretName, path: `${PASSWORDS_PATH}/${user}`, key: 'password', optional: true };
@@ -120,7 +129,8 @@ export function serverComponent(
   failoverSeconds: number,
 ): ComponentPlan {
   const { replicas, resources, storage } = request;
-  // A single cache gets no liveness probe, because each restart would empty it, and so would the upgrade that adds the probe. ValkeyServerNotAnswering reports that server.
+  // A single cache gets no liveness probe, because each restart would empty it, and so would the upgrade that adds the
+  // probe. ValkeyServerNotAnswering reports that server.
   const survivesRestart = replicas > 1 || storage.durable;
   return {
     name: SERVER,
@@ -155,7 +165,8 @@ export function serverComponent(
       timeoutSeconds: 30,
       failures: Math.ceil(failoverSeconds / PROBE_SECONDS) + 1,
     },
-    // The limits of stop.sh, with time for servers that don't answer; then `shutdown-timeout`, and the last write to the volume.
+    // The limits of stop.sh, with time for servers that don't answer; then `shutdown-timeout`, and the last write to
+    // the volume.
     farewell: { command: scriptCommand('stop.sh'), waitSeconds: 90, stopSeconds: 20, graceSeconds: 110 },
     placement: memberPlacement(request.promise, request.site, replicas),
     update: { order: UpdateOrder.SERIAL },

@@ -2,7 +2,10 @@ import { refuse, warn } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { formatValue, formatSettingCode } from '../../core/props/values';
 
-/** The settings of Valkey 8.1 and 9.1 (`CONFIG GET *`) that concern neither addresses, files, logins nor the choice of the primary. */
+/**
+ * The settings of Valkey 8.1 and 9.1 (`CONFIG GET *`) that concern neither addresses, files, logins nor the choice of
+ * the primary.
+ */
 const TUNABLE_SETTINGS = `
   acllog-max-len active-defrag-cycle-max active-defrag-cycle-min active-defrag-cycle-us active-defrag-ignore-bytes active-defrag-max-scan-fields
   active-defrag-threshold-lower active-defrag-threshold-upper active-expire-effort activedefrag activerehashing aof-load-truncated
@@ -59,7 +62,10 @@ const atLeast = (min: number, because: string) => ({
   accepts: (value: string) => /^[1-9]\d*$/.test(value) && Number(value) >= min,
 });
 
-/** The valid values of settings that are often changed, or on which the pods depend. `meant` returns the nearest valid value, for the hint. */
+/**
+ * The valid values of settings that are often changed, or on which the pods depend. `meant` returns the nearest valid
+ * value, for the hint.
+ */
 const VALUE_RULES = new Map([
   ['appendfsync', oneOf('everysec', 'always', 'no')],
   ['loglevel', oneOf('notice', 'debug', 'verbose', 'warning', 'nothing')],
@@ -71,7 +77,10 @@ const VALUE_RULES = new Map([
 interface ServerTraits {
   /** Whether the library knows the settings of its version. */
   readonly isKnownVersion: boolean;
-  /** Whether each unknown setting is an error. Releases of the library have passed any name to Valkey 9, so there only a likely typo is an error. */
+  /**
+   * Whether each unknown setting is an error. Releases of the library have passed any name to Valkey 9, so there only a
+   * likely typo is an error.
+   */
   readonly refusesUnknownNames: boolean;
   readonly isRedis: boolean;
 }

@@ -16,8 +16,8 @@ export interface UserRules {
 }
 
 /**
- * The task that creates the Secrets with the passwords. Its files are in the ConfigMap that the servers mount, but not in the hash that restarts
- * them. So the servers read changed users while they run.
+ * The task that creates the Secrets with the passwords. Its files are in the ConfigMap that the servers mount, but not
+ * in the hash that restarts them. So the servers read changed users while they run.
  */
 export function usersTask({ name, namespaceName }: CertificateOwner, image: string, users: UserRules[]): TaskPlan {
   const sorted = [...users].sort((a, b) => (a.userName < b.userName ? -1 : 1));

@@ -49,13 +49,14 @@ const DEVELOPMENT_SIZE: MemberSize = { cpuMillis: 50, memoryMebibytes: 128 };
 /**
  * Properties of a `ValkeyCluster`. `replicas` counts the primary too: 1, or 3, 5 or 7 with Sentinel.
  *
- * The defaults of `guarantees` differ from those of other clusters: `keepsAcknowledgedWrites` is false, and true is refused. One instance survives no
- * failure and does not serve during maintenance.
+ * The defaults of `guarantees` differ from those of other clusters: `keepsAcknowledgedWrites` is false, and true is
+ * refused. One instance survives no failure and does not serve during maintenance.
  */
 export interface ValkeyClusterProps extends CommonClusterProps, ValkeyOptions {
   /**
-   * The volume of each server. With `DataStorage.persistent()`, servers add each write to the append-only file (AOF) and sync it every second, so the data survives a stop
-   * of all pods. That needs four times the size of `maxMemory`; less gets a warning, and less than twice the size is refused.
+   * The volume of each server. With `DataStorage.persistent()`, servers add each write to the append-only file (AOF)
+   * and sync it every second, so the data survives a stop of all pods. That needs four times the size of `maxMemory`;
+   * less gets a warning, and less than twice the size is refused.
    * @default - none: a cache, whose data is only in memory
    */
   readonly storage?: DataStorage;
@@ -67,12 +68,14 @@ export interface ValkeyClusterProps extends CommonClusterProps, ValkeyOptions {
 export interface ValkeyDevelopmentProps extends DevelopmentClusterProps, ValkeyOptions {}
 
 /**
- * Valkey or Redis, as a cache or with volumes: one server, or a primary with replicas that Sentinel promotes. One address leads to the primary.
+ * Valkey or Redis, as a cache or with volumes: one server, or a primary with replicas that Sentinel promotes. One
+ * address leads to the primary.
  */
 export class ValkeyCluster extends DataCluster implements IValkeyCluster {
   /**
-   * Declares Valkey for development: one server with 50m CPU, 128 MiB of memory and a volume of 2 GiB, which survives no failure and evicts no keys.
-   * It has the same names and grants as a cluster from the constructor, and `props` can override each value.
+   * Declares Valkey for development: one server with 50m CPU, 128 MiB of memory and a volume of 2 GiB, which survives
+   * no failure and evicts no keys. It has the same names and grants as a cluster from the constructor, and `props` can
+   * override each value.
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
    */
   public static development(scope: Construct, id: string, props: ValkeyDevelopmentProps): ValkeyCluster {
@@ -80,8 +83,9 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
   }
 
   /**
-   * Refers to a server that this program does not declare, such as ElastiCache. It takes the same grants, which give workloads its address, its CA
-   * and a login of yours. **They limit nothing**, because the library creates no users there.
+   * Refers to a server that this program does not declare, such as ElastiCache. It takes the same grants, which give
+   * workloads its address, its CA and a login of yours. **They limit nothing**, because the library creates no users
+   * there.
    * @throws if a prop is not valid; the error contains the construct's path, the problem and the fix
    */
   public static existing(scope: Construct, id: string, props: ExistingValkeyProps): IValkeyCluster {
@@ -135,7 +139,10 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
     this.users.addTask();
   }
 
-  /** The file with the CA certificate in the containers of a grant, for the values of a chart: `/etc/valkey/sessions/trust/ca.crt`. */
+  /**
+   * The file with the CA certificate in the containers of a grant, for the values of a chart:
+   * `/etc/valkey/sessions/trust/ca.crt`.
+   */
   public get caFile(): string {
     return this.users.clients.caFile;
   }
@@ -174,8 +181,8 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
   }
 
   /**
-   * Lets a workload read keys. Its containers get the variables `VALKEY_HOST`, `VALKEY_PORT`, `VALKEY_USERNAME`, `VALKEY_PASSWORD` and
-   * `VALKEY_CA_FILE`, and the network policy admits its pods.
+   * Lets a workload read keys. Its containers get the variables `VALKEY_HOST`, `VALKEY_PORT`, `VALKEY_USERNAME`,
+   * `VALKEY_PASSWORD` and `VALKEY_CA_FILE`, and the network policy admits its pods.
    * @returns the workload's user
    */
   public grantRead(workload: IConstruct, options: ValkeyGrantOptions): ValkeyUser {
@@ -205,8 +212,8 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
   }
 
   /**
-   * Lets a workload use all keys and channels, and the commands `KEYS`, `SORT`, `FLUSHDB` and `CLIENT LIST`, as Celery, RQ, BullMQ and Django's cache
-   * do. It can't administer the server. It is connected as by `grantRead()`.
+   * Lets a workload use all keys and channels, and the commands `KEYS`, `SORT`, `FLUSHDB` and `CLIENT LIST`, as Celery,
+   * RQ, BullMQ and Django's cache do. It can't administer the server. It is connected as by `grantRead()`.
    * @returns the workload's user
    */
   public grantFullAccess(workload: IConstruct, options: ValkeyConnectOptions = {}): ValkeyUser {
@@ -224,7 +231,8 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
   }
 
   /**
-   * Provides the password of a user and the CA certificate in the namespace of a chart, and admits pods of that namespace.
+   * Provides the password of a user and the CA certificate in the namespace of a chart, and admits pods of that
+   * namespace.
    * @throws if the cluster has no `secretSync`
    */
   public share(user: ValkeyUser, chart: Chart, options: ShareOptions = {}): void {

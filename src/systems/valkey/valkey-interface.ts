@@ -5,8 +5,8 @@ import { ValkeyUser, ValkeyUserOptions } from './valkey-user';
 import { ShareOptions } from '../../workloads/cluster/clients/share-options';
 
 /**
- * Valkey or Redis as its clients see it: a `ValkeyCluster`, or the result of `ValkeyCluster.existing()`. **On an existing server a grant limits nothing.**
- * It connects the workload, which then has all permissions of its login.
+ * Valkey or Redis as its clients see it: a `ValkeyCluster`, or the result of `ValkeyCluster.existing()`. **On an
+ * existing server a grant limits nothing.** It connects the workload, which then has all permissions of its login.
  */
 export interface IValkeyCluster extends IConstruct {
   /** Its name in this program. */
@@ -35,7 +35,10 @@ export interface IValkeyCluster extends IConstruct {
   /** Connects a workload that uses all keys and channels, and returns its user. */
   grantFullAccess(workload: IConstruct, options?: ValkeyConnectOptions): ValkeyUser;
 
-  /** Admits pods that are no workloads of this program in the network policy. An existing server has no such policy, so nothing is written for it. */
+  /**
+   * Admits pods that are no workloads of this program in the network policy. An existing server has no such policy, so
+   * nothing is written for it.
+   */
   admit(peer: IConstruct): void;
 
   /** Provides the login of a user and the CA certificate in the namespace of a chart. */

@@ -32,14 +32,15 @@ export interface ValkeyOptions {
   /** The version: `ValkeyVersion.V9`. It selects the image, unless `image` is set. */
   readonly version: ValkeyVersion;
   /**
-   * The image of servers and Sentinels: one that is based on Valkey's official Debian image, or Redis 7.2 (`docker.io/library/redis:7.2.16`).
-   * The Alpine variants lack bash.
+   * The image of servers and Sentinels: one that is based on Valkey's official Debian image, or Redis 7.2
+   * (`docker.io/library/redis:7.2.16`). The Alpine variants lack bash.
    * @default - docker.io/valkey/valkey with the version as its tag
    */
   readonly image?: string;
   /**
-   * The image of the proxy that leads clients to the primary: HAProxy 3.0 or later, with bash. Used with more than one replica, and by the Jobs that write the Secrets of `url` and `secret`
-   * and that look for backups, which need openssl.
+   * The image of the proxy that leads clients to the primary: HAProxy 3.0 or later, with bash. Used with more than one
+   * replica, and by the Jobs that write the Secrets of `url` and `secret` and that look for backups, which need
+   * openssl.
    * @default - docker.io/library/haproxy:3.0.26
    */
   readonly proxyImage?: string;
@@ -59,57 +60,62 @@ export interface ValkeyOptions {
    */
   readonly eviction?: ValkeyEviction;
   /**
-   * The most memory for data (`maxmemory`): at most 90% of the memory limit, after 32 MiB for the process. A server that copies its data to
-   * a replica or a file needs more memory for each page that clients change meanwhile, and is killed if it exceeds the limit.
+   * The most memory for data (`maxmemory`): at most 90% of the memory limit, after 32 MiB for the process. A server
+   * that copies its data to a replica or a file needs more memory for each page that clients change meanwhile, and is
+   * killed if it exceeds the limit.
    * @default - 60% of that memory; 80% for one instance without persistent storage, which makes no copies
    */
   readonly maxMemory?: Size;
   /**
-   * How long the primary may be silent before a replica replaces it: 5 to 50 s. A server answers nothing while it runs a script or a command, so
-   * this also limits their duration. A larger value makes the outage after a crash longer by the same time, but not a planned switchover.
-   * One instance has no failover, and answers `BUSY` to other clients after this time.
+   * How long the primary may be silent before a replica replaces it: 5 to 50 s. A server answers nothing while it runs
+   * a script or a command, so this also limits their duration. A larger value makes the outage after a crash longer by
+   * the same time, but not a planned switchover. One instance has no failover, and answers `BUSY` to other clients
+   * after this time.
    * @default Duration.seconds(5)
    */
   readonly failoverAfter?: Duration;
   /**
-   * Further settings of valkey.conf, such as `{ 'notify-keyspace-events': 'Ex' }`. A change restarts the pods. Passwords, unknown
-   * names and the settings that the library derives are refused.
+   * Further settings of valkey.conf, such as `{ 'notify-keyspace-events': 'Ex' }`. A change restarts the pods.
+   * Passwords, unknown names and the settings that the library derives are refused.
    * @default - none
    */
   readonly config?: Record<string, string>;
   /**
-   * Regular backups. They need persistent `storage`, and `guarantees.recoveryPoint` (RPO) and `guarantees.recoveryTime` (RTO) need them. If all volumes are empty,
-   * the primary waits until the store can be read, and refuses to start without its newest backup. Adding them restarts the pods.
+   * Regular backups. They need persistent `storage`, and `guarantees.recoveryPoint` (RPO) and `guarantees.recoveryTime`
+   * (RTO) need them. If all volumes are empty, the primary waits until the store can be read, and refuses to start
+   * without its newest backup. Adding them restarts the pods.
    * @default - none
    */
   readonly backup?: ValkeyBackupOptions;
   /**
-   * The backup from which the cluster starts. It needs persistent `storage`, and has no effect while any server has data. A cluster that has made
-   * backups itself starts only from the newest of them, unless `initializeAgain` has a new token.
+   * The backup from which the cluster starts. It needs persistent `storage`, and has no effect while any server has
+   * data. A cluster that has made backups itself starts only from the newest of them, unless `initializeAgain` has a
+   * new token.
    * @default - the cluster starts empty
    */
   readonly restore?: ValkeyRestoreOptions;
   /**
-   * The image from which the pods for backups, restores and drills copy `/usr/local/bin/rclone` and `/etc/ssl/certs/ca-certificates.crt`. It needs `cp`.
+   * The image from which the pods for backups, restores and drills copy `/usr/local/bin/rclone` and
+   * `/etc/ssl/certs/ca-certificates.crt`. It needs `cp`.
    * @default 'docker.io/rclone/rclone:1.76.0'
    */
   readonly rcloneImage?: string;
   /**
-   * Permits one more initialization after all volumes were lost: a one-time token that this cluster has not used before, such as `lost-2026-12`. Without it, a
-   * cluster with `backup` that once had data refuses to start on empty volumes; in a new Kubernetes cluster, it accepts only its newest backup.
-   * It never changes a volume with data.
+   * Permits one more initialization after all volumes were lost: a one-time token that this cluster has not used
+   * before, such as `lost-2026-12`. Without it, a cluster with `backup` that once had data refuses to start on empty
+   * volumes; in a new Kubernetes cluster, it accepts only its newest backup. It never changes a volume with data.
    * @default - the cluster is initialized only once
    */
   readonly initializeAgain?: string;
   /**
-   * Whether clients can also connect without TLS, at `plaintextHost`, for charts that have no setting for it. It needs the accepted risk
-   * `Rule.SECURITY_ENCRYPTED`. A grant with `plaintext: true` uses it. A change restarts the pods.
+   * Whether clients can also connect without TLS, at `plaintextHost`, for charts that have no setting for it. It needs
+   * the accepted risk `Rule.SECURITY_ENCRYPTED`. A grant with `plaintext: true` uses it. A change restarts the pods.
    * @default false
    */
   readonly acceptsPlaintext?: boolean;
   /**
-   * Whether grants may have `passwordOnly: true`, for charts that have no setting for a user name. Valkey treats such a login as that of the
-   * administrator, so it needs the accepted risk `Rule.SECURITY_AUTHENTICATED`.
+   * Whether grants may have `passwordOnly: true`, for charts that have no setting for a user name. Valkey treats such a
+   * login as that of the administrator, so it needs the accepted risk `Rule.SECURITY_AUTHENTICATED`.
    * @default false
    */
   readonly acceptsPasswordOnly?: boolean;

@@ -28,7 +28,10 @@ const ALLOWABLE_COMMANDS = [
   ...SHARED_SCRIPT_COMMANDS,
 ];
 
-/** Django's cache needs KEYS and FLUSHDB, and BullMQ lists its workers with CLIENT LIST. SORT is safe for a user that has all keys. */
+/**
+ * Django's cache needs KEYS and FLUSHDB, and BullMQ lists its workers with CLIENT LIST. SORT is safe for a user that
+ * has all keys.
+ */
 const FULL_ACCESS_COMMANDS = ['client|list', 'flushdb', 'keys', 'sort', 'sort_ro'];
 
 /** The prefix of a pattern in an ACL rule: https://valkey.io/topics/acl/#key-permissions */
@@ -41,13 +44,15 @@ const READ = '%R~',
  */
 export interface ValkeyUserOptions {
   /**
-   * An existing Secret with the password under the key `password`, in the cluster's namespace. The servers mount it, so adding or removing this
-   * option restarts them. They load a changed password within two minutes without a restart, and close the user's connections.
+   * An existing Secret with the password under the key `password`, in the cluster's namespace. The servers mount it, so
+   * adding or removing this option restarts them. They load a changed password within two minutes without a restart,
+   * and close the user's connections.
    * @default - a password is created in the cluster
    */
   readonly passwordSecret?: ISecret;
   /**
-   * The user's own login on an existing server. A declared cluster ignores it and creates the user, so that one function can serve both.
+   * The user's own login on an existing server. A declared cluster ignores it and creates the user, so that one
+   * function can serve both.
    * @default - its name with `passwordSecret`, otherwise the `login` of the server
    */
   readonly login?: LoginSecret;
@@ -66,7 +71,8 @@ interface UserContext {
 }
 
 /**
- * A user of a Valkey cluster. It has only the permissions that are granted to it. On an existing server it has all those of its login.
+ * A user of a Valkey cluster. It has only the permissions that are granted to it. On an existing server it has all
+ * those of its login.
  */
 export class ValkeyUser {
   /** @internal */
@@ -82,7 +88,10 @@ export class ValkeyUser {
 
   /** Its name. */
   public readonly userName: string;
-  /** The Secret with its password, under the key `password`. On an existing server it is that of its login, and empty without one. */
+  /**
+   * The Secret with its password, under the key `password`. On an existing server it is that of its login, and empty
+   * without one.
+   */
   public readonly secretName: string;
   /** The location of its credentials. @internal */
   public readonly _credentials: UserCredentials;
@@ -161,8 +170,8 @@ export class ValkeyUser {
 
   /**
    * Allows a command that is slow or ignores the patterns of keys.
-   * @param command `keys`, `sort`, `sort_ro`, `restore`, `flushdb`, `flushall`, `swapdb`, `client|list`, `script|flush`, or
-   * `function|` with `load`, `delete`, `flush` or `restore`
+   * @param command `keys`, `sort`, `sort_ro`, `restore`, `flushdb`, `flushall`, `swapdb`, `client|list`,
+   * `script|flush`, or `function|` with `load`, `delete`, `flush` or `restore`
    */
   public allowCommand(command: string): void {
     if (!ALLOWABLE_COMMANDS.includes(String(command).toLowerCase())) {
@@ -191,7 +200,10 @@ export class ValkeyUser {
     ];
   }
 
-  /** An ACL file separates rules by spaces and has no quoting. One invalid rule would make the servers refuse the whole file. */
+  /**
+   * An ACL file separates rules by spaces and has no quoting. One invalid rule would make the servers refuse the whole
+   * file.
+   */
   private allow(prefix: keyof typeof this.patterns, what: string, pattern: string): void {
     if (typeof pattern !== 'string' || !/^[!-~]+$/.test(pattern)) {
       refuse({

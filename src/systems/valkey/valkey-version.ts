@@ -26,7 +26,8 @@ export class ValkeyVersion {
   public static readonly V9 = ValkeyVersion.of('9.1.4');
 
   /**
-   * Returns any version from 8.1 on. Other minor versions than those of the constants are accepted and marked as untested in the manifests.
+   * Returns any version from 8.1 on. Other minor versions than those of the constants are accepted and marked as
+   * untested in the manifests.
    * @param version `major.minor.patch`
    * @throws below 8.1. Redis 7.2 is declared with `image`.
    */

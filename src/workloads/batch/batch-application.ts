@@ -105,11 +105,14 @@ export interface BatchRequest {
 }
 
 /**
- * A program and the system that runs it as a batch job. An application turns a declaration into a plan. It creates no Kubernetes objects, and always
- * returns the same plan for the same request.
+ * A program and the system that runs it as a batch job. An application turns a declaration into a plan. It creates no
+ * Kubernetes objects, and always returns the same plan for the same request.
  */
 export interface IBatchApplication {
-  /** The system's name in lower case, as in the plan: `spark`. Network policies select the pods by it, and are created before the plan. */
+  /**
+   * The system's name in lower case, as in the plan: `spark`. Network policies select the pods by it, and are created
+   * before the plan.
+   */
   readonly system: string;
   /**
    * Returns the plan for a declaration.

@@ -11,12 +11,14 @@ import { IBatchOperator } from '../../render/operator/batch-operator';
 import { IWorkQueue } from '../../render/operator/work-queue';
 
 /**
- * The guarantees of a batch job. A lost executor costs its tasks and the results on its disk. A lost driver costs the whole attempt.
+ * The guarantees of a batch job. A lost executor costs its tasks and the results on its disk. A lost driver costs the
+ * whole attempt.
  */
 export interface BatchGuarantees {
   /**
-   * How often a record takes effect in the target system, after failures. Each attempt runs the program from its beginning. So all sources must be
-   * replayable, and for `EXACTLY_ONCE` all sinks must be idempotent, such as a partition that each attempt overwrites.
+   * How often a record takes effect in the target system, after failures. Each attempt runs the program from its
+   * beginning. So all sources must be replayable, and for `EXACTLY_ONCE` all sinks must be idempotent, such as a
+   * partition that each attempt overwrites.
    * @default - no guarantee
    */
   readonly delivery?: Delivery;
@@ -34,30 +36,35 @@ export interface BatchJobProps {
   /** The program, and the system that runs it: `SparkApplication.python({ ... })`, or a custom application. */
   readonly application: IBatchApplication;
   /**
-   * The name of a single run, `r3` or `2026-03-01`: lower-case letters, digits and hyphens. It is the last part of the job's name, so each run is a
-   * separate job. The API server rejects changes of a Job, so each change needs a new run. Write either `run` or `schedule`.
+   * The name of a single run, `r3` or `2026-03-01`: lower-case letters, digits and hyphens. It is the last part of the
+   * job's name, so each run is a separate job. The API server rejects changes of a Job, so each change needs a new run.
+   * Write either `run` or `schedule`.
    * @default - none: the job has a schedule
    */
   readonly run?: string;
   /**
-   * The times at which a run starts, in the syntax of CronJobs: `0 3 * * *` is 03:00 on each day. A change of the job applies from the next run on.
-   * A changed schedule starts a run immediately if one of its times lies between the last run and now.
+   * The times at which a run starts, in the syntax of CronJobs: `0 3 * * *` is 03:00 on each day. A change of the job
+   * applies from the next run on. A changed schedule starts a run immediately if one of its times lies between the last
+   * run and now.
    * @default - none: the job runs once, and has a `run`
    */
   readonly schedule?: string;
   /**
-   * The time zone of `schedule`, such as `Europe/Berlin`. A time between 02:00 and 03:00 can be skipped or repeated when daylight saving time changes.
+   * The time zone of `schedule`, such as `Europe/Berlin`. A time between 02:00 and 03:00 can be skipped or repeated
+   * when daylight saving time changes.
    * @default 'Etc/UTC'
    */
   readonly timeZone?: string;
   /**
-   * Whether a scheduled run starts while the previous one is still active. Otherwise it starts after that one has ended.
+   * Whether a scheduled run starts while the previous one is still active. Otherwise it starts after that one has
+   * ended.
    * @default false
    */
   readonly concurrentRuns?: boolean;
   /**
-   * A run in the same namespace that must succeed first, such as the previous day of a backfill. Until then, only a small pod waits. The manifests
-   * hold this job as the template of a suspended CronJob. Not with `schedule`, `suspended` or `operator`.
+   * A run in the same namespace that must succeed first, such as the previous day of a backfill. Until then, only a
+   * small pod waits. The manifests hold this job as the template of a suspended CronJob. Not with `schedule`,
+   * `suspended` or `operator`.
    * @default - the job starts immediately
    */
   readonly after?: BatchJob;
@@ -71,21 +78,26 @@ export interface BatchJobProps {
    * @default - the `imageRegistry` of the platform, otherwise docker.io
    */
   readonly imageRegistry?: string;
-  /** The number of executors, the pods that compute: 1 or more. With `maxExecutors` it is the lowest number, and may be 0. */
+  /**
+   * The number of executors, the pods that compute: 1 or more. With `maxExecutors` it is the lowest number, and may
+   * be 0.
+   */
   readonly executors: number;
   /**
-   * The highest number of executors. Executors are added while tasks wait, and are removed when they are idle and hold no data that is needed.
+   * The highest number of executors. Executors are added while tasks wait, and are removed when they are idle and hold
+   * no data that is needed.
    * @default - their number is fixed
    */
   readonly maxExecutors?: number;
   /**
-   * The sources that it reads: an `ObjectStore`, a `SharedVolume`, topics of a `KafkaCluster`, `Source.external(...)`. The pods get the identity, keys,
-   * mounts and network access that these need.
+   * The sources that it reads: an `ObjectStore`, a `SharedVolume`, topics of a `KafkaCluster`, `Source.external(...)`.
+   * The pods get the identity, keys, mounts and network access that these need.
    * @default - no declared sources
    */
   readonly reads?: ISource[];
   /**
-   * The sinks that it writes to, of the same kinds. `Sink.idempotent(...)` declares that a repeated attempt has no further effect.
+   * The sinks that it writes to, of the same kinds. `Sink.idempotent(...)` declares that a repeated attempt has no
+   * further effect.
    * @default - no declared sinks
    */
   readonly writes?: ISink[];
@@ -95,18 +107,20 @@ export interface BatchJobProps {
    */
   readonly guarantees?: BatchGuarantees;
   /**
-   * How often a failed run starts again from its beginning before it counts as failed: 0 or more. Without an operator, an evicted driver always starts
-   * again, and does not count.
+   * How often a failed run starts again from its beginning before it counts as failed: 0 or more. Without an operator,
+   * an evicted driver always starts again, and does not count.
    * @default 3
    */
   readonly attempts?: number;
   /**
-   * The longest time that a run may take, with all its attempts. Whole seconds. Without it, a run that hangs blocks all later runs of a schedule.
+   * The longest time that a run may take, with all its attempts. Whole seconds. Without it, a run that hangs blocks all
+   * later runs of a schedule.
    * @default - no limit
    */
   readonly deadline?: Duration;
   /**
-   * Whether the job is suspended. A single run is stopped, and starts from its beginning when it is resumed. A schedule starts no runs.
+   * Whether the job is suspended. A single run is stopped, and starts from its beginning when it is resumed. A schedule
+   * starts no runs.
    * @default false
    */
   readonly suspended?: boolean;
@@ -121,8 +135,8 @@ export interface BatchJobProps {
    */
   readonly operator?: IBatchOperator;
   /**
-   * Scrapes the driver's metrics, and adds alerts for a run that fails, is missed or makes no progress: `Metrics.ofSystem()`. The alerts also need
-   * kube-state-metrics. Not with `operator`.
+   * Scrapes the driver's metrics, and adds alerts for a run that fails, is missed or makes no progress:
+   * `Metrics.ofSystem()`. The alerts also need kube-state-metrics. Not with `operator`.
    * @default - no metrics and no alerts
    */
   readonly metrics?: Metrics;
@@ -142,7 +156,8 @@ export interface BatchJobProps {
    */
   readonly acceptedRisks?: Risk[];
   /**
-   * Facts about the team, from which `cdk8s-data decide` answers whether the job should run on Kubernetes, and with which operator.
+   * Facts about the team, from which `cdk8s-data decide` answers whether the job should run on Kubernetes, and with
+   * which operator.
    * @default - none: the command ignores the job
    */
   readonly decision?: DecisionOptions;

@@ -25,8 +25,8 @@ const APPLICATION_EXAMPLE =
   "SparkApplication.python({ version: SparkVersion.V4_3_0, image: 'registry.example.com/report:1', file: 'local:///app/report.py' })";
 
 /**
- * The core construct for a program that reads its input, writes its result and ends. It runs once or on a schedule. A failed run starts again from its
- * beginning.
+ * The core construct for a program that reads its input, writes its result and ends. It runs once or on a schedule. A
+ * failed run starts again from its beginning.
  *
  * @example
  * import { Duration } from 'cdk8s';
@@ -41,7 +41,10 @@ const APPLICATION_EXAMPLE =
  * });
  */
 export class BatchJob extends Construct implements IPodSelector, INetworkPolicyPeer {
-  /** The job's name, with its run if it has one: `report-r3`. It is the first part of all object names, except those that all runs share. */
+  /**
+   * The job's name, with its run if it has one: `report-r3`. It is the first part of all object names, except those
+   * that all runs share.
+   */
   public readonly jobName: string;
   /** Its Kubernetes namespace. */
   public readonly namespaceName: string;

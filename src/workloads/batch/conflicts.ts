@@ -3,7 +3,10 @@ import { refuse } from '../../core/guarantees/message';
 import { ConflictPlan, Delivery, FlowDirection, FlowEnd } from '../../core/plan';
 import { formatValue } from '../../core/props/values';
 
-/** Returns the declarations that contradict the guarantees. A batch job has no checkpoints: each attempt repeats all of its work. */
+/**
+ * Returns the declarations that contradict the guarantees. A batch job has no checkpoints: each attempt repeats all of
+ * its work.
+ */
 export function batchConflicts(request: BatchRequest): ConflictPlan[] {
   const { delivery, deadlineSeconds, recoveryPointSeconds: maxSeconds } = request;
   const deadlineConflicts =

@@ -59,7 +59,10 @@ export function rcloneRestoreChanges(previous: DeclaredSystem, next: DeclaredSys
   ];
 }
 
-/** Returns the endpoint and the folder in a connection string of rclone, without the options that don't move the backups. */
+/**
+ * Returns the endpoint and the folder in a connection string of rclone, without the options that don't move the
+ * backups.
+ */
 function formatBackupLocation(remote = ''): string {
   const service = /endpoint="([^"]*)"/.exec(remote)?.[1] ?? /^:(\w+)/.exec(remote)?.[1];
   return `${service} ${remote.slice(remote.lastIndexOf(':') + 1)}`;

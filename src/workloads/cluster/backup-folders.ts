@@ -30,7 +30,10 @@ interface Writer extends StoreUser {
 
 const backupWritersOfApp = memoize<Writer[], IConstruct>(() => []);
 
-/** Programs of earlier releases may have run with a shared folder, so these systems only get a warning, unless a cluster has a drill. */
+/**
+ * Programs of earlier releases may have run with a shared folder, so these systems only get a warning, unless a cluster
+ * has a drill.
+ */
 const RELEASED_WITH_BACKUPS = ['postgresql', 'cassandra'];
 
 /** Reports two clusters of an app that write their backups into one folder, and a restore from another format. */
@@ -97,7 +100,10 @@ function isSameLocation(one: Location, other: Location): boolean {
   return one.service === other.service && one.folder === other.folder && one.platform === other.platform;
 }
 
-/** Returns a key that identifies the service of a store. The short name of a Service means another store in each namespace, and its full name another one in each Kubernetes cluster. */
+/**
+ * Returns a key that identifies the service of a store. The short name of a Service means another store in each
+ * namespace, and its full name another one in each Kubernetes cluster.
+ */
 function identifyStoreService(
   { kind, account, endpoint }: ObjectStoreRequest,
   namespaceName: string,

@@ -102,7 +102,10 @@ export function newestBackupTask(request: BackupRequest, plan: WorkloadPlan, sys
   };
 }
 
-/** Returns the hash in the ConfigMap key to which `newestBackupTask()` writes its result, so that the Job of an older declaration can't overwrite it. */
+/**
+ * Returns the hash in the ConfigMap key to which `newestBackupTask()` writes its result, so that the Job of an older
+ * declaration can't overwrite it.
+ */
 export function backupSearchHash(request: BackupRequest, { store }: BackupPlan, initializeAgain?: string): string {
   return contentHash([rcloneClient(request, store, request.name).environment.BACKUPS, initializeAgain], 10);
 }

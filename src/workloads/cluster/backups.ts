@@ -61,7 +61,10 @@ export function backupBytesPerSecond(path: string, { speed }: DeclaredBackup): n
       });
 }
 
-/** Returns the plan of backups that are full copies of the data at their start, with the RPO and RTO that they provide for a full volume. */
+/**
+ * Returns the plan of backups that are full copies of the data at their start, with the RPO and RTO that they provide
+ * for a full volume.
+ */
 export function fullCopyBackupPlan({ path, promise, storage }: PlanRequest, options: DeclaredBackup): BackupPlan {
   const store = resolveObjectStore(path, 'backup.store', options.store);
   const copySeconds = Math.ceil(storage.bytes / backupBytesPerSecond(path, options));
@@ -107,7 +110,10 @@ export function restorePlan({ path }: PlanRequest, { store, clusterName, before 
   return { store: resolveObjectStore(path, 'restore.store', store), source: clusterName, ...(before && { before }) };
 }
 
-/** Returns a hint with the same time in UTC. A time without a zone counts as UTC, because the machine's zone must not change the hint. */
+/**
+ * Returns a hint with the same time in UTC. A time without a zone counts as UTC, because the machine's zone must not
+ * change the hint.
+ */
 function utcTimeRemedy(input: unknown): string {
   const text = input instanceof Date ? input.toJSON() : String(input).trim();
   const [, day, time = '00:00', zone = 'Z'] =
@@ -168,7 +174,10 @@ function resolveKeepDays(path: string, keep = Duration.days(30)): number {
   });
 }
 
-/** Checks the one-time token that permits one more start on empty volumes. It becomes a part of the names of objects and files. */
+/**
+ * Checks the one-time token that permits one more start on empty volumes. It becomes a part of the names of objects and
+ * files.
+ */
 export function checkInitializeAgain(path: string, token?: string): void {
   if (token === undefined || (typeof token === 'string' && ONE_TIME_TOKEN.test(token))) return;
   refuse({

@@ -3,12 +3,16 @@ import { Rule } from '../../core/guarantees/rule';
 import { Alert, MINUTE } from '../../core/metrics/alerts';
 import { AlertSeverity } from '../../core/plan';
 
-/** cert-manager repeats a failed renewal after an hour, so this is the time of two failures. https://cert-manager.io/docs/faq/ */
+/**
+ * cert-manager repeats a failed renewal after an hour, so this is the time of two failures.
+ * https://cert-manager.io/docs/faq/
+ */
 const OVERDUE_SECONDS = 120 * MINUTE;
 
 /** Returns PromQL for the seconds by which the renewal of each matching certificate is overdue. */
 export function overdueRenewalsQuery(namespaceName: string, namePattern: string): string {
-  // Without `honorLabels`, Prometheus renames cert-manager's label `namespace`. A certificate that was never issued has the time 0.
+  // Without `honorLabels`, Prometheus renames cert-manager's label `namespace`. A certificate that was never issued has
+  // the time 0.
   const renewalTimes = ['namespace', 'exported_namespace'].map(
     (label) =>
       `certmanager_certificate_renewal_timestamp_seconds{${label}="${namespaceName}", name=~"${namePattern}"} > 0`,

@@ -17,20 +17,22 @@ import { IClusterOperator } from '../../render/operator/cluster-operator';
  */
 export interface BaseClusterProps {
   /**
-   * Facts about the team, from which `cdk8s-data decide` answers whether the cluster should run on Kubernetes, and with which operator.
+   * Facts about the team, from which `cdk8s-data decide` answers whether the cluster should run on Kubernetes, and with
+   * which operator.
    * @default - none: the command ignores the cluster
    */
   readonly decision?: DecisionOptions;
   /**
-   * The operator that runs the cluster: `StrimziOperator` or `ConfluentOperator` for Kafka, `CloudNativePg` for PostgreSQL, `K8ssandraOperator` for
-   * Cassandra, none for Valkey. The same declaration is then rendered as the operator's custom resources.
-   * If a cluster with data changes from built-in objects to an operator, or back, a new, empty cluster is created beside it.
+   * The operator that runs the cluster: `StrimziOperator` or `ConfluentOperator` for Kafka, `CloudNativePg` for
+   * PostgreSQL, `K8ssandraOperator` for Cassandra, none for Valkey. The same declaration is then rendered as the
+   * operator's custom resources. If a cluster with data changes from built-in objects to an operator, or back, a new,
+   * empty cluster is created beside it.
    * @default - no operator; built-in Kubernetes objects are created
    */
   readonly operator?: IClusterOperator;
   /**
-   * Requests that the API server rejects. Each guard needs Kubernetes 1.30 or later, and permission to create cluster-scoped
-   * admission policies for the user or tool that applies the manifests.
+   * Requests that the API server rejects. Each guard needs Kubernetes 1.30 or later, and permission to create
+   * cluster-scoped admission policies for the user or tool that applies the manifests.
    * @default - none
    */
   readonly guards?: ClusterGuards;
@@ -50,8 +52,8 @@ export interface BaseClusterProps {
    */
   readonly secretSync?: SecretSync;
   /**
-   * The exporter of the cluster's metrics: `Metrics.ofSystem()`. It also adds scraping, alerts and network access for Prometheus. Adding it restarts the
-   * members one by one, except those of PostgreSQL.
+   * The exporter of the cluster's metrics: `Metrics.ofSystem()`. It also adds scraping, alerts and network access for
+   * Prometheus. Adding it restarts the members one by one, except those of PostgreSQL.
    * @default - none: no metrics and no alerts
    */
   readonly metrics?: Metrics;
@@ -117,7 +119,8 @@ export interface DevelopmentClusterProps extends BaseClusterProps {
   readonly resources?: ContainerResources;
   /**
    * The guarantees of the cluster. Those that you omit keep their default.
-   * @default - survives no failure, and does not serve during maintenance. With storage that is not retained, `keepsAcknowledgedWrites` is false too
+   * @default - survives no failure, and does not serve during maintenance. With storage that is not retained,
+   * `keepsAcknowledgedWrites` is false too
    */
   readonly guarantees?: Guarantees;
 }

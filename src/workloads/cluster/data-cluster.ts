@@ -58,8 +58,9 @@ import { PlannedWorkload } from '../../render/planned-workload';
 import { Renderer } from '../../render/renderer';
 
 /**
- * The core construct for a data system, such as Kafka, on built-in Kubernetes objects or with an operator. You declare the guarantees; the engine derives the
- * settings, and synthesis checks the plan and the objects against the library's rules.
+ * The core construct for a data system, such as Kafka, on built-in Kubernetes objects or with an operator. You declare
+ * the guarantees; the engine derives the settings, and synthesis checks the plan and the objects against the library's
+ * rules.
  */
 export class DataCluster extends Construct implements IPodSelector, INetworkPolicyPeer {
   /** The cluster's name, which is the first part of all object names. */
@@ -189,9 +190,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   }
 
   /**
-   * The name of a Secret in the cluster's namespace with the CA certificate under the key `ca.crt`, for clients that have no grant. They may mount all
-   * of it, because none of its keys gives access. Except with Strimzi, the Secret exists only if the program reads this property.
-   * `Certificates.secrets()` then needs a Secret for `public`.
+   * The name of a Secret in the cluster's namespace with the CA certificate under the key `ca.crt`, for clients that
+   * have no grant. They may mount all of it, because none of its keys gives access. Except with Strimzi, the Secret
+   * exists only if the program reads this property. `Certificates.secrets()` then needs a Secret for `public`.
    * @throws if the cluster has no TLS
    */
   public get caSecretName(): string {
@@ -206,7 +207,10 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     return (this.caSecret ??= this.findCaSecret());
   }
 
-  /** The operator or the built-in objects that run the cluster, with the supported operations and how far they are automated. */
+  /**
+   * The operator or the built-in objects that run the cluster, with the supported operations and how far they are
+   * automated.
+   */
   public get mechanism(): MechanismPlan {
     return this.workload.mechanism;
   }
@@ -223,8 +227,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   }
 
   /**
-   * Connects a workload to a cluster with your own engine. It gets network access to the first endpoint, and the variables `<SYSTEM>_HOST` and `<SYSTEM>_PORT`.
-   * If the plan has certificates, it also gets a client certificate for mTLS, with its paths in `<SYSTEM>_CERT_FILE`, `<SYSTEM>_KEY_FILE` and `<SYSTEM>_CA_FILE`.
+   * Connects a workload to a cluster with your own engine. It gets network access to the first endpoint, and the
+   * variables `<SYSTEM>_HOST` and `<SYSTEM>_PORT`. If the plan has certificates, it also gets a client certificate for
+   * mTLS, with its paths in `<SYSTEM>_CERT_FILE`, `<SYSTEM>_KEY_FILE` and `<SYSTEM>_CA_FILE`.
    * @param workload any workload that takes grants
    * @throws for the library's engines, whose constructs have grants
    */
@@ -263,7 +268,10 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     this.workload.addTask(name, produce);
   }
 
-  /** Mounts a Secret that is declared after the cluster into the members of a component. Only on built-in objects. @internal */
+  /**
+   * Mounts a Secret that is declared after the cluster into the members of a component. Only on built-in
+   * objects. @internal
+   */
   protected _mountSecret(component: string, secret: SecretMountPlan): void {
     this.workload.mountSecret(component, secret);
   }
@@ -329,7 +337,10 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     return this.ownEngineClients;
   }
 
-  /** Returns the name of a Secret that only serves to provide the CA. cert-manager writes a CA only into the Secret of a certificate, so this adds one whose subject has no permissions. */
+  /**
+   * Returns the name of a Secret that only serves to provide the CA. cert-manager writes a CA only into the Secret of a
+   * certificate, so this adds one whose subject has no permissions.
+   */
   private addPublicCertificate(certificates: Certificates): string {
     const secretName = secretNameForCertificate(certificates, this.clusterName, PUBLIC_CERTIFICATE);
     this.addLateCertificate({
@@ -350,8 +361,8 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
 const DOWNTIME_RULES = [Rule.AVAILABILITY_SINGLE_POINT.id, Rule.AVAILABILITY_PAUSE.id];
 
 /**
- * One member that survives no failure can't serve during maintenance either. A program that accepts this downtime as a risk keeps the guarantee,
- * because engines derive members from it: Kafka would go from three controllers to one.
+ * One member that survives no failure can't serve during maintenance either. A program that accepts this downtime as a
+ * risk keeps the guarantee, because engines derive members from it: Kafka would go from three controllers to one.
  */
 function effectiveGuarantees(path: string, props: DataClusterProps): Guarantees | undefined {
   const { replicas, guarantees } = props;

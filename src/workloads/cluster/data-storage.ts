@@ -50,8 +50,8 @@ export class DataStorage {
   }
 
   /**
-   * The local disk of the node. Its data is deleted with the pod. It violates `keepsAcknowledgedWrites` for members with
-   * state: accept the risk `Rule.STORAGE_DURABLE`, or lower the guarantee.
+   * The local disk of the node. Its data is deleted with the pod. It violates `keepsAcknowledgedWrites` for members
+   * with state: accept the risk `Rule.STORAGE_DURABLE`, or lower the guarantee.
    * @param limit the limit of each member; a pod that exceeds it is evicted
    */
   public static ephemeral(limit: Size): DataStorage {

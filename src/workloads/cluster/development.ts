@@ -7,8 +7,8 @@ import { Failure } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 
 /*
- * The values that `development()` of each cluster passes to its constructor. Volumes can't shrink, and a change of the other values restarts the
- * members, so they stay the same between releases.
+ * The values that `development()` of each cluster passes to its constructor. Volumes can't shrink, and a change of the
+ * other values restarts the members, so they stay the same between releases.
  */
 
 const VOLUME_GIBIBYTES = 2;
@@ -49,7 +49,10 @@ export function developmentResources(given: ContainerResources | undefined, size
   };
 }
 
-/** With a volume that is kept, `keepsAcknowledgedWrites` has the system's default, so that clients get the same settings as in production. */
+/**
+ * With a volume that is kept, `keepsAcknowledgedWrites` has the system's default, so that clients get the same settings
+ * as in production.
+ */
 function developmentGuarantees(given: Guarantees | undefined, storage: DataStorage): Guarantees {
   // The constructor reports a storage of another type.
   const isDisposable = storage.toRequest?.().retain === false;

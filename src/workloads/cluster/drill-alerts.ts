@@ -5,14 +5,17 @@ import { failedCronJobCondition, missedScheduleCondition } from '../../core/metr
 import { AlertSeverity, WorkloadPlan } from '../../core/plan';
 import { partName } from '../../render/builtin/names';
 
-/** Returns the alerts of a cluster's drill, if it has one. `prefix`: the first word of their names, such as `Valkey`. */
+/**
+ * Returns the alerts of a cluster's drill, if it has one. `prefix`: the first word of their names, such as `Valkey`.
+ */
 export function drillAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
   const drill = plan.backup?.drill;
   if (!drill) return [];
   const { namespaceName } = plan;
   const cronJob = partName(plan, DRILL_TASK);
   const failed = failedCronJobCondition(namespaceName, cronJob);
-  // kube-state-metrics reports an empty reason for those that it does not list, such as PodFailurePolicy (internal/store/job.go).
+  // kube-state-metrics reports an empty reason for those that it does not list, such as PodFailurePolicy
+  // (internal/store/job.go).
   const failedByPolicy = `max by (job_name) (kube_job_status_failed{namespace="${namespaceName}", job_name=~"${cronJob}-[0-9]+", reason=~"|PodFailurePolicy"}) > 0`;
   const overdue = missedScheduleCondition(
     namespaceName,

@@ -2,8 +2,9 @@ import { DataStorage } from './data-storage';
 import type { ObjectStore } from '../store/object-store';
 
 /**
- * A regular trial restore. A CronJob restores the newest backup into a temporary server and runs a check. It fails if one of these steps fails, if the
- * data is older than `guarantees.recoveryPoint` (RPO), or if the restore is too slow for `guarantees.recoveryTime` (RTO). With `metrics`, that raises an alert.
+ * A regular trial restore. A CronJob restores the newest backup into a temporary server and runs a check. It fails if
+ * one of these steps fails, if the data is older than `guarantees.recoveryPoint` (RPO), or if the restore is too slow
+ * for `guarantees.recoveryTime` (RTO). With `metrics`, that raises an alert.
  */
 export interface DrillOptions {
   /**
@@ -12,8 +13,9 @@ export interface DrillOptions {
    */
   readonly schedule?: string;
   /**
-   * A condition that the restored data must meet. For PostgreSQL it is a query that returns only `true`: `SELECT count(*) > 0 FROM orders`.
-   * For Valkey it is one command on each line, and no reply may be 0, nil, empty or an error: `EXISTS orders:next-id`.
+   * A condition that the restored data must meet. For PostgreSQL it is a query that returns only `true`:
+   * `SELECT count(*) > 0 FROM orders`. For Valkey it is one command on each line, and no reply may be 0, nil, empty or
+   * an error: `EXISTS orders:next-id`.
    * @default - the database has at least one row, or Valkey at least one key
    */
   readonly check?: string;
@@ -23,8 +25,10 @@ export interface DrillOptions {
    */
   readonly store?: ObjectStore;
   /**
-   * The volume for the restored data. The drill empties it when it ends, and a persistent one is deleted with the Job a day later.
-   * @default - for PostgreSQL a volume like the cluster's; for Valkey the disk of the node, up to the size of the memory limit
+   * The volume for the restored data. The drill empties it when it ends, and a persistent one is deleted with the Job a
+   * day later.
+   * @default - for PostgreSQL a volume like the cluster's; for Valkey the disk of the node, up to the size of the
+   * memory limit
    */
   readonly storage?: DataStorage;
 }

@@ -14,7 +14,10 @@ import { checkInstance, formatValue } from '../../core/props/values';
 export const DRILL_TASK = 'drill';
 
 const HOUR = 3600;
-/** The exit code of drill.sh if the backup is sound, but too old or too slow to restore. The Job then fails with the reason PodFailurePolicy, which an alert reads. */
+/**
+ * The exit code of drill.sh if the backup is sound, but too old or too slow to restore. The Job then fails with the
+ * reason PodFailurePolicy, which an alert reads.
+ */
 const EXIT_GUARANTEE_MISSED = 3;
 
 /** Returns the backups with their drill, if one is declared. `storage`: the default volume of the drill. */
@@ -87,13 +90,15 @@ interface SystemDrill {
   readonly environment?: Record<string, string>;
   /** How often a real restore copies the data before the cluster serves. Default: once. */
   readonly copies?: number;
-  /** The maximum age of the newest data in a sound backup. Default: `recoveryPoint`, or else the RPO of the schedule. */
+  /**
+   * The maximum age of the newest data in a sound backup. Default: `recoveryPoint`, or else the RPO of the schedule.
+   */
   readonly oldestSeconds?: number;
 }
 
 /**
- * The task of a plan with a drill. It has its own ServiceAccount, no token, no login of the cluster, and no entry in the cluster's NetworkPolicy.
- * The temporary server has the image and the resources of the real one.
+ * The task of a plan with a drill. It has its own ServiceAccount, no token, no login of the cluster, and no entry in
+ * the cluster's NetworkPolicy. The temporary server has the image and the resources of the real one.
  */
 export function drillTask(
   request: BackupRequest,

@@ -65,13 +65,14 @@ export interface PlanRequest {
    */
   readonly claimPrefix?: string;
   /**
-   * The short name of the operator that runs the cluster, such as `cloudnative-pg`. An engine needs it if the system can't replace a lost member by itself.
+   * The short name of the operator that runs the cluster, such as `cloudnative-pg`. An engine needs it if the system
+   * can't replace a lost member by itself.
    * @default - no operator; built-in Kubernetes objects are created
    */
   readonly operatorName?: string;
   /**
-   * Whether the API server must reject the removal of members that were not declared as draining. The engine sets `drainsFirst` for each
-   * component that holds data.
+   * Whether the API server must reject the removal of members that were not declared as draining. The engine sets
+   * `drainsFirst` for each component that holds data.
    * @default false
    */
   readonly drainsFirst?: boolean;

@@ -5,6 +5,7 @@ export const FREQUENT_TASK: Pick<TaskPlan, 'when' | 'attempts' | 'concurrent' | 
   when: TaskWhen.SCHEDULE,
   attempts: 0,
   concurrent: true,
-  // Runs fail during an installation. Later successes would not remove them, and the common alert KubeJobFailed fires after 15 minutes.
+  // Runs fail during an installation. Later successes would not remove them, and the common alert KubeJobFailed fires
+  // after 15 minutes.
   keptSeconds: 600,
 };

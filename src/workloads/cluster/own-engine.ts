@@ -18,7 +18,10 @@ export function isOwnEngine(engine: IDataEngine): boolean {
   return !('isOfLibrary' in engine);
 }
 
-/** Returns the plan of a user's engine, with the user's pod options if the engine asks for that. Warns of props that it ignores. */
+/**
+ * Returns the plan of a user's engine, with the user's pod options if the engine asks for that. Warns of props that it
+ * ignores.
+ */
 export function planOfOwnEngine(engine: IDataEngine, request: PlanRequest): WorkloadPlan {
   const enginePlan = engine.plan(request);
   const plan = enginePlan.takesPodOptions ? withPodsAndRegistry(enginePlan, request) : enginePlan;
@@ -48,7 +51,10 @@ function withPodsAndRegistry(plan: WorkloadPlan, { pods, imageRegistry }: PlanRe
   };
 }
 
-/** Replaces the registry of an image. As in Docker, the first part of a name is a registry if it has a dot or a port, or is `localhost`. */
+/**
+ * Replaces the registry of an image. As in Docker, the first part of a name is a registry if it has a dot or a port, or
+ * is `localhost`.
+ */
 function withRegistry(registry: string, image: string): string {
   if (image.startsWith(`${registry}/`)) return image;
   const [first, ...rest] = image.split('/');
@@ -103,7 +109,9 @@ function warnOfIgnoredSizes({ components }: WorkloadPlan, { path, storage, resou
   });
 }
 
-/** Writes how the members replicate into their workloads, for `survives` and `check`. The pod templates stay the same. */
+/**
+ * Writes how the members replicate into their workloads, for `survives` and `check`. The pod templates stay the same.
+ */
 export function annotateGroups(workload: PlannedWorkload): void {
   const { plan } = workload;
   for (const component of plan.components) {

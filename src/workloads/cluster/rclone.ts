@@ -13,7 +13,8 @@ import { imageName, IMAGES } from '../../core/props/known-images';
 import { caFile, caMounts } from '../../core/store/encryption';
 
 /*
- * The official images of the data systems have no client for object stores, so pods copy rclone (MIT licence), a static program, from its own image.
+ * The official images of the data systems have no client for object stores, so pods copy rclone (MIT licence), a static
+ * program, from its own image.
  */
 
 const RCLONE_PATH = '/opt/rclone/rclone';
@@ -37,14 +38,18 @@ export interface BackupRequest extends PlanRequest {
   readonly rcloneImage?: string;
 }
 
-/** The size of one part of an upload in MiB. rclone keeps parts in memory, and does not know the size of a dump in advance. */
+/**
+ * The size of one part of an upload in MiB. rclone keeps parts in memory, and does not know the size of a dump in
+ * advance.
+ */
 export function uploadPartMebibytes({ storage }: PlanRequest): number {
   return Math.max(8, Math.ceil(storage.bytes / MIB / MAX_UPLOAD_PARTS));
 }
 
 /**
- * Returns the client for the folder of a cluster. Scripts run `$RCLONE`, and find the folder in `$BACKUPS`. They must copy AWS_REGION to
- * RCLONE_S3_REGION, as store.sh does. A manifest can't do that, because EKS adds its variable after all others.
+ * Returns the client for the folder of a cluster. Scripts run `$RCLONE`, and find the folder in `$BACKUPS`. They must
+ * copy AWS_REGION to RCLONE_S3_REGION, as store.sh does. A manifest can't do that, because EKS adds its variable after
+ * all others.
  */
 export function rcloneClient(request: BackupRequest, store: ObjectStoreRequest, clusterName: string): RcloneClient {
   const { path: constructPath, rcloneImage, imageRegistry } = request;
@@ -76,7 +81,10 @@ export function rcloneClient(request: BackupRequest, store: ObjectStoreRequest, 
   };
 }
 
-/** The parts of rclone's connection string: https://rclone.org/docs/#connection-strings. The pods need no permission to create buckets. */
+/**
+ * The parts of rclone's connection string: https://rclone.org/docs/#connection-strings. The pods need no permission to
+ * create buckets.
+ */
 function backendOptions(
   { kind, endpoint, region, account, host, kmsKeyArn }: ObjectStoreRequest,
   mebibytes: number,
@@ -88,7 +96,8 @@ function backendOptions(
         's3',
         ...(endpoint === undefined ? ['provider=AWS'] : ['provider=Other', `endpoint="${endpoint}"`]),
         ...(region === undefined ? [] : [`region=${region}`]),
-        // Without the first of these, rclone takes the ETag of an encrypted object for its MD5 sum, and reports the upload as corrupted.
+        // Without the first of these, rclone takes the ETag of an encrypted object for its MD5 sum, and reports the
+        // upload as corrupted.
         ...(kmsKeyArn === undefined ? [] : ['server_side_encryption="aws:kms"', `sse_kms_key_id="${kmsKeyArn}"`]),
         'env_auth',
         'no_check_bucket',

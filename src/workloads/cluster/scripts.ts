@@ -11,8 +11,8 @@ export function sharedScriptFile(name: string): FilePlan {
 }
 
 /**
- * Returns a script with the text of the files that it sources, for the command of a CronJob. A ConfigMap could be pruned while a Job needs it.
- * That Job would then wait forever, and block all later ones.
+ * Returns a script with the text of the files that it sources, for the command of a CronJob. A ConfigMap could be
+ * pruned while a Job needs it. That Job would then wait forever, and block all later ones.
  */
 export function inlineSourcedScripts({ content }: FilePlan, sourced: FilePlan[]): string {
   return content.replace(

@@ -7,10 +7,14 @@ import { AlertSeverity, BackupPlan, TaskWhen, WorkloadPlan } from '../../core/pl
 import { partName, TASK_HASH_LENGTH } from '../../render/builtin/names';
 
 /*
- * The alerts that follow from a cluster's plan, whatever its system. They read kube-state-metrics, so they need no exporter.
+ * The alerts that follow from a cluster's plan, whatever its system. They read kube-state-metrics, so they need no
+ * exporter.
  */
 
-/** Returns the alerts for failed Jobs and drills, and for backups if a task makes them. `prefix`: the first word of their names, such as `Valkey`. */
+/**
+ * Returns the alerts for failed Jobs and drills, and for backups if a task makes them. `prefix`: the first word of
+ * their names, such as `Valkey`.
+ */
 export function taskAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
   const { backup, tasks } = plan;
   const makesBackups =
@@ -22,7 +26,10 @@ export function taskAlerts(prefix: string, plan: WorkloadPlan): Alert[] {
   ];
 }
 
-/** Returns the alert for a failed Job of a task. It matches the Jobs by a name pattern, because grants add tasks after the plan is made. */
+/**
+ * Returns the alert for a failed Job of a task. It matches the Jobs by a name pattern, because grants add tasks after
+ * the plan is made.
+ */
 export function jobFailedAlert(
   prefix: string,
   { name, namespaceName }: Pick<WorkloadPlan, 'name' | 'namespaceName'>,
@@ -49,7 +56,10 @@ function backupFailedAlert(prefix: string, plan: WorkloadPlan): Alert {
   };
 }
 
-/** Returns PromQL for the age of the newest backup in seconds. A backup has the data of its start. Without any metric, the age counts from 1970. */
+/**
+ * Returns PromQL for the age of the newest backup in seconds. A backup has the data of its start. Without any metric,
+ * the age counts from 1970.
+ */
 export function backupAgeQuery(plan: WorkloadPlan): string {
   const namespace = `namespace="${plan.namespaceName}"`;
   const cronJob = partName(plan, BACKUP_TASK);
@@ -63,7 +73,10 @@ export function backupAgeQuery(plan: WorkloadPlan): string {
   return `time() - (${[start, ...fallbacks, 'vector(0)'].join(' or ')})`;
 }
 
-/** Returns the age that the newest backup may have. The schedule provides less than `recoveryPoint` only if the user has accepted that risk. */
+/**
+ * Returns the age that the newest backup may have. The schedule provides less than `recoveryPoint` only if the user has
+ * accepted that risk.
+ */
 export function maxBackupAgeSeconds({ promise }: WorkloadPlan, { losesSeconds }: BackupPlan): number {
   return Math.max(promise.recoveryPointSeconds ?? 0, losesSeconds);
 }

@@ -6,11 +6,14 @@ import { asItems, asMap } from '../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
 
 /*
- * Argo CD runs Helm's hooks `pre-install` and `pre-upgrade` before it applies any other object of their Application, and waits for them without a limit:
+ * Argo CD runs Helm's hooks `pre-install` and `pre-upgrade` before it applies any other object of their Application,
+ * and waits for them without a limit:
  * https://argo-cd.readthedocs.io/en/stable/user-guide/helm/#helm-hooks
- * A granted hook needs some of those objects. So it becomes a hook of the phase Sync, in which its pods wait like those of other workloads.
+ * A granted hook needs some of those objects. So it becomes a hook of the phase Sync, in which its pods wait like those
+ * of other workloads.
  *
- * Sync waves can't keep its order: a wave waits until the earlier ones are healthy, and those may need a later object, such as the pod of a PVC.
+ * Sync waves can't keep its order: a wave waits until the earlier ones are healthy, and those may need a later object,
+ * such as the pod of a PVC.
  */
 
 const HELM_HOOK = 'helm.sh/hook';
@@ -42,7 +45,10 @@ export function markDeployedSeparately(chart: Chart, toolRunsHooks: boolean): vo
   runsHooks.set(chart, toolRunsHooks);
 }
 
-/** Keeps a granted workload from blocking Argo CD, if it is a hook. That is decided at synthesis, when its annotations and its layout are known. */
+/**
+ * Keeps a granted workload from blocking Argo CD, if it is a hook. That is decided at synthesis, when its annotations
+ * and its layout are known.
+ */
 export function unblockHookAtSynthesis(object: ApiObject): void {
   const warn = createWarnOnce();
   object.node.addValidation({
@@ -54,7 +60,10 @@ export function unblockHookAtSynthesis(object: ApiObject): void {
   });
 }
 
-/** Moves a Helm hook that needs its grant from the phase PreSync to Sync, and resets a blocking sync wave. Returns the warning, if there is one. */
+/**
+ * Moves a Helm hook that needs its grant from the phase PreSync to Sync, and resets a blocking sync wave. Returns the
+ * warning, if there is one.
+ */
 function unblockHook(object: ApiObject): { problem: string; change: string } | undefined {
   const annotations = annotationsOf(object);
   const argoCdPhases = splitCommaList(annotations[ARGO_CD_HOOK]);
@@ -80,12 +89,18 @@ function unblockHook(object: ApiObject): { problem: string; change: string } | u
   };
 }
 
-/** An earlier wave comes before the database. Without a wave, Argo CD takes Helm's weight, which was not chosen with the other objects in mind. */
+/**
+ * An earlier wave comes before the database. Without a wave, Argo CD takes Helm's weight, which was not chosen with the
+ * other objects in mind.
+ */
 function hasBlockingWave({ [SYNC_WAVE]: wave, [HELM_WEIGHT]: weight = '0' }: Record<string, string>): boolean {
   return wave === undefined ? Number(weight) !== 0 : Number(wave) < 0;
 }
 
-/** Whether a hook needs objects that the same Argo CD Application applies. Without a layout that is assumed, because one Application may have all charts. */
+/**
+ * Whether a hook needs objects that the same Argo CD Application applies. Without a layout that is assumed, because one
+ * Application may have all charts.
+ */
 function needsObjectsOfSameSync(hook: ApiObject): boolean {
   if (!runsHooks.has(hook.chart)) return true;
   if (!runsHooks.get(hook.chart)) return false;

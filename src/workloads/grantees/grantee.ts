@@ -16,7 +16,9 @@ export interface GrantedFolder {
 /** The value of an environment variable: a text, or a key of a Secret. */
 export type GrantedValue = string | { readonly secretName: string; readonly key: string };
 
-/** A container that can get the files and variables of a grant. It is the same object in each call of `containers()`. */
+/**
+ * A container that can get the files and variables of a grant. It is the same object in each call of `containers()`.
+ */
 export interface GranteeContainer {
   readonly name: string;
   /** Whether it runs as long as its pod. Other containers only get a grant that names them. */
@@ -33,7 +35,10 @@ export interface GranteeContainer {
   trustInJava?(ca: SecretMountPlan): void;
 }
 
-/** The pods to which a grant is given: those of a cdk8s-plus workload, of an `ApiObject`, of a job of this library, or of `Pods.select()`. */
+/**
+ * The pods to which a grant is given: those of a cdk8s-plus workload, of an `ApiObject`, of a job of this library, or
+ * of `Pods.select()`.
+ */
 export interface Grantee {
   /** The construct, for messages and as the identity of the grantee. */
   readonly construct: IConstruct;
@@ -43,7 +48,10 @@ export interface Grantee {
   readonly userName: string;
   /** Grantees with the same value share their user, such as the runs of a job, or the workloads of a Helm chart. */
   readonly sharesUserWith?: string;
-  /** The cdk8s-plus workload's kind. Only these workloads have numbered copies of their ConfigMap and their policy (docs/reference/identity.md). */
+  /**
+   * The cdk8s-plus workload's kind. Only these workloads have numbered copies of their ConfigMap and their policy
+   * (docs/reference/identity.md).
+   */
   readonly plusKind?: string;
   /** The object with its pod templates. Undefined for a job of this library, whose objects follow from its plan. */
   readonly object?: ApiObject;

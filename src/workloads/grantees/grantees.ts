@@ -34,7 +34,8 @@ export function forwardGrantsToJob(part: IConstruct, job: IConstruct): void {
 }
 
 /**
- * Returns the pods that a grant is for. Only a construct that contains workloads, such as `Helm`, can have more than one grantee.
+ * Returns the pods that a grant is for. Only a construct that contains workloads, such as `Helm`, can have more than
+ * one grantee.
  * @param names the workloads to choose from such a construct
  * @throws if the construct has no pods, or several workloads of which none is chosen
  */
@@ -79,7 +80,9 @@ function registerGrantee(grantee: Grantee): Grantee {
   return grantee;
 }
 
-/** The objects of a cluster or a job follow from its plan, which the rules check. Changing them would bypass the rules. */
+/**
+ * The objects of a cluster or a job follow from its plan, which the rules check. Changing them would bypass the rules.
+ */
 export function belongsToLibrary(object: ApiObject): boolean {
   return object.node.scopes.some((scope) => 'mechanism' in scope);
 }

@@ -7,7 +7,10 @@ import { variableNames } from '../../core/props/pod';
 import { publicRootsFile } from '../../render/builtin/init-containers/ca-bundle';
 import { PlannedWorkload } from '../../render/planned-workload';
 
-/** A stream processor, a batch job or a training job. The main container of each component gets the grants, through the plan. */
+/**
+ * A stream processor, a batch job or a training job. The main container of each component gets the grants, through the
+ * plan.
+ */
 export class JobGrantee implements Grantee {
   public readonly chart: Chart;
   public readonly sharesUserWith: string;
@@ -29,7 +32,10 @@ export class JobGrantee implements Grantee {
     this.postponedGrants.push(grant);
   };
 
-  /** Takes the job's pods, and makes the postponed grants. `hasKeytool`: whether an init container can write a trust store for Java. */
+  /**
+   * Takes the job's pods, and makes the postponed grants. `hasKeytool`: whether an init container can write a trust
+   * store for Java.
+   */
   public attachWorkload(workload: PlannedWorkload, hasKeytool = false): void {
     this.components = workload.components.map(({ name }) => mainContainer(workload, name, hasKeytool));
     workload.changeTogether(() => {

@@ -12,10 +12,16 @@ import { escapeDollars } from '../../render/builtin/pods/variable-expansion';
 import { byteQuantity } from '../../render/builtin/quantity';
 import { secretItems } from '../../render/builtin/volumes/volumes';
 
-/** The label by which policies select pods that have no selector, such as those of a Job. Their other labels often contain a version. */
+/**
+ * The label by which policies select pods that have no selector, such as those of a Job. Their other labels often
+ * contain a version.
+ */
 const CLIENT_LABEL = 'cdk8s-data/client';
 
-/** An `ApiObject` with pod templates, such as a Deployment of a Helm chart. The grants are added when the object is written. */
+/**
+ * An `ApiObject` with pod templates, such as a Deployment of a Helm chart. The grants are added when the object is
+ * written.
+ */
 export class ManifestGrantee implements Grantee {
   public readonly construct: ApiObject;
   public readonly chart: Chart;

@@ -18,7 +18,10 @@ import { MAX_CA_BYTES } from '../../render/builtin/init-containers/ca-bundle';
 import { escapeDollars } from '../../render/builtin/pods/variable-expansion';
 import { secretItems } from '../../render/builtin/volumes/volumes';
 
-/** Each version of cdk8s-plus is a separate package with its own classes. The members that this file uses are the same in all of them. */
+/**
+ * Each version of cdk8s-plus is a separate package with its own classes. The members that this file uses are the same
+ * in all of them.
+ */
 const WORKLOAD_MEMBERS = ['containers', 'metadata', 'toNetworkPolicyPeerConfig'];
 
 /** Whether a construct is a workload of any cdk8s-plus version. */
@@ -26,7 +29,10 @@ export function isPlusWorkload(construct: object): construct is AbstractPod {
   return WORKLOAD_MEMBERS.every((member) => member in construct);
 }
 
-/** A workload of cdk8s-plus. It is changed through its own methods, so the program can read the volumes and refer to the variables. */
+/**
+ * A workload of cdk8s-plus. It is changed through its own methods, so the program can read the volumes and refer to the
+ * variables.
+ */
 export class PlusGrantee implements Grantee {
   public readonly chart: Chart;
   public readonly namespaceName?: string;
@@ -98,8 +104,8 @@ function envValue(value: GrantedValue): EnvValue {
 }
 
 /**
- * Makes a StatefulSet keep the volumes that its containers mount. Since cdk8s-plus-31 they are omitted unless the list of claim templates
- * is set. An empty list is enough.
+ * Makes a StatefulSet keep the volumes that its containers mount. Since cdk8s-plus-31 they are omitted unless the list
+ * of claim templates is set. An empty list is enough.
  * @see https://github.com/cdk8s-team/cdk8s-plus/issues/6735
  */
 function keepStatefulSetVolumes(

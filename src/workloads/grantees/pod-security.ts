@@ -14,11 +14,13 @@ import { formatValue } from '../../core/props/values';
  */
 export class PodSecurity {
   /**
-   * Adds the settings that the level `restricted` demands to all containers, also to init containers and to those that are added later: the seccomp profile
-   * `RuntimeDefault`, no capabilities, no privilege escalation and `runAsNonRoot`. The user of each container must be a number other than 0, in its image
-   * or its security context. Other fields that the level forbids, such as `hostPath` volumes, are left for the API server to reject.
+   * Adds the settings that the level `restricted` demands to all containers, also to init containers and to those that
+   * are added later: the seccomp profile `RuntimeDefault`, no capabilities, no privilege escalation and `runAsNonRoot`.
+   * The user of each container must be a number other than 0, in its image or its security context. Other fields that
+   * the level forbids, such as `hostPath` volumes, are left for the API server to reject.
    *
-   * @param workloads workloads of any cdk8s-plus version, `ApiObject`s with a pod template, or a `Helm` or `Include`, of which all workloads are changed
+   * @param workloads workloads of any cdk8s-plus version, `ApiObject`s with a pod template, or a `Helm` or `Include`,
+   * of which all workloads are changed
    * @throws if one has no pods; at synthesis, if a security context has the opposite of these settings
    */
   public static restrict(...workloads: IConstruct[]): void {
@@ -84,7 +86,10 @@ function withSortedKeys<Context extends object>(context: Context): Context {
   return Object.fromEntries(sortedKeys(context).map((key) => [key, context[key as keyof Context]])) as Context;
 }
 
-/** Refuses a forbidden setting instead of overwriting it, because the processes may not work without a setting that the program has declared. */
+/**
+ * Refuses a forbidden setting instead of overwriting it, because the processes may not work without a setting that the
+ * program has declared.
+ */
 function checkSecurityContext(object: ApiObject, owner: string, context: k8s.SecurityContext): void {
   const forbidden = forbiddenSettings(context);
   if (forbidden.length === 0) return;

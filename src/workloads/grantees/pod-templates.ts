@@ -18,7 +18,10 @@ export function podTemplatesIn(value: unknown, selector?: k8s.LabelSelector): Po
   return Object.values(value).flatMap((field) => podTemplatesIn(field, value.selector));
 }
 
-/** Changes the pod templates of an object whenever it is written. This happens after its patches, so their positions in lists stay valid. */
+/**
+ * Changes the pod templates of an object whenever it is written. This happens after its patches, so their positions in
+ * lists stay valid.
+ */
 export function changePodTemplates(
   object: ApiObject,
   change: (pod: k8s.PodTemplateSpec, position: number) => void,

@@ -7,12 +7,17 @@ import { chartNamespace } from '../../core/props/construct';
 
 type CallSite = Pick<InvalidValue, 'path' | 'what'>;
 
-/** Whether a construct is `Pods` of any cdk8s-plus version. The clusters and jobs of this library select their pods too. */
+/**
+ * Whether a construct is `Pods` of any cdk8s-plus version. The clusters and jobs of this library select their pods too.
+ */
 export function isPodSelection(construct: IConstruct): construct is IPodSelector {
   return 'toPodSelectorConfig' in construct && 'toNetworkPolicyPeerConfig' in construct && !('mechanism' in construct);
 }
 
-/** Pods that another program or tool deploys. A grant can't change them, so it gives them a user, Secrets and network access. */
+/**
+ * Pods that another program or tool deploys. A grant can't change them, so it gives them a user, Secrets and network
+ * access.
+ */
 export class SelectedGrantee implements Grantee {
   public readonly chart: Chart;
   public readonly namespaceName?: string;

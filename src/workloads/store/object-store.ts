@@ -31,20 +31,24 @@ export interface S3Options extends ObjectStoreOptions {
   readonly bucket: string;
   /**
    * The region, such as `eu-central-1`.
-   * @default - the variable AWS_REGION, which EKS sets in the pods. Flink and Medusa start with us-east-1 and are redirected to the bucket's region. Set the region for partitions other than `aws`.
+   * @default - the variable AWS_REGION, which EKS sets in the pods. Flink and Medusa start with us-east-1 and are
+   * redirected to the bucket's region. Set the region for partitions other than `aws`.
    */
   readonly region?: string;
   /**
-   * The IAM role of the pods, `arn:aws:iam::111122223333:role/fraud`. It becomes the annotation `eks.amazonaws.com/role-arn` of their ServiceAccount.
-   * The role must trust each ServiceAccount that has this annotation in the manifests, such as `<job>-driver` and `<job>-executor` of Spark.
+   * The IAM role of the pods, `arn:aws:iam::111122223333:role/fraud`. It becomes the annotation
+   * `eks.amazonaws.com/role-arn` of their ServiceAccount. The role must trust each ServiceAccount that has this
+   * annotation in the manifests, such as `<job>-driver` and `<job>-executor` of Spark.
    * @see https://docs.aws.amazon.com/eks/latest/userguide/associate-service-account-role.html
    * @default - none: EKS Pod Identity, which needs no annotation, or the role of the node
    */
   readonly roleArn?: string;
   /**
-   * The KMS key that encrypts written objects (SSE-KMS), `arn:aws:kms:eu-central-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab`. Set it if the
-   * bucket's policy demands the key in each upload. Backups without an operator also need it if the key is the bucket's default. The role needs
-   * `kms:GenerateDataKey` and `kms:Decrypt`. A training program that calls boto3 itself must pass on the variable `AWS_SSE_KMS_KEY_ID`.
+   * The KMS key that encrypts written objects (SSE-KMS),
+   * `arn:aws:kms:eu-central-1:111122223333:key/1234abcd-12ab-34cd-56ef-1234567890ab`. Set it if the bucket's policy
+   * demands the key in each upload. Backups without an operator also need it if the key is the bucket's default. The
+   * role needs `kms:GenerateDataKey` and `kms:Decrypt`. A training program that calls boto3 itself must pass on the
+   * variable `AWS_SSE_KMS_KEY_ID`.
    * @see https://docs.aws.amazon.com/AmazonS3/latest/userguide/UsingKMSEncryption.html
    * @default - uploads name no key, and get the default encryption of the bucket
    */
@@ -60,8 +64,9 @@ export interface S3CompatibleOptions extends ObjectStoreOptions {
   /** The URL, `https://minio.storage.svc:9000`. Buckets are addressed by path, not by host name. */
   readonly endpoint: string;
   /**
-   * The region that clients sign their requests for. Set it if the host name of the endpoint begins with `s3.` or `s3-`: Flink would use the next part of
-   * the name, such as `storage` in `s3.storage.svc`, and most stores reject that.
+   * The region that clients sign their requests for. Set it if the host name of the endpoint begins with `s3.` or
+   * `s3-`: Flink would use the next part of the name, such as `storage` in `s3.storage.svc`, and most stores reject
+   * that.
    * @default - none: most clients use `us-east-1`
    */
   readonly region?: string;
@@ -78,8 +83,9 @@ export interface S3CompatibleOptions extends ObjectStoreOptions {
    */
   readonly secretKey?: string;
   /**
-   * A Secret with the private CA that signed the certificate of the endpoint, in the namespace of the workload. It may contain several CAs, in PEM format.
-   * Running pods may keep the CAs that they started with. The images of Flink and Spark need `keytool` and Java 11 or later, as the official ones have.
+   * A Secret with the private CA that signed the certificate of the endpoint, in the namespace of the workload. It may
+   * contain several CAs, in PEM format. Running pods may keep the CAs that they started with. The images of Flink and
+   * Spark need `keytool` and Java 11 or later, as the official ones have.
    * @default - the endpoint has a certificate of a public CA, or no TLS
    */
   readonly caSecretName?: string;
@@ -89,8 +95,9 @@ export interface S3CompatibleOptions extends ObjectStoreOptions {
    */
   readonly caKey?: string;
   /**
-   * Whether the uploads of CloudNativePG and of granted workloads carry the checksums of current AWS SDKs (`x-amz-checksum-*`). A bucket with Object
-   * Lock may refuse uploads without a checksum, and older stores refuse these. It has no effect on other clients.
+   * Whether the uploads of CloudNativePG and of granted workloads carry the checksums of current AWS SDKs
+   * (`x-amz-checksum-*`). A bucket with Object Lock may refuse uploads without a checksum, and older stores refuse
+   * these. It has no effect on other clients.
    * @default false
    */
   readonly checksums?: boolean;
@@ -103,8 +110,9 @@ export interface AbfsOptions extends ObjectStoreOptions {
   /** The storage account. */
   readonly account: string;
   /**
-   * The domain of the storage account: `core.usgovcloudapi.net` in Azure Government, `core.chinacloudapi.cn` in Azure operated by 21Vianet.
-   * Python's adlfs does not read the domain from a URL: pass it `account_host='<account>.blob.<domain>'`.
+   * The domain of the storage account: `core.usgovcloudapi.net` in Azure Government, `core.chinacloudapi.cn` in Azure
+   * operated by 21Vianet. Python's adlfs does not read the domain from a URL: pass it
+   * `account_host='<account>.blob.<domain>'`.
    * @see https://learn.microsoft.com/azure/storage/common/storage-account-overview#storage-account-endpoints
    * @default 'core.windows.net'
    */
@@ -112,8 +120,9 @@ export interface AbfsOptions extends ObjectStoreOptions {
   /** The container. */
   readonly container: string;
   /**
-   * The client ID of the managed identity that the pods use through AKS workload identity. Flink's plugin does not support workload identity. There it is an
-   * identity of the nodes, which must be assigned to the scale set of the node pool.
+   * The client ID of the managed identity that the pods use through AKS workload identity. Flink's plugin does not
+   * support workload identity. There it is an identity of the nodes, which must be assigned to the scale set of the
+   * node pool.
    * @see https://learn.microsoft.com/azure/aks/workload-identity-overview#service-account-labels-and-annotations
    */
   readonly clientId: string;
@@ -126,7 +135,8 @@ export interface GcsOptions extends ObjectStoreOptions {
   /** The bucket. */
   readonly bucket: string;
   /**
-   * The IAM service account of the pods, `fraud@project.iam.gserviceaccount.com`. It becomes the annotation `iam.gke.io/gcp-service-account`.
+   * The IAM service account of the pods, `fraud@project.iam.gserviceaccount.com`. It becomes the annotation
+   * `iam.gke.io/gcp-service-account`.
    * @see https://cloud.google.com/kubernetes-engine/docs/how-to/workload-identity
    * @default - none: the permissions are granted to the Kubernetes ServiceAccount itself
    */
@@ -138,7 +148,8 @@ const SECRET_KEY = /^[-._a-zA-Z0-9]+$/;
 const KMS_KEY = /^arn:aws[a-z-]*:kms:[a-z0-9-]+:[0-9]{12}:(key|alias)\/[\w/-]+$/;
 
 /**
- * An object store outside of the Kubernetes cluster. Pods access it with a cloud identity if possible, and otherwise with keys.
+ * An object store outside of the Kubernetes cluster. Pods access it with a cloud identity if possible, and otherwise
+ * with keys.
  */
 export class ObjectStore implements IStore, ISource, ISink {
   /** Amazon S3. @throws if an option is not valid */
@@ -312,9 +323,9 @@ export class ObjectStore implements IStore, ISource, ISink {
   }
 
   /**
-   * Connects a workload that reads the store. Its containers get `BUCKET_NAME` and `BUCKET_URL`, and the endpoint, region, CA and keys in the variables
-   * that the SDKs read. Without keys, its ServiceAccount gets the cloud identity. The permissions are those of the keys or the identity: a grant writes no policy
-   * of the cloud.
+   * Connects a workload that reads the store. Its containers get `BUCKET_NAME` and `BUCKET_URL`, and the endpoint,
+   * region, CA and keys in the variables that the SDKs read. Without keys, its ServiceAccount gets the cloud identity.
+   * The permissions are those of the keys or the identity: a grant writes no policy of the cloud.
    * @param workload anything with pods, as `GrantOptions` lists
    * @throws if a container already uses a store with another endpoint or other keys
    */
@@ -323,7 +334,8 @@ export class ObjectStore implements IStore, ISource, ISink {
   }
 
   /**
-   * Connects a workload that reads and writes the store, as `grantRead()` does. With `kmsKeyArn`, its containers also get the key in `AWS_SSE_KMS_KEY_ID`.
+   * Connects a workload that reads and writes the store, as `grantRead()` does. With `kmsKeyArn`, its containers also
+   * get the key in `AWS_SSE_KMS_KEY_ID`.
    * @param workload anything with pods, as `GrantOptions` lists
    * @throws if a container already uses a store with another endpoint or other keys
    */

@@ -9,7 +9,10 @@ import { egressToDns, egressToStores } from '../../render/builtin/networking/egr
 import { Grantee } from '../grantees/grantee';
 import { toKubeLabelSelector } from '../grantees/label-selector';
 
-/** Allows granted pods to connect to a store and to the service of its cloud identity, if their platform asks for egress rules. */
+/**
+ * Allows granted pods to connect to a store and to the service of its cloud identity, if their platform asks for egress
+ * rules.
+ */
 export function allowEgressToStore(grantee: Grantee, store: ObjectStoreRequest): void {
   const { construct, chart, namespaceName } = grantee;
   const declared = Platform._appliedTo(construct)?.toSite().egress;

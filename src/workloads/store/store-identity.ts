@@ -11,7 +11,10 @@ import { Grantee, GranteeContainer } from '../grantees/grantee';
 import { CallSite } from '../grantees/grantees';
 import { changePodTemplates, podTemplatesIn } from '../grantees/pod-templates';
 
-/* Clouds bind an identity to a ServiceAccount. The pods of a granted workload keep their ServiceAccount. If that is `default`, which all pods of a namespace share, they get a new one. */
+/*
+ * Clouds bind an identity to a ServiceAccount. The pods of a granted workload keep their ServiceAccount. If that is
+ * `default`, which all pods of a namespace share, they get a new one.
+ */
 
 /** Annotations that the ServiceAccounts of a workload need. */
 interface AnnotationRequest {
@@ -22,7 +25,10 @@ interface AnnotationRequest {
 
 const DEFAULT_ACCOUNT = 'default';
 
-/** The requests of an app. They are applied when it is validated, because a ServiceAccount may be declared after the grant. */
+/**
+ * The requests of an app. They are applied when it is validated, because a ServiceAccount may be declared after the
+ * grant.
+ */
 const annotationRequestsOfApp = memoize((app: IConstruct) => {
   const requests: AnnotationRequest[] = [];
   const warn = createWarnOnce();
@@ -56,7 +62,10 @@ export function grantCloudIdentity(
   }
 }
 
-/** Checks that a job already has the store's identity. A grant can't add it, because the job's ServiceAccounts are rendered from its plan, also with operators. The user must annotate an existing ServiceAccount. */
+/**
+ * Checks that a job already has the store's identity. A grant can't add it, because the job's ServiceAccounts are
+ * rendered from its plan, also with operators. The user must annotate an existing ServiceAccount.
+ */
 function checkIdentityOfJob(call: CallSite, container: GranteeContainer, annotations: Record<string, string>): void {
   const { identity, pod } = container.component!();
   if (pod?.existingServiceAccount !== undefined) return;
@@ -78,7 +87,10 @@ function readServiceAccountNames(object: ApiObject): string[] {
   return podTemplatesIn(object.toJson()).map(({ pod }) => readServiceAccountName(pod.spec));
 }
 
-/** Gives pods with the default ServiceAccount a new one. It is named after the workload's user name, so a Job that gets a new name with each release keeps it. */
+/**
+ * Gives pods with the default ServiceAccount a new one. It is named after the workload's user name, so a Job that gets
+ * a new name with each release keeps it.
+ */
 function addServiceAccount({ chart, namespaceName, userName }: Grantee, object: ApiObject): void {
   const name = `${isObjectName(userName) ? userName : object.name}-bucket`;
   const created = createdAccountsOfApp(object.node.root);

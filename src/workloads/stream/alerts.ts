@@ -2,8 +2,8 @@ import { Rule } from '../../core/guarantees/rule';
 import { AlertPlan, AlertSeverity } from '../../core/plan';
 
 /*
- * The alerts that have the same name and meaning for all stream systems. Each system supplies the expressions for its metrics, and has the runbooks in
- * its manual.
+ * The alerts that have the same name and meaning for all stream systems. Each system supplies the expressions for its
+ * metrics, and has the runbooks in its manual.
  */
 
 /** An alert to which the system adds the address of its runbook. */
@@ -32,7 +32,8 @@ export function laggingAlert(maxLagSeconds: number, conditions: string[]): Strea
 }
 
 /**
- * Returns the condition that a pod has had work for so many seconds, and has finished none of it. The age of processed records does not show that.
+ * Returns the condition that a pod has had work for so many seconds, and has finished none of it. The age of processed
+ * records does not show that.
  * @param waiting the selector of a gauge that is positive while work waits
  * @param finished the selector of a counter of finished work
  */
@@ -42,8 +43,8 @@ export function stuckPodsQuery(seconds: number, waiting: string, finished: strin
 }
 
 /**
- * Returns the alert for a program that keeps crashing. One restart keeps the first condition true for 15 minutes, so the alert needs at least three.
- * The second condition finds a program that takes longer than that until it crashes.
+ * Returns the alert for a program that keeps crashing. One restart keeps the first condition true for 15 minutes, so
+ * the alert needs at least three. The second condition finds a program that takes longer than that until it crashes.
  * @param restarts returns an expression without labels for the number of restarts in a range, such as `15m`
  * @param withoutProgress an expression without labels that has a result while the program makes no progress
  */
@@ -58,7 +59,10 @@ export function crashLoopingAlert(restarts: (range: string) => string, withoutPr
   };
 }
 
-/** Returns the only alert of a suspended processor. By default, Kafka deletes records and the offsets of an empty group after seven days. */
+/**
+ * Returns the only alert of a suspended processor. By default, Kafka deletes records and the offsets of an empty group
+ * after seven days.
+ */
 export function suspendedAlert(runbooks: string): AlertPlan {
   return {
     name: 'StreamSuspended',

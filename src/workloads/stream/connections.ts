@@ -30,7 +30,10 @@ export function connectStreamFlows(
   return { ...mergeConnections(connections), ...(servers.length > 0 && { servers }) };
 }
 
-/** Warns if the parallelism is higher than the number of partitions. Each partition has one reader, so the other readers get no records. */
+/**
+ * Warns if the parallelism is higher than the number of partitions. Each partition has one reader, so the other readers
+ * get no records.
+ */
 function warnOfIdleReaders(path: string, parallelism: number, sources: FlowConnection[]): void {
   const partitions = sources.reduce((sum, { pieces = Infinity }) => sum + pieces, 0);
   if (sources.length === 0 || !(parallelism > partitions)) return;

@@ -1,7 +1,11 @@
 import { Rule } from '../../core/guarantees/rule';
 import { ClaimAccess, ComponentPlan, Failure, WorkloadPlan } from '../../core/plan';
 
-/** Returns the plan in which the pods that share a ReadWriteOnce PVC run on the same node. That is only possible if no failure must be survived. A program that accepts the risk `storage/shared` places the pods itself, and their templates must not change. */
+/**
+ * Returns the plan in which the pods that share a ReadWriteOnce PVC run on the same node. That is only possible if no
+ * failure must be survived. A program that accepts the risk `storage/shared` places the pods itself, and their
+ * templates must not change.
+ */
 export function withPodsOnOneNode(plan: WorkloadPlan): WorkloadPlan {
   if (plan.promise.survives !== Failure.NONE) return plan;
   if (plan.acceptedRisks.some(({ rule }) => rule === Rule.STORAGE_SHARED.id)) return plan;

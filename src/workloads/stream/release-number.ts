@@ -24,7 +24,10 @@ export function parseReleaseNumber(path: string, input: string): string {
   });
 }
 
-/** Returns a negative number if `a` is the earlier release. `1.9.3` is before `1.10.0`, and `1.4` before `1.4.0`, as with `sort -V`. */
+/**
+ * Returns a negative number if `a` is the earlier release. `1.9.3` is before `1.10.0`, and `1.4` before `1.4.0`, as
+ * with `sort -V`.
+ */
 export function compareReleases(a: string, b: string): number {
   const [first, second] = [a, b].map((release) => release.split('.').map(BigInt));
   const firstDifference = first.findIndex((number, index) => index < second.length && number !== second[index]);

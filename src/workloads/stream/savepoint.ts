@@ -42,21 +42,22 @@ export interface SavepointRequest {
  */
 export interface SavepointOptions {
   /**
-   * Whether an operator cancels its job and starts it from this path, once for each name and path, also if the store has later state. Built-in
-   * objects always do that.
+   * Whether an operator cancels its job and starts it from this path, once for each name and path, also if the store
+   * has later state. Built-in objects always do that.
    * @default false - an operator reads the path only when it first deploys the job
    */
   readonly redeploy?: boolean;
 }
 
 /**
- * The complete state of a stream processor at one moment, from which a changed program can continue. With `release`, its name is a one-time
- * token. Without `release`, the name also identifies the run that starts from it.
+ * The complete state of a stream processor at one moment, from which a changed program can continue. With `release`,
+ * its name is a one-time token. Without `release`, the name also identifies the run that starts from it.
  */
 export class Savepoint {
   /**
    * A new savepoint, with which the processor is stopped, for `upgrade`.
-   * @param name at most 12 lower-case letters, digits and hyphens; it can be used only once. Without `release`, it is the name of the next run
+   * @param name at most 12 lower-case letters, digits and hyphens; it can be used only once. Without `release`, it is
+   * the name of the next run
    * @throws if the name is not valid
    */
   public static to(name: string): Savepoint {
@@ -64,8 +65,9 @@ export class Savepoint {
   }
 
   /**
-   * The state that a release started from, for a rollback with `restoreFrom` and `release`. If that release was skipped or never started, it is the
-   * start of the next one that did. If there is none, as in a new environment, the job continues from its last state.
+   * The state that a release started from, for a rollback with `restoreFrom` and `release`. If that release was skipped
+   * or never started, it is the start of the next one that did. If there is none, as in a new environment, the job
+   * continues from its last state.
    * @param release the first faulty release: `1.4.2`
    * @throws if the release is not valid
    */
@@ -75,10 +77,12 @@ export class Savepoint {
   }
 
   /**
-   * The last state of the previous run, for `restoreFrom` without `release`: the savepoint of `Savepoint.to` with the same name or, if there is none, the last
-   * checkpoint. To roll back, pass the name of the faulty run and a new name: the new run starts from the state that the faulty one started from.
+   * The last state of the previous run, for `restoreFrom` without `release`: the savepoint of `Savepoint.to` with the
+   * same name or, if there is none, the last checkpoint. To roll back, pass the name of the faulty run and a new name:
+   * the new run starts from the state that the faulty one started from.
    * @param name the name of the savepoint
-   * @param run the name of the run that starts from it, which can be used only once; the default is the name of the savepoint
+   * @param run the name of the run that starts from it, which can be used only once; the default is the name of the
+   * savepoint
    * @throws if one of the names is not valid
    */
   public static named(name: string, run?: string): Savepoint {
@@ -88,7 +92,8 @@ export class Savepoint {
   }
 
   /**
-   * A savepoint or a retained checkpoint with a known path, for `restoreFrom`, such as a savepoint that was taken manually or by another processor.
+   * A savepoint or a retained checkpoint with a known path, for `restoreFrom`, such as a savepoint that was taken
+   * manually or by another processor.
    * @param path the path that the system reported: `s3://shop-flink/fraud/savepoints/r8/savepoint-5c8a1e-1234567890ab`
    * @param name a one-time token; without `release`, the name of the run that starts from it
    * @throws if the path or the name is not valid

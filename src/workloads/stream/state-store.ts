@@ -4,7 +4,10 @@ import { checkInstance } from '../../core/props/values';
 import { IStore, StoreRequest } from '../../core/store';
 import { storeExample } from '../../core/store/example';
 
-/** Returns the store of a processor's state. Its mount path can't be chosen, because checkpoints refer to their files by absolute paths. */
+/**
+ * Returns the store of a processor's state. Its mount path can't be chosen, because checkpoints refer to their files by
+ * absolute paths.
+ */
 export function resolveStateStore(path: string, site: SitePlan, state: IStore): StoreRequest {
   const store = checkInstance(path, 'state', state, 'toRequest', storeExample(site.platform)).toRequest();
   if (store.volume?.mountAt === undefined) return store;

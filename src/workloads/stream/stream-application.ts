@@ -54,7 +54,8 @@ export interface StreamRequest {
   /** ConfigMaps that its pods need to connect to them. */
   readonly configs: ConfigMountPlan[];
   /**
-   * The release: numbers and dots, without leading zeros. The plan must then have a component whose `run` is derived from it.
+   * The release: numbers and dots, without leading zeros. The plan must then have a component whose `run` is derived
+   * from it.
    * @default - none: `restoreFrom` names the run
    */
   readonly release?: string;
@@ -69,7 +70,8 @@ export interface StreamRequest {
    */
   readonly restoreFrom?: SavepointRequest;
   /**
-   * Whether it is paused. It keeps its state. The plan must then have a component with `suspended`, or with `finish.suspended`.
+   * Whether it is paused. It keeps its state. The plan must then have a component with `suspended`, or with
+   * `finish.suspended`.
    * @default false
    */
   readonly suspended?: boolean;
@@ -93,7 +95,8 @@ export interface StreamRequest {
    */
   readonly metrics?: MetricsRequest;
   /**
-   * The longest time in seconds that it may be behind its sources. The plan must then have an alert with the name `StreamLagging`. Only with `metrics`.
+   * The longest time in seconds that it may be behind its sources. The plan must then have an alert with the name
+   * `StreamLagging`. Only with `metrics`.
    * @default - no alert on lag
    */
   readonly maxLagSeconds?: number;
@@ -102,11 +105,14 @@ export interface StreamRequest {
 }
 
 /**
- * A program and the stream processing system that runs it. An application turns a declaration into a plan. It creates no Kubernetes objects,
- * and always returns the same plan for the same request.
+ * A program and the stream processing system that runs it. An application turns a declaration into a plan. It creates
+ * no Kubernetes objects, and always returns the same plan for the same request.
  */
 export interface IStreamApplication {
-  /** The system's name in lower case, as in the plan: `flink`. Network policies select the pods by it, and are created before the plan. */
+  /**
+   * The system's name in lower case, as in the plan: `flink`. Network policies select the pods by it, and are created
+   * before the plan.
+   */
   readonly system: string;
   /**
    * Returns the plan for a declaration.
@@ -114,7 +120,8 @@ export interface IStreamApplication {
    */
   plan(request: StreamRequest): WorkloadPlan;
   /**
-   * Is called before the props are checked and the flows are connected. Refuses props that the system does not support, and returns how it uses flows.
+   * Is called before the props are checked and the flows are connected. Refuses props that the system does not support,
+   * and returns how it uses flows.
    * @internal
    */
   _accept?(path: string, props: StreamProcessorProps): FlowOptions;

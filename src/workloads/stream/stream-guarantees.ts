@@ -9,8 +9,8 @@ import { formatValue } from '../../core/props/values';
  */
 export interface StreamGuarantees {
   /**
-   * The largest failure from which it recovers automatically: it pauses, and then continues from its last checkpoint. `NODE` and `ZONE` need a
-   * standby JobManager on another node or in another zone.
+   * The largest failure from which it recovers automatically: it pauses, and then continues from its last checkpoint.
+   * `NODE` and `ZONE` need a standby JobManager on another node or in another zone.
    * @default Failure.NODE
    */
   readonly survives?: Failure;
@@ -20,8 +20,8 @@ export interface StreamGuarantees {
    */
   readonly delivery?: Delivery;
   /**
-   * Whether clients notice nothing of restarts, upgrades and node drains. The rule `availability/pause` reports `true`, because the work pauses each
-   * time.
+   * Whether clients notice nothing of restarts, upgrades and node drains. The rule `availability/pause` reports `true`,
+   * because the work pauses each time.
    * @default false
    */
   readonly servesDuringMaintenance?: boolean;

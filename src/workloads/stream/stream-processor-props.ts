@@ -16,34 +16,40 @@ import { IStreamOperator } from '../../render/operator/stream-operator';
  */
 export interface StreamProcessorProps {
   /**
-   * The program, and the system that runs it: `FlinkApplication.jar({ ... })`, `KafkaStreamsApplication.image({ ... })`,
-   * `SparkApplication.jar({ ... })`, or a custom application.
+   * The program, and the system that runs it: `FlinkApplication.jar({ ... })`,
+   * `KafkaStreamsApplication.image({ ... })`, `SparkApplication.jar({ ... })`, or a custom application.
    */
   readonly application: IStreamApplication;
-  /** The number of parallel instances of the program: a whole number of 1 or more. With Flink and `state`, a change needs a higher `release`. */
+  /**
+   * The number of parallel instances of the program: a whole number of 1 or more. With Flink and `state`, a change
+   * needs a higher `release`.
+   */
   readonly parallelism: number;
   /**
-   * The store for its state: checkpoints, savepoints, and the metadata with which a standby JobManager takes over. Required for Spark. Not for Kafka Streams,
-   * which keeps its state in topics. With `survives: Failure.NONE` it can be a volume with `ClaimAccess.ONE_NODE`; the pods then run on the same node.
-   * @default - none: after each failure, the processor starts without state. This is a risk that must be accepted, except for one worker with
-   * `survives: Failure.NONE`
+   * The store for its state: checkpoints, savepoints, and the metadata with which a standby JobManager takes over.
+   * Required for Spark. Not for Kafka Streams, which keeps its state in topics. With `survives: Failure.NONE` it can be
+   * a volume with `ClaimAccess.ONE_NODE`; the pods then run on the same node.
+   * @default - none: after each failure, the processor starts without state. This is a risk that must be accepted,
+   * except for one worker with `survives: Failure.NONE`
    */
   readonly state?: IStore;
   /**
-   * The interval between checkpoints: whole seconds, from 1 second to 1 day. A failure repeats at most this much work. Only with `state`.
+   * The interval between checkpoints: whole seconds, from 1 second to 1 day. A failure repeats at most this much work.
+   * Only with `state`.
    * @default Duration.minutes(1)
    */
   readonly checkpointEvery?: Duration;
   /**
-   * The sources that it reads from: topics of a `KafkaCluster`, `Source.external(...)`. For topics, the processor gets a user with read permissions,
-   * mounted credentials, and a network policy that allows its connections. Flink and Spark also read an `ObjectStore` or a `SharedVolume`, and write to them.
+   * The sources that it reads from: topics of a `KafkaCluster`, `Source.external(...)`. For topics, the processor gets
+   * a user with read permissions, mounted credentials, and a network policy that allows its connections. Flink and
+   * Spark also read an `ObjectStore` or a `SharedVolume`, and write to them.
    * @default - no declared sources
    */
   readonly reads?: ISource[];
   /**
-   * The sinks that it writes to: topics of a `KafkaCluster`, `Sink.external(...)`. `Sink.transactional(...)`, `Sink.idempotent(...)` and
-   * `Sink.atLeastOnce(...)` declare how it writes to a sink. By default, it writes to topics in transactions if `guarantees.delivery` is exactly
-   * once.
+   * The sinks that it writes to: topics of a `KafkaCluster`, `Sink.external(...)`. `Sink.transactional(...)`,
+   * `Sink.idempotent(...)` and `Sink.atLeastOnce(...)` declare how it writes to a sink. By default, it writes to topics
+   * in transactions if `guarantees.delivery` is exactly once.
    * @default - no declared sinks
    */
   readonly writes?: ISink[];
@@ -53,7 +59,8 @@ export interface StreamProcessorProps {
    */
   readonly guarantees?: StreamGuarantees;
   /**
-   * Facts about the team, from which `cdk8s-data decide` answers whether the processor should run on Kubernetes, and with which operator.
+   * Facts about the team, from which `cdk8s-data decide` answers whether the processor should run on Kubernetes, and
+   * with which operator.
    * @default - none: the command ignores the processor
    */
   readonly decision?: DecisionOptions;
@@ -63,47 +70,54 @@ export interface StreamProcessorProps {
    */
   readonly operator?: IStreamOperator;
   /**
-   * A number that grows with each change of the program, its arguments, parallelism or version: a build number such as `'42'`, or a version such as
-   * `'1.4.2'`. Each release stops the previous one and continues from the last state in the store. A lower release never starts. Only for Flink with
-   * `state` and without `operator`; other processors apply changes without it.
+   * A number that grows with each change of the program, its arguments, parallelism or version: a build number such as
+   * `'42'`, or a version such as `'1.4.2'`. Each release stops the previous one and continues from the last state in
+   * the store. A lower release never starts. Only for Flink with `state` and without `operator`; other processors apply
+   * changes without it.
    * @default - none: each change needs a new name in `restoreFrom`
    */
   readonly release?: string;
   /**
-   * Stops the processor with a savepoint: `Savepoint.to('r8')`. Apply it in a separate commit, without other changes, before a change that can't
-   * start from a checkpoint, such as another state backend.
+   * Stops the processor with a savepoint: `Savepoint.to('r8')`. Apply it in a separate commit, without other changes,
+   * before a change that can't start from a checkpoint, such as another state backend.
    * @default - none
    */
   readonly upgrade?: Savepoint;
   /**
-   * Replaces the state of a Flink job: `Savepoint.startOfRelease('1.4.2')` rolls it back, `Savepoint.at(...)` reads a path, and
-   * `Savepoint.none('backfill')` starts without state. With `release`, each value takes effect once, and can stay in the program.
+   * Replaces the state of a Flink job: `Savepoint.startOfRelease('1.4.2')` rolls it back, `Savepoint.at(...)` reads a
+   * path, and `Savepoint.none('backfill')` starts without state. With `release`, each value takes effect once, and can
+   * stay in the program.
    *
-   * Without `release` and `operator`, it also names the run: each change of the program needs a new name, as in `Savepoint.named('r8')`.
+   * Without `release` and `operator`, it also names the run: each change of the program needs a new name, as in
+   * `Savepoint.named('r8')`.
    * @default - the last state with `release` or `operator`; otherwise the first run, which starts without state
    */
   readonly restoreFrom?: Savepoint;
   /**
-   * Pauses the processor. It keeps its state, its user and its positions in the sources, and continues from them when this is removed.
-   * Its alerts are replaced by one warning after a day, because the sources continue to delete old records.
+   * Pauses the processor. It keeps its state, its user and its positions in the sources, and continues from them when
+   * this is removed. Its alerts are replaced by one warning after a day, because the sources continue to delete old
+   * records.
    * @default false
    */
   readonly suspended?: boolean;
   /**
    * The exporter of the processor's metrics: `Metrics.ofSystem()`. It also adds scraping, alerts
    * and network access for Prometheus.
-   * Flink loads its reporter at the start, so adding it to a running processor with state needs a higher `release`, or an operator.
+   * Flink loads its reporter at the start, so adding it to a running processor with state needs a higher `release`, or
+   * an operator.
    * @default - none: no metrics and no alerts
    */
   readonly metrics?: Metrics;
   /**
-   * How far it may be behind its sources: the time from the timestamp of a record until the record is processed, in whole seconds. The critical alert
-   * `StreamLagging` fires when that is exceeded for ten minutes. Needs `metrics`. The manual of each system describes how it is measured.
+   * How far it may be behind its sources: the time from the timestamp of a record until the record is processed, in
+   * whole seconds. The critical alert `StreamLagging` fires when that is exceeded for ten minutes. Needs `metrics`. The
+   * manual of each system describes how it is measured.
    * @default - no alert on lag
    */
   readonly maxLag?: Duration;
   /**
-   * Labels, node selectors, tolerations, environment variables, sidecars and other additions to all pods of the processor.
+   * Labels, node selectors, tolerations, environment variables, sidecars and other additions to all pods of the
+   * processor.
    * @default - the `pods` of the platform, with which these are merged
    */
   readonly pods?: PodPlan;
@@ -118,13 +132,15 @@ export interface StreamProcessorProps {
    */
   readonly acceptedRisks?: Risk[];
   /**
-   * Registry, with an optional path, that replaces the one of the application's default image: `registry.example.com/mirror`.
+   * Registry, with an optional path, that replaces the one of the application's default image:
+   * `registry.example.com/mirror`.
    * @default - the `imageRegistry` of the platform, otherwise the registry of the application's image
    */
   readonly imageRegistry?: string;
   /**
-   * The processor's name, which is the first part of all object names and the name of its folder in the store. If you change it, a new processor is
-   * created, which starts without state. With `state` it has at most 41 characters, because the names of later runs are longer.
+   * The processor's name, which is the first part of all object names and the name of its folder in the store. If you
+   * change it, a new processor is created, which starts without state. With `state` it has at most 41 characters,
+   * because the names of later runs are longer.
    * @default - the construct's ID
    */
   readonly processorName?: string;

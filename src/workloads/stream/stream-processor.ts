@@ -33,8 +33,9 @@ const APPLICATION_EXAMPLE =
   "FlinkApplication.jar({ version: FlinkVersion.of('2.3.0'), image: 'registry.example.com/fraud:1', jar: 'local:///opt/flink/usrlib/fraud.jar', entryClass: 'shop.Fraud' })";
 
 /**
- * The core construct for a program that continuously reads records, keeps state and writes results. The application derives the settings from the declared guarantees, and
- * the library's rules check the plan and the objects at synthesis.
+ * The core construct for a program that continuously reads records, keeps state and writes results. The application
+ * derives the settings from the declared guarantees, and the library's rules check the plan and the objects at
+ * synthesis.
  */
 export class StreamProcessor extends Construct implements IPodSelector, INetworkPolicyPeer {
   /** The processor's name, which is the first part of all object names. */
@@ -92,13 +93,16 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     return this.workload.plan;
   }
 
-  /** The operator or the built-in objects that run the processor, with their operations and how far these are automated. */
+  /**
+   * The operator or the built-in objects that run the processor, with their operations and how far these are automated.
+   */
   public get mechanism(): MechanismPlan {
     return this.workload.mechanism;
   }
 
   /**
-   * Returns an object of the processor, for patches. A patched object is marked, and the rules check it with the patches.
+   * Returns an object of the processor, for patches. A patched object is marked, and the rules check it with the
+   * patches.
    * @throws if the object does not exist; the error lists the existing objects
    */
   public object(kind: string, name: string): ApiObject {

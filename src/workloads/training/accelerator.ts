@@ -11,7 +11,8 @@ export interface AcceleratorOptions {
   /** The number of devices for each worker: 1 or more. */
   readonly perWorker: number;
   /**
-   * The model, as in the node labels of the platform: `nvidia-l4` on GKE, `NVIDIA-A100-SXM4-80GB` with GPU feature discovery.
+   * The model, as in the node labels of the platform: `nvidia-l4` on GKE, `NVIDIA-A100-SXM4-80GB` with GPU feature
+   * discovery.
    * @default - any model
    */
   readonly model?: string;
@@ -28,16 +29,17 @@ export interface TpuOptions {
   /** The topology, which describes how the chips of the slice are connected: `2x4`. */
   readonly topology: string;
   /**
-   * Whether all workers run in one node pool, which no other job with this option uses. A slice with several machines is a node pool, and workers
-   * in different slices can't train together. It has no effect if each worker has a whole slice.
+   * Whether all workers run in one node pool, which no other job with this option uses. A slice with several machines
+   * is a node pool, and workers in different slices can't train together. It has no effect if each worker has a whole
+   * slice.
    * @default - false, with a warning unless `pods.nodeSelector` selects a pool
    */
   readonly exclusivePool?: boolean;
 }
 
 /**
- * Accelerators of the workers, such as GPUs. Request and limit are equal, because Kubernetes only assigns whole devices. The platform defines the
- * taints and labels of the nodes that have them.
+ * Accelerators of the workers, such as GPUs. Request and limit are equal, because Kubernetes only assigns whole
+ * devices. The platform defines the taints and labels of the nodes that have them.
  */
 export class Accelerator {
   /** NVIDIA GPUs, `nvidia.com/gpu`. @throws if `perWorker` is less than 1 */
@@ -51,7 +53,8 @@ export class Accelerator {
   }
 
   /**
-   * Google TPUs, `google.com/tpu`. GKE only. If a slice has several machines, the job must have one worker for each of them.
+   * Google TPUs, `google.com/tpu`. GKE only. If a slice has several machines, the job must have one worker for each of
+   * them.
    * @see https://cloud.google.com/kubernetes-engine/docs/concepts/plan-tpus
    * @throws if `perWorker` is less than 1, or does not divide the number of chips in the slice
    */
@@ -89,7 +92,10 @@ export class Accelerator {
     return { [this.resource]: String(this.perWorker) };
   }
 
-  /** The slice that several workers share, each on a different machine. Undefined if each worker has a whole slice. @internal */
+  /**
+   * The slice that several workers share, each on a different machine. Undefined if each worker has a whole
+   * slice. @internal
+   */
   public get _slice(): DeviceSlice | undefined {
     const { topology, perWorker } = this;
     const workers = topology === undefined ? 1 : countChips(topology) / perWorker;
@@ -97,7 +103,8 @@ export class Accelerator {
   }
 
   /**
-   * Returns the node selector and the tolerations for nodes with these accelerators. Both are empty if the platform is unknown.
+   * Returns the node selector and the tolerations for nodes with these accelerators. Both are empty if the platform is
+   * unknown.
    * @throws if the platform does not have these accelerators, or no node label for the model
    * @internal
    */

@@ -14,7 +14,8 @@ export interface EarlierJob extends AwaitedJob {
 }
 
 /**
- * Returns where a job reads the checkpoints of the earlier one. If the job already mounts that PVC, it uses the same mount.
+ * Returns where a job reads the checkpoints of the earlier one. If the job already mounts that PVC, it uses the same
+ * mount.
  * @param mounted the other stores of the job
  */
 export function earlierCheckpointsLocation({ location }: RunFolder, mounted: StoreLocation[]): StoreLocation {

@@ -12,15 +12,19 @@ import { SharedVolume } from '../../core/store/shared-volume';
  */
 export interface CheckpointOptions {
   /**
-   * The interval between checkpoints, 1 second or more. A failure costs at most this much work, plus the time to restart. The trainer must read the
-   * interval from the variable `CHECKPOINT_EVERY_SECONDS`. The library can't check whether it does.
+   * The interval between checkpoints, 1 second or more. A failure costs at most this much work, plus the time to
+   * restart. The trainer must read the interval from the variable `CHECKPOINT_EVERY_SECONDS`. The library can't check
+   * whether it does.
    */
   readonly every: Duration;
-  /** The longest time that a checkpoint takes, from the stop signal to the last byte. The grace period of the pods is 30 seconds longer. */
+  /**
+   * The longest time that a checkpoint takes, from the stop signal to the last byte. The grace period of the pods is 30
+   * seconds longer.
+   */
   readonly takes: Duration;
   /**
-   * The absolute path at which the pods mount the PVC: `/fsx`. It is the first part of `CHECKPOINT_DIR`. The mount hides the image's files there,
-   * and no other mount may lie above or below it. Not with an object store.
+   * The absolute path at which the pods mount the PVC: `/fsx`. It is the first part of `CHECKPOINT_DIR`. The mount
+   * hides the image's files there, and no other mount may lie above or below it. Not with an object store.
    * @default - the `mountAt` of the `SharedVolume`, otherwise `/checkpoints`
    */
   readonly mountAt?: string;
@@ -32,8 +36,10 @@ export interface CheckpointOptions {
 export interface CreatedCheckpointOptions extends CheckpointOptions {
   /**
    * The name of the StorageClass. It must support volumes for many nodes: Azure Files, EFS, Filestore, NFS, CephFS.
-   * The pods don't run as root, so the root of the volume must be writable for them. Filestore and NFS may ignore `fsGroup`: see docs/kubernetes-platforms.md.
-   * @default - the class of the platform. Synthesis fails if that class is known to support only one node, as on AKS, EKS and GKE
+   * The pods don't run as root, so the root of the volume must be writable for them. Filestore and NFS may ignore
+   * `fsGroup`: see docs/kubernetes-platforms.md.
+   * @default - the class of the platform. Synthesis fails if that class is known to support only one node, as on AKS,
+   * EKS and GKE
    */
   readonly storageClass?: string;
   /**
@@ -51,10 +57,13 @@ export interface CheckpointRequest {
 }
 
 /**
- * The store for the checkpoints of a training job. Each run has a separate folder there. The variable `CHECKPOINT_DIR` contains its location.
+ * The store for the checkpoints of a training job. Each run has a separate folder there. The variable `CHECKPOINT_DIR`
+ * contains its location.
  */
 export class Checkpoints {
-  /** Checkpoints on an existing PVC that many nodes can mount. @throws if the name of the PVC or a duration is not valid */
+  /**
+   * Checkpoints on an existing PVC that many nodes can mount. @throws if the name of the PVC or a duration is not valid
+   */
   public static claim(claimName: string, options: CheckpointOptions): Checkpoints {
     return new Checkpoints('Checkpoints.claim', SharedVolume.existing(claimName), options);
   }
@@ -72,8 +81,8 @@ export class Checkpoints {
   }
 
   /**
-   * Checkpoints in any store, such as an object store or a shared volume that only one node can mount. The trainer must support the address:
-   * TensorFlow's `tf.io.gfile` supports `gs://`, but not `abfss://`.
+   * Checkpoints in any store, such as an object store or a shared volume that only one node can mount. The trainer must
+   * support the address: TensorFlow's `tf.io.gfile` supports `gs://`, but not `abfss://`.
    * @throws if a duration is not valid
    */
   public static store(store: IStore, options: CheckpointOptions): Checkpoints {

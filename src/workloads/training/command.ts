@@ -31,7 +31,10 @@ export function resolveCommandOrArgs(path: string, props: TrainingJobProps): Pic
   return program;
 }
 
-/** Returns the commands in the script of `sh -c`, each as its words without quotes. Variables and conditions are not evaluated. */
+/**
+ * Returns the commands in the script of `sh -c`, each as its words without quotes. Variables and conditions are not
+ * evaluated.
+ */
 export function parseShellCommands(shellArguments: string[]): string[][] {
   const option = shellArguments.findIndex((word) => SCRIPT_OPTION.test(word));
   if (option < 0) return [];

@@ -8,7 +8,10 @@ function formatResourceHours(resourceCount: number, seconds: number): string {
   return String(Number(((resourceCount * seconds) / 3600).toPrecision(3)));
 }
 
-/** Describes the cost of a lost node. All workers repeat the work since the last checkpoint, and wait for the replacement unless they are elastic. */
+/**
+ * Describes the cost of a lost node. All workers repeat the work since the last checkpoint, and wait for the
+ * replacement unless they are elastic.
+ */
 export function describeLostNodeCost({ components: [component], groups: [group] }: WorkloadPlan): string {
   const perWorker = acceleratorsPerWorker(component),
     workers = countWorkers(component),

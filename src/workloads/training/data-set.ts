@@ -5,8 +5,8 @@ import { IStore } from '../../core/store';
  */
 export interface DataSet {
   /**
-   * The name: lower-case letters, digits and hyphens. The variable `DATA_<NAME>` contains the location of the data: a folder (`/data/<name>`, or the
-   * `mountAt` of the volume) or an address in an object store (`s3://bucket/path`).
+   * The name: lower-case letters, digits and hyphens. The variable `DATA_<NAME>` contains the location of the data: a
+   * folder (`/data/<name>`, or the `mountAt` of the volume) or an address in an object store (`s3://bucket/path`).
    */
   readonly name: string;
   /** The store of the data: an existing PVC (`SharedVolume.existing`), or an object store. */

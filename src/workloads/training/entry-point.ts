@@ -13,8 +13,8 @@ interface ScriptNeed {
 }
 
 /**
- * Returns a component that starts the entry point of its image, if the job has `args`. Kubernetes can't start another program before an entry point
- * that it only reads from the image, so none of the library's scripts runs.
+ * Returns a component that starts the entry point of its image, if the job has `args`. Kubernetes can't start another
+ * program before an entry point that it only reads from the image, so none of the library's scripts runs.
  * @throws if the job needs one of them
  */
 export function withEntryPoint(

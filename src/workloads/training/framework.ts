@@ -28,8 +28,8 @@ export interface DeviceSlice {
 }
 
 /**
- * A validated declaration with all defaults filled in. A framework creates a plan from it, and adds the roles of the pods and the variables through
- * which they find each other.
+ * A validated declaration with all defaults filled in. A framework creates a plan from it, and adds the roles of the
+ * pods and the variables through which they find each other.
  */
 export interface TrainingRequest {
   /** The construct's path, for messages. */
@@ -40,7 +40,10 @@ export interface TrainingRequest {
   readonly namespaceName: string;
   /** The image. */
   readonly image: string;
-  /** The command and its arguments. It is empty if the entry point of the image starts the trainer, and must then be empty in the plan too. */
+  /**
+   * The command and its arguments. It is empty if the entry point of the image starts the trainer, and must then be
+   * empty in the plan too.
+   */
   readonly command: string[];
   /**
    * The arguments for the entry point of the image. The job adds them to the plan.
@@ -63,7 +66,10 @@ export interface TrainingRequest {
   readonly slice?: DeviceSlice;
   /** Whether all pods have the same template, as in a Kubernetes Job. All roles then have the same resources. */
   readonly oneTemplate: boolean;
-  /** Environment variables of all processes, such as the locations of checkpoints and data. The user's variables are in `pods`. */
+  /**
+   * Environment variables of all processes, such as the locations of checkpoints and data. The user's variables are in
+   * `pods`.
+   */
   readonly environment: Record<string, string>;
   /** Environment variables with values from Secrets. */
   readonly secretVariables: SecretVariablePlan[];
@@ -138,8 +144,8 @@ export interface TrainingRequest {
 }
 
 /**
- * A training framework, such as TensorFlow. It turns a declaration into a plan. It creates no Kubernetes objects, and always returns the same plan
- * for the same request.
+ * A training framework, such as TensorFlow. It turns a declaration into a plan. It creates no Kubernetes objects, and
+ * always returns the same plan for the same request.
  */
 export interface ITrainingFramework {
   /**

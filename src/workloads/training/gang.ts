@@ -31,8 +31,8 @@ interface Gang {
 const EXIT_SIGTERM = 143;
 
 /**
- * Returns the plan of pods that work together. Each pod has an index and a stable name. An elastic job continues with some of its pods, others need
- * all.
+ * Returns the plan of pods that work together. Each pod has an index and a stable name. An elastic job continues with
+ * some of its pods, others need all.
  */
 export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
   const { path, image, startOvers, deadlineSeconds, fatalExitCodes, suspended, progress, startedTogetherBy, ...rest } =
@@ -147,7 +147,8 @@ export function gangPlan(request: TrainingRequest, gang: Gang): WorkloadPlan {
         startedTogetherBy,
       },
     ],
-    // Each eviction interrupts all pods. A budget would spread the evictions over time, so the work would be interrupted once for each node.
+    // Each eviction interrupts all pods. A budget would spread the evictions over time, so the work would be
+    // interrupted once for each node.
     budgets: [],
     endpoints: [],
     certificates: [],

@@ -29,7 +29,10 @@ export enum Ability {
   SCHEDULE = 'a schedule',
 }
 
-/** Returns the features that the plan needs and that not all controllers have, each with the prop that needs it and its value for messages. */
+/**
+ * Returns the features that the plan needs and that not all controllers have, each with the prop that needs it and its
+ * value for messages.
+ */
 export function neededAbilities(component: ComponentPlan): [Ability, string, string][] {
   const { finish, resources, ranks } = component;
   const roles = ranks?.roles ?? [];

@@ -2,8 +2,8 @@ import { posix } from 'path';
 import { parseShellCommands, SHELL_PROGRAM } from './command';
 
 /*
- * Guesses from the names of arguments and variables where a trainer writes. A wrong guess causes a false warning, so a name that may also be an
- * input is not guessed, such as `--checkpoint`, `--model_dir` or `HF_HOME`.
+ * Guesses from the names of arguments and variables where a trainer writes. A wrong guess causes a false warning, so a
+ * name that may also be an input is not guessed, such as `--checkpoint`, `--model_dir` or `HF_HOME`.
  */
 
 /** A path to which a trainer probably writes. */
@@ -28,7 +28,10 @@ const OUTPUT_NAME = new RegExp(
 const CHECKPOINT_NAME = /^((train|trainer|training)_)?(checkpoints?|ckpt)_?(dir|directory|folder)$/;
 const INPUT_NAME =
   /(^|_)(load|resume|restore|from|init|input|pretrained|previous|prev|teacher|base|ref|source|src)(_|$)/;
-/** An option with its value, a setting of Hydra or an assignment: `--output_dir=/fsx`, `+trainer.log_dir=/fsx`, `OUT_DIR=/fsx`. */
+/**
+ * An option with its value, a setting of Hydra or an assignment: `--output_dir=/fsx`, `+trainer.log_dir=/fsx`,
+ * `OUT_DIR=/fsx`.
+ */
 const ASSIGNMENT = /^([-+]{0,2}[A-Za-z][\w.-]*)=(.*)$/;
 const OPTION = /^--?[A-Za-z][\w.-]*$/;
 /** The rest of a path from the first part that has a variable or a placeholder. */

@@ -18,8 +18,8 @@ const IMAGE_FOLDER = /^\/(app|bin|code|etc|home|lib|lib64|opt|sbin|src|sys|usr|v
 const FOLDER_VARIABLES = { CHECKPOINT_DIR: 'checkpoints', OUTPUT_DIR: 'output' };
 
 /**
- * Warns of each output path in the command or the variables of a job that its pods can't write, because the trainer would fail only at its first
- * save. It reads the mounts from the manifests, so that those of patches count.
+ * Warns of each output path in the command or the variables of a job that its pods can't write, because the trainer
+ * would fail only at its first save. It reads the mounts from the manifests, so that those of patches count.
  */
 export function addOutputPathValidation(job: Construct, request: TrainingRequest, props: TrainingJobProps): void {
   warnOfUndefinedFolders(request);
@@ -81,7 +81,8 @@ function findReadOnlyReason(
   }
   if (RUNTIME_FOLDERS.some((folder) => isWithin(staticPath, folder))) return undefined;
   const writable = mounts.filter(({ readOnly }) => !readOnly);
-  // A variable can complete the path of a mount, and a trainer can write to a mounted folder below the one that it gets.
+  // A variable can complete the path of a mount, and a trainer can write to a mounted folder below the one that it
+  // gets.
   if (writable.some(({ mountPath }) => isWithin(mountPath, staticPath))) return undefined;
   const [innermost] = mounts
     .filter(({ mountPath }) => isWithin(staticPath, mountPath))
@@ -93,7 +94,10 @@ function findReadOnlyReason(
     : `which is in the read-only mount ${innermost.mountPath}`;
 }
 
-/** An entry point can change the directory, and the user may have mounted a volume at the working directory of the image. */
+/**
+ * An entry point can change the directory, and the user may have mounted a volume at the working directory of the
+ * image.
+ */
 function mayWorkInVolume({ args, shared, volumes }: TrainingRequest, mounts: k8s.VolumeMount[]): boolean {
   const atDefaultPaths = [...volumes, ...shared.filter(({ pathIsChosen }) => !pathIsChosen)];
   const defaultPaths = ['/tmp', ...atDefaultPaths.map(({ path }) => path)];

@@ -15,7 +15,10 @@ import { isIntervalSchedule } from '../../core/props/cron';
 import { resolveSchedule, cronIntervalsSeconds } from '../../core/props/schedule';
 import { afterPlan, checkAfterIsAllowed } from '../../render/after';
 
-/** Returns the plan of the framework, with the parts that are the same for all frameworks: sweep, slice, network, limits, start and metrics. */
+/**
+ * Returns the plan of the framework, with the parts that are the same for all frameworks: sweep, slice, network,
+ * limits, start and metrics.
+ */
 export function trainingPlan(
   framework: ITrainingFramework,
   request: TrainingRequest,

@@ -26,10 +26,14 @@ import { IStore } from '../../core/store';
 import { JOB_PLACEHOLDER } from '../../render/builtin/jobs/job-name';
 import { Renderer } from '../../render/renderer';
 
-/** The time in addition to a checkpoint, until the signal arrives and until the process has ended. It is the default grace period of Kubernetes. */
+/**
+ * The time in addition to a checkpoint, until the signal arrives and until the process has ended. It is the default
+ * grace period of Kubernetes.
+ */
 const SLACK_SECONDS = 30;
 /**
- * The exit codes of Python and shells for errors that another attempt can't fix: https://docs.python.org/3/library/sys.html#sys.exit,
+ * The exit codes of Python and shells for errors that another attempt can't fix:
+ * https://docs.python.org/3/library/sys.html#sys.exit,
  * https://pubs.opengroup.org/onlinepubs/9799919799/utilities/V3_chap02.html (2.8.2)
  */
 const FATAL_EXIT_CODES = [2, 126, 127];
@@ -42,7 +46,8 @@ const DEFAULT_SPOT_START_DEADLINE = Duration.hours(3);
 const DEFAULT_UID = 1000;
 /**
  * Python needs these variables because the root file system is read-only, and most images have no user with this ID:
- * https://docs.python.org/3/library/os.path.html#os.path.expanduser, https://docs.python.org/3/library/getpass.html#getpass.getuser
+ * https://docs.python.org/3/library/os.path.html#os.path.expanduser,
+ * https://docs.python.org/3/library/getpass.html#getpass.getuser
  */
 const ACCOUNT_VARIABLES = { HOME: '/tmp', USER: 'trainer' };
 

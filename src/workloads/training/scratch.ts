@@ -8,7 +8,10 @@ import { admittedVolumeBytes } from '../../core/platform/limits';
 import { resolveDiskBytes, ResourceRequest, resolveResources } from '../../core/props/resources';
 import { checkInstance } from '../../core/props/values';
 
-/** The default limit of /tmp. A pod that fills the disk of its node is also evicted, but that eviction does not count as a failure. */
+/**
+ * The default limit of /tmp. A pod that fills the disk of its node is also evicted, but that eviction does not count as
+ * a failure.
+ */
 const DEFAULT_TMP_BYTES = Size.gibibytes(50).toKibibytes() * 1024;
 
 /** The declared resources of a pod, with the disk space that it reserves for /tmp. */

@@ -8,12 +8,18 @@ export const SINGLE_PROCESS = 'single-process';
 /** Nothing connects to the process, but a PyTorchJob needs a port. This is its default. */
 const PORT = 23456;
 
-/** Whether the job only prepares or evaluates data, and may start again from its beginning. One with accelerators but no output is a training. */
+/**
+ * Whether the job only prepares or evaluates data, and may start again from its beginning. One with accelerators but no
+ * output is a training.
+ */
 function isDataProcessingStep({ checkpoints, accelerators, output }: TrainingJobProps): boolean {
   return checkpoints === undefined && (accelerators === undefined || output !== undefined);
 }
 
-/** One pod with one process. It gets no variable such as LOCAL_RANK, from which libraries conclude that the training is distributed. */
+/**
+ * One pod with one process. It gets no variable such as LOCAL_RANK, from which libraries conclude that the training is
+ * distributed.
+ */
 export class SingleProcess implements ITrainingFramework {
   constructor(private readonly props: TrainingJobProps) {}
 

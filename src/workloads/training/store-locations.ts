@@ -41,7 +41,10 @@ export function folderOrUrl({ store: { objects }, mount }: StoreLocation): strin
   return objects ? storeUrl(objects) : mount;
 }
 
-/** The AWS SDKs read one file with CAs. It replaces the public ones, which they don't need, because all stores have the same endpoint. */
+/**
+ * The AWS SDKs read one file with CAs. It replaces the public ones, which they don't need, because all stores have the
+ * same endpoint.
+ */
 function caVariables(path: string, mounts: SecretMountPlan[]): Record<string, string> {
   const [first, ...others] = mounts;
   for (const { secretName, key } of others) {

@@ -27,13 +27,14 @@ import { registerJobGrantee } from '../grantees/grantees';
 import { jobPodSelector } from '../grantees/pod-selector';
 
 /**
- * The core construct for one run of a training job. Its pods train a model together, and each of them has an index and a stable name. If a pod is lost, the job restarts
- * from its last checkpoint. A run can't be changed: each new run is a separate job.
+ * The core construct for one run of a training job. Its pods train a model together, and each of them has an index and
+ * a stable name. If a pod is lost, the job restarts from its last checkpoint. A run can't be changed: each new run is a
+ * separate job.
  */
 export class TrainingJob extends Construct implements IPodSelector, INetworkPolicyPeer {
   /**
-   * The job's name with its run, `mnist-r7`, which is the first part of all object names. Only the objects that all runs share have names without the
-   * run.
+   * The job's name with its run, `mnist-r7`, which is the first part of all object names. Only the objects that all
+   * runs share have names without the run.
    */
   public readonly jobName: string;
   /** Its Kubernetes namespace. */
@@ -135,7 +136,10 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     return this.workload.plan;
   }
 
-  /** One line about the cost of a lost node in accelerator hours, for the output of a program. With accelerators, it is also the annotation `cdk8s-data/summary`. */
+  /**
+   * One line about the cost of a lost node in accelerator hours, for the output of a program. With accelerators, it is
+   * also the annotation `cdk8s-data/summary`.
+   */
   public get summary(): string {
     return `${this.node.path}: ${describeLostNodeCost(this.asEarlierJob.plan)}`;
   }

@@ -21,43 +21,48 @@ import { IWorkQueue } from '../../render/operator/work-queue';
  */
 export interface TrainingJobProps {
   /**
-   * The name of this run, `r7`: lower-case letters, digits and hyphens. It is the last part of the job's name, so each run is a separate job. The API
-   * server rejects changes of a job, so a new image, command or number of workers needs a new run.
+   * The name of this run, `r7`: lower-case letters, digits and hyphens. It is the last part of the job's name, so each
+   * run is a separate job. The API server rejects changes of a job, so a new image, command or number of workers needs
+   * a new run.
    */
   readonly run: string;
   /**
-   * How its processes work together: `PyTorch.distributed({ nodes: 4 })`, `Jax.distributed(...)`, `TensorFlow.multiWorker(...)`, or a custom framework.
-   * @default - one pod with a single process, which has all accelerators of the pod and no variables for distributed training
+   * How its processes work together: `PyTorch.distributed({ nodes: 4 })`, `Jax.distributed(...)`,
+   * `TensorFlow.multiWorker(...)`, or a custom framework.
+   * @default - one pod with a single process, which has all accelerators of the pod and no variables for distributed
+   * training
    */
   readonly framework?: ITrainingFramework;
   /**
-   * The image with the trainer, its framework and a shell (`sh`). The file system is read-only, except for `/tmp`, `/dev/shm`, the cache, the
-   * output, the checkpoints and the volumes of `pods`. Caches must be in one of these folders, so `HOME` is `/tmp` and `USER` is `trainer`, unless `environment` sets them.
+   * The image with the trainer, its framework and a shell (`sh`). The file system is read-only, except for `/tmp`,
+   * `/dev/shm`, the cache, the output, the checkpoints and the volumes of `pods`. Caches must be in one of these
+   * folders, so `HOME` is `/tmp` and `USER` is `trainer`, unless `environment` sets them.
    */
   readonly image: string;
   /**
-   * The command and its arguments, which replace the entry point of the image. All pods have the same: `['python', 'train.py']`, for PyTorch
-   * `['torchrun', 'train.py']`. Write either `command` or `args`.
+   * The command and its arguments, which replace the entry point of the image. All pods have the same:
+   * `['python', 'train.py']`, for PyTorch `['torchrun', 'train.py']`. Write either `command` or `args`.
    * @default - the entry point of the image, with `args`
    */
   readonly command?: string[];
   /**
-   * The arguments for the entry point of the image: `['--output_dir=$(CHECKPOINT_DIR)']`. Kubernetes replaces `$(NAME)` with the value of that
-   * variable. An empty list keeps the arguments of the image. No script of the library runs before the entry point, so a trainer that exits with 0
-   * after SIGTERM counts as complete, and `stalledAfter`, `startDeadline`, parameters of a sweep, and several roles without an operator need
-   * `command`. With `command`, it has no effect.
+   * The arguments for the entry point of the image: `['--output_dir=$(CHECKPOINT_DIR)']`. Kubernetes replaces `$(NAME)`
+   * with the value of that variable. An empty list keeps the arguments of the image. No script of the library runs
+   * before the entry point, so a trainer that exits with 0 after SIGTERM counts as complete, and `stalledAfter`,
+   * `startDeadline`, parameters of a sweep, and several roles without an operator need `command`. With `command`, it
+   * has no effect.
    * @default - none: the job has a `command`
    */
   readonly args?: string[];
   /**
-   * Whether the image contains `sh`. Without it, the command starts directly: `startDeadline` has no effect, `NODE_RANK` is not set, and a trainer
-   * that exits with 0 after SIGTERM counts as complete.
+   * Whether the image contains `sh`. Without it, the command starts directly: `startDeadline` has no effect,
+   * `NODE_RANK` is not set, and a trainer that exits with 0 after SIGTERM counts as complete.
    * @default true
    */
   readonly shell?: boolean;
   /**
-   * The resources of one worker. Memory is required, and its request and limit are equal. CPU is only limited if `cpu.limit` is set.
-   * `ephemeralStorage` is the size of `/tmp`, and is reserved on the disk of the node.
+   * The resources of one worker. Memory is required, and its request and limit are equal. CPU is only limited if
+   * `cpu.limit` is set. `ephemeralStorage` is the size of `/tmp`, and is reserved on the disk of the node.
    */
   readonly resources: ContainerResources;
   /**
@@ -66,19 +71,22 @@ export interface TrainingJobProps {
    */
   readonly accelerators?: Accelerator;
   /**
-   * The network between the workers: `Network.efa({ ... })`, `Network.gpuDirect({ ... })`, `Network.rdma({ ... })` or `Network.tcp()`.
+   * The network between the workers: `Network.efa({ ... })`, `Network.gpuDirect({ ... })`, `Network.rdma({ ... })` or
+   * `Network.tcp()`.
    * @default - TCP, with a warning if several workers have GPUs
    */
   readonly network?: Network;
   /**
-   * Runs the job once for each trial of a sweep, as one Job. The framework must have one node. Needs Kubernetes 1.29, and no `controller`.
+   * Runs the job once for each trial of a sweep, as one Job. The framework must have one node. Needs Kubernetes 1.29,
+   * and no `controller`.
    * @default - one training
    */
   readonly sweep?: Sweep;
   /**
-   * A job in the same namespace that must succeed first; of a sweep, all trials must end and one must succeed. Until then, this job holds no node
-   * and no quota. The variable `AFTER_CHECKPOINT_DIR` contains the location of that job's checkpoints. Not with `schedule` or `controller`.
-   * The manifests hold this job as the template of a suspended CronJob.
+   * A job in the same namespace that must succeed first; of a sweep, all trials must end and one must succeed. Until
+   * then, this job holds no node and no quota. The variable `AFTER_CHECKPOINT_DIR` contains the location of that job's
+   * checkpoints. Not with `schedule` or `controller`. The manifests hold this job as the template of a suspended
+   * CronJob.
    * @default - the job starts immediately
    */
   readonly after?: TrainingJob;
@@ -93,9 +101,9 @@ export interface TrainingJobProps {
    */
   readonly imageRegistry?: string;
   /**
-   * Repeats the job on a cron schedule: `'0 3 * * *'`. Each start has its own folder for checkpoints, named after the variable `RUN_ID`. A start
-   * waits for the previous one, and is skipped after `startDeadline`, except with `@every`. Changes apply to the next start, without another `run`. Needs `deadline`, and no
-   * `controller`.
+   * Repeats the job on a cron schedule: `'0 3 * * *'`. Each start has its own folder for checkpoints, named after the
+   * variable `RUN_ID`. A start waits for the previous one, and is skipped after `startDeadline`, except with `@every`.
+   * Changes apply to the next start, without another `run`. Needs `deadline`, and no `controller`.
    * @default - the job runs once
    */
   readonly schedule?: string;
@@ -105,37 +113,40 @@ export interface TrainingJobProps {
    */
   readonly timeZone?: string;
   /**
-   * Scrapes the trainer's metrics at the port `METRICS_PORT`, and adds alerts and optionally a dashboard: `Metrics.ofSystem()`. The trainer serves
-   * the gauges `training_step`, `training_loss` and `training_checkpoint_step`.
+   * Scrapes the trainer's metrics at the port `METRICS_PORT`, and adds alerts and optionally a dashboard:
+   * `Metrics.ofSystem()`. The trainer serves the gauges `training_step`, `training_loss` and
+   * `training_checkpoint_step`.
    * @default - no metrics and no alerts
    */
   readonly metrics?: Metrics;
   /**
-   * The size limit of `/dev/shm`, through which the processes of a pod exchange data. It is in memory and counts against the memory limit of the pod.
+   * The size limit of `/dev/shm`, through which the processes of a pod exchange data. It is in memory and counts
+   * against the memory limit of the pod.
    * @default - only the memory limit of the pod
    */
   readonly sharedMemory?: Size;
   /**
-   * The size limit of `/tmp`. A pod that writes more is evicted, which counts as a failure. It reserves no space; `resources.ephemeralStorage`
-   * does, and can't be combined with it.
+   * The size limit of `/tmp`. A pod that writes more is evicted, which counts as a failure. It reserves no space;
+   * `resources.ephemeralStorage` does, and can't be combined with it.
    * @default - `resources.ephemeralStorage`, otherwise 50 GiB; on GKE Autopilot without accelerators 9 GiB
    */
   readonly temporaryStorage?: Size;
   /**
-   * A shared volume for caches, such as downloaded models. It outlives the pods and the runs. The variable `XDG_CACHE_HOME` contains its path:
-   * `/cache`, or the `mountAt` of the volume.
+   * A shared volume for caches, such as downloaded models. It outlives the pods and the runs. The variable
+   * `XDG_CACHE_HOME` contains its path: `/cache`, or the `mountAt` of the volume.
    * @default - none: caches are in `/tmp` and are lost with each pod
    */
   readonly cache?: IStore;
   /**
    * The store for checkpoints, and how often they are written.
-   * @default - none: a failure loses all progress. This is a risk that must be accepted (`Rule.CHECKPOINT_DURABLE`), except for one pod without
-   * accelerators, and in a job without `framework` that has `output`
+   * @default - none: a failure loses all progress. This is a risk that must be accepted (`Rule.CHECKPOINT_DURABLE`),
+   * except for one pod without accelerators, and in a job without `framework` that has `output`
    */
   readonly checkpoints?: Checkpoints;
   /**
-   * The store for the results, such as prepared data, scores or the final model. The variable `OUTPUT_DIR` contains the location of this run's folder
-   * there, which the program creates. Other jobs read it with `outputAs()`. A new PVC is named `<job>-output`, and all runs share it.
+   * The store for the results, such as prepared data, scores or the final model. The variable `OUTPUT_DIR` contains the
+   * location of this run's folder there, which the program creates. Other jobs read it with `outputAs()`. A new PVC is
+   * named `<job>-output`, and all runs share it.
    * @default - none
    */
   readonly output?: IStore;
@@ -157,35 +168,37 @@ export interface TrainingJobProps {
    */
   readonly secretVariables?: SecretVariablePlan[];
   /**
-   * How often the job may restart from its last checkpoint before it counts as failed: 0 or more. If pods need each other, the failure of one
-   * restarts all of them, and counts as one attempt.
+   * How often the job may restart from its last checkpoint before it counts as failed: 0 or more. If pods need each
+   * other, the failure of one restarts all of them, and counts as one attempt.
    * @default 3
    */
   readonly attempts?: number;
   /**
-   * How often the job, or each trial of a sweep, may restart because nodes are removed. To limit orderly reclaims too, write `countEvictions: true`.
-   * Kubernetes counts failed pods without their reason, so the limit for all failures is the sum of this and `attempts`.
+   * How often the job, or each trial of a sweep, may restart because nodes are removed. To limit orderly reclaims too,
+   * write `countEvictions: true`. Kubernetes counts failed pods without their reason, so the limit for all failures is
+   * the sum of this and `attempts`.
    * @default - 20 with `spot`, unless `attempts` is 0 or the job is a sweep; otherwise 0
    */
   readonly interruptions?: number;
   /**
-   * Whether pods count that are evicted or exit with 143, as after an orderly reclaim or drain. Then `attempts` and `interruptions` limit all
-   * restarts; a job whose other pods continue, such as an elastic one, allows that number for each pod. Suspensions never count.
-   * Not with `TrainingOperator`.
+   * Whether pods count that are evicted or exit with 143, as after an orderly reclaim or drain. Then `attempts` and
+   * `interruptions` limit all restarts; a job whose other pods continue, such as an elastic one, allows that number for
+   * each pod. Suspensions never count. Not with `TrainingOperator`.
    * @default false
    */
   readonly countEvictions?: boolean;
   /**
-   * Stops a trainer that hangs, so that its accelerators are not idle. In each pod, the trainer touches the file `PROGRESS_FILE` after each step.
-   * If it has not done so for this time, the job restarts from its last checkpoint, which counts as an attempt. The time must be longer than
-   * the start of the trainer, a checkpoint and an evaluation. Whole seconds. The image needs `sh` and `stat`.
+   * Stops a trainer that hangs, so that its accelerators are not idle. In each pod, the trainer touches the file
+   * `PROGRESS_FILE` after each step. If it has not done so for this time, the job restarts from its last checkpoint,
+   * which counts as an attempt. The time must be longer than the start of the trainer, a checkpoint and an evaluation.
+   * Whole seconds. The image needs `sh` and `stat`.
    * @default - only `deadline` ends a trainer that hangs
    */
   readonly stalledAfter?: Duration;
   /**
-   * How long pods may wait for each other, at the start and after each interruption, until all of them have a node (with `elastic`: `minNodes`).
-   * After that, the job fails, and the waiting pods release their nodes. Whole seconds. The image must contain `getent`. It has no effect with
-   * `TrainingOperator` and `Volcano`.
+   * How long pods may wait for each other, at the start and after each interruption, until all of them have a node
+   * (with `elastic`: `minNodes`). After that, the job fails, and the waiting pods release their nodes. Whole seconds.
+   * The image must contain `getent`. It has no effect with `TrainingOperator` and `Volcano`.
    * @default - 1 hour, with `spot` 3 hours
    */
   readonly startDeadline?: Duration;
@@ -195,26 +208,28 @@ export interface TrainingJobProps {
    */
   readonly deadline?: Duration;
   /**
-   * Exit codes after which the job fails immediately, because another attempt can't succeed. With `torchrun`, the exit code of a pod is that of
-   * torchrun, which is 1 for every error of the trainer.
-   * @default - 2, 126 and 127: wrong arguments or a missing script (Python), a command that is missing or can't be executed (shell); none with a
-   * controller
+   * Exit codes after which the job fails immediately, because another attempt can't succeed. With `torchrun`, the exit
+   * code of a pod is that of torchrun, which is 1 for every error of the trainer.
+   * @default - 2, 126 and 127: wrong arguments or a missing script (Python), a command that is missing or can't be
+   * executed (shell); none with a controller
    */
   readonly fatalExitCodes?: number[];
   /**
-   * Whether the job is suspended: no pods are created, and running pods stop after a checkpoint. With `schedule`, only further starts are prevented.
+   * Whether the job is suspended: no pods are created, and running pods stop after a checkpoint. With `schedule`, only
+   * further starts are prevented.
    * @default false
    */
   readonly suspended?: boolean;
   /**
-   * Whether the job runs on interruptible nodes (spot nodes), which can be removed at any time. Only with checkpoints, if the job needs any.
+   * Whether the job runs on interruptible nodes (spot nodes), which can be removed at any time. Only with checkpoints,
+   * if the job needs any.
    * @default false
    */
   readonly spot?: boolean;
   /**
    * The queue in which the job waits until there is capacity for all of its pods.
-   * @default - none: some pods may hold nodes while they wait for the others. With several pods, this is a risk that must be accepted
-   * (`Rule.GANG_ALL_OR_NOTHING`)
+   * @default - none: some pods may hold nodes while they wait for the others. With several pods, this is a risk that
+   * must be accepted (`Rule.GANG_ALL_OR_NOTHING`)
    */
   readonly queue?: IWorkQueue;
   /**
@@ -249,7 +264,8 @@ export interface TrainingJobProps {
    */
   readonly acceptedRisks?: Risk[];
   /**
-   * Facts about the team, from which `cdk8s-data decide` answers whether the job should run on Kubernetes, and with which operator.
+   * Facts about the team, from which `cdk8s-data decide` answers whether the job should run on Kubernetes, and with
+   * which operator.
    * @default - none: the command ignores the job
    */
   readonly decision?: DecisionOptions;

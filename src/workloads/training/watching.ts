@@ -8,8 +8,9 @@ import { AlertPlan, AlertSeverity, Audience, PanelKind, PanelPlan, WorkloadPlan 
 import { checkInstance } from '../../core/props/values';
 
 /*
- * The alerts and the dashboard of a training job. They read three gauges of the trainer, the phases of pods from kube-state-metrics, and the
- * utilization of GPUs from NVIDIA's DCGM exporter. docs/training/progress.md describes them.
+ * The alerts and the dashboard of a training job. They read three gauges of the trainer, the phases of pods from
+ * kube-state-metrics, and the utilization of GPUs from NVIDIA's DCGM exporter. docs/training/progress.md describes
+ * them.
  */
 
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/training-progress.md';
@@ -30,7 +31,10 @@ type Alert = Omit<AlertPlan, 'severity' | 'runbook'>;
 interface JobQueries {
   /** The utilization of each pod's least busy GPU in percent. Undefined without NVIDIA GPUs. */
   readonly utilization?: string;
-  /** The aggregation of the trainer's gauges: the processes of a gang report the same values, the trials of a sweep don't. */
+  /**
+   * The aggregation of the trainer's gauges: the processes of a gang report the same values, the trials of a sweep
+   * don't.
+   */
   readonly max: string;
   gauge(name: string): string;
   /** The number of pods in a phase. */

@@ -14,7 +14,9 @@ export function hasGpus({ resources: { devices = {} } }: ComponentPlan): boolean
   return GPUS.some((resource) => resource in devices);
 }
 
-/** Returns the number of pods that train together with the resources of a worker. Each trial of a sweep trains alone. */
+/**
+ * Returns the number of pods that train together with the resources of a worker. Each trial of a sweep trains alone.
+ */
 export function countWorkers({ ranks }: ComponentPlan): number {
   return ranks?.roles.filter((role) => !role.resources).reduce((sum, role) => sum + role.replicas, 0) ?? 1;
 }

@@ -92,7 +92,10 @@ export function fraud(change: Fraud = {}): any[] {
   });
 }
 
-/** Returns the arguments of start-worker.sh: the location of the state, the run, and the ConfigMap that a worker creates if it does not exist. */
+/**
+ * Returns the arguments of start-worker.sh: the location of the state, the run, and the ConfigMap that a worker creates
+ * if it does not exist.
+ */
 function argumentsOf(id: string, savepoint: string | undefined): string[] {
   return [
     `s3://shop-flink/streams/${id}`,

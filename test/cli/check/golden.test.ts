@@ -6,7 +6,10 @@ import { decideVerdict } from '../../../src/cli/check/verdict';
 
 expect.addSnapshotSerializer({ test: (value) => typeof value === 'string', print: (value) => value as string });
 
-/** Returns the report without tasks, because each change of a script changes the hashes in their names and so their order. */
+/**
+ * Returns the report without tasks, because each change of a script changes the hashes in their names and so their
+ * order.
+ */
 function said(previous: any[], next: any[]): string {
   const lasting = compareManifests(previous, next).filter(
     ({ rule, object }) => rule !== 'change/task' && !object.name.endsWith('-current'),

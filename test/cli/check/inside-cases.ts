@@ -6,8 +6,8 @@ import { released } from './released';
 import { FlinkStateBackend, KafkaTopicOptions, Savepoint } from '../../../src';
 
 /*
- * Changes of resources inside of this library's systems, such as topics and the state of streams, and the same changes in custom resources of
- * operators.
+ * Changes of resources inside of this library's systems, such as topics and the state of streams, and the same changes
+ * in custom resources of operators.
  */
 
 const HOUR = { 'retention.ms': '3600000' };

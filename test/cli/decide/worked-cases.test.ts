@@ -1,12 +1,16 @@
 /*
- * Situations of teams, with the answer and the facts behind it. The expected answers are model-labelled from the sources in the comments.
- * Answers that a case doesn't state have their defaults: a team in office hours that knows Kubernetes and the system, three zones, no operators.
+ * Situations of teams, with the answer and the facts behind it. The expected answers are model-labelled from the
+ * sources in the comments. Answers that a case doesn't state have their defaults: a team in office hours that knows
+ * Kubernetes and the system, three zones, no operators.
  */
 import { decisions, ids, inEmptyFolder } from './command';
 
 inEmptyFolder();
 
-/** Returns the verdict, the gaps of each way (`all` has the common ones), the remaining risks, and the verdict after each flip. */
+/**
+ * Returns the verdict, the gaps of each way (`all` has the common ones), the remaining risks, and the verdict after
+ * each flip.
+ */
 function ask(system: string, answers = '') {
   const [{ verdict, gaps, alternatives, risks, flips }] = decisions(
     system,
@@ -37,7 +41,8 @@ describe('PostgreSQL', () => {
     });
   });
 
-  // docs/reference/proof.md#cloudnative-pg: in `lost-disk` the service returns by failover, and a person only brings the third copy back
+  // docs/reference/proof.md#cloudnative-pg: in `lost-disk` the service returns by failover, and a person only brings
+  // the third copy back
   test('YES: the same with operators, although a lost disk waits for office hours', () => {
     expect(ask('postgresql', 'mayInstallOperators=yes')).toMatchObject({
       verdict: ON_OPERATOR,
@@ -53,7 +58,8 @@ describe('PostgreSQL', () => {
     });
   });
 
-  // docs/postgresql/cloudnative-pg.md#guarantees: the log is archived within a minute; dumps run every five minutes at best
+  // docs/postgresql/cloudnative-pg.md#guarantees: the log is archived within a minute; dumps run every five minutes at
+  // best
   test('YES: one instance that may lose two minutes of writes needs the operator, for its archive', () => {
     expect(ask('postgresql', 'survives=none recoveryPoint=2m mayInstallOperators=yes')).toMatchObject({
       verdict: ON_OPERATOR,
@@ -129,7 +135,8 @@ describe('Kafka', () => {
     expect(risks).toContain('skill/system');
   });
 
-  // Strimzi 1.2.0, documentation/modules/configuring/con-mm2-recovery.adoc: disaster recovery is a mirror, which this library doesn't render
+  // Strimzi 1.2.0, documentation/modules/configuring/con-mm2-recovery.adoc: disaster recovery is a mirror, which this
+  // library doesn't render
   test('NO: an event store whose topics are the only copy, because nothing backs Kafka up', () => {
     expect(ask('kafka', 'data=record mayInstallOperators=yes')).toMatchObject({
       verdict: MANAGED,
@@ -280,7 +287,8 @@ describe('training', () => {
     });
   });
 
-  // The READMEs of JobSet 0.12.0 ("respecting Kubernetes Deprecation Policy") and Trainer 2.3.0 ("alpha status, and APIs may change")
+  // The READMEs of JobSet 0.12.0 ("respecting Kubernetes Deprecation Policy") and Trainer 2.3.0 ("alpha status, and
+  // APIs may change")
   test('YES: a job that restarts all its pods together gets JobSet; the other two controllers that can are below the floor', () => {
     expect(ask('pytorch', 'needs=restart-all mayInstallOperators=yes')).toMatchObject({
       verdict: 'YES, JobSet 0.12 with Kueue',

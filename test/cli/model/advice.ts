@@ -1,5 +1,6 @@
 /*
- * Follows the advice of `survives` by editing manifests, as a reader would. bench/survives-advice.ts does that for any folder.
+ * Follows the advice of `survives` by editing manifests, as a reader would. bench/survives-advice.ts does that for any
+ * folder.
  */
 
 import { NODE, resource, ZONE } from './manifests';

@@ -121,7 +121,10 @@ const SHORT: Record<string, string> = {
   'drain-blocked': 'blocked',
 };
 
-/** The verdicts for a lost node, a lost zone, a drain, a rolling restart and a lost volume: `pauses stops pauses pauses loses`. */
+/**
+ * The verdicts for a lost node, a lost zone, a drain, a rolling restart and a lost volume:
+ * `pauses stops pauses pauses loses`.
+ */
 export function verdictsOf({ events }: SystemReport): string {
   return EVENTS.map((event) => SHORT[events[event].verdict] ?? events[event].verdict).join(' ');
 }

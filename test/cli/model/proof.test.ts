@@ -1,4 +1,5 @@
-// The command must say about the library's examples what the experiments of docs/reference/proof.md measured, also with the defects of the controls.
+// The command must say about the library's examples what the experiments of docs/reference/proof.md measured, also with
+// the defects of the controls.
 import { systemOf } from './manifests';
 import { KubeObject } from '../../../conformance/harness/kubernetes/api';
 import { CLAIMS } from '../../../conformance/proof/claims';

@@ -22,7 +22,10 @@ export function pod(name: string, nodeName?: string, isReady: boolean = true, me
   };
 }
 
-/** The pods of a StatefulSet, with a letter for the node of each. A capital letter is a pod that is not Ready, and `-` one without a node. */
+/**
+ * The pods of a StatefulSet, with a letter for the node of each. A capital letter is a pod that is not Ready, and `-`
+ * one without a node.
+ */
 export function pods(name: string, nodes: string): KubeObject[] {
   return [...nodes].map((letter, i) =>
     pod(`${name}-${i}`, letter === '-' ? undefined : letter.toLowerCase(), /[a-z]/.test(letter)),

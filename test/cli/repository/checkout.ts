@@ -14,7 +14,9 @@ export const TOOLS = Object.fromEntries(
     .filter(([, path]) => path && !path.includes('stand-ins')),
 );
 
-/** A git repository in the folder `repo`, with only the tools that a test installs. Outputs have paths relative to it. */
+/**
+ * A git repository in the folder `repo`, with only the tools that a test installs. Outputs have paths relative to it.
+ */
 export class Checkout {
   private readonly folders = new Folders();
   private readonly path = process.env.PATH;
@@ -32,7 +34,9 @@ export class Checkout {
     symlinkSync(TOOLS[tool], join(this.bin, tool));
   }
 
-  /** Installs a script that prints a text, and returns a function that reads the arguments and variables of its calls. */
+  /**
+   * Installs a script that prints a text, and returns a function that reads the arguments and variables of its calls.
+   */
   public fake(tool: string, output: string): () => string {
     const calls = this.folders.write('calls', '');
     const script = `#!/bin/sh\necho "$*" >> ${calls}\nexport -p >> ${calls}\n/bin/cat ${this.folders.write('output', output)}\n`;

@@ -7,7 +7,9 @@ import { fc } from '../../seeded';
 
 const ZONES = ['a', 'b', 'c', 'd', 'e'];
 
-/** Returns all ways to distribute n members to z zones with at most `cap` in each, as the number of members per zone. */
+/**
+ * Returns all ways to distribute n members to z zones with at most `cap` in each, as the number of members per zone.
+ */
 function placements(n: number, z: number, cap: number): number[][] {
   if (z === 1) {
     return n <= cap ? [[n]] : [];
@@ -21,7 +23,10 @@ function placements(n: number, z: number, cap: number): number[][] {
   return all;
 }
 
-/** Returns all ways in which a zone-aware system may distribute the copies of a piece: it uses every zone before it uses one twice. */
+/**
+ * Returns all ways in which a zone-aware system may distribute the copies of a piece: it uses every zone before it uses
+ * one twice.
+ */
 function spreads(copiesOfPiece: number, members: number[]): number[][] {
   const inUse = members.filter((n) => n > 0).length;
   return placements(copiesOfPiece, members.length, copiesOfPiece)

@@ -19,7 +19,10 @@ import {
 
 const MEBI = 2 ** 20;
 
-/** Returns members that satisfy every rule. They have a readiness probe, serial updates and persistent volumes, and run on different nodes. */
+/**
+ * Returns members that satisfy every rule. They have a readiness probe, serial updates and persistent volumes, and run
+ * on different nodes.
+ */
 export function member(change: Partial<ComponentPlan> = {}): ComponentPlan {
   return {
     name: 'node',
@@ -50,7 +53,10 @@ export function stateless(change: Partial<ComponentPlan> = {}): ComponentPlan {
   });
 }
 
-/** Returns a group with three copies of each piece of data. Two of them must acknowledge a write, and two are needed to serve. */
+/**
+ * Returns a group with three copies of each piece of data. Two of them must acknowledge a write, and two are needed to
+ * serve.
+ */
 export function copies(change: Partial<GroupPlan> = {}): GroupPlan {
   return {
     name: 'data',
@@ -80,7 +86,10 @@ interface Changes {
   rest?: Partial<WorkloadPlan>;
 }
 
-/** Returns a plan of three members with three copies. It survives the loss of a node and satisfies every rule, except for the changes of the test. */
+/**
+ * Returns a plan of three members with three copies. It survives the loss of a node and satisfies every rule, except
+ * for the changes of the test.
+ */
 export function plan(changes: Changes = {}): WorkloadPlan {
   const components = changes.components ?? [member()];
   return {

@@ -18,7 +18,10 @@ function declare() {
 
 const container = { name: 'main', image: 'registry.example.com/shop:1' };
 
-/** The same program with the cdk8s-plus packages for two versions of Kubernetes. Their classes differ, so it must compile with both. */
+/**
+ * The same program with the cdk8s-plus packages for two versions of Kubernetes. Their classes differ, so it must
+ * compile with both.
+ */
 function program(plus: Plus): any[] {
   const { chart, cluster, orders, objects } = declare();
   const web = new plus.Deployment(chart, 'web', { containers: [container, { ...container, name: 'proxy' }] });

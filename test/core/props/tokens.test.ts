@@ -26,7 +26,10 @@ function tokens(kind: 'Token' | 'TfToken', first = 20): Values {
   };
 }
 
-/** Like the resolvers for the AWS CDK and CDKTF, it resolves only the whole value of an output, and throws for other texts with tokens. */
+/**
+ * Like the resolvers for the AWS CDK and CDKTF, it resolves only the whole value of an output, and throws for other
+ * texts with tokens.
+ */
 function resolverOf(outputs: Values, valueOf = (name: keyof Values) => DEPLOYED[name]): IResolver {
   return {
     resolve(context) {

@@ -1,7 +1,10 @@
 import { describeExamplesOn, fieldsNamed, nodeLabelsOf } from './examples';
 import { Platform } from '../../../src';
 
-/* Auto Mode creates no node for a label of its domain that it does not set: https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html */
+/*
+ * Auto Mode creates no node for a label of its domain that it does not set:
+ * https://docs.aws.amazon.com/eks/latest/userguide/create-node-pool.html
+ */
 
 const OWN_LABELS = /^eks\.amazonaws\.com\/(compute-type|instance-[a-z-]+)$/;
 const NO_SPOT = { key: 'karpenter.sh/capacity-type', operator: 'NotIn', values: ['spot'] };

@@ -14,7 +14,10 @@ interface Example {
   warnings(): string;
 }
 
-/** Defines tests for each example, as if it declared this platform with its own zones, version and storage class. Only once in a test file. */
+/**
+ * Defines tests for each example, as if it declared this platform with its own zones, version and storage class. Only
+ * once in a test file.
+ */
 export function describeExamplesOn(title: string, platform: Platform, tests: (example: Example) => void): void {
   const { toSite } = Platform.prototype;
   const { admission, interruptible, steadyNodes, checkSharedVolumes } = platform.toSite();

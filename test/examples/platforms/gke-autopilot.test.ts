@@ -2,8 +2,10 @@ import { containersOf, describeExamplesOn, fieldsNamed, nodeLabelsOf, sumOf } fr
 import { Platform } from '../../../src';
 
 /*
- * The rules of GKE Warden, by the names in its refusals. Sources: https://cloud.google.com/kubernetes-engine/docs/concepts/autopilot-resource-requests, and
- * refusals that users quote, such as in https://github.com/rancher/dashboard/issues/10564 and https://github.com/GoogleCloudPlatform/click-to-deploy/issues/2504.
+ * The rules of GKE Warden, by the names in its refusals. Sources:
+ * https://cloud.google.com/kubernetes-engine/docs/concepts/autopilot-resource-requests, and refusals that users quote,
+ * such as in https://github.com/rancher/dashboard/issues/10564 and
+ * https://github.com/GoogleCloudPlatform/click-to-deploy/issues/2504.
  */
 
 const NODE_LABELS = [

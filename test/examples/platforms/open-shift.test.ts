@@ -4,7 +4,10 @@ import { parseQuantity } from '../../../src/render/builtin/quantity';
 
 /** The volumes that the constraint restricted-v2 allows. */
 const VOLUMES = ['configMap', 'downwardAPI', 'emptyDir', 'persistentVolumeClaim', 'projected', 'secret'];
-/** The resources of Kubernetes on which the library's Roles give rights that the role `admin` has too. Its holder can grant no others. */
+/**
+ * The resources of Kubernetes on which the library's Roles give rights that the role `admin` has too. Its holder can
+ * grant no others.
+ */
 const OF_ADMIN = [
   'configmaps',
   'cronjobs',

@@ -1,6 +1,7 @@
 /*
- * Validates values like an API server, with the OpenAPI schema as the only input. The implementation is independent of Schema.
- * First, invalid nulls are dropped and defaults are set. Fields that the schema does not have are reported instead of dropped.
+ * Validates values like an API server, with the OpenAPI schema as the only input. The implementation is independent of
+ * Schema. First, invalid nulls are dropped and defaults are set. Fields that the schema does not have are reported
+ * instead of dropped.
  */
 
 export function withDefaults(schema: any, value: any): any {

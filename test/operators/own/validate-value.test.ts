@@ -8,7 +8,10 @@ import { validateSchema } from '../../../src/operators/own/schema-check';
 import { validateValue } from '../../../src/operators/own/validate-value';
 import { fc } from '../../seeded';
 
-/** Converts a value to JSON, in which null replaces undefined. The API server drops invalid nulls before it validates the value. */
+/**
+ * Converts a value to JSON, in which null replaces undefined. The API server drops invalid nulls before it validates
+ * the value.
+ */
 const plain = (value: any) => JSON.parse(JSON.stringify(value ?? null));
 
 describe('a random value', () => {

@@ -5,7 +5,10 @@ const optional = Schema.string({ optional: true });
 const item = Schema.object({ name: text, port: Schema.integer({ optional: true }) });
 const rule = (expression: string) => [{ rule: expression, message: 'is wrong' }];
 
-/** An invalid schema, with the expected message after the path of the construct. `accepted`: the API server would accept the schema. */
+/**
+ * An invalid schema, with the expected message after the path of the construct. `accepted`: the API server would accept
+ * the schema.
+ */
 interface WrongSchema {
   readonly situation: string;
   readonly spec: () => Schema;

@@ -1,6 +1,7 @@
 /**
- * Evaluates the CEL expressions of this library's policies as the API server does. It supports only the parts of the language that they use. The
- * evaluator of the API server gave the same results for the cases in these tests. As there, an absent key is an error, unless `has` checks for it.
+ * Evaluates the CEL expressions of this library's policies as the API server does. It supports only the parts of the
+ * language that they use. The evaluator of the API server gave the same results for the cases in these tests. As there,
+ * an absent key is an error, unless `has` checks for it.
  */
 export function evaluate(expression: string, names: Record<string, unknown>): any {
   const script = expression.replace(

@@ -397,7 +397,10 @@ function bindings(world: World): void {
   }
 }
 
-/** Fields in which an empty value has a meaning: an emptyDir with defaults, a selector for everything, a rule that admits all, a subresource without options. */
+/**
+ * Fields in which an empty value has a meaning: an emptyDir with defaults, a selector for everything, a rule that
+ * admits all, a subresource without options.
+ */
 const MAY_BE_EMPTY = ['emptyDir', 'podSelector', 'namespaceSelector', 'selfSigned', 'status'];
 
 function empties({ objects, complain }: World): void {
@@ -567,7 +570,9 @@ function quantities({ owners, complain }: World): void {
   }
 }
 
-/** Checks the profile "restricted" of the Pod Security Standards. Sidecars are omitted, because the user defines them. */
+/**
+ * Checks the profile "restricted" of the Pod Security Standards. Sidecars are omitted, because the user defines them.
+ */
 function security({ owners, complain }: World): void {
   for (const pods of owners) {
     const { object, spec } = pods;
@@ -595,7 +600,10 @@ function security({ owners, complain }: World): void {
   }
 }
 
-/** Checks that only pods with permissions have a token, and that there are no permissions without a pod that has a token. */
+/**
+ * Checks that only pods with permissions have a token, and that there are no permissions without a pod that has a
+ * token.
+ */
 function tokens({ objects, owners, complain }: World): void {
   const entitled = (namespace: string, account: string) =>
     objects.some(

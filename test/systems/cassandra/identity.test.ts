@@ -1,6 +1,9 @@
 import { users } from './users';
 
-/** Checks the names in docs/reference/identity.md. With another value, an update would lose the volumes, the ring or the clients of a running cluster. */
+/**
+ * Checks the names in docs/reference/identity.md. With another value, an update would lose the volumes, the ring or the
+ * clients of a running cluster.
+ */
 describe('these parts of a Cassandra cluster never change', () => {
   const { find, template, settings, environment, file } = users({}, (cluster, shop) =>
     cluster.addKeyspace('profiles').grantRead(shop),

@@ -3,7 +3,8 @@ import { deriveJobId } from '../../../src/systems/flink/identity';
 import { configuration, synth } from '../../workloads/stream/declare';
 
 /**
- * Checks docs/reference/identity.md. These expectations must never change: with other values, a processor would not find its state, or find the state of another one.
+ * Checks docs/reference/identity.md. These expectations must never change: with other values, a processor would not
+ * find its state, or find the state of another one.
  */
 describe('the identity of a stream processor on Flink never changes', () => {
   const first = synth({ upgrade: Savepoint.to('r8') });

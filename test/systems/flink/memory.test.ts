@@ -13,7 +13,10 @@ import {
   workerMemorySettings,
 } from '../../../src/systems/flink/memory';
 
-/** Results of Flink's start scripts (org.apache.flink.runtime.util.bash.BashJavaUtils), with the overhead as a setting if it is not Flink's default. */
+/**
+ * Results of Flink's start scripts (org.apache.flink.runtime.util.bash.BashJavaUtils), with the overhead as a setting
+ * if it is not Flink's default.
+ */
 const recorded = JSON.parse(readFileSync(join(__dirname, 'recorded', 'memory.json'), 'utf8'));
 const GRANTED_SHARE = 0.75;
 

@@ -12,7 +12,10 @@ import {
 
 type Props = Pick<StreamProcessorProps, 'application'> & Partial<StreamProcessorProps>;
 
-/** Returns the objects of the processor `fraud` and of the Kafka cluster `events`, which has the topics `orders` and `alerts`. */
+/**
+ * Returns the objects of the processor `fraud` and of the Kafka cluster `events`, which has the topics `orders` and
+ * `alerts`.
+ */
 export function withKafka(props: (orders: KafkaTopic, alerts: KafkaTopic) => Props): any[] {
   const app = new App();
   Platform.onPrem({ zones: ['a', 'b', 'c'], kubernetesVersion: '1.34' }).applyTo(app);

@@ -1,4 +1,5 @@
-// The changes in docs/kafka. Those of topics, users, versions and fewer brokers are in test/cli/check, and those on Confluent in confluent/changes.test.ts.
+// The changes in docs/kafka. Those of topics, users, versions and fewer brokers are in test/cli/check, and those on
+// Confluent in confluent/changes.test.ts.
 import { Size } from 'cdk8s';
 import { declare, STRIMZI } from './strimzi/declare';
 import {

@@ -2,8 +2,8 @@ import { App, Chart, Size, Testing } from 'cdk8s';
 import { DataStorage, KafkaCluster, KafkaExternalAccess, KafkaVersion } from '../../../src';
 
 /**
- * Checks the names in docs/reference/identity.md. These expectations must never change: with another value, an update would
- * create a new, empty cluster beside the disks of the running one.
+ * Checks the names in docs/reference/identity.md. These expectations must never change: with another value, an update
+ * would create a new, empty cluster beside the disks of the running one.
  */
 describe('these parts of a Kafka cluster never change', () => {
   const chart = new Chart(new App(), 'c', { namespace: 'orders' });

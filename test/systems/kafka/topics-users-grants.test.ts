@@ -238,7 +238,8 @@ describe('removing one of several clients', () => {
     return declared.objects();
   };
 
-  // a tool may delete old objects before it applies new ones: in between, only policies that exist in both states remain
+  // a tool may delete old objects before it applies new ones: in between, only policies that exist in both states
+  // remain
   test.each<[string, any[], any[]]>([
     ['a workload that shares its user', sharing('a', 'b', 'c'), sharing('b', 'c')],
     [

@@ -1,6 +1,9 @@
 import { containerOf, declare, OPERATED, STORE, variables } from './declare';
 
-/** Checks the names in docs/reference/identity.md. These expectations must never change: with another value, an update would not find its data. */
+/**
+ * Checks the names in docs/reference/identity.md. These expectations must never change: with another value, an update
+ * would not find its data.
+ */
 describe('these parts of a PostgreSQL cluster never change', () => {
   test('the StatefulSet, its claim, and the folder of the data', () => {
     const set = declare().find('StatefulSet');

@@ -6,7 +6,10 @@ import { driverOf, report, sessions } from './declare';
 import { BatchJob, StreamProcessor } from '../../../src';
 import { unescapeDollars } from '../../../src/render/builtin/pods/variable-expansion';
 
-/** Runs the command of a driver in a folder with stand-ins for wget and the image's entry point, which print their arguments. */
+/**
+ * Runs the command of a driver in a folder with stand-ins for wget and the image's entry point, which print their
+ * arguments.
+ */
 function start(work: BatchJob | StreamProcessor, environment: Record<string, string> = {}, wgetCode = 0) {
   const root = mkdtempSync(join(tmpdir(), 'spark-'));
   try {

@@ -2,7 +2,10 @@ import { Size } from 'cdk8s';
 import { sessions } from './sessions';
 import { DataStorage } from '../../../src';
 
-/** Checks the names in docs/reference/identity.md. With another value, an update would lose the volumes, the passwords or the clients of a running cluster. */
+/**
+ * Checks the names in docs/reference/identity.md. With another value, an update would lose the volumes, the passwords
+ * or the clients of a running cluster.
+ */
 describe('these parts of a Valkey cluster never change', () => {
   const { find, template, cache, file } = sessions({ storage: DataStorage.persistent(Size.gibibytes(4)) });
 

@@ -5,7 +5,10 @@ const FACTORIES = /^[A-Z]\w+\.\w+: /;
 /** The first line of cdk8s before the errors of validations. */
 const SYNTH = 'Validation failed with the following errors:\n';
 
-/** Returns the problems of an error message about a user's mistake. A clear message names the place, the value and the fix. */
+/**
+ * Returns the problems of an error message about a user's mistake. A clear message names the place, the value and the
+ * fix.
+ */
 export function unclear(error: unknown, id: string): string[] {
   if (!(error instanceof Error)) return [`not an error: ${String(error)}`];
   if (Object.getPrototypeOf(error) !== Error.prototype) {

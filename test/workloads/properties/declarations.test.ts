@@ -45,7 +45,9 @@ function findings(told: Declaration, objects: any[]): string[] {
 const IMAGE =
   /^([\w.-]+(:\d+)?\/)?[a-z0-9]+([._-]+[a-z0-9]+)*(\/[a-z0-9]+([._-]+[a-z0-9]+)*)*(:[\w][\w.-]{0,127})?(@sha256:[0-9a-f]{64})?$/;
 
-/** Returns the settings that Kafka would read with a different value, and the image names that the kubelet can't pull. */
+/**
+ * Returns the settings that Kafka would read with a different value, and the image names that the kubelet can't pull.
+ */
 function misread(told: Declaration, objects: any[]): string[] {
   const sets = objects.filter(({ kind }) => kind === 'StatefulSet');
   const live: string[] = objects

@@ -536,7 +536,8 @@ const oddSecrets = fc.dictionary(
 
 /** A single mistake. */
 const mistake: fc.Arbitrary<Partial<Declaration>> = fc.oneof<fc.Arbitrary<Partial<Declaration>>[]>(
-  fc.record({ id: oddText.filter((id) => id !== '' && !id.includes('/')) }), // the library `constructs` checks these itself
+  // the library `constructs` checks these itself
+  fc.record({ id: oddText.filter((id) => id !== '' && !id.includes('/')) }),
   fc.record({ namespace: optional(oddText) }),
   fc.record({ clusterName: oddText }),
   fc.record({ version: fc.oneof(fc.constantFrom('4.1.2', '3.9.0', '4.3'), oddText) }),

@@ -2,8 +2,9 @@ import { readProperties } from './java-properties';
 import { serverProperties } from '../../render/builtin/structure';
 
 /**
- * Simulates failures of a Kafka cluster from its manifests alone: every placement that the scheduler may choose, the loss of
- * every node or zone, and every set of brokers that may hold a partition. It uses no code of the library's own rules.
+ * Simulates failures of a Kafka cluster from its manifests alone: every placement that the scheduler may choose, the
+ * loss of every node or zone, and every set of brokers that may hold a partition. It uses no code of the library's own
+ * rules.
  */
 
 /** The pods of a StatefulSet and their possible placements. */
@@ -61,7 +62,8 @@ function readPods(objects: any[]): Pods[] {
         pod.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms[0].matchExpressions.find(
           (expression: any) => expression.key === ZONE && expression.operator === 'In',
         )?.values;
-      // if minDomains is larger than the number of domains, the skew is counted from 0 and limits the pods of each domain
+      // if minDomains is larger than the number of domains, the skew is counted from 0 and limits the pods of each
+      // domain
       const cap = (key: string, domains: number) =>
         Math.min(
           ...apart.filter((term) => term.topologyKey === key && matches(term.labelSelector, labels)).map(() => 1),
@@ -124,7 +126,10 @@ function readPieces(objects: any[], settings: Record<string, string>): Piece[] {
   ];
 }
 
-/** Returns all ways to distribute pods to domains of at most `cap` pods. Domains are interchangeable, so the fullest one comes first. */
+/**
+ * Returns all ways to distribute pods to domains of at most `cap` pods. Domains are interchangeable, so the fullest one
+ * comes first.
+ */
 export function placements(pods: number, domains: number, cap: number): number[][] {
   if (domains === 0) return pods === 0 ? [[]] : [];
   const ways: number[][] = [];
@@ -140,7 +145,10 @@ function subsets(brokers: number[], size: number): number[][] {
   return brokers.flatMap((broker, i) => subsets(brokers.slice(i + 1), size - 1).map((rest) => [broker, ...rest]));
 }
 
-/** Returns the possible domains of a partition's replicas. If Kafka knows the racks, it uses as many of them as possible. */
+/**
+ * Returns the possible domains of a partition's replicas. If Kafka knows the racks, it uses as many of them as
+ * possible.
+ */
 function copySets(place: number[], copies: number, byRack: boolean): number[][] {
   const brokers = place.flatMap((n, domain) => Array.from({ length: n }, () => domain));
   const inUse = place.filter((n) => n > 0).length;

@@ -1,4 +1,5 @@
-// Gives each option and name of the methods a wrong value, and pastes the code from the error into the program. Run `npm run compile` first.
+// Gives each option and name of the methods a wrong value, and pastes the code from the error into the program. Run
+// `npm run compile` first.
 import { ApiObject, App, Chart, Size } from 'cdk8s';
 import { compiled, library, structs, thrownBy, WRONG_VALUES } from './printed-code';
 import { deploymentManifest } from '../grantees/shop';

@@ -1,4 +1,5 @@
-// Declares clusters that can't keep their guarantees, and follows each alternative that the error offers. Run `npm run compile` first.
+// Declares clusters that can't keep their guarantees, and follows each alternative that the error offers. Run
+// `npm run compile` first.
 import { App, Chart, Size } from 'cdk8s';
 import { compiled, library, thrownBy } from './printed-code';
 

@@ -1,4 +1,5 @@
-// Gives each prop of each construct a wrong value, and pastes the code from the error into the program. Run `npm run compile` first.
+// Gives each prop of each construct a wrong value, and pastes the code from the error into the program. Run
+// `npm run compile` first.
 import * as cdk8s from 'cdk8s';
 import { compiled, library, structs, thrownBy, WRONG_VALUES } from './printed-code';
 
@@ -60,7 +61,10 @@ const VALID_PROPS: Record<string, any> = {
   },
 };
 
-/** Fixes that are valid code, but ask for something that the system can't do, or only with another prop. The next error explains that. */
+/**
+ * Fixes that are valid code, but ask for something that the system can't do, or only with another prop. The next error
+ * explains that.
+ */
 const NOT_SUPPORTED: Record<string, string[]> = {
   PostgresCluster: ['replicas: 3'],
   ValkeyCluster: ['keepsAcknowledgedWrites: true', "initializeAgain: 'lost-2026-12'", "initializeAgain: 'two-words'"],
@@ -102,7 +106,8 @@ describe.each(Object.keys(VALID_PROPS))('%s', (construct) => {
         const error = errorOf(construct, () => pasted(valid, prop, inner, { [inner ?? prop]: wrong }));
         const fix = /\. Write (.*)$/.exec(error ?? '')?.[1] ?? '';
         const evaluate = compiled(fix);
-        // A fix that only gives the wrong value another type can't make it right. One that names another prop is an addition, not a replacement.
+        // A fix that only gives the wrong value another type can't make it right. One that names another prop is an
+        // addition, not a replacement.
         if (evaluate === undefined || fix.includes(String(wrong)) || !fix.includes(`${inner ?? prop}: `)) return [];
         return [{ fix, error: errorOf(construct, (chart) => pasted(valid, prop, inner, evaluate(chart))) }];
       }),

@@ -6,8 +6,8 @@ import { structuralFindings } from '../../render/builtin/structure';
 import { fc } from '../../seeded';
 
 /**
- * Any declaration of a training job leads to a clear error or to valid pods with the correct roles. The tests compute the environment of a pod
- * in the same way as the kubelet and the shell in the pod.
+ * Any declaration of a training job leads to a clear error or to valid pods with the correct roles. The tests compute
+ * the environment of a pod in the same way as the kubelet and the shell in the pod.
  */
 
 type Outcome = { readonly objects: any[] } | { readonly error: unknown };

@@ -14,7 +14,10 @@ import {
   StreamProcessor,
 } from '../../../src';
 
-/* Each message contains the path of the construct, the invalid value, the expected values, and the smallest change that fixes it. */
+/*
+ * Each message contains the path of the construct, the invalid value, the expected values, and the smallest change that
+ * fixes it.
+ */
 
 const memory = (mebibytes: number) => ({ memory: { limit: Size.mebibytes(mebibytes) } });
 

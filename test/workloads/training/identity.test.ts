@@ -2,8 +2,8 @@ import { App, Chart, Duration, Size, Testing } from 'cdk8s';
 import { Checkpoints, Platform, PyTorch, Risk, Rule, TensorFlow, TrainingJob } from '../../../src';
 
 /**
- * Checks docs/reference/identity.md. These expectations must never change: with another name, a run would train again, and with another folder, running jobs would not
- * find their checkpoints.
+ * Checks docs/reference/identity.md. These expectations must never change: with another name, a run would train again,
+ * and with another folder, running jobs would not find their checkpoints.
  */
 describe('the identity of a training job never changes', () => {
   const chart = new Chart(new App(), 'c', { namespace: 'research' });

@@ -8,8 +8,10 @@ import { memoize } from '../diff/memoize';
 
 /*
  * Annotations by which Helm, Argo CD and Flux replace or keep an object. Sources:
- * Helm, Chart Hooks: https://helm.sh/docs/topics/charts_hooks/, and Tell Helm Not To Uninstall a Resource: https://helm.sh/docs/howto/charts_tips_and_tricks/
- * Argo CD, Sync Options: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/, and Helm Hooks: https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
+ * Helm, Chart Hooks: https://helm.sh/docs/topics/charts_hooks/, and Tell Helm Not To Uninstall a Resource:
+ * https://helm.sh/docs/howto/charts_tips_and_tricks/
+ * Argo CD, Sync Options: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/, and Helm Hooks:
+ * https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
  * Flux, Kustomization, Prune and Force: https://fluxcd.io/flux/components/kustomize/kustomizations/
  */
 
@@ -32,7 +34,10 @@ export function describeRecreation(object: KubeObject): string | undefined {
   return describeHookRecreation(object);
 }
 
-/** Like `describeRecreation`, for objects that Helm or Argo CD runs as hooks, such as the Pods of `helm test`. A Kustomization of Flux runs no hooks. */
+/**
+ * Like `describeRecreation`, for objects that Helm or Argo CD runs as hooks, such as the Pods of `helm test`. A
+ * Kustomization of Flux runs no hooks.
+ */
 export function describeHookRecreation(object: KubeObject): string | undefined {
   const controller = ownerOf(object)?.controller;
   if (controller === 'Flux') return undefined;
@@ -76,7 +81,10 @@ function describeHookDeletion(
     : undefined;
 }
 
-/** Returns why the object stays in the cluster after it was removed from the manifests. Returns undefined if it is deleted. */
+/**
+ * Returns why the object stays in the cluster after it was removed from the manifests. Returns undefined if it is
+ * deleted.
+ */
 export function findRetentionReason(object: KubeObject, diff: ManifestDiff): string | undefined {
   const outcome = findPruningOutcome(object);
   if (outcome) return outcome.deleted === 'never' ? outcome.reason : undefined;

@@ -30,10 +30,15 @@ const deletedOutcome = (reason: string): PruningOutcome => ({ deleted: 'automati
 
 /** Maps each previous owner to the same owner after the change. */
 const SUCCESSORS = new WeakMap<Owner, Owner>();
-/** Removed owners whose folder remains without some of their files. If such an owner stays in the cluster, it prunes. */
+/**
+ * Removed owners whose folder remains without some of their files. If such an owner stays in the cluster, it prunes.
+ */
 const OWNERS_LOSING_FILES = new WeakSet<Owner>();
 
-/** Returns a test of whether a cluster name before the change and one after it may refer to the same cluster. The names come from folders, which may be renamed. */
+/**
+ * Returns a test of whether a cluster name before the change and one after it may refer to the same cluster. The names
+ * come from folders, which may be renamed.
+ */
 export function sameClusterTest({
   before: previousSide,
   after: nextSide,
@@ -67,7 +72,10 @@ export function linkOwners(sides: Sides): Set<Owner> {
   return undeployed;
 }
 
-/** Whether the owner's file remains although its parent stopped deploying it. Such an owner would otherwise look like one that is applied by hand. */
+/**
+ * Whether the owner's file remains although its parent stopped deploying it. Such an owner would otherwise look like
+ * one that is applied by hand.
+ */
 function isDroppedByParent(owner: Owner, next: Owner, { before: previousSide, after: nextSide }: Sides): boolean {
   const isSameFile = relativeSourceFile(owner.object, previousSide) === relativeSourceFile(next.object, nextSide);
   if (!owner.parent || next.parent || !isSameFile) return false;
@@ -119,7 +127,10 @@ function isKeptByFlux(object: KubeObject | undefined): boolean {
   );
 }
 
-/** Returns what happens to an object that is removed from an owner which still exists. If `object` is omitted, one without annotations is assumed. */
+/**
+ * Returns what happens to an object that is removed from an owner which still exists. If `object` is omitted, one
+ * without annotations is assumed.
+ */
 export function outcomeOfPruning(owner: Owner, object?: KubeObject): PruningOutcome {
   const name = formatOwner(owner);
   const { spec } = owner.object;

@@ -23,7 +23,10 @@ export interface ChangedValue extends Difference {
   readonly field: Difference;
 }
 
-/** Returns the changed values of the charts that an owner deploys without being rendered. Their paths begin below the values. */
+/**
+ * Returns the changed values of the charts that an owner deploys without being rendered. Their paths begin below the
+ * values.
+ */
 export function changedChartValues({ before, after }: Change, remaining: readonly Difference[]): ChangedValue[] {
   if (!asOwner(before)?.charts.length || !asOwner(after)?.charts.length) return [];
   return remaining.flatMap((field) =>

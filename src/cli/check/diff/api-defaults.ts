@@ -3,10 +3,11 @@ import { at, Fields, asMap } from '../../../core/manifests/value';
 import { findPodTemplate } from '../workloads/workload';
 
 /*
- * The default values of the API server, for each kind and field. They are copied from the functions SetDefaults_... of Kubernetes in
- * pkg/apis/{admissionregistration,apps,batch,core,networking,rbac,storage}/v1/defaults.go, pkg/apis/autoscaling/v2/defaults.go,
- * pkg/apis/scheduling/v1/defaults.go and staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1/defaults.go
- * in https://github.com/kubernetes/kubernetes. Defaults of volume sources that CSI drivers replaced are omitted.
+ * The default values of the API server, for each kind and field. They are copied from the functions SetDefaults_... of
+ * Kubernetes in pkg/apis/{admissionregistration,apps,batch,core,networking,rbac,storage}/v1/defaults.go,
+ * pkg/apis/autoscaling/v2/defaults.go, pkg/apis/scheduling/v1/defaults.go and
+ * staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1/defaults.go in
+ * https://github.com/kubernetes/kubernetes. Defaults of volume sources that CSI drivers replaced are omitted.
  */
 
 /** Calculates the default of a field from the map that contains the field, the whole object and the field's name. */
@@ -23,7 +24,10 @@ export class Ignored {}
 const ASSIGNED = new AssignedByCluster();
 const IGNORED = new Ignored();
 
-/** Field paths. `*` matches any step, and names with dots are in brackets. If a default is `{}`, the defaults of the fields below it apply as well. */
+/**
+ * Field paths. `*` matches any step, and names with dots are in brackets. If a default is `{}`, the defaults of the
+ * fields below it apply as well.
+ */
 type Defaults = Record<string, unknown>;
 
 function withPathPrefix(prefix: string, defaults: Defaults): Defaults {
@@ -313,7 +317,8 @@ export const DEFAULTS_BY_KIND: Record<string, Defaults> = {
     ],
     'spec.minReplicas': 1,
   },
-  // added by Volcano's webhook: mutateSpec in pkg/webhooks/admission/jobs/mutate/mutate_job.go of https://github.com/volcano-sh/volcano
+  // added by Volcano's webhook: mutateSpec in pkg/webhooks/admission/jobs/mutate/mutate_job.go of
+  // https://github.com/volcano-sh/volcano
   'batch.volcano.sh/Job': {
     'spec.tasks.*.maxRetry': 3,
     'spec.tasks.*.minAvailable': (({ replicas }) => replicas) as DerivedDefault,

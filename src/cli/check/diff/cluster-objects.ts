@@ -4,8 +4,8 @@ import { at, asMaps } from '../../../core/manifests/value';
 import { claimTemplatesOf } from '../workloads/workload';
 
 /*
- * Objects that were read from a cluster, with `kubectl get --output yaml`. They include objects that controllers created. Manifests never
- * contain those, so they do not count as removed.
+ * Objects that were read from a cluster, with `kubectl get --output yaml`. They include objects that controllers
+ * created. Manifests never contain those, so they do not count as removed.
  */
 
 /** Whether the object was read from a cluster. */
@@ -62,7 +62,8 @@ function isStatefulSetClaim(claim: KubeObject, objects: readonly KubeObject[]): 
 }
 
 /**
- * Adds the namespace to manifests without one, as Helm renders them, if the other objects were read from a single namespace.
+ * Adds the namespace to manifests without one, as Helm renders them, if the other objects were read from a single
+ * namespace.
  */
 export function withInferredNamespace(objects: KubeObject[], others: KubeObject[]): KubeObject[] {
   const namespaces = new Set(

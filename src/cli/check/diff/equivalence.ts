@@ -35,7 +35,10 @@ interface FieldState {
   readonly object: KubeObject;
 }
 
-/** Whether the API server stores the same value: a field was omitted and has its default, or a quantity is written differently. */
+/**
+ * Whether the API server stores the same value: a field was omitted and has its default, or a quantity is written
+ * differently.
+ */
 export function isStoredAlike(before: KubeObject, after: KubeObject, { path, was, is }: Difference): boolean {
   const fieldState = (object: KubeObject, value: unknown): FieldState => ({
     value,
@@ -100,7 +103,10 @@ function parentMap(object: KubeObject, path: Path): Fields {
 
 const STRING_MAP_KEYS = ['annotations', 'labels', 'limits', 'matchLabels', 'nodeSelector', 'requests'];
 
-/** The API server omits empty lists, and empty maps of texts. Other empty objects, such as `emptyDir: {}`, have a meaning. */
+/**
+ * The API server omits empty lists, and empty maps of texts. Other empty objects, such as `emptyDir: {}`, have a
+ * meaning.
+ */
 function isOmittedAsEmpty(value: unknown, path: Path): boolean {
   return Array.isArray(value)
     ? value.length === 0

@@ -8,7 +8,10 @@ import { readAcceptedFile } from '../../command/accepted-file';
 import { Finding } from '../compare';
 import { RULES } from '../rules';
 
-/** The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps tools don't treat it as a manifest. */
+/**
+ * The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps
+ * tools don't treat it as a manifest.
+ */
 export const ACCEPTED_FILE = 'cdk8s-data.accepted';
 
 /** A finding that a person reviewed. */
@@ -28,7 +31,10 @@ export interface Acceptance {
 const REQUIRED_KEYS = ['object', 'rule', 'reason'];
 const ALLOWED_KEYS = [...REQUIRED_KEYS, 'field', 'value', 'folder'];
 
-/** Returns the accepted findings for a folder with manifests, with their folders relative to it. Only a file that is named explicitly must exist. */
+/**
+ * Returns the accepted findings for a folder with manifests, with their folders relative to it. Only a file that is
+ * named explicitly must exist.
+ */
 export function readAcceptedFindings(folder: string, explicitFile?: string): Acceptance[] {
   const file = explicitFile ?? ACCEPTED_FILE;
   if (explicitFile === undefined && !existsSync(file)) return [];

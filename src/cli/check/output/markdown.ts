@@ -14,7 +14,11 @@ import { ReportedFinding, Verdict } from '../verdict';
 const MAX_ROWS = 30;
 const MAX_FIELDS = 3;
 
-/** Formats the verdict as a comment on a pull request. It shows the changes that must not be applied, and those that touch data and were not judged. The others are folded, and `unlisted` findings are only counted. The text is empty if nothing changes. */
+/**
+ * Formats the verdict as a comment on a pull request. It shows the changes that must not be applied, and those that
+ * touch data and were not judged. The others are folded, and `unlisted` findings are only counted. The text is empty if
+ * nothing changes.
+ */
 export function formatMarkdownReport(
   verdict: Verdict,
   folder: string,

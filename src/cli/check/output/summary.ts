@@ -24,7 +24,10 @@ export function acceptanceSuffix({ allowed, reason }: ReportedFinding): string {
   return allowed ? ', let through' : '';
 }
 
-/** Returns the number of objects in each class, the worst first: `1 destroys data (let through), 2 in place, 1 not judged`. */
+/**
+ * Returns the number of objects in each class, the worst first:
+ * `1 destroys data (let through), 2 in place, 1 not judged`.
+ */
 export function formatClassCounts(findings: ReportedFinding[]): string {
   const countObjects = (group: ReportedFinding[]) => new Set(group.map(({ object }) => formatObjectName(object))).size;
   return [...[...CLASSES_BY_SEVERITY].sort((a, b) => classSeverity(b) - classSeverity(a)), NOT_JUDGED]

@@ -15,7 +15,10 @@ import { ReportedFinding, Verdict } from '../verdict';
 const MAX_FIELDS = 5;
 const MAX_NOTES = 10;
 
-/** Formats the verdict as text, grouped by object. The worst object comes first, and objects with equal findings share them. `unlisted` findings are only counted. */
+/**
+ * Formats the verdict as text, grouped by object. The worst object comes first, and objects with equal findings share
+ * them. `unlisted` findings are only counted.
+ */
 export function formatTextReport(
   verdict: Verdict,
   notes: Note[],

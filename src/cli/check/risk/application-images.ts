@@ -9,7 +9,10 @@ import { RELEASE_KINDS } from '../../model/read/not-judged';
 import { isImageWithData } from '../../model/signs/values';
 import { Change } from '../diff/manifest-diff';
 
-/** Whether the only change of a release is to image tags, and each of these images has a name that is not that of a database. */
+/**
+ * Whether the only change of a release is to image tags, and each of these images has a name that is not that of a
+ * database.
+ */
 export function changesOnlyApplicationImages({ before, after }: Change): boolean {
   if (!before || !after || !RELEASE_KINDS.includes(groupKindOf(after))) return false;
   return isDeepEqual(before.metadata, after.metadata) && isDeepEqual(withoutTags(before.spec), withoutTags(after.spec));
@@ -17,7 +20,10 @@ export function changesOnlyApplicationImages({ before, after }: Change): boolean
 
 const TAG_KEYS = ['tag', 'newTag', 'digest'];
 
-/** Returns a copy without the tags and digests of application images. `isImage`: whether the value is below a key such as `image`. */
+/**
+ * Returns a copy without the tags and digests of application images. `isImage`: whether the value is below a key such
+ * as `image`.
+ */
 function withoutTags(value: unknown, isImage: boolean = false): unknown {
   if (Array.isArray(value)) return value.map((item) => withoutTags(item, isImage));
   if (typeof value === 'string') return isImage && isApplicationImage(value) ? parseImage(value).name : value;

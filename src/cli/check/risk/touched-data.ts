@@ -1,5 +1,6 @@
 /*
- * Whether a change touches data. An object does so if it holds data, or if it configures, selects or scales one that does.
+ * Whether a change touches data. An object does so if it holds data, or if it configures, selects or scales one that
+ * does.
  */
 
 import { changesOnlyApplicationImages } from './application-images';
@@ -147,7 +148,10 @@ function signOfScaleTarget({ kind = 'Deployment', name }: Fields, scaler: KubeOb
   return workload ? signOfObject(workload, objects) : signOfName(scaler);
 }
 
-/** Returns the strongest sign of the objects that refer to a ConfigMap or Secret. An unreferenced Secret is assumed to hold credentials, while an unreferenced ConfigMap may configure anything. */
+/**
+ * Returns the strongest sign of the objects that refer to a ConfigMap or Secret. An unreferenced Secret is assumed to
+ * hold credentials, while an unreferenced ConfigMap may configure anything.
+ */
 function signOfConfiguration(object: KubeObject, objects: Objects): DataSign {
   const users = lookUpInNamespaceOf(usersByName(objects), objectNameOf(object).name, object).flat();
   if (users.length > 0) return strongestSign(users.map((user) => signOfObject(user, objects)));

@@ -64,7 +64,10 @@ function describeReplacement(previous: ExternalSystem, diff: ManifestDiff): stri
   return 'its Job knows what it has created by the name and the namespace, and would treat all of it as foreign: keep both';
 }
 
-/** Whether the object runs the members of a declared cluster of the same system, in the same namespace or under the same name. */
+/**
+ * Whether the object runs the members of a declared cluster of the same system, in the same namespace or under the same
+ * name.
+ */
 function isMatchingCluster(object: KubeObject, { engine, name, namespace }: ExternalSystem): boolean {
   if (!isLibraryObject(object) || labelOf(object, NAME_LABEL) !== engine) return false;
   const hasMembers = object.kind === 'StatefulSet' || holdsData(object);

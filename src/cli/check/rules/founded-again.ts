@@ -29,7 +29,10 @@ export const FOUNDED_AGAIN: RuleDefinition = {
   },
 };
 
-/** Returns the name of the ConfigMap that records the bootstrap. Returns undefined if the members of the object don't bootstrap a system. */
+/**
+ * Returns the name of the ConfigMap that records the bootstrap. Returns undefined if the members of the object don't
+ * bootstrap a system.
+ */
 export function findBootstrapRecord(object: KubeObject | undefined): unknown {
   const variables = asMaps(at(findPodTemplate(object), 'spec', 'initContainers')).flatMap((container) =>
     asMaps(container.env),

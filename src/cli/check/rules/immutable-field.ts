@@ -20,8 +20,8 @@ const ROLE_BINDING_FIELDS: ImmutableFields = {
 };
 
 /**
- * Immutable fields without a separate rule. Sources: the validation of Kubernetes 1.28, 1.34 and 1.36, and of the operators of training jobs
- * in docs/operators/README.md.
+ * Immutable fields without a separate rule. Sources: the validation of Kubernetes 1.28, 1.34 and 1.36, and of the
+ * operators of training jobs in docs/operators/README.md.
  */
 const IMMUTABLE_BY_KIND: Record<string, ImmutableFields> = {
   'apps/StatefulSet': {

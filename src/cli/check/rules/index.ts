@@ -70,8 +70,8 @@ import { VERSION_STEP } from './version-step';
 import { VOTERS } from './voters';
 
 /**
- * All rules in order. Each rule judges the differences that it recognizes, and the next rule gets the remaining ones. So specific rules come
- * before general rules, and the last rule judges everything that is left.
+ * All rules in order. Each rule judges the differences that it recognizes, and the next rule gets the remaining ones.
+ * So specific rules come before general rules, and the last rule judges everything that is left.
  */
 export const RULES: RuleDefinition[] = [
   SKIPPED_FILE,

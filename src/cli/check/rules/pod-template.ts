@@ -56,7 +56,10 @@ function describeRestart(kind: string, after: KubeObject, diff: ManifestDiff): s
   }
 }
 
-/** The condition for pods that are down before the restart begins. From Kubernetes 1.37 on, the feature MaxUnavailableStatefulSet is enabled by default. */
+/**
+ * The condition for pods that are down before the restart begins. From Kubernetes 1.37 on, the feature
+ * MaxUnavailableStatefulSet is enabled by default.
+ */
 function describeUnreadyPodRisk(statefulSet: KubeObject, { next }: ManifestDiff): string {
   return isRolloutGuarded(statefulSet, next)
     ? '; while one of them is down, the API server refuses to restart the others'

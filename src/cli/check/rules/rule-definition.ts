@@ -20,7 +20,10 @@ export interface RuleDefinition {
   readonly id: string;
   /** The effect of the changes that the rule recognizes. */
   readonly class: ChangeClass;
-  /** One sentence for docs/commands/check.md: the changes that the rule recognizes and their effect, or the condition that they violate. */
+  /**
+   * One sentence for docs/commands/check.md: the changes that the rule recognizes and their effect, or the condition
+   * that they violate.
+   */
   readonly proves: string;
   /** The source of the rule: title and address, or the reason why it holds by definition. */
   readonly source: string;

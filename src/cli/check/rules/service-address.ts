@@ -32,8 +32,8 @@ export const SERVICE_ADDRESS: RuleDefinition = {
 };
 
 /**
- * The API server keeps values that were removed from the manifest. That matters only if the value was `None`. A value that was added differs
- * from the assigned one.
+ * The API server keeps values that were removed from the manifest. That matters only if the value was `None`. A value
+ * that was added differs from the assigned one.
  */
 function changesStoredValue({ was, is, path }: { was?: unknown; is?: unknown; path: readonly string[] }): boolean {
   switch (path[1]) {

@@ -4,8 +4,8 @@ import { KubeObject } from '../../../core/manifests/kube-object';
 import { Path } from '../diff/path';
 
 /**
- * A type as the table writes it: `string`, `int32`, `[string]` for a list, `{string}` for a map with free keys, or the name of a type with
- * fields, `PodSpec`.
+ * A type as the table writes it: `string`, `int32`, `[string]` for a list, `{string}` for a map with free keys, or the
+ * name of a type with fields, `PodSpec`.
  */
 export type FieldType = string;
 

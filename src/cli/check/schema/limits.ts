@@ -7,7 +7,9 @@ const EXCLUSIVE_BOUNDS = { exclusiveMaximum: 'maximum', exclusiveMinimum: 'minim
 /** Formats of numbers that accept all values that the API server can store in the field. */
 const WIDE_FORMATS = ['int64', 'float', 'double'];
 
-/** Conditions over several fields. Only new ones are reported, because no general comparison of two conditions exists. */
+/**
+ * Conditions over several fields. Only new ones are reported, because no general comparison of two conditions exists.
+ */
 const CONDITIONS = ['allOf', 'anyOf', 'oneOf', 'not'];
 const VALIDATION_RULES = 'x-kubernetes-validations';
 
@@ -46,7 +48,10 @@ function hasFewerChoices(previous: Fields, next: Fields): boolean {
   );
 }
 
-/** Whether an added validation rule can refuse a stored value: it does not use `oldSelf`, and reads only fields that existed before. */
+/**
+ * Whether an added validation rule can refuse a stored value: it does not use `oldSelf`, and reads only fields that
+ * existed before.
+ */
 function hasNewRule(previous: Fields, next: Fields): boolean {
   const [before, after] = [previous, next].map((schema) =>
     (Array.isArray(schema[VALIDATION_RULES]) ? schema[VALIDATION_RULES] : []).map((one) => String(one?.rule)),

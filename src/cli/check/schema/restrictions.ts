@@ -17,10 +17,14 @@ export interface SchemaRestriction {
   readonly loss: Loss;
 }
 
-/** Controllers write all fields of the status again. A status that is invalid still blocks changes of the whole object. */
+/**
+ * Controllers write all fields of the status again. A status that is invalid still blocks changes of the whole object.
+ */
 const STATUS_FIELD = 'status';
 
-/** Compares two structural schemas, field by field. Text, defaults and everything that accepts more values are skipped. */
+/**
+ * Compares two structural schemas, field by field. Text, defaults and everything that accepts more values are skipped.
+ */
 export function schemaRestrictions(
   previous: unknown,
   next: unknown,

@@ -15,7 +15,10 @@ const PLACEHOLDER = /[$<{%]/;
 const INTEGER_LIMITS: Record<string, number> = { int32: 2 ** 31, int64: 2 ** 63 };
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
-/** Returns all values that do not have the type of their field. Fields that the schema lacks are skipped, because a newer Kubernetes version may have them. */
+/**
+ * Returns all values that do not have the type of their field. Fields that the schema lacks are skipped, because a
+ * newer Kubernetes version may have them.
+ */
 export function findTypeMismatches(type: FieldType, value: unknown, path: Path = []): TypeMismatch[] {
   if (
     value === null ||

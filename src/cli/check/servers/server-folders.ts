@@ -43,7 +43,10 @@ export function describeLostFolder({ previous, next }: ServerChange): string | u
   );
 }
 
-/** Returns the problem if the name to which the data belongs changes. Names with an unresolved variable are not compared. */
+/**
+ * Returns the problem if the name to which the data belongs changes. Names with an unresolved variable are not
+ * compared.
+ */
 function describeIdentityChange({ previous, next }: ServerChange): string | undefined {
   const [before, after] = [previous.data.identity, next.data.identity];
   if (!before || !after || before.value === after.value || `${before.value}${after.value}`.includes('$')) {
@@ -100,7 +103,10 @@ export function folderDifferences(servers: ServerChange, change: Change, remaini
   return direct.length > 0 ? direct : indirect;
 }
 
-/** Returns the differences that can have changed the name to which the data belongs. Its variables may refer to any other variable. */
+/**
+ * Returns the differences that can have changed the name to which the data belongs. Its variables may refer to any
+ * other variable.
+ */
 function identityDifferences(servers: ServerChange, remaining: Difference[]): Difference[] {
   const { pool, system } = servers.next;
   const variables = (system.data.identity?.variables ?? []).map((name) => ['env', `[${name}]`]);

@@ -28,7 +28,10 @@ function versionTransitions(server: ServerChange['next']) {
   return isLibraryObject(server.pool.source) ? DATABASE_TRANSITIONS : TRANSITIONS;
 }
 
-/** Returns the reasons why the new version can't use the data. A tag such as `4` stands for the latest minor version, which is not known. */
+/**
+ * Returns the reasons why the new version can't use the data. A tag such as `4` stands for the latest minor version,
+ * which is not known.
+ */
 export function versionObjections(change: ServerChange): UpgradeProblem[] {
   const [from, to] = [change.previous.data.version, change.next.data.version];
   if (from === undefined || to === undefined) return [];
@@ -54,7 +57,9 @@ export function findImageFamilyProblem(change: ServerChange): string | undefined
   return next.system.data.sortsByLibrary ? findCLibraryProblem(previous.data.image, next.data.image) : undefined;
 }
 
-/** Whether the new image is a mirror: only the registry or its path differs, and neither indicates another publisher. */
+/**
+ * Whether the new image is a mirror: only the registry or its path differs, and neither indicates another publisher.
+ */
 function isMirror({ previous: { data: previous }, next: { data: next } }: ServerChange): boolean {
   return (
     previous.image.name === next.image.name &&
@@ -62,7 +67,10 @@ function isMirror({ previous: { data: previous }, next: { data: next } }: Server
   );
 }
 
-/** Returns the problem if the images have different C libraries. A tag that names no distribution uses the default at its release, which is never Alpine. */
+/**
+ * Returns the problem if the images have different C libraries. A tag that names no distribution uses the default at
+ * its release, which is never Alpine.
+ */
 export function findCLibraryProblem(previous: Image, next: Image): string | undefined {
   const [from, to] = [previous, next].map(findDistribution);
   const differs =

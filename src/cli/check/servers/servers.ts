@@ -1,5 +1,6 @@
 /*
- * The servers in the previous and the new manifests, as `survives` models them: system, image, version, folders and volumes.
+ * The servers in the previous and the new manifests, as `survives` models them: system, image, version, folders and
+ * volumes.
  */
 
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
@@ -63,8 +64,8 @@ export function serverChanges(
 }
 
 /**
- * Returns the servers with data on a durable volume that a change affects: those of a workload, or those that read a ConfigMap or a Secret.
- * The systems of this library are omitted, because their constructs decide where the data is.
+ * Returns the servers with data on a durable volume that a change affects: those of a workload, or those that read a
+ * ConfigMap or a Secret. The systems of this library are omitted, because their constructs decide where the data is.
  */
 export function affectedDurableServers({ kind, before, after }: Change, diff: ManifestDiff): ServerChange[] {
   if (!before || !after) return [];

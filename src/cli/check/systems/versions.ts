@@ -13,8 +13,8 @@ interface SystemSoftware extends Software {
 }
 
 /**
- * Returns the versions that the members of a workload run, if the manifest contains them. An operator's custom resource has fields for them,
- * other objects have annotations.
+ * Returns the versions that the members of a workload run, if the manifest contains them. An operator's custom resource
+ * has fields for them, other objects have annotations.
  */
 export function readSoftwareVersions(object: KubeObject | undefined): SystemSoftware | undefined {
   if (!object) return undefined;

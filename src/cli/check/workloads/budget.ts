@@ -92,7 +92,10 @@ function isAutoscaled(workload: KubeObject, objects: readonly KubeObject[]): boo
   return autoscalersByTarget(objects).has(stringifyJson([kind, namespace, name]));
 }
 
-/** Whether the pods are members of one StatefulSet with volumes, and so many may be evicted at once that less than a majority remains. */
+/**
+ * Whether the pods are members of one StatefulSet with volumes, and so many may be evicted at once that less than a
+ * majority remains.
+ */
 export function endangersMajority({ workloads, pods, allowed }: Disruptions): boolean {
   const majority = Math.floor(pods / 2) + 1;
   return (

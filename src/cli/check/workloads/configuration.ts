@@ -32,8 +32,8 @@ const changesByKey = memoize((diff) =>
 );
 
 /**
- * Returns the existing workloads that read the object, separated by whether the same change restarts their pods. Jobs are omitted, because
- * each run reads the object again.
+ * Returns the existing workloads that read the object, separated by whether the same change restarts their pods. Jobs
+ * are omitted, because each run reads the object again.
  */
 export function readersByRestart(config: KubeObject, diff: ManifestDiff): { restarted: string[]; others: string[] } {
   const restarted: string[] = [];

@@ -4,13 +4,16 @@ import { COMPONENT_LABEL } from '../../../render/builtin/names';
 import { JOB_SELECTOR_VARIABLE } from '../../../render/builtin/tasks/replace-jobs';
 import { isLibraryObject } from '../systems/library-objects';
 
-/** The names of a task's Job and of the ConfigMap with its scripts end with a hash of their content: `events-topics-1fff107ca6`. */
+/**
+ * The names of a task's Job and of the ConfigMap with its scripts end with a hash of their content:
+ * `events-topics-1fff107ca6`.
+ */
 const HASHED_NAME = /^(.+)-[0-9a-f]{10}$/;
 const TASK_KINDS = ['batch/Job', 'ConfigMap'];
 
 /**
- * Returns the same key for two objects if one replaces the other, because a changed task is a new object. Returns undefined for objects that
- * are not part of a task.
+ * Returns the same key for two objects if one replaces the other, because a changed task is a new object. Returns
+ * undefined for objects that are not part of a task.
  */
 export function taskKey(object: KubeObject): string | undefined {
   const kind = groupKindOf(object);
@@ -20,7 +23,10 @@ export function taskKey(object: KubeObject): string | undefined {
   return [kind, namespace, baseName, labelOf(object, COMPONENT_LABEL)].join('\n');
 }
 
-/** Whether the name contains a hash of the object's content, so that the library never writes other content under the same name. */
+/**
+ * Whether the name contains a hash of the object's content, so that the library never writes other content under the
+ * same name.
+ */
 export function isNamedByContent(object: KubeObject): boolean {
   return taskKey(object) !== undefined;
 }

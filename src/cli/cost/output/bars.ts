@@ -1,5 +1,6 @@
 /*
- * The section with the costs on the page of `survives`. The page's policy forbids style attributes, so the bars are SVG.
+ * The section with the costs on the page of `survives`. The page's policy forbids style attributes, so the bars are
+ * SVG.
  */
 
 import { remarkSections } from './remarks';

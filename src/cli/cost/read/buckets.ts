@@ -7,10 +7,16 @@ import { at } from '../../../core/manifests/value';
 import { Inventory } from '../../model/read/inventory';
 import { scalarText } from '../../model/read/selectors';
 
-/** The CSI drivers for S3, Cloud Storage, Azure Blob Storage, Alibaba's OSS and rclone, and the usual names of their classes. */
+/**
+ * The CSI drivers for S3, Cloud Storage, Azure Blob Storage, Alibaba's OSS and rclone, and the usual names of their
+ * classes.
+ */
 const BUCKET_DRIVERS = /(^|[.-])(s3|gcs|blob)([.-]|$)|s3fs|gcs-?fuse|azureblob|blobfuse|ossplugin|rclone/;
 
-/** Whether a PVC mounts a bucket, judging by the driver of its volume, else by the provisioner of its StorageClass, else by the name of the class. */
+/**
+ * Whether a PVC mounts a bucket, judging by the driver of its volume, else by the provisioner of its StorageClass, else
+ * by the name of the class.
+ */
 export function isBucketClaim(claim: KubeObject, inventory: Inventory): boolean {
   const className = scalarText(at(claim, 'spec', 'storageClassName'));
   const volume = findBoundVolume(claim, inventory);

@@ -1,5 +1,6 @@
 /*
- * The pods of a FlinkDeployment. Source: https://nightlies.apache.org/flink/flink-kubernetes-operator-docs-stable/docs/custom-resource/reference/
+ * The pods of a FlinkDeployment. Source:
+ * https://nightlies.apache.org/flink/flink-kubernetes-operator-docs-stable/docs/custom-resource/reference/
  */
 
 import { AUTOSCALER_GAP, parseJavaBytes, readPodUsage, uncountedPods, withRequests } from './pods';

@@ -35,7 +35,9 @@ const BUCKET_GAP: CostGap = {
 const ACCELERATOR = /\/(gpu|tpu|neuron|neuroncore|neurondevice|gaudi|mig-.*)$/;
 const MODEL_LABEL = /(gke-(tpu-)?accelerator|gpu\.product|gpu-name|\/accelerator)$/;
 
-/** The models that the list prices have, in the names of accelerators and of the machine types of AWS, Google and Azure. */
+/**
+ * The models that the list prices have, in the names of accelerators and of the machine types of AWS, Google and Azure.
+ */
 const MODELS: Readonly<Record<string, RegExp>> = {
   'l4': /(^|-)l4$|^(g6\.|g2-)/i,
   'a100-80gb': /a100.*80gb|^(p4de\.|a2-ultragpu)|_NC\d+ads_A100/i,
@@ -99,7 +101,10 @@ export function withRequests(pod: unknown, requests: Fields, name?: string): Fie
   };
 }
 
-/** Returns the bytes of a size as Spark and Flink write it, where `2g` is 2 GiB. `defaultUnitBytes` applies to a number without a unit. */
+/**
+ * Returns the bytes of a size as Spark and Flink write it, where `2g` is 2 GiB. `defaultUnitBytes` applies to a number
+ * without a unit.
+ */
 export function parseJavaBytes(value: unknown, defaultUnitBytes: number): number | undefined {
   const [, digits, unit] = /^(\d+(?:\.\d+)?) ?([kmgt])?i?b?$/i.exec(scalarText(value) ?? '') ?? [];
   return digits === undefined
@@ -180,7 +185,10 @@ function missingRequestGaps(pod: Fields, resource: string, kind: 'cores' | 'memo
   return [{ kind, what: `${kind} without a request`, detail, next: `declare resources.requests.${resource}` }];
 }
 
-/** Returns the model's name in the list prices. Other names are only converted to lower case, so that a user's price file can list them. */
+/**
+ * Returns the model's name in the list prices. Other names are only converted to lower case, so that a user's price
+ * file can list them.
+ */
 export function normalizeAcceleratorModel(name: string | undefined): string | undefined {
   return name && (Object.keys(MODELS).find((model) => MODELS[model].test(name)) ?? name.toLowerCase());
 }

@@ -1,5 +1,6 @@
 /*
- * The pods that Spark creates from its settings. Source of the defaults: https://spark.apache.org/docs/latest/running-on-kubernetes.html
+ * The pods that Spark creates from its settings. Source of the defaults:
+ * https://spark.apache.org/docs/latest/running-on-kubernetes.html
  */
 
 import { AUTOSCALER_GAP, parseJavaBytes, readPodUsage, uncountedPods, withRequests } from './pods';
@@ -14,7 +15,10 @@ import { PodUsage } from '../model';
 const MIB = 2 ** 20;
 const MIN_OVERHEAD_BYTES = 384 * MIB;
 
-/** Returns the executors of a pod that runs a driver with Kubernetes as its master. This library writes their template into a variable. */
+/**
+ * Returns the executors of a pod that runs a driver with Kubernetes as its master. This library writes their template
+ * into a variable.
+ */
 export function executorsOfDriver(pod: Fields): PodUsage[] {
   const driver = asMaps(pod.containers).find((container) =>
     /(master[= ]+)k8s:\/\//.test(containerCommandLine(container)),

@@ -42,7 +42,10 @@ export function readSystemUsage(
   };
 }
 
-/** Returns the number of copies of each write. If clients choose it, the safest choice counts. If no part declares it, each member of a quorum has all data. */
+/**
+ * Returns the number of copies of each write. If clients choose it, the safest choice counts. If no part declares it,
+ * each member of a quorum has all data.
+ */
 function replicationFactor({ parts }: System): number {
   const chosen = parts.map((part) => ('cases' in part ? part.cases[part.cases.length - 1].part : part));
   const declared = chosen.flatMap(({ copies }) => copies ?? []);

@@ -1,5 +1,6 @@
 /*
- * The pods of objects that are no data system: Kubernetes' own workloads, and the resources of operators for streams, batch jobs and training.
+ * The pods of objects that are no data system: Kubernetes' own workloads, and the resources of operators for streams,
+ * batch jobs and training.
  */
 
 import { flinkPods } from './flink';

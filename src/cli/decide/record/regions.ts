@@ -70,7 +70,10 @@ export function parseRegions(file: string, text: string, names: readonly string[
   return regions;
 }
 
-/** Replaces the content of the regions, and keeps every other character. A region whose words are unchanged keeps its formatting too. */
+/**
+ * Replaces the content of the regions, and keeps every other character. A region whose words are unchanged keeps its
+ * formatting too.
+ */
 export function withRegionContents(
   text: string,
   regions: readonly Region[],

@@ -24,7 +24,10 @@ export interface RecordedResult {
   readonly risks: readonly string[];
 }
 
-/** Compares the answer, the operator and the risks. Other changes, such as a new wording or version, don't reopen a decision. */
+/**
+ * Compares the answer, the operator and the risks. Other changes, such as a new wording or version, don't reopen a
+ * decision.
+ */
 export function describeResultChanges(recorded: RecordedResult, current: RecordedResult): string[] {
   return [
     ...(hasOutcomeChanged(recorded, current) ? [`it was "${recorded.verdict}", and is "${current.verdict}"`] : []),

@@ -103,7 +103,10 @@ function controllerMechanism({ runner, projects, risks = [] }: Controller, queue
   };
 }
 
-/** Converts the abilities that the renderers check. `schedules`: whether the controller starts pods together without a queue. */
+/**
+ * Converts the abilities that the renderers check. `schedules`: whether the controller starts pods together without a
+ * queue.
+ */
 function runnerOperations(
   { kind, abilities, sources: [source] }: ControllerProfile,
   queue?: Project,

@@ -49,7 +49,10 @@ export function judgeEvent(state: SystemState, parts: SystemDesign['parts'], eve
   };
 }
 
-/** Returns whether the system serves without any further event. Failovers after earlier crashes are assumed to be complete. */
+/**
+ * Returns whether the system serves without any further event. Failovers after earlier crashes are assumed to be
+ * complete.
+ */
 export function judgePresent(state: SystemState, parts: SystemDesign['parts']): Judgement {
   const zones = state.running?.positions.zones;
   return judgeParts(parts, (part) => [evaluateOutage(state, 'drain', part, { down: [], cause: 'eviction', zones })])
@@ -175,7 +178,10 @@ export function incidentEvent(incident: Incident): EventName {
   return incident.lostNodes?.length ? 'node-loss' : 'drain';
 }
 
-/** Returns the first evaluation with the worst verdict, which has the fewest pods down. If the part serves in all of them, returns the one with the most pods down. */
+/**
+ * Returns the first evaluation with the worst verdict, which has the fewest pods down. If the part serves in all of
+ * them, returns the one with the most pods down.
+ */
 function worstEvaluation(evaluations: readonly Evaluation[]): Evaluation {
   return evaluations.reduce((worst, next) =>
     isWorseVerdict(next.verdict, worst.verdict) || (worst.verdict === 'serves' && next.downCount > worst.downCount)
@@ -184,7 +190,10 @@ function worstEvaluation(evaluations: readonly Evaluation[]): Evaluation {
   );
 }
 
-/** Merges the changes and fields of all parts with the worst verdict, because the verdict improves only if it does in each of them. */
+/**
+ * Merges the changes and fields of all parts with the worst verdict, because the verdict improves only if it does in
+ * each of them.
+ */
 function mergeJudgements(worst: Evaluation, evaluations: readonly Evaluation[]): Judgement {
   const first = worst.judgement();
   const others =
@@ -201,7 +210,10 @@ function mergeJudgements(worst: Evaluation, evaluations: readonly Evaluation[]):
   };
 }
 
-/** Returns the worst result of all parts. It is `unknown` if a setting outside of the manifests can make it worse than the best case. */
+/**
+ * Returns the worst result of all parts. It is `unknown` if a setting outside of the manifests can make it worse than
+ * the best case.
+ */
 function judgeParts(
   parts: SystemDesign['parts'],
   evaluate: (part: Part) => Evaluation[],
@@ -210,7 +222,8 @@ function judgeParts(
     const caseResults = ('cases' in part ? part.cases.map((one) => one.part) : [part]).map((one) =>
       worstEvaluation(evaluate(one)),
     );
-    // among cases with the same verdict, the safest one needs the most pods down, so its placement has that verdict in all cases
+    // among cases with the same verdict, the safest one needs the most pods down, so its placement has that verdict in
+    // all cases
     const best = caseResults.reduce((a, b) =>
       isWorseVerdict(a.verdict, b.verdict) || (a.verdict === b.verdict && b.downCount >= a.downCount) ? b : a,
     );

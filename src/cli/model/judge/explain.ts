@@ -1,5 +1,6 @@
 /*
- * Finds the cause of an outcome by judging the outage again without it: with durable volumes, or with one pod down at a time.
+ * Finds the cause of an outcome by judging the outage again without it: with durable volumes, or with one pod down at a
+ * time.
  */
 
 import { hasReliableReadiness } from './outages';
@@ -184,7 +185,10 @@ function pinningField(spec: Fields, node: string): string {
   return Object.values(asMap(spec.nodeSelector)).includes(node) ? 'nodeSelector' : 'nodeAffinity';
 }
 
-/** Returns the reason why the event stops several pods at the same time. `tolerated` is the number of pods that may be down together. */
+/**
+ * Returns the reason why the event stops several pods at the same time. `tolerated` is the number of pods that may be
+ * down together.
+ */
 function findJointOutageCause(
   state: SystemState,
   event: EventName,

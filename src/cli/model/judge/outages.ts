@@ -115,12 +115,18 @@ export function permittedEvictions(
   });
 }
 
-/** Whether a Ready pod is fully functional, so that the next pod may stop. For a pod without data, an open port is enough. */
+/**
+ * Whether a Ready pod is fully functional, so that the next pod may stop. For a pod without data, an open port is
+ * enough.
+ */
 export function hasReliableReadiness({ readiness, storage }: Pool): boolean {
   return readiness.value === 'member' || (readiness.value === 'port' && storage.value === 'none');
 }
 
-/** Returns the outages of a rolling restart. All workloads restart at the same time, but an operator restarts its pools in turn. */
+/**
+ * Returns the outages of a rolling restart. All workloads restart at the same time, but an operator restarts its pools
+ * in turn.
+ */
 export function restartOutages(state: SystemState, pools: readonly Pool[]): Outage[] {
   const stopFirstPods = (pool: Pool, pods: number) =>
     podsInPools(state, [pool])

@@ -43,7 +43,10 @@ export function isZoneKey(key: unknown): boolean {
   return typeof key === 'string' && /zone$/i.test(key);
 }
 
-/** Returns the scheduling rules of the pools. Zones that the manifests don't name get the names in `preferredZones`, or numbers. */
+/**
+ * Returns the scheduling rules of the pools. Zones that the manifests don't name get the names in `preferredZones`, or
+ * numbers.
+ */
 export function readSchedulingRules(
   pools: readonly Pool[],
   select: SelectPodSets,
@@ -87,7 +90,10 @@ function zonesNeeded(pool: Pool): number {
   return Math.max(DEFAULT_ZONE_COUNT, zoneTerms.length > 0 ? pool.replicas : 0);
 }
 
-/** Returns the values that a node selector and a required node affinity permit for a label, or undefined if they permit all. */
+/**
+ * Returns the values that a node selector and a required node affinity permit for a label, or undefined if they permit
+ * all.
+ */
 export function permittedLabelValues(spec: Fields, isKey: (key: unknown) => boolean): string[] | undefined {
   const selected = Object.entries(asMap(spec.nodeSelector)).find(([key]) => isKey(key));
   if (selected) return [scalarText(selected[1]) ?? ''];
@@ -105,7 +111,10 @@ function antiAffinityTerms(pool: Pool): Fields[] {
   return asMaps(at(pool.scheduling.spec, 'affinity', 'podAntiAffinity', REQUIRED_TERMS_KEY));
 }
 
-/** Pods in different regions are in different zones, and pods in different domains of any other kind are on different nodes. */
+/**
+ * Pods in different regions are in different zones, and pods in different domains of any other kind are on different
+ * nodes.
+ */
 function domainOf({ topologyKey }: Fields): Domain {
   return isZoneKey(topologyKey) || scalarText(topologyKey)?.endsWith('/region') ? 'zone' : 'node';
 }
@@ -121,7 +130,10 @@ function effectiveSelector({ labelSelector, matchLabelKeys }: Fields, { labels }
   };
 }
 
-/** Adds the limits of required anti-affinity to the rules. A term restricts both the pool that has it and the pools that it selects. */
+/**
+ * Adds the limits of required anti-affinity to the rules. A term restricts both the pool that has it and the pools that
+ * it selects.
+ */
 function addAntiAffinity(over: Domain, rules: ReadonlyMap<Pool, PoolRules>): void {
   const limits = new Map<Pool, DomainLimit>();
   const exclude = (pool: Pool, other: Pool, field: DecidingField) => {

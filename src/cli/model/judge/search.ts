@@ -17,7 +17,10 @@ export interface FailureScenario {
  */
 const MAX_PARTIAL_FILL_PODS = 5;
 
-/** Caches the placements by target and pools. A lost node and a drained one share them, and so do parts with the same pools. */
+/**
+ * Caches the placements by target and pools. A lost node and a drained one share them, and so do parts with the same
+ * pools.
+ */
 const placementCache = memoize((_: SystemState) => new Map<string, PodPositions[]>());
 
 /** Returns the permitted placements in which an incident is worst for the pools. */
@@ -51,7 +54,10 @@ function candidateZones(state: SystemState, pools: readonly Pool[], lostZones: r
   return [state.rules.zones.find((zone) => !lostZones.includes(zone)) ?? lostZones[0]];
 }
 
-/** Returns placements with one pod in the targets, two pods and so on, and the placement with as many as the rules permit. */
+/**
+ * Returns placements with one pod in the targets, two pods and so on, and the placement with as many as the rules
+ * permit.
+ */
 function fillTargets(
   { rules, pods }: SystemState,
   targets: readonly PlacementTarget[],
@@ -69,7 +75,10 @@ function fillTargets(
   return [...partial, fullest].map((builder) => builder.placeRemaining(pods));
 }
 
-/** Returns one zone for each group of zones that the same pools may use. If all pools may use all zones, that is a single zone. */
+/**
+ * Returns one zone for each group of zones that the same pools may use. If all pools may use all zones, that is a
+ * single zone.
+ */
 export function representativeZones({ rules }: SystemState, pools: readonly Pool[]): readonly string[] {
   const poolMask = (zone: string) => pools.map((pool) => Number(rules.byPool.get(pool)?.zones.includes(zone))).join('');
   const zoneByMask = new Map([...rules.zones].reverse().map((zone) => [poolMask(zone), zone]));

@@ -51,13 +51,17 @@ function declaredPods(pools: readonly Pool[]): Pod[] {
   );
 }
 
-/** Returns a unique prefix for the names of a pool's pods, because a Deployment may have the same name as a StatefulSet. */
+/**
+ * Returns a unique prefix for the names of a pool's pods, because a Deployment may have the same name as a StatefulSet.
+ */
 function podPrefix(pool: Pool, pools: readonly Pool[]): string {
   const first = pools.findIndex(({ name }) => name === pool.name);
   return pools[first] === pool ? pool.name : `${pool.name}-${pools.indexOf(pool)}`;
 }
 
-/** Returns the parts of a system, and one for each pool that it doesn't need, because such pods can still block a drain. */
+/**
+ * Returns the parts of a system, and one for each pool that it doesn't need, because such pods can still block a drain.
+ */
 export function partsToJudge(system: System): SystemDesign['parts'] {
   const needed = new Set(allParts(system).flatMap((part) => part.pools));
   const others = system.pools.filter((pool) => !needed.has(pool) && pool.replicas > 0);

@@ -30,7 +30,10 @@ export function podsInPools({ pods }: SystemState, pools: readonly Pool[]): Pod[
 /** Limits the pools that are tried first. If a part has more, they are equivalent, such as racks or shards. */
 const MAX_ROTATIONS = 6;
 
-/** Returns orders in which to fill a domain or a budget: pool by pool with each pool first, and one pod of each pool in turn. */
+/**
+ * Returns orders in which to fill a domain or a budget: pool by pool with each pool first, and one pod of each pool in
+ * turn.
+ */
 export function podOrderings(pods: readonly Pod[]): Pod[][] {
   const starts = pods
     .flatMap((pod, i) => (i === 0 || pods[i - 1].pool !== pod.pool ? [i] : []))

@@ -17,7 +17,10 @@ import { CLICKHOUSE, tablesPart } from '../systems/clickhouse';
 import { CLICKHOUSE_KEEPER } from '../systems/clickhouse-keeper';
 import { describeShards } from '../words';
 
-/** The operator creates a StatefulSet for each replica of each shard, and one budget for each cluster. Without a claim template, data is in the pod. */
+/**
+ * The operator creates a StatefulSet for each replica of each shard, and one budget for each cluster. Without a claim
+ * template, data is in the pod.
+ */
 export const ALTINITY: OperatorDefinition = {
   kinds: [
     'clickhouse.altinity.com/ClickHouseInstallation',
@@ -77,7 +80,10 @@ function readShards(spec: SpecField, cluster: SpecField): Pool[][] {
   return hosts.map((shard) => pools.splice(0, shard.length));
 }
 
-/** Returns the pool of one replica of one shard. `levels` are the fields that may name templates, the most specific first. */
+/**
+ * Returns the pool of one replica of one shard. `levels` are the fields that may name templates, the most specific
+ * first.
+ */
 function hostPool(
   spec: SpecField,
   levels: readonly SpecField[],

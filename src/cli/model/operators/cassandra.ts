@@ -19,7 +19,10 @@ const DATACENTER = `${API_GROUP}/CassandraDatacenter`;
 const K8SSANDRA = 'k8ssandra.io/K8ssandraCluster';
 const LOGGER = 'server-system-logger';
 
-/** The cass-operator, K8ssandra, which uses it, and ScyllaDB's operator. Each has one budget for one eviction in a datacenter. */
+/**
+ * The cass-operator, K8ssandra, which uses it, and ScyllaDB's operator. Each has one budget for one eviction in a
+ * datacenter.
+ */
 export const CASSANDRA_OPERATORS: OperatorDefinition = {
   kinds: [DATACENTER, K8SSANDRA, 'scylla.scylladb.com/ScyllaCluster'],
   live: K8SSANDRA_LIVE,
@@ -74,7 +77,10 @@ function owningClusterName(datacenter: KubeObject): string | undefined {
   return labelOf(datacenter, 'k8ssandra.io/cluster-name');
 }
 
-/** Returns a pool for each rack. The Cassandra nodes are divided evenly among the racks, and require different Kubernetes nodes by default. */
+/**
+ * Returns a pool for each rack. The Cassandra nodes are divided evenly among the racks, and require different
+ * Kubernetes nodes by default.
+ */
 function rackPools(datacenter: SpecField, shared: SpecField, medusa: SpecField): Pool[] {
   const inherited = (path: string) => datacenter.at(path).or(shared.at(path));
   const [name, size, pod] = [

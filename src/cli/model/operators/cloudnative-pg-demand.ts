@@ -5,7 +5,10 @@ import { PodDemand } from '../system';
 
 const PLUGIN = 'barman-cloud.cloudnative-pg.io';
 
-/** Returns the requests of an instance: the server, the sidecar of the backup plugin, and the claims for data, the log and tablespaces. */
+/**
+ * Returns the requests of an instance: the server, the sidecar of the backup plugin, and the claims for data, the log
+ * and tablespaces.
+ */
 export function instanceDemand(spec: SpecField, inventory: Inventory): PodDemand {
   const storages = [
     spec.at('storage'),
@@ -26,8 +29,10 @@ function claimSpec(storage: SpecField): Fields {
 }
 
 /**
- * Returns the name of the ObjectStore that sizes the sidecar: the cluster's own, or the one that a replica cluster follows.
- * Source: https://github.com/cloudnative-pg/plugin-barman-cloud/blob/v0.15.0/internal/cnpgi/operator/lifecycle_resources.go
+ * Returns the name of the ObjectStore that sizes the sidecar: the cluster's own, or the one that a replica cluster
+ * follows.
+ * Source:
+ * https://github.com/cloudnative-pg/plugin-barman-cloud/blob/v0.15.0/internal/cnpgi/operator/lifecycle_resources.go
  */
 function findObjectStoreName(spec: SpecField): string | undefined {
   const source = spec.at('externalClusters').items.filter(({ map }) => map.name === spec.at('replica.source').value);

@@ -3,7 +3,10 @@ import { asMaps } from '../../../core/manifests/value';
 import { isReplica } from '../../../systems/postgresql/cloudnative-pg/changes/sites';
 import { Judgement } from '../report';
 
-/** Judges the loss of the whole Kubernetes cluster, for a Cluster with a second site. https://cloudnative-pg.io/docs/1.30/replica_cluster */
+/**
+ * Judges the loss of the whole Kubernetes cluster, for a Cluster with a second site.
+ * https://cloudnative-pg.io/docs/1.30/replica_cluster
+ */
 export function judgeSiteLoss(spec: SpecField): Judgement | undefined {
   const replica = spec.at('replica');
   if (!replica.isSet || replica.at('enabled').value === false) return undefined;

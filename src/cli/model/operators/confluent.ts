@@ -14,8 +14,8 @@ const UNKNOWN_REPLICATION_FACTOR = {
 };
 
 /**
- * Confluent for Kubernetes. Its source is not public, so these are assumptions: a broker is Ready before its replicas are in sync,
- * the operator restarts one pod at a time, and its default budget allows one eviction.
+ * Confluent for Kubernetes. Its source is not public, so these are assumptions: a broker is Ready before its replicas
+ * are in sync, the operator restarts one pod at a time, and its default budget allows one eviction.
  */
 export const CONFLUENT: OperatorDefinition = {
   kinds: ['platform.confluent.io/Kafka', 'platform.confluent.io/Zookeeper'],

@@ -89,7 +89,10 @@ function nodeSetPool(set: SpecField): Pool {
   });
 }
 
-/** The default allows one eviction while the cluster is green, and none if it would stop the only master or data node of several nodes. */
+/**
+ * The default allows one eviction while the cluster is green, and none if it would stop the only master or data node of
+ * several nodes.
+ */
 function operatorBudget(spec: SpecField, pools: readonly Pool[]): DisruptionBudget | undefined {
   if (spec.isSet) return spec.at('spec').isSet ? spec.at('spec').budget(totalReplicas(pools)) : undefined;
   const single =

@@ -5,7 +5,9 @@ import { quorumPart } from '../parts/quorum';
 import { Part, Pool } from '../system';
 import { GALERA_QUORUM, MARIADB, MYSQL, sourceReplicaPart } from '../systems/mysql';
 
-/** With Galera or replication, the operator's budget keeps half of the pods. It recovers Galera after a complete outage. */
+/**
+ * With Galera or replication, the operator's budget keeps half of the pods. It recovers Galera after a complete outage.
+ */
 export const MARIADB_OPERATOR: OperatorDefinition = {
   kinds: ['k8s.mariadb.com/MariaDB'],
   sources: ['galera', 'replication', 'high_availability'].map(

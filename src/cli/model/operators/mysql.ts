@@ -4,7 +4,10 @@ import { quorumPart } from '../parts/quorum';
 import { statelessPart } from '../parts/stateless';
 import { MYSQL } from '../systems/mysql';
 
-/** Oracle's operator. It starts the group again after a complete outage. Its budget covers the servers, but not the routers. */
+/**
+ * Oracle's operator. It starts the group again after a complete outage. Its budget covers the servers, but not the
+ * routers.
+ */
 export const MYSQL_OPERATOR: OperatorDefinition = {
   kinds: ['mysql.oracle.com/InnoDBCluster'],
   sources: ['https://github.com/mysql/mysql-operator/tree/trunk/mysqloperator/controller/innodbcluster'],

@@ -18,7 +18,10 @@ import { Pool, poolsWithRole } from '../system';
 import { MONGODB, replicaSetPart } from '../systems/mongodb';
 import { GALERA_QUORUM, MYSQL } from '../systems/mysql';
 
-/** Percona's operators for MongoDB and MySQL. By default a component has a required anti-affinity by node, and a budget for one eviction. */
+/**
+ * Percona's operators for MongoDB and MySQL. By default a component has a required anti-affinity by node, and a budget
+ * for one eviction.
+ */
 export const PERCONA: OperatorDefinition = {
   kinds: [
     'psmdb.percona.com/PerconaServerMongoDB',

@@ -143,7 +143,10 @@ interface PoolOptions {
   readonly volume?: Volume;
   /** The default is `member`. */
   readonly readiness?: Readiness;
-  /** Whether Kubernetes restarts the pods, independently of other pools. By default the operator restarts one pod at a time. */
+  /**
+   * Whether Kubernetes restarts the pods, independently of other pools. By default the operator restarts one pod at a
+   * time.
+   */
   readonly rollsAlone?: boolean;
   readonly budget?: DisruptionBudget;
   readonly demand: PodDemand;

@@ -2,7 +2,10 @@ import { podDemand, operatorPool, SpecField, findVersionTag } from './pools';
 import { OperatorDefinition } from '../definition';
 import { queuesDesign, RABBITMQ } from '../systems/rabbitmq';
 
-/** The operator creates no budget. A pod that stops waits until the quorum queues can spare it, which has the effect of a readiness probe. */
+/**
+ * The operator creates no budget. A pod that stops waits until the quorum queues can spare it, which has the effect of
+ * a readiness probe.
+ */
 export const RABBITMQ_OPERATOR: OperatorDefinition = {
   kinds: ['rabbitmq.com/RabbitmqCluster'],
   sources: ['https://www.rabbitmq.com/kubernetes/operator/using-operator'],

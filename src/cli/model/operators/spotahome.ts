@@ -3,7 +3,10 @@ import { OperatorDefinition } from '../definition';
 import { Volume } from '../read/storage';
 import { REDIS, redisFixedPrimaryPart, redisFailoverPart } from '../systems/redis';
 
-/** The operator's budgets keep two servers and two Sentinels, or one of each with fewer than three servers. Data is in an emptyDir by default. */
+/**
+ * The operator's budgets keep two servers and two Sentinels, or one of each with fewer than three servers. Data is in
+ * an emptyDir by default.
+ */
 export const SPOTAHOME: OperatorDefinition = {
   kinds: ['databases.spotahome.com/RedisFailover'],
   sources: ['https://github.com/spotahome/redis-operator/tree/master/operator/redisfailover/service'],

@@ -13,8 +13,9 @@ import { COMBINED_ROLE, KAFKA, kafkaDesign, kafkaRole, Topic } from '../systems/
 import { ZOOKEEPER } from '../systems/zookeeper';
 
 /**
- * The operator restarts one pod at a time, and waits for in-sync replicas. Evictions only wait for Ready, which a broker is before its replicas
- * are in sync, unless the Drain Cleaner hands them to the operator. `rack` places no pods.
+ * The operator restarts one pod at a time, and waits for in-sync replicas. Evictions only wait for Ready, which a
+ * broker is before its replicas are in sync, unless the Drain Cleaner hands them to the operator. `rack` places no
+ * pods.
  */
 export const STRIMZI: OperatorDefinition = {
   kinds: ['kafka.strimzi.io/Kafka'],

@@ -1,7 +1,10 @@
 import { RecognizedServer } from '../read/recognize';
 import { Part } from '../system';
 
-/** Returns a part for a server that gets another name with each pod, and then refuses to start on its own volume. Other servers have none. */
+/**
+ * Returns a part for a server that gets another name with each pod, and then refuses to start on its own volume. Other
+ * servers have none.
+ */
 export function changingIdentityParts({ pool, data }: RecognizedServer): Part[] {
   if (!data?.refusal || !data.identity) return [];
   const { reason, change } = data.refusal;

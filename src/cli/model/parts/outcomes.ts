@@ -1,6 +1,9 @@
 import { DownPod, Outcome, Pool } from '../system';
 
-/** Returns the outcome of an outage that interrupts the service: `pauses` if the pods that can be rescheduled restore it, and otherwise `stops-until-repaired`. `interrupts` returns whether the part fails without the given pods. */
+/**
+ * Returns the outcome of an outage that interrupts the service: `pauses` if the pods that can be rescheduled restore
+ * it, and otherwise `stops-until-repaired`. `interrupts` returns whether the part fails without the given pods.
+ */
 export function interruptionOutcome(
   down: readonly DownPod[],
   interrupts: (down: readonly DownPod[]) => boolean,

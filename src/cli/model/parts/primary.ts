@@ -77,11 +77,20 @@ export function fixedPrimaryPart(pools: readonly Pool[], options: FixedPrimaryOp
 }
 
 export interface FailoverOptions extends ReplicationOptions {
-  /** The pods that elect a primary, and how many of them an election needs; by default a majority. Without voters, something outside of the system promotes a replica, such as an operator. */
+  /**
+   * The pods that elect a primary, and how many of them an election needs; by default a majority. Without voters,
+   * something outside of the system promotes a replica, such as an operator.
+   */
   readonly voters?: { readonly pools: readonly Pool[]; readonly needs?: number };
-  /** The number of primaries among the members. They elect a replacement by majority, and any member may be the replica of any of them. */
+  /**
+   * The number of primaries among the members. They elect a replacement by majority, and any member may be the replica
+   * of any of them.
+   */
   readonly shards?: number;
-  /** Whether a replica is promoted only if it is sure to have all acknowledged writes. Otherwise the change that ensures it. */
+  /**
+   * Whether a replica is promoted only if it is sure to have all acknowledged writes. Otherwise the change that ensures
+   * it.
+   */
   readonly checked?: true | { readonly change: string };
   /** The change that makes the operator switch over in a rolling restart, if it restarts the primary in place. */
   readonly restartsInPlace?: Pick<Outcome, 'change' | 'fields'>;

@@ -9,7 +9,9 @@ export interface QuorumOptions {
   readonly writesToAll?: boolean;
   /** Whether a member that shuts down gracefully leaves the group, so that the majority becomes smaller. */
   readonly shrinks?: boolean;
-  /** The step that a person must take after a majority crashed or all members were down, and the change that avoids it. */
+  /**
+   * The step that a person must take after a majority crashed or all members were down, and the change that avoids it.
+   */
   readonly recovery?: { readonly step: string; readonly change: string };
   readonly fields?: readonly DecidingField[];
 }

@@ -20,7 +20,10 @@ export interface ReplicatedDataOptions {
   readonly fields?: readonly DecidingField[];
 }
 
-/** Returns the part for data that is split into units, such as partitions, each with copies on some of the members. The unit with the most copies on the failed members decides the verdict. */
+/**
+ * Returns the part for data that is split into units, such as partitions, each with copies on some of the members. The
+ * unit with the most copies on the failed members decides the verdict.
+ */
 export function replicatedDataPart(pools: readonly Pool[], options: ReplicatedDataOptions): Part {
   const [size, role] = [totalReplicas(pools), commonRole(pools)];
   const total = Math.max(1, Math.min(options.copies, size));

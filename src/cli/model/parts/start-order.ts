@@ -4,8 +4,8 @@ import { Part } from '../system';
 import { decidingField, describeShare } from '../words';
 
 /**
- * Returns a part for each StatefulSet that can't start again after all its pods stopped: it creates the second pod only when the first is Ready,
- * and the readiness probe of the first, which matches `needsPeers`, needs the others.
+ * Returns a part for each StatefulSet that can't start again after all its pods stopped: it creates the second pod only
+ * when the first is Ready, and the readiness probe of the first, which matches `needsPeers`, needs the others.
  * Source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-management-policies
  */
 export function startDeadlockParts(servers: readonly ServerPool[], needsPeers: RegExp): Part[] {

@@ -6,7 +6,10 @@ import { at } from '../../../core/manifests/value';
 import { DisruptionBudget, totalReplicas, PodSet } from '../system';
 import { decidingField } from '../words';
 
-/** Returns a budget over a number of pods. One with neither limit allows no eviction (Kubernetes, pkg/controller/disruption/disruption.go). */
+/**
+ * Returns a budget over a number of pods. One with neither limit allows no eviction (Kubernetes,
+ * pkg/controller/disruption/disruption.go).
+ */
 export function readBudget(source: KubeObject, path: string, spec: unknown, pods: number): DisruptionBudget {
   const key =
     at(spec, 'minAvailable') !== undefined && at(spec, 'maxUnavailable') === undefined

@@ -1,5 +1,6 @@
 /*
- * Finds the Secrets that controllers and Jobs create for the objects of an input, so that they are not reported as missing.
+ * Finds the Secrets that controllers and Jobs create for the objects of an input, so that they are not reported as
+ * missing.
  */
 
 import { Inventory } from './inventory';
@@ -32,7 +33,9 @@ const SECRET_NAMES_BY_KIND: Readonly<Record<string, SecretNamesReader>> = {
   'secrets.hashicorp.com/VaultStaticSecret': ({ spec }) => [at(spec, 'destination', 'name')],
 };
 
-/** The Jobs of this library list the Secrets in their variables, and those of grants in the Role that may patch them. */
+/**
+ * The Jobs of this library list the Secrets in their variables, and those of grants in the Role that may patch them.
+ */
 function secretsOfJob(job: KubeObject, inventory: Inventory): unknown[] {
   if (labelOf(job, MANAGED_BY_LABEL) !== MANAGED_BY_VALUE) return [];
   const readList = (variable: string) => readJobListVariable(job, variable, inventory);

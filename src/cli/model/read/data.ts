@@ -141,7 +141,11 @@ function imageLayout(found: FoundFamily | undefined, version: string | undefined
   return typeof layout === 'function' ? layout(version === undefined ? undefined : Number.parseInt(version)) : layout;
 }
 
-/** Returns the configured values of a folder: first from the command line, then from variables, then from files. Values in scripts are uncertain because the line may not run, and so are conflicting values because the files may be for different roles. */
+/**
+ * Returns the configured values of a folder: first from the command line, then from variables, then from files. Values
+ * in scripts are uncertain because the line may not run, and so are conflicting values because the files may be for
+ * different roles.
+ */
 function folderCandidates(
   { variables = [], pattern, ambiguous }: FolderSettings,
   settings: Settings,
@@ -199,7 +203,9 @@ function containsPath(folder: string, path: string): boolean {
   return `${path}/`.startsWith(`${folder}/`);
 }
 
-/** Returns the volume of a folder that is deleted with its pod. A durable volume beside it shows that this is a mistake. */
+/**
+ * Returns the volume of a folder that is deleted with its pod. A durable volume beside it shows that this is a mistake.
+ */
 function ephemeralFolderVolume(
   source: KubeObject,
   { path, field, mount, hiddenBy }: DataFolder,

@@ -8,7 +8,10 @@ import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../../render/builtin/name
 /** A group of a user's engine, as its workloads describe it. */
 export type DeclaredGroup = Omit<GroupPlan, 'components'>;
 
-/** Returns the groups that a workload of a user's engine belongs to. Other objects have none, and neither has one with a damaged annotation. */
+/**
+ * Returns the groups that a workload of a user's engine belongs to. Other objects have none, and neither has one with a
+ * damaged annotation.
+ */
 export function readDeclaredGroups(object: KubeObject | undefined): DeclaredGroup[] {
   const text =
     labelOf(object, MANAGED_BY_LABEL) === MANAGED_BY_VALUE ? annotationOf(object, GROUPS_ANNOTATION) : undefined;

@@ -27,7 +27,9 @@ export interface FoundFamily {
   readonly certain: boolean;
 }
 
-/** Returns the family of an image. A mirror of Bitnami's image is recognized by its tag or by the paths of its mounts. */
+/**
+ * Returns the family of an image. A mirror of Bitnami's image is recognized by its tag or by the paths of its mounts.
+ */
 export function findImageFamily(
   { repository, name, tag }: Image,
   families: readonly ImageFamily[],

@@ -120,7 +120,9 @@ export function looksLikeDatabase(workload: KubeObject, inventory: Inventory): b
   );
 }
 
-/** The stream processors, connectors and exporters of this library keep their state in another system, or in a store. */
+/**
+ * The stream processors, connectors and exporters of this library keep their state in another system, or in a store.
+ */
 function keepsStateElsewhere(workload: KubeObject, inventory: Inventory): boolean {
   if (!isLibraryObject(workload)) return false;
   const restoresState = annotationOf(workload, RESTORES_STATE_ANNOTATION) === 'true';
@@ -140,7 +142,10 @@ function keepsStateElsewhere(workload: KubeObject, inventory: Inventory): boolea
 /** The volume of a `SharedVolume` that the program does not create. Like a bucket, it is outside of the input. */
 const EXISTING_SHARED_VOLUME = /^shared-\d+$/;
 
-/** Whether a PVC is one of this library and not node-local. Synthesis has checked it against the declared guarantees, but had no access to its StorageClass. */
+/**
+ * Whether a PVC is one of this library and not node-local. Synthesis has checked it against the declared guarantees,
+ * but had no access to its StorageClass.
+ */
 function isDurableStoreClaim(claim: KubeObject, inventory: Inventory): boolean {
   return isLibraryObject(claim) && readClaimVolume(claim, 'spec', claim.spec, inventory).storage.value !== 'node';
 }

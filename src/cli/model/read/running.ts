@@ -19,7 +19,10 @@ const NO_ZONE = 'unknown';
 
 const NAME_COLLATOR = new Intl.Collator('en', { numeric: true });
 
-/** Returns the StatefulSet or Deployment that a pod belongs to, as `StatefulSet db`. An operator's own pods count as a StatefulSet. */
+/**
+ * Returns the StatefulSet or Deployment that a pod belongs to, as `StatefulSet db`. An operator's own pods count as a
+ * StatefulSet.
+ */
 function workloadKeys(pod: KubeObject): string[] {
   const { name } = objectNameOf(pod);
   const [owner] = asMaps(at(pod, 'metadata', 'ownerReferences'));
@@ -43,7 +46,10 @@ const podsByLabels = memoize((inventory: Inventory) =>
   ),
 );
 
-/** Returns the pods of a StatefulSet or Deployment. Evicted pods of a Deployment stay in the API server after they are replaced. */
+/**
+ * Returns the pods of a StatefulSet or Deployment. Evicted pods of a Deployment stay in the API server after they are
+ * replaced.
+ */
 export function podsOfWorkload(
   workload: KubeObject,
   inventory: Inventory,
@@ -74,7 +80,10 @@ export function findNodeOfPod(pod: KubeObject, inventory: Inventory): KubeObject
   return inventory.findByName('Node', at(pod, 'spec', 'nodeName'), pod);
 }
 
-/** Returns an object or undefined for each member of a pool. During a rollout or a scale-in, a pool has more pods than members. */
+/**
+ * Returns an object or undefined for each member of a pool. During a rollout or a scale-in, a pool has more pods than
+ * members.
+ */
 function assignPodsToMembers(
   pool: Pool,
   pods: readonly KubeObject[],

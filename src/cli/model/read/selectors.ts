@@ -29,7 +29,10 @@ export function selectorMatches(selector: unknown, labels: Record<string, string
 /** Returns the pod sets that a selector matches in a namespace. */
 export type SelectInNamespace = (namespace: string | undefined, selector: unknown) => PodSet[];
 
-/** Returns a function that finds the pod sets that a selector matches. It tests only those with the selector's rarest label. */
+/**
+ * Returns a function that finds the pod sets that a selector matches. It tests only those with the selector's rarest
+ * label.
+ */
 export function selectorIndex(templates: readonly PodSet[]): SelectInNamespace {
   const labelKeys = (labels: unknown) => ['', ...Object.entries(toLabels(labels)).map((label) => label.join('='))];
   const index = groupByKeys(templates, ({ source, labels }) =>
@@ -44,7 +47,10 @@ export function selectorIndex(templates: readonly PodSet[]): SelectInNamespace {
       .filter(({ labels }) => selectorMatches(selector, labels));
 }
 
-/** Returns the keys under which `lookUpInNamespaceOf` finds an object in an index. Many namespaces may have objects with the same name or labels. */
+/**
+ * Returns the keys under which `lookUpInNamespaceOf` finds an object in an index. Many namespaces may have objects with
+ * the same name or labels.
+ */
 export function namespacedIndexKeys(object: KubeObject, key: string): string[] {
   return [key, `${key}\n${objectNameOf(object).namespace ?? ''}`];
 }

@@ -26,8 +26,9 @@ interface Variable extends SettingsText {
 const UNRELATED_CONFIG_MAPS = /kube-root-ca|jmx|metrics|exporter|log4j/;
 
 /**
- * The settings of a server, wherever they are written. Variables come first, then the command line, configuration files, and scripts.
- * Names match in any case and with any of `.`, `_` and `-`; a variable may have a prefix, so `min.insync.replicas` finds `KAFKA_MIN_INSYNC_REPLICAS`.
+ * The settings of a server, wherever they are written. Variables come first, then the command line, configuration
+ * files, and scripts. Names match in any case and with any of `.`, `_` and `-`; a variable may have a prefix, so
+ * `min.insync.replicas` finds `KAFKA_MIN_INSYNC_REPLICAS`.
  */
 export class Settings {
   /** Reads the settings of a container. Files of the whole pod count, because init containers often copy them. */
@@ -179,7 +180,10 @@ export class Settings {
     return found && /^(true|yes|on|1)$/i.test(found.value) ? found : undefined;
   }
 
-  /** Returns the first match in the names of variables or in the texts. The value is the first group, or the whole match. */
+  /**
+   * Returns the first match in the names of variables or in the texts. The value is the first group, or the whole
+   * match.
+   */
   public find(pattern: RegExp): SourcedValue<string> | undefined {
     for (const { source, path, text } of [
       ...this.variables.map((one) => ({ ...one, text: one.name })),
@@ -237,7 +241,10 @@ function patternsForSetting(name: string): { variable: RegExp; text: RegExp } {
   return patterns;
 }
 
-/** Returns the explanation and the change for a setting that may be in ConfigMaps or Secrets that the input lacks, or undefined if it lacks none. */
+/**
+ * Returns the explanation and the change for a setting that may be in ConfigMaps or Secrets that the input lacks, or
+ * undefined if it lacks none.
+ */
 export function explainMissingConfig(
   setting: string,
   { missing }: Settings,

@@ -21,7 +21,10 @@ const STORAGE_CLASS = 'storage.k8s.io/StorageClass';
 /** Matches provisioners of node-local volumes. If the input lacks the StorageClass, its name is matched instead. */
 const LOCAL_PROVISIONER =
   /no-provisioner|host-?path|(^|[./-])local([./-]|$)|topolvm|directpv|zfs\.csi\.openebs|lvmpv|zfspv|localpv|^lvms-|rawfile/i;
-/** The parameters with the number of copies in Longhorn, Mayastor, Portworx and LINSTOR, which keep volumes on the disks of nodes. */
+/**
+ * The parameters with the number of copies in Longhorn, Mayastor, Portworx and LINSTOR, which keep volumes on the disks
+ * of nodes.
+ */
 const REPLICA_COUNT_PARAMETER = /^(numberOfReplicas|repl|(linstor\.csi\.linbit\.com\/)?(placementCount|autoPlace))$/;
 /** Provisioners of file systems, and parameters of disks, that several zones can mount. */
 const REGIONAL_STORAGE = /\befs\b|nfs|filestore|file\.csi|azure-file|cephfs|regional-pd|_ZRS|high-availability/i;
@@ -148,7 +151,10 @@ export function isDurable({ volume }: Mount): boolean {
   return volume.storage.value !== 'pod';
 }
 
-/** Returns the mount that probably holds the data of a container: the most durable one, and of those one with "data" in its name. */
+/**
+ * Returns the mount that probably holds the data of a container: the most durable one, and of those one with "data" in
+ * its name.
+ */
 export function likelyDataMount(mounts: readonly Mount[]): Mount | undefined {
   const candidates = mounts.filter(({ path }) => !NON_DATA_PATH.test(path));
   const durable = candidates.filter(isDurable);

@@ -63,7 +63,10 @@ function probeReadiness(handler: string | undefined): Readiness {
   return handler === 'tcpSocket' ? 'port' : 'member';
 }
 
-/** Returns how many pods a rolling restart stops at once. With `OnDelete`, a person deletes one pod of the system at a time, and waits until it is Ready. */
+/**
+ * Returns how many pods a rolling restart stops at once. With `OnDelete`, a person deletes one pod of the system at a
+ * time, and waits until it is Ready.
+ */
 export function readRestartBatchSize(
   { source, replicas }: PodSet,
   hasData: boolean,

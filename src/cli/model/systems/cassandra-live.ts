@@ -35,7 +35,10 @@ function memberFaults(output: CheckOutput): Fault[] {
     : [{ ...baseFault, text: `does not answer nodetool${error && `: ${error}`}`, page: MEMBER_DOWN_PAGE }];
 }
 
-/** Compares the members' views of the ring. The view of a member that reaches no other member is not evidence against the others. */
+/**
+ * Compares the members' views of the ring. The view of a member that reaches no other member is not evidence against
+ * the others.
+ */
 function ringFaults({ outputs, members, inventory }: CheckResults): Fault[] {
   // the ring lists a member under the address of its Service, and a replacement under that of its pod
   const addresses = ({ name, object, pool }: RunningPod) => [

@@ -65,8 +65,9 @@ function readFixedAnnotation(source: KubeObject, name: string): SourcedValue<str
 }
 
 /**
- * The nodes of one datacenter. A keyspace has no default for its copies, so they are only known if this library has declared the cluster in `source`.
- * Clients are assumed to use a quorum, unless such a cluster accepts writes to one copy.
+ * The nodes of one datacenter. A keyspace has no default for its copies, so they are only known if this library has
+ * declared the cluster in `source`. Clients are assumed to use a quorum, unless such a cluster accepts writes to one
+ * copy.
  */
 export function keyspacesPart(
   pools: readonly Pool[],

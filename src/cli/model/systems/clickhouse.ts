@@ -36,7 +36,10 @@ function shardOf({ settings, labels, name }: ServerPool): string {
   return settings.variable('shard.id')?.value ?? labels.shard ?? /shard-?\d+/.exec(name)?.[0] ?? '';
 }
 
-/** The servers of one shard. Only replicated table engines have copies, and an insert waits for them only with insert_quorum. */
+/**
+ * The servers of one shard. Only replicated table engines have copies, and an insert waits for them only with
+ * insert_quorum.
+ */
 export function tablesPart(pools: readonly Pool[]): UncertainPart {
   const table = { of: 'table', change: 'use replicated tables with insert_quorum' };
   return {

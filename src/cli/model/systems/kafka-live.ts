@@ -93,7 +93,10 @@ function findIsolatedLeader(underMinIsr: readonly Partition[], ready: readonly R
   return remaining.size === 1 && othersAreReady ? byId.get([...remaining][0]) : undefined;
 }
 
-/** Returns a fault for each Ready member that lags behind the metadata quorum. In the output, a member with a replaced disk has two rows, and one that has been down for long has none. */
+/**
+ * Returns a fault for each Ready member that lags behind the metadata quorum. In the output, a member with a replaced
+ * disk has two rows, and one that has been down for long has none.
+ */
 function quorumFaults(results: CheckResults): Fault[] {
   const rows = factRows(results, 'node');
   if (rows.length === 0) return [];

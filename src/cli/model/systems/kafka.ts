@@ -104,7 +104,10 @@ export function kafkaRole({ broker, controller }: Record<'broker' | 'controller'
   return broker ? COMBINED_ROLE : 'controller';
 }
 
-/** Returns a text that contains the server's `process.roles`. If brokers and controllers share a ConfigMap, their names decide. */
+/**
+ * Returns a text that contains the server's `process.roles`. If brokers and controllers share a ConfigMap, their names
+ * decide.
+ */
 function readProcessRoles({ settings, names }: Server): string {
   const valuesInFiles = new Set(settings.valuesInTexts('process.roles').map(({ value }) => value));
   const configured = settings.variable('process.roles')?.value;
@@ -125,7 +128,10 @@ const jobsByInstance = memoize((inventory: Inventory) =>
   groupByKeys(inventory.ofKind('batch/Job'), (job) => [labelOf(job, INSTANCE) ?? []].flat()),
 );
 
-/** Returns the table of topics from a Job's ConfigMaps, where this library puts a table that is too long for the variable. */
+/**
+ * Returns the table of topics from a Job's ConfigMaps, where this library puts a table that is too long for the
+ * variable.
+ */
 function mountedTopics(job: KubeObject, inventory: Inventory): string {
   return asMaps(podSpecOf(job).volumes)
     .map((volume) => inventory.findByName('ConfigMap', at(volume, 'configMap', 'name'), job))
@@ -133,7 +139,10 @@ function mountedTopics(job: KubeObject, inventory: Inventory): string {
     .join('\n');
 }
 
-/** Returns the topics that Jobs of the same instance create: with `kafka-topics.sh`, or from this library's table of name, partitions and copies. */
+/**
+ * Returns the topics that Jobs of the same instance create: with `kafka-topics.sh`, or from this library's table of
+ * name, partitions and copies.
+ */
 function topicsOfJobs({ source, labels }: Pool, inventory: Inventory): Topic[] {
   const jobs = (jobsByInstance(inventory).get(labels[INSTANCE]) ?? []).filter((job) =>
     sharesNamespace(objectNameOf(job).namespace, objectNameOf(source).namespace),
@@ -168,7 +177,10 @@ interface KafkaOptions {
   readonly unset?: Pick<UncertainPart, 'missing' | 'change'>;
 }
 
-/** Producers use acks=all, their default. Topics that clients create have default.replication.factor copies, by default 1. */
+/**
+ * Producers use acks=all, their default. Topics that clients create have default.replication.factor copies, by
+ * default 1.
+ */
 export function kafkaDesign(
   brokers: readonly Pool[],
   controllers: readonly Pool[],

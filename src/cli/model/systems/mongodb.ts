@@ -90,8 +90,8 @@ function possibleReplicaSetPart(pools: readonly ServerPool[]): UncertainPart {
 const FIRST_MAJORITY_VERSION = 5;
 
 /**
- * The default write concern is a majority. It is 1 in old versions, and if there is an arbiter and the members with data are no more than a majority.
- * `concern` is the default that an operator sets instead.
+ * The default write concern is a majority. It is 1 in old versions, and if there is an arbiter and the members with
+ * data are no more than a majority. `concern` is the default that an operator sets instead.
  */
 export function replicaSetPart(pools: readonly Pool[], version: string | undefined, concern?: string): Part {
   const members = pools.filter(({ role }) => role !== 'arbiter');

@@ -12,7 +12,10 @@ import { DecidingField } from '../report';
 import { Part, totalReplicas } from '../system';
 import { decidingField } from '../words';
 
-/* A system that a user's engine of `DataCluster` runs. Its replication is taken from the engine's plan, and its pods and volumes from the manifests. */
+/*
+ * A system that a user's engine of `DataCluster` runs. Its replication is taken from the engine's plan, and its pods
+ * and volumes from the manifests.
+ */
 
 const MATCHES_NOTHING = /(?!)/;
 

@@ -89,7 +89,10 @@ export const POSTGRESQL: SystemDefinition = {
   },
 };
 
-/** Source: the Dockerfiles of https://github.com/docker-library/postgres, where version 18 moved the folder and the volume. */
+/**
+ * Source: the Dockerfiles of https://github.com/docker-library/postgres, where version 18 moved the folder and the
+ * volume.
+ */
 function officialLayout(major?: number): ImageLayout {
   if (major === undefined) return { folders: [] };
   if (major < 18) return { folders: ['/var/lib/postgresql/data'], volumes: ['/var/lib/postgresql/data'] };
@@ -119,7 +122,10 @@ export function manualFailoverPart(pools: readonly Pool[], settings: Settings): 
   });
 }
 
-/** Patroni in synchronous mode promotes only a synchronous standby. Unless the mode is strict, a primary without standbys accepts writes. */
+/**
+ * Patroni in synchronous mode promotes only a synchronous standby. Unless the mode is strict, a primary without
+ * standbys accepts writes.
+ */
 export function patroniPart(pools: readonly Pool[], settings: Settings): Part {
   if (totalReplicas(pools) === 1) return manualFailoverPart(pools, settings);
   const mode = settings.get('synchronous.mode');

@@ -32,7 +32,10 @@ export const PULSAR: SystemDefinition = {
     return role === 'bookkeeper' || role === 'standalone' ? 'bookie' : role;
   },
 
-  /** By default a ledger is written to two bookies, and both confirm. A new ledger needs as many bookies as its ensemble. */
+  /**
+   * By default a ledger is written to two bookies, and both confirm. A new ledger needs as many bookies as its
+   * ensemble.
+   */
   design(servers) {
     const [bookies, brokers, proxies] = ['bookie', 'broker', 'proxy'].map((role) => poolsWithRole(servers, role));
     const settings = mergedSettings(brokers);
@@ -66,7 +69,8 @@ function variableNames(setting: string): string[] {
 }
 
 /**
- * A bookie is named after its IP address by default. It writes that id into its folders, and does not start with another one.
+ * A bookie is named after its IP address by default. It writes that id into its folders, and does not start with
+ * another one.
  * Source: https://github.com/apache/bookkeeper/blob/master/conf/bk_server.conf
  */
 function readBookieId(names: PodNames, settings: Settings): ServerIdentity | undefined {

@@ -58,8 +58,8 @@ export const RABBITMQ: SystemDefinition = {
 };
 
 /**
- * The data is in a subfolder with the node name, which is `rabbit@<hostname>` by default. In a folder that RABBITMQ_MNESIA_DIR fixes, a node
- * with another name waits for the former one.
+ * The data is in a subfolder with the node name, which is `rabbit@<hostname>` by default. In a folder that
+ * RABBITMQ_MNESIA_DIR fixes, a node with another name waits for the former one.
  * Sources: https://hub.docker.com/_/rabbitmq, https://github.com/helm/charts/pull/247,
  * https://github.com/bitnami/bitnami-docker-rabbitmq/pull/23
  */
@@ -88,7 +88,10 @@ function readNodeName(names: PodNames, settings: Settings, family?: ImageFamily)
 const BOOT_COMPLETE_PROBE =
   /api\/(health|aliveness)|check_(running|local_alarms|port_connectivity|virtual_hosts)|node_health_check|\bstatus\b/;
 
-/** A queue is classic by default, with one copy. A quorum queue has three. Before version 4, a policy can mirror classic queues. */
+/**
+ * A queue is classic by default, with one copy. A quorum queue has three. Before version 4, a policy can mirror classic
+ * queues.
+ */
 export function queuesDesign(pools: readonly Pool[], settings: Settings): SystemDesign {
   const type = settings.get('default.queue.type');
   const change = 'set default_queue_type = quorum';

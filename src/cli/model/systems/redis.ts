@@ -115,8 +115,8 @@ function hasAppendOnlyFile(settings: Settings): boolean {
 }
 
 /**
- * Whether the server has the defaults of its project: snapshots, and no append-only file. Other images bring their own configuration,
- * and a script that the input doesn't show may set anything.
+ * Whether the server has the defaults of its project: snapshots, and no append-only file. Other images bring their own
+ * configuration, and a script that the input doesn't show may set anything.
  */
 function usesDefaults({ image, settings, command }: ServerPool): boolean {
   const repackaged =
@@ -134,7 +134,10 @@ const podsWithOwnService = memoize(
     ),
 );
 
-/** Several equal servers may be a cluster if their configuration is missing, unless a Service leads only to the first one. */
+/**
+ * Several equal servers may be a cluster if their configuration is missing, unless a Service leads only to the first
+ * one.
+ */
 function partWithoutSentinel(pools: readonly ServerPool[], inventory: Inventory): Part | UncertainPart {
   const [{ name, role, replicas }] = pools;
   const settings = mergedSettings(pools);

@@ -16,7 +16,10 @@ import { readTextFile } from '../kustomization';
 export const RESOURCES_FINALIZER = 'resources-finalizer.argocd.argoproj.io';
 const MAX_APPLICATIONS = 5000;
 
-/** Returns the Applications of a set, or undefined if that needs a cluster, a network, or Go template features that `template.ts` does not support. */
+/**
+ * Returns the Applications of a set, or undefined if that needs a cluster, a network, or Go template features that
+ * `template.ts` does not support.
+ */
 export function generateApplications(set: KubeObject, folders: FolderIndex): KubeObject[] | undefined {
   const spec = asMap(set.spec);
   if (spec.templatePatch) return undefined;

@@ -34,7 +34,10 @@ const CONTROLLERS = new Map<string, Controller>([
 const MAX_OWNERS = 10_000;
 const MAX_OWNER_DEPTH = 20;
 
-/** Whether Argo CD or Flux deploys other objects for this one. The Kustomization that first creates the runtimes of a chart is no owner, because the chart's own Kustomization takes them over. */
+/**
+ * Whether Argo CD or Flux deploys other objects for this one. The Kustomization that first creates the runtimes of a
+ * chart is no owner, because the chart's own Kustomization takes them over.
+ */
 export function isOwner(object: KubeObject): boolean {
   return CONTROLLERS.has(groupKindOf(object)) && annotationOf(object, CREATED_FIRST_ANNOTATION) === undefined;
 }
@@ -115,7 +118,10 @@ export class Delivery {
     }
   }
 
-  /** Returns the owners that no other owner seems to deploy. The others must be reached through their parent, whose patches and variables may change them. */
+  /**
+   * Returns the owners that no other owner seems to deploy. The others must be reached through their parent, whose
+   * patches and variables may change them.
+   */
   private rootsAmong(candidates: readonly InputObject[]): InputObject[] {
     const namedBy = groupByKeys(candidates, (candidate) => this.filesNamedBy(candidate));
     return candidates.filter((candidate) =>
@@ -291,7 +297,10 @@ function realSourceFile(object: KubeObject): string {
   return name === 'standard input' ? name : realpathSync(name);
 }
 
-/** Returns an environment for each deployment, named after its folder. If a name repeats or is in `usedNames`, the owner's name is added. */
+/**
+ * Returns an environment for each deployment, named after its folder. If a name repeats or is in `usedNames`, the
+ * owner's name is added.
+ */
 export function deploymentEnvironments(
   deployments: readonly DeployedSource[],
   usedNames: ReadonlySet<string>,

@@ -76,7 +76,9 @@ function resourcesIn(folder: string, folders: FolderIndex): string[] {
   return [...new Set(resources)];
 }
 
-/** Returns the patches and images of a Kustomization or a post renderer, with those in the fields of former versions. */
+/**
+ * Returns the patches and images of a Kustomization or a post renderer, with those in the fields of former versions.
+ */
 function patchesOf({ patches, patchesStrategicMerge, patchesJson6902, images }: Fields): Fields {
   return {
     images,
@@ -179,7 +181,10 @@ function readChartReference(helmRelease: KubeObject, context: OwnerContext): Cha
   };
 }
 
-/** Returns the values of a HelmRelease and its ConfigMaps, and the references that were not read. Those of Secrets must not reach the output. */
+/**
+ * Returns the values of a HelmRelease and its ConfigMaps, and the references that were not read. Those of Secrets must
+ * not reach the output.
+ */
 function readReleaseValues(helmRelease: KubeObject, context: OwnerContext): { values: Fields; unread: Fields[] } {
   const inline = asMap(at(helmRelease, 'spec', 'values'));
   const unread: Fields[] = [];

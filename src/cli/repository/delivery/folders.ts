@@ -1,4 +1,7 @@
-/* Maps the paths in owners to files of the input. These paths begin at the root of a repository, while the input may be any folder of it. */
+/*
+ * Maps the paths in owners to files of the input. These paths begin at the root of a repository, while the input may be
+ * any folder of it.
+ */
 
 import { dirname, join, posix, relative, resolve, sep } from 'path';
 import { nonEmptyString } from './owner';
@@ -36,7 +39,10 @@ export class FolderIndex {
     }
   }
 
-  /** Assumes that the input belongs to the repository with the most paths that exist in it. The remotes of git would be wrong in a fork or a copy. */
+  /**
+   * Assumes that the input belongs to the repository with the most paths that exist in it. The remotes of git would be
+   * wrong in a fork or a copy.
+   */
   public identifyOwnRepository(references: readonly PathReference[]): void {
     const counts = new Map<string, number>();
     for (const { url, path } of references) {
@@ -57,7 +63,10 @@ export class FolderIndex {
     return this.ownRepositories.size > 0 && repositoryName(url) !== undefined && !this.isOwnRepository(url);
   }
 
-  /** Returns the local folder for a path. The root path exists in every repository, so it only matches if the input is known to belong to that repository. */
+  /**
+   * Returns the local folder for a path. The root path exists in every repository, so it only matches if the input is
+   * known to belong to that repository.
+   */
   public findFolder({ url, path }: PathReference, isOwn: boolean = this.isOwnRepository(url)): string | undefined {
     if (isRepositoryRoot(path) && !isOwn) return undefined;
     return this.candidatePaths({ url, path }).find((folder) => this.filesByFolder.has(folder));
@@ -129,7 +138,10 @@ function repositoryName(url: unknown): string | undefined {
     .pop();
 }
 
-/** Returns the test for a pattern with `*`, `**`, `?`, `[a-z]` and `{a,b}`. `crossesFolders`: whether `*` also matches `/`. */
+/**
+ * Returns the test for a pattern with `*`, `**`, `?`, `[a-z]` and `{a,b}`. `crossesFolders`: whether `*` also matches
+ * `/`.
+ */
 export function globMatcher(pattern: unknown, crossesFolders: boolean): (path: string) => boolean {
   const character = crossesFolders ? '.' : '[^/]';
   const translate = (text: string): string =>

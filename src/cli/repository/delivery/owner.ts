@@ -5,7 +5,10 @@
 import { objectKeyOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { Fields } from '../../../core/manifests/value';
 
-/** The controller that applies the objects of an owner. `Helm` is Flux's helm-controller, and `Flux` its kustomize-controller. */
+/**
+ * The controller that applies the objects of an owner. `Helm` is Flux's helm-controller, and `Flux` its
+ * kustomize-controller.
+ */
 export type Controller = 'Argo CD' | 'ApplicationSet' | 'Flux' | 'Helm';
 
 /** An Application, an ApplicationSet, a Kustomization of Flux or a HelmRelease. */

@@ -45,7 +45,10 @@ export interface ChartSource extends SourceBase {
   readonly skipsDefinitions: boolean;
   /** The fields of the kustomizations that change the output, in their order. */
   readonly postRenderers?: readonly Fields[];
-  /** Replaces the references to values in the owner's manifest with the merged values, so that a comparison shows their changes. */
+  /**
+   * Replaces the references to values in the owner's manifest with the merged values, so that a comparison shows their
+   * changes.
+   */
   inlineValues(values: Fields): void;
 }
 

@@ -1,5 +1,6 @@
 /*
- * Substitutes the variables of Flux's `postBuild`. A variable whose value is not in the repository stays as it is written.
+ * Substitutes the variables of Flux's `postBuild`. A variable whose value is not in the repository stays as it is
+ * written.
  * Source: https://github.com/fluxcd/pkg/blob/main/kustomize/kustomize_varsub.go
  */
 

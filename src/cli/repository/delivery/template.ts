@@ -1,5 +1,6 @@
 /*
- * Fills the template of an ApplicationSet. Go templates are supported as far as they use fields, `index` and pipes of text functions.
+ * Fills the template of an ApplicationSet. Go templates are supported as far as they use fields, `index` and pipes of
+ * text functions.
  * Source: Argo CD 3.2, applicationset/utils/utils.go
  */
 

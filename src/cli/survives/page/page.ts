@@ -55,7 +55,10 @@ export function htmlPage(report: Report, input: string, cost: Html | false = fal
   `.markup;
 }
 
-/** Permits the page's own style and script, and no request. The empty icon keeps browsers from asking a web server for one. */
+/**
+ * Permits the page's own style and script, and no request. The empty icon keeps browsers from asking a web server for
+ * one.
+ */
 function contentSecurityPolicy(style: string, code: string): string {
   const hash = (text: string) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
   return `default-src 'none'; style-src ${hash(style)}; script-src ${hash(code)}; img-src data:; base-uri 'none'; form-action 'none'`;

@@ -51,7 +51,10 @@ export function groupList(groups: readonly MemberGroup[]): Html {
   )}</ul>`;
 }
 
-/** The symbol of a group's members: a disk, a dashed disk for data that is deleted with the pod, or a hexagon without data. */
+/**
+ * The symbol of a group's members: a disk, a dashed disk for data that is deleted with the pod, or a hexagon without
+ * data.
+ */
 function groupIcon(groups: readonly MemberGroup[], group: string): Html {
   const index = groups.findIndex(({ name }) => name === group);
   const { storage } = groups[index];

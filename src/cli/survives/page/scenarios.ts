@@ -18,8 +18,8 @@ export interface Scenario extends Incident {
 }
 
 /**
- * Judges the incidents that a reader can choose for one system, so that the browser only shows results and can't disagree with the command.
- * Equal placements, results and scenarios are stored once.
+ * Judges the incidents that a reader can choose for one system, so that the browser only shows results and can't
+ * disagree with the command. Equal placements, results and scenarios are stored once.
  */
 export class Scenarios {
   public readonly placements = new DistinctList<Placement>();
@@ -30,7 +30,10 @@ export class Scenarios {
     this.addPlacement(system.running ?? system.placement);
   }
 
-  /** Returns the index of a placement. Nodes and members are sorted, so that placements that differ only in their order are one picture. */
+  /**
+   * Returns the index of a placement. Nodes and members are sorted, so that placements that differ only in their order
+   * are one picture.
+   */
   public addPlacement({ zones }: Placement): number {
     const nodesOf = ({ nodes }: Placement['zones'][number]) =>
       sortedByName(nodes).map(({ name, members }) => ({ name, members: sortedByName(members) }));

@@ -4,7 +4,10 @@ import { verdictBadge, judgementDetails, reasonParagraph } from './verdicts';
 import { Html, html, jsonElement } from '../../command/html';
 import { EVENT_LABELS, EventName, EVENTS, SITE_LOSS_LABEL, SystemReport } from '../../model/report';
 
-/** The id of a system's section, or of one of its findings. It contains no text from the manifests, and is unique if two systems have one name. */
+/**
+ * The id of a system's section, or of one of its findings. It contains no text from the manifests, and is unique if two
+ * systems have one name.
+ */
 export function elementId(index: number, event?: EventName): string {
   return `system-${index + 1}${event === undefined ? '' : `-${event}`}`;
 }

@@ -40,7 +40,10 @@ function validateCheckpoints(plan: WorkloadPlan, group: GroupPlan): Finding[] {
       ];
 }
 
-/** Whether the work is cheap enough to restart without a checkpoint. The rules for `delivery`, `recoveryPoint` and interruptible nodes still demand checkpoints of such work. */
+/**
+ * Whether the work is cheap enough to restart without a checkpoint. The rules for `delivery`, `recoveryPoint` and
+ * interruptible nodes still demand checkpoints of such work.
+ */
 function mayStartOver(plan: WorkloadPlan, group: GroupPlan): boolean {
   const hasAccelerators = componentsOf(plan, group).some(
     ({ resources }) => Object.keys(resources.devices ?? {}).length > 0,

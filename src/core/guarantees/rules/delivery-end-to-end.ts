@@ -93,7 +93,10 @@ function findSlowestCheckpoints(plan: WorkloadPlan): CheckpointTiming | undefine
   return timings.sort((a, b) => maxOpenTransactionSeconds(b) - maxOpenTransactionSeconds(a))[0];
 }
 
-/** The checkpoint interval, the checkpoint timeout with the name of its setting, and the duration of a restart, in seconds. */
+/**
+ * The checkpoint interval, the checkpoint timeout with the name of its setting, and the duration of a restart, in
+ * seconds.
+ */
 interface CheckpointTiming {
   readonly every: number;
   readonly takes: number;
@@ -101,7 +104,10 @@ interface CheckpointTiming {
   readonly resumes: number;
 }
 
-/** A transaction is open until the next checkpoint completes. If the work fails at that time, it is committed only after the restart. */
+/**
+ * A transaction is open until the next checkpoint completes. If the work fails at that time, it is committed only after
+ * the restart.
+ */
 function maxOpenTransactionSeconds({ every, takes, resumes }: CheckpointTiming): number {
   return every + takes + resumes;
 }

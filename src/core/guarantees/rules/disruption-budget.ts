@@ -95,7 +95,10 @@ function maxConcurrentEvictions(plan: WorkloadPlan, group: GroupPlan): number {
   }, 0);
 }
 
-/** All drained members may hold copies of the same piece of data. In groups of interchangeable pods, each pod counts as a copy. */
+/**
+ * All drained members may hold copies of the same piece of data. In groups of interchangeable pods, each pod counts as
+ * a copy.
+ */
 function totalCopies(plan: WorkloadPlan, group: GroupPlan): number {
   return replicatesData(group) ? group.copies : countGroupMembers(plan, group);
 }

@@ -28,7 +28,10 @@ function conflictFinding({ setting, got, expected, guarantee }: ConflictPlan): F
   };
 }
 
-/** Returns how to give up a guarantee. A setting can also contradict a prop such as `replicas`, where a lower value doesn't help. */
+/**
+ * Returns how to give up a guarantee. A setting can also contradict a prop such as `replicas`, where a lower value
+ * doesn't help.
+ */
 function suggestLowerGuarantee(guarantee: string): string | undefined {
   if (guarantee.startsWith('survives')) return 'lower guarantees.survives';
   return ['keepsAcknowledgedWrites', 'servesDuringMaintenance'].includes(guarantee)

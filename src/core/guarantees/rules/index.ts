@@ -27,7 +27,10 @@ import { STORAGE_SHARED } from './storage-shared';
 import { STORAGE_TOPOLOGY } from './storage-topology';
 import { UPDATE_SERIAL } from './update-serial';
 
-/** All rules in the order in which violations are reported: first missing parts of the declaration, then causes before their consequences. */
+/**
+ * All rules in the order in which violations are reported: first missing parts of the declaration, then causes before
+ * their consequences.
+ */
 export const RULES: RuleDefinition[] = [
   GUARANTEES_CONTRADICTION,
   RECOVERY_PROVIDED,

@@ -4,7 +4,10 @@ import { formatMiBOrGiB } from '../words';
 
 /** The largest share of the memory for the heap, if the system also depends on the page cache. */
 const SHARE_WITH_PAGE_CACHE = 0.5;
-/** The largest share without the page cache. The rest is for threads, code, direct buffers and tools in the same container. */
+/**
+ * The largest share without the page cache. The rest is for threads, code, direct buffers and tools in the same
+ * container.
+ */
 const SHARE_WITHOUT_PAGE_CACHE = 0.75;
 
 export const MEMORY_HEAP: RuleDefinition = {

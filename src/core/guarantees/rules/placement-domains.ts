@@ -31,9 +31,14 @@ export const PLACEMENT_DOMAINS: RuleDefinition = {
 
 interface PlacementLimits {
   readonly component: ComponentPlan;
-  /** 1 if each pod holds copies. For interchangeable pods: one less than all, so that they don't all run on one node. */
+  /**
+   * 1 if each pod holds copies. For interchangeable pods: one less than all, so that they don't all run on one node.
+   */
   readonly maxPerNode: number;
-  /** For pods with copies other rules calculate the limit. For interchangeable pods: one less than all, so that they don't all run in one zone. */
+  /**
+   * For pods with copies other rules calculate the limit. For interchangeable pods: one less than all, so that they
+   * don't all run in one zone.
+   */
   readonly maxPerZone: number;
 }
 

@@ -26,8 +26,8 @@ export const UPDATE_SERIAL: RuleDefinition = {
 };
 
 /**
- * Returns the components that must restart without interrupting clients. Run-to-completion components are never rolled; availability/pause checks whether
- * their work pauses.
+ * Returns the components that must restart without interrupting clients. Run-to-completion components are never rolled;
+ * availability/pause checks whether their work pauses.
  */
 function rollingComponents(plan: WorkloadPlan): ComponentPlan[] {
   const groups = redundantGroups(plan);

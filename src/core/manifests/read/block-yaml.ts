@@ -3,9 +3,9 @@ import { parsePlainKey } from './plain-value';
 import { Fields } from '../value';
 
 /*
- * Reads the YAML that most people and programs write: maps and lists by indentation, texts, literal blocks, and braces and brackets on
- * one line. It is about ten times faster than the package `yaml`, which also finds positions and comments. Documents with anything else
- * (aliases, types, folded blocks, mistakes) are parsed by that package.
+ * Reads the YAML that most people and programs write: maps and lists by indentation, texts, literal blocks, and braces
+ * and brackets on one line. It is about ten times faster than the package `yaml`, which also finds positions and
+ * comments. Documents with anything else (aliases, types, folded blocks, mistakes) are parsed by that package.
  */
 
 const BLANK = /^ *(#.*)?$/;
@@ -18,7 +18,10 @@ const NOT_PLAIN = /: |:$| #|\t/;
 /** Characters that end a line for some readers, that YAML forbids, or that are byte order marks. */
 const UNUSUAL_CHARACTER = /[\0-\x08\x0b-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/;
 
-/** Returns the value of a document with line feeds at the ends of its lines, or undefined if the document needs the complete parser. */
+/**
+ * Returns the value of a document with line feeds at the ends of its lines, or undefined if the document needs the
+ * complete parser.
+ */
 export function tryParseBlockYaml(text: string): { readonly value: unknown } | undefined {
   if (UNUSUAL_CHARACTER.test(text)) return undefined;
   try {

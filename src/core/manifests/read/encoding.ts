@@ -34,8 +34,8 @@ const UTF32_LE = [...UTF16_LE, 0, 0];
 const UTF32_BE = [0, 0, ...UTF16_BE];
 
 /**
- * Decodes bytes as kubectl does: UTF-8, or UTF-16 that begins with a byte order mark, which PowerShell writes. A text in UTF-16 or
- * UTF-32 without a mark consists of characters and null bytes by turns.
+ * Decodes bytes as kubectl does: UTF-8, or UTF-16 that begins with a byte order mark, which PowerShell writes. A text
+ * in UTF-16 or UTF-32 without a mark consists of characters and null bytes by turns.
  * https://github.com/kubernetes/cli-runtime/blob/master/pkg/resource/visitor.go (FileVisitor)
  */
 export function decodeLikeKubectl(bytes: Buffer): DecodedFile {

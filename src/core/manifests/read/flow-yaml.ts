@@ -89,7 +89,10 @@ export class FlowReader {
   }
 }
 
-/** Returns the value of a text without quotes. JSON has no `.inf` and `.nan`, so the complete parser reports their position. */
+/**
+ * Returns the value of a text without quotes. JSON has no `.inf` and `.nan`, so the complete parser reports their
+ * position.
+ */
 export function parseFiniteScalar(text: string): Scalar {
   const value = parsePlainScalar(text);
   return typeof value === 'number' && !Number.isFinite(value) ? deferToFullParser() : value;

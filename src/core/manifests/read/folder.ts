@@ -80,7 +80,10 @@ export function decodeManifestFile(name: string, bytes: Buffer): ManifestFile {
   return { name, text, ...(replaced && { replaced }) };
 }
 
-/** Returns the files with matching names in a folder and below it, or the file itself. Hidden files and links to nothing are omitted. */
+/**
+ * Returns the files with matching names in a folder and below it, or the file itself. Hidden files and links to nothing
+ * are omitted.
+ */
 export function listMatchingFiles(path: string, argumentName: string, namePattern: RegExp): string[] {
   try {
     return statSync(path).isDirectory() ? listFilesRecursively(path, namePattern, new Set()) : [path];

@@ -1,6 +1,6 @@
 /*
- * The value of a text without quotes, as kubectl reads it. It follows neither YAML 1.1 nor 1.2: `0o17`, `0644` and `08` are numbers,
- * while `e2`, `12e4567`, dates and `12:30:00` are texts.
+ * The value of a text without quotes, as kubectl reads it. It follows neither YAML 1.1 nor 1.2: `0o17`, `0644` and `08`
+ * are numbers, while `e2`, `12e4567`, dates and `12:30:00` are texts.
  * https://github.com/yaml/go-yaml/blob/v2/resolve.go
  */
 
@@ -64,7 +64,10 @@ function normalizeFloat(value: number): number | bigint {
   return normalizeInteger(BigInt(String(value)));
 }
 
-/** Returns a text without quotes as the key of a map. kubectl converts numbers and booleans to texts. Returns undefined for null, which kubectl refuses. */
+/**
+ * Returns a text without quotes as the key of a map. kubectl converts numbers and booleans to texts. Returns undefined
+ * for null, which kubectl refuses.
+ */
 export function parsePlainKey(text: string): string | undefined {
   const value = parsePlainScalar(text);
   if (typeof value === 'string') return value;

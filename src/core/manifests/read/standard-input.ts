@@ -16,7 +16,9 @@ export function readStandardInput(maxBytes: number): Buffer | undefined {
   return undefined;
 }
 
-/** Repeats the read if the parent process, such as npx, made the pipe non-blocking. Windows reports the end as an error. */
+/**
+ * Repeats the read if the parent process, such as npx, made the pipe non-blocking. Windows reports the end as an error.
+ */
 function readChunk(chunk: Buffer): number {
   for (;;) {
     try {

@@ -27,8 +27,8 @@ const TAG_PREFIX = 'tag:yaml.org,2002:';
 const MERGE_KEY = '<<';
 
 /*
- * The share of a document's values that aliases may yield: 99 % of up to 400,000 values, 10 % of 4,000,000 and more. These are the
- * limits of kubectl.
+ * The share of a document's values that aliases may yield: 99 % of up to 400,000 values, 10 % of 4,000,000 and more.
+ * These are the limits of kubectl.
  * https://github.com/yaml/go-yaml/blob/v2/decode.go (allowedAliasRatio)
  */
 const SMALL_DOCUMENT_VALUES = 400_000;
@@ -88,7 +88,10 @@ class NodeReader {
     return this.read(contents);
   }
 
-  /** Finds the node of each alias: the last one before it that has the anchor. Refuses texts that the package `yaml` accepts and kubectl does not. */
+  /**
+   * Finds the node of each alias: the last one before it that has the anchor. Refuses texts that the package `yaml`
+   * accepts and kubectl does not.
+   */
   private linkAliases(node: unknown, anchors: Map<string, Node>, inBrackets: boolean): void {
     if (isAlias(node)) {
       const target = anchors.get(node.source);

@@ -44,7 +44,8 @@ const PASTE_MISTAKES: [RegExp, string][] = [
 ];
 
 /**
- * Returns the documents of a file as kubectl reads them, without empty ones: consecutive JSON objects, or YAML, which may follow a single JSON object.
+ * Returns the documents of a file as kubectl reads them, without empty ones: consecutive JSON objects, or YAML, which
+ * may follow a single JSON object.
  * https://github.com/kubernetes/apimachinery/blob/master/pkg/util/yaml/decoder.go (YAMLOrJSONDecoder)
  */
 export function readYaml(source: string): YamlDocument[] {
@@ -160,7 +161,10 @@ function parseDocument(
   };
 }
 
-/** The complete parser needs much time and memory before it fails on such a text. The margin is for brackets in texts and comments. */
+/**
+ * The complete parser needs much time and memory before it fails on such a text. The margin is for brackets in texts
+ * and comments.
+ */
 function hasTooManyOpenBrackets(text: string): boolean {
   let depth = 0;
   for (const [token] of text.matchAll(/[[\]{}]|(?:- ){1000}/g)) {

@@ -9,8 +9,9 @@ interface Cdk8sCopy {
 }
 
 /**
- * Returns the copy of cdk8s that an app was created with, and makes the app resolve the library's lazy values. A program loads two copies if the
- * library is linked, or if the package manager installed two versions. Each copy recognizes only its own `Lazy`.
+ * Returns the copy of cdk8s that an app was created with, and makes the app resolve the library's lazy values. A
+ * program loads two copies if the library is linked, or if the package manager installed two versions. Each copy
+ * recognizes only its own `Lazy`.
  */
 export function adoptApp(root: IConstruct): Cdk8sCopy {
   if (App.prototype.isPrototypeOf(root) || !('resolvers' in root)) return { App, Yaml };

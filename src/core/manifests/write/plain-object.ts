@@ -21,8 +21,9 @@ export class PlainObject extends ApiObject {
   }
 
   /**
-   * Returns the same result as cdk8s in half the time. cdk8s calls each resolver of the app for each value, but most rendered values
-   * are plain data. Everything else (patches, the user's resolvers, objects in sidecars) is passed to cdk8s.
+   * Returns the same result as cdk8s in half the time. cdk8s calls each resolver of the app for each value, but most
+   * rendered values are plain data. Everything else (patches, the user's resolvers, objects in sidecars) is passed to
+   * cdk8s.
    */
   public toJson(): any {
     const canUseFastPath =

@@ -1,8 +1,9 @@
 import { isMap } from '../value';
 
 /*
- * Writes manifests as YAML, with the same bytes as cdk8s. Its writer decides again for each key and value how to write it, which takes four
- * fifths of a synthesis. This module only writes the indentation of maps and lists. It asks cdk8s once how to write a text, and remembers the answer.
+ * Writes manifests as YAML, with the same bytes as cdk8s. Its writer decides again for each key and value how to write
+ * it, which takes four fifths of a synthesis. This module only writes the indentation of maps and lists. It asks cdk8s
+ * once how to write a text, and remembers the answer.
  */
 
 /** The writer of cdk8s. */
@@ -21,8 +22,8 @@ const SAMPLE = {
 class Unsupported extends Error {}
 
 /**
- * Returns a faster form of the writer. It passes a document on to cdk8s unless it is a map of plain data in which no object occurs twice. It passes
- * all documents on if that version of cdk8s has another layout.
+ * Returns a faster form of the writer. It passes a document on to cdk8s unless it is a map of plain data in which no
+ * object occurs twice. It passes all documents on if that version of cdk8s has another layout.
  */
 export function fasterWriter(stringify: Stringify): Stringify {
   /** The written values, for each depth. A key that contained the depth would copy each script at each lookup. */
@@ -45,7 +46,10 @@ export function fasterWriter(stringify: Stringify): Stringify {
     return text;
   }
 
-  /** Formats any value. `indent` is the indentation of its entries, `opening` the text before a map or list with entries, and `space` the text before other values. */
+  /**
+   * Formats any value. `indent` is the indentation of its entries, `opening` the text before a map or list with
+   * entries, and `space` the text before other values.
+   */
   function write(value: unknown, indent: string, space: string, opening: string): string {
     if (typeof value !== 'object' || value === null) return space + writeScalar(value, indent);
     const inner = `${indent}  `;

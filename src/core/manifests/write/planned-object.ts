@@ -48,7 +48,10 @@ export class PlannedObject extends PlainObject {
     if (patches.length > 0) this.metadata.addAnnotation(PATCHED_ANNOTATION, 'true');
   }
 
-  /** Takes the spec of a manifest that was rendered again, and its name, which may contain a hash. This is no patch, because the plan has changed too. */
+  /**
+   * Takes the spec of a manifest that was rendered again, and its name, which may contain a hash. This is no patch,
+   * because the plan has changed too.
+   */
   public replace({ metadata, spec }: ApiObjectProps): void {
     Object.assign(this.manifest, { metadata, spec });
     for (const named of [this, this.metadata]) Object.defineProperty(named, 'name', { value: metadata!.name });

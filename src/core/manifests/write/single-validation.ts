@@ -3,8 +3,9 @@ import { ApiObject, App, Chart, DependencyGraph } from 'cdk8s';
 /*
  * Keeps the time of a synthesis proportional to the number of charts.
  *
- * `App.synth` validates the whole app and resolves its dependencies. `Chart.toJson` repeats both for each chart, because it can also be called alone. With
- * 200 charts that takes longer than all other work together. During a synthesis, this module omits the repetitions after the first chart.
+ * `App.synth` validates the whole app and resolves its dependencies. `Chart.toJson` repeats both for each chart,
+ * because it can also be called alone. With 200 charts that takes longer than all other work together. During a
+ * synthesis, this module omits the repetitions after the first chart.
  */
 
 /** The function of cdk8s that `Chart.toJson` calls. It is not part of the public API. */
@@ -12,7 +13,10 @@ interface Internals {
   _synthChart?: (chart: Chart) => unknown[];
 }
 
-/** Runs the synthesis of an app. Nothing changes if the app is from another copy of cdk8s, or if that version lacks the function. */
+/**
+ * Runs the synthesis of an app. Nothing changes if the app is from another copy of cdk8s, or if that version lacks the
+ * function.
+ */
 export function synthWithSingleValidation<T>(app: App, synthesize: () => T): T {
   const internals = App as Internals;
   const { _synthChart: originalSynthChart } = internals;

@@ -8,26 +8,32 @@ import { synthWithSingleValidation } from './single-validation';
  * Controls how strings are written into YAML, for all objects of an app that has a construct of this library.
  *
  * cdk8s follows YAML 1.1 and quotes strings that YAML 1.1 parsers read as another type. kubectl uses
- * sigs.k8s.io/yaml, which accepts more forms of numbers (`0o022`, `0XFF`, `8e9_`) and rejects files with control characters. This module quotes such
- * strings. Everything else is written by cdk8s.
+ * sigs.k8s.io/yaml, which accepts more forms of numbers (`0o022`, `0XFF`, `8e9_`) and rejects files with control
+ * characters. This module quotes such strings. Everything else is written by cdk8s.
  * https://github.com/kubernetes-sigs/yaml/tree/master/goyaml.v2 (resolve.go, readerc.go)
  */
 
-/** Strings that may be numbers but are not quoted by cdk8s: numbers with the bases `0B`, `0X`, `0o` and so on, or with underscores after the first character. */
+/**
+ * Strings that may be numbers but are not quoted by cdk8s: numbers with the bases `0B`, `0X`, `0o` and so on, or with
+ * underscores after the first character.
+ */
 const MAYBE_NUMBER = /^[-+.\d][-+.\da-f]*[_OBX][-+.\w]*$/i;
 /** A number without its underscores. */
 const NUMBER = /^[-+]?(0b[01]+|0o[0-7]+|0x[\da-f]+|(?=\.?\d)\d*(\.\d*)?(e[-+]?\d+)?)$/i;
 /** The merge key, and the default value of YAML 1.1, which PyYAML rejects. cdk8s writes both without quotes. */
 const INDICATORS = ['<<', '='];
-/** Characters that YAML only allows in escaped form, and characters that some parsers treat as line breaks (U+0085, U+2028, U+2029). */
+/**
+ * Characters that YAML only allows in escaped form, and characters that some parsers treat as line breaks (U+0085,
+ * U+2028, U+2029).
+ */
 const NEEDS_ESCAPE = /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g;
 
 /** Strings that contain `{{` and are templates of a program in the Kubernetes cluster, such as Prometheus. */
 let templates = new Set<string>();
 
 /**
- * Marks a string as a template of a program in the Kubernetes cluster. Its `{{` is written as `\x7b{`, which every YAML parser converts
- * back. Otherwise `helm` would evaluate it when the app is synthesized as a chart.
+ * Marks a string as a template of a program in the Kubernetes cluster. Its `{{` is written as `\x7b{`, which every YAML
+ * parser converts back. Otherwise `helm` would evaluate it when the app is synthesized as a chart.
  */
 export function markForeignTemplate(text: string): string {
   if (text.includes('{{')) templates.add(text);
@@ -55,7 +61,10 @@ function needsQuoting(text: string): boolean {
 /** Deeper values may contain themselves. */
 const MAX_SEARCH_DEPTH = 100;
 
-/** Whether a value may contain a string that this module writes. Few documents do, and this search is several times faster than a copy. */
+/**
+ * Whether a value may contain a string that this module writes. Few documents do, and this search is several times
+ * faster than a copy.
+ */
 function mayNeedPlaceholders(value: any, depth = 0): boolean {
   if (typeof value === 'string') return needsQuoting(value);
   if (value === null || typeof value !== 'object') return false;
@@ -67,7 +76,10 @@ function mayNeedPlaceholders(value: any, depth = 0): boolean {
   return false;
 }
 
-/** Returns a copy with the placeholder `\ue000<number>\ue001` for each string that this module writes. Values without such strings are not copied, because cdk8s writes repeated objects as aliases. */
+/**
+ * Returns a copy with the placeholder `\ue000<number>\ue001` for each string that this module writes. Values without
+ * such strings are not copied, because cdk8s writes repeated objects as aliases.
+ */
 function withPlaceholders(value: unknown, texts: string[], copies: Map<object, unknown>): unknown {
   if (typeof value === 'string') return needsQuoting(value) ? `\ue000${texts.push(value) - 1}\ue001` : value;
   if (value === null || typeof value !== 'object') return value;
@@ -88,7 +100,10 @@ function withPlaceholders(value: unknown, texts: string[], copies: Map<object, u
   return result;
 }
 
-/** Writes a string in double quotes. With `indent` its line breaks stay visible, so that diffs are readable. Keys must be on one line. */
+/**
+ * Writes a string in double quotes. With `indent` its line breaks stay visible, so that diffs are readable. Keys must
+ * be on one line.
+ */
 function doubleQuote(text: string, indent?: string): string {
   const lines = text.split('\n').map((line) =>
     JSON.stringify(line)
@@ -126,7 +141,10 @@ function safelyQuotingStringify(stringify: typeof Yaml.stringify): typeof Yaml.s
 /** The `Yaml` classes, of all copies of cdk8s, whose `stringify` is currently replaced. */
 const patchedWriters = new WeakSet<typeof Yaml>();
 
-/** Runs a function, during which `Yaml.stringify` quotes the strings that kubectl or Helm would misread. cdk8s has no other way to choose a writer. */
+/**
+ * Runs a function, during which `Yaml.stringify` quotes the strings that kubectl or Helm would misread. cdk8s has no
+ * other way to choose a writer.
+ */
 export function runWithSafeQuoting<T>(run: () => T, writer = Yaml): T {
   if (patchedWriters.has(writer)) return run();
   const { stringify } = writer;
@@ -144,7 +162,11 @@ export function runWithSafeQuoting<T>(run: () => T, writer = Yaml): T {
 const registeredApps = new WeakSet<IConstruct>();
 const wrappedPrototypes = new WeakSet<App>();
 
-/** Makes the app of a construct quote the strings that kubectl or Helm would misread, while it is synthesized. Other apps are written by cdk8s alone. The methods are wrapped in the prototype, because jsii skips methods of an instance when Python, Java or Go call them. */
+/**
+ * Makes the app of a construct quote the strings that kubectl or Helm would misread, while it is synthesized. Other
+ * apps are written by cdk8s alone. The methods are wrapped in the prototype, because jsii skips methods of an instance
+ * when Python, Java or Go call them.
+ */
 export function enableSafeYamlQuoting({ node: { root } }: IConstruct): void {
   if (registeredApps.has(root)) return;
   registeredApps.add(root);
@@ -170,8 +192,8 @@ function wrapSynthMethod<T>(method: (this: App) => T, writer: typeof Yaml): (thi
 }
 
 /**
- * Returns a document as a text for a field of a manifest. The text does not depend on the constructs that were created before. Its templates
- * are not escaped, because the text as a whole is.
+ * Returns a document as a text for a field of a manifest. The text does not depend on the constructs that were created
+ * before. Its templates are not escaped, because the text as a whole is.
  */
 export function embeddedYaml(document: unknown): string {
   const marked = templates;

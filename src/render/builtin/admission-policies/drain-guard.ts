@@ -5,9 +5,12 @@ import type * as k8s from '../../../core/manifests/k8s';
 import { Duty, WorkloadPlan } from '../../../core/plan';
 
 /*
- * The policy of scale-in-guard.ts only checks that members were declared as draining. With this one the API server also refuses to remove them until the Job that moves their data is complete. Each of these Jobs is a parameter of the policy, and all must be complete.
+ * The policy of scale-in-guard.ts only checks that members were declared as draining. With this one the API server also
+ * refuses to remove them until the Job that moves their data is complete. Each of these Jobs is a parameter of the
+ * policy, and all must be complete.
  *
- * The change that lowers the replicas has a new Job, which tools apply after the StatefulSet. After a refusal that Job replaces the one that drains. It can't complete while undeclared members run, so the next attempt is refused too.
+ * The change that lowers the replicas has a new Job, which tools apply after the StatefulSet. After a refusal that Job
+ * replaces the one that drains. It can't complete while undeclared members run, so the next attempt is refused too.
  */
 
 const IS_COMPLETE =

@@ -11,8 +11,9 @@ import type * as k8s from '../../../core/manifests/k8s';
 import { ComponentPlan, MemberRecordPlan, WorkloadPlan } from '../../../core/plan';
 
 /*
- * The guard of scale-ins trusts the declaration that a member is empty. This policy compares the declaration with the record that the members keep
- * themselves, which is the parameter of the policy. Other updates pass, so that a wrong declaration can be reverted.
+ * The guard of scale-ins trusts the declaration that a member is empty. This policy compares the declaration with the
+ * record that the members keep themselves, which is the parameter of the policy. Other updates pass, so that a wrong
+ * declaration can be reverted.
  */
 
 /** CEL variables. `owners` are the ordinals of the pods in the record. */

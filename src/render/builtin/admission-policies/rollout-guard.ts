@@ -12,11 +12,14 @@ import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { partName, rolloutGuardName, selectorLabels, workloadLabels } from '../names';
 
 /*
- * The StatefulSet controller restarts Ready pods even if another pod is down (with podManagementPolicy Parallel and without the feature
- * MaxUnavailableStatefulSet; updateStatefulSet in pkg/controller/statefulset/stateful_set_control.go of Kubernetes 1.34). With this policy the API server refuses
- * those deletions. The controller retries them, and the rollout continues when all pods are Ready. The StatefulSet is the parameter of the policy.
+ * The StatefulSet controller restarts Ready pods even if another pod is down (with podManagementPolicy Parallel and
+ * without the feature MaxUnavailableStatefulSet; updateStatefulSet in
+ * pkg/controller/statefulset/stateful_set_control.go of Kubernetes 1.34). With this policy the API server refuses those
+ * deletions. The controller retries them, and the rollout continues when all pods are Ready. The StatefulSet is the
+ * parameter of the policy.
  *
- * The policy reads readyReplicas and not availableReplicas, because the controller updates the status after it deletes pods, and minReadySeconds pass in between.
+ * The policy reads readyReplicas and not availableReplicas, because the controller updates the status after it deletes
+ * pods, and minReadySeconds pass in between.
  */
 
 /** The controller's user name with and without `--use-service-account-credentials` of kube-controller-manager. */

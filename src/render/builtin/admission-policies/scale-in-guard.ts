@@ -15,12 +15,17 @@ import { WorkloadPlan } from '../../../core/plan';
 import { DRAINING_ANNOTATION } from '../annotations/member-state';
 
 /*
- * With this policy the API server refuses to remove members that were not declared as draining before. It applies to all clients.
- * The requests that a policy sees: https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/ and, for /scale,
- * pkg/registry/apps/statefulset/storage/storage.go in Kubernetes: a Scale with the StatefulSet's name, and no labels or annotations.
+ * With this policy the API server refuses to remove members that were not declared as draining before. It applies to
+ * all clients. The requests that a policy sees:
+ * https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/ and, for /scale,
+ * pkg/registry/apps/statefulset/storage/storage.go in Kubernetes: a Scale with the StatefulSet's name, and no labels or
+ * annotations.
  */
 
-/** CEL variables. Each can use those before it. A Scale object with 0 replicas has no `replicas`, and a request for the StatefulSet itself has no `subResource`. */
+/**
+ * CEL variables. Each can use those before it. A Scale object with 0 replicas has no `replicas`, and a request for the
+ * StatefulSet itself has no `subResource`.
+ */
 const VARIABLES: Record<string, string> = {
   throughScale: "has(request.subResource) && request.subResource == 'scale'",
   firstBefore: celFirstOrdinal('oldObject'),

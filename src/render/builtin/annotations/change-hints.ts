@@ -1,7 +1,8 @@
 import { ComponentPlan, TaskPlan } from '../../../core/plan';
 
 /*
- * Annotations that `check` reads to judge changes that need several commits. They are on the objects and not in pod templates.
+ * Annotations that `check` reads to judge changes that need several commits. They are on the objects and not in pod
+ * templates.
  */
 
 /** The annotation that says what to declare so that a change takes effect. */

@@ -14,7 +14,10 @@ export interface DeclaredGuarantees extends Pick<
   readonly zoneLabel?: string;
 }
 
-/** Returns the annotation for an object that defines members, if there is such a guarantee. It is in no pod template, so it restarts nothing. */
+/**
+ * Returns the annotation for an object that defines members, if there is such a guarantee. It is in no pod template, so
+ * it restarts nothing.
+ */
 export function guaranteesAnnotation({ promise, site }: WorkloadPlan): Record<string, string> {
   const { survives, servesDuringMaintenance, recoveryPointSeconds } = promise;
   if (survives === Failure.NONE && !servesDuringMaintenance && recoveryPointSeconds === undefined) return {};

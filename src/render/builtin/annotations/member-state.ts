@@ -3,8 +3,8 @@ import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { withoutUndefined } from '../../../core/plan/absent';
 
 /*
- * Synthesis does not see the previous manifests. Information that `check` needs to compare two versions, and that no other field
- * contains, is written into annotations of the StatefulSet.
+ * Synthesis does not see the previous manifests. Information that `check` needs to compare two versions, and that no
+ * other field contains, is written into annotations of the StatefulSet.
  */
 
 /** Ordinals of members that are being drained, separated by commas. */
@@ -28,10 +28,16 @@ export const STATE_VERSION_ANNOTATION = 'cdk8s-data/state-version';
 /** The beginning of the annotations with values that the volumes were created with. The value's name follows. */
 export const FIXED_ANNOTATION_PREFIX = 'cdk8s-data/fixed.';
 
-/** The groups of a component as JSON, if its engine is the user's. For the library's own systems the commands have built-in models. */
+/**
+ * The groups of a component as JSON, if its engine is the user's. For the library's own systems the commands have
+ * built-in models.
+ */
 export const GROUPS_ANNOTATION = 'cdk8s-data/groups';
 
-/** Returns the annotations of a StatefulSet that `check` compares between two versions. @throws if a draining ordinal does not exist */
+/**
+ * Returns the annotations of a StatefulSet that `check` compares between two versions. @throws if a draining ordinal
+ * does not exist
+ */
 export function memberStateAnnotations(
   path: string,
   plan: WorkloadPlan,

@@ -32,8 +32,9 @@ function pvcRetentionPolicy(
 }
 
 /**
- * With a partition, pods that are created during a rolling update get the new template. Otherwise they get the old one, whose files may be deleted, or which
- * may be the reason why the pod is down (newVersionedStatefulSetPod in pkg/controller/statefulset/stateful_set_utils.go of Kubernetes).
+ * With a partition, pods that are created during a rolling update get the new template. Otherwise they get the old one,
+ * whose files may be deleted, or which may be the reason why the pod is down (newVersionedStatefulSetPod in
+ * pkg/controller/statefulset/stateful_set_utils.go of Kubernetes).
  */
 function updateStrategy(plan: WorkloadPlan, component: ComponentPlan): k8s.StatefulSetUpdateStrategy {
   const needsPartition = plan.commonFiles !== undefined || component.guardedRollout;
@@ -64,7 +65,8 @@ export function statefulSet(path: string, plan: WorkloadPlan, component: Compone
     spec: {
       minReadySeconds: component.update.settleSeconds || undefined,
       persistentVolumeClaimRetentionPolicy: pvcRetentionPolicy(path, component),
-      // Members wait for each other, so with ordered starts they would never come back after all of them stopped. Updates are still serial.
+      // Members wait for each other, so with ordered starts they would never come back after all of them stopped.
+      // Updates are still serial.
       podManagementPolicy: 'Parallel',
       replicas: component.suspended ? 0 : component.replicas,
       selector: { matchLabels: selectorLabels(plan, component.name) },

@@ -7,8 +7,8 @@ import { escapeDollars } from '../pods/variable-expansion';
 import { byteQuantity } from '../quantity';
 
 /*
- * Files from other images. They are not stored in the in-memory folder, because runtime agents have tens of megabytes, which would count against the
- * memory limit of the container.
+ * Files from other images. They are not stored in the in-memory folder, because runtime agents have tens of megabytes,
+ * which would count against the memory limit of the container.
  */
 
 /** Larger than any agent, and small for a node. */
@@ -22,7 +22,10 @@ export function borrowedMount({ name, path }: BorrowedFilePlan): k8s.VolumeMount
   return { name, mountPath: dirname(path), readOnly: true };
 }
 
-/** Copies the file with an init container of that image. After a node restart the container runs again and finds a copy that may be write-protected, hence `-f`. */
+/**
+ * Copies the file with an init container of that image. After a node restart the container runs again and finds a copy
+ * that may be write-protected, hence `-f`.
+ */
 export function copyFileContainer(
   mainResources: ResourcePlan,
   { name, image, source, path }: BorrowedFilePlan,

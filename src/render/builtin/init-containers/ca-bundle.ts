@@ -4,7 +4,10 @@ import { asItems } from '../../../core/manifests/value';
 import { BorrowedFilePlan, CaBundlePlan } from '../../../core/plan';
 import { containerSecurity } from '../pods/pod-security';
 
-/* A volume can't concatenate files, and a bundle that a Job writes into a Secret would miss a renewed CA. So an init container concatenates the CA certificates in each new pod. */
+/*
+ * A volume can't concatenate files, and a bundle that a Job writes into a Secret would miss a renewed CA. So an init
+ * container concatenates the CA certificates in each new pod.
+ */
 
 const NAME = 'ca-bundle';
 const FOLDER = '/etc/ca-bundle';
@@ -21,7 +24,10 @@ const PUBLIC_ROOTS = '/etc/ssl/certs/ca-certificates.crt';
 /** The public roots have about 220 KiB. */
 export const MAX_CA_BYTES = 1024 * 1024;
 
-/** Returns the file `<folder>/ca.crt` with the public root certificates of an image. `name`: the name of its volume and of its init container. */
+/**
+ * Returns the file `<folder>/ca.crt` with the public root certificates of an image. `name`: the name of its volume and
+ * of its init container.
+ */
 export function publicRootsFile(name: string, folder: string, image: string): BorrowedFilePlan {
   return { name, image, source: PUBLIC_ROOTS, path: `${folder}/${CA_KEY}`, bytes: MAX_CA_BYTES };
 }

@@ -25,7 +25,10 @@ interface JavaTrust {
   readonly containers: k8s.Container[];
 }
 
-/** Returns the variable that selects the trust store. It is not JAVA_TOOL_OPTIONS, which images and users set for their agents. */
+/**
+ * Returns the variable that selects the trust store. It is not JAVA_TOOL_OPTIONS, which images and users set for their
+ * agents.
+ */
 export function javaTrustVariables({ javaAuthorities = [] }: ComponentPlan): Record<string, string> {
   return javaAuthorities.length === 0 ? {} : { JDK_JAVA_OPTIONS: `-Djavax.net.ssl.trustStore=${TRUST_STORE}` };
 }

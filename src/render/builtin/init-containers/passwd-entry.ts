@@ -6,8 +6,9 @@ import { escapeDollars } from '../pods/variable-expansion';
 import { memoryVolume } from '../volumes/volumes';
 
 /*
- * An entry in /etc/passwd for a user id that the platform assigns. containerd adds none. CRI-O adds one with the id as its name, unless the
- * file is mounted: setupContainerUser in its server/container_create.go. The root file system is read-only, so an init container writes a copy.
+ * An entry in /etc/passwd for a user id that the platform assigns. containerd adds none. CRI-O adds one with the id as
+ * its name, unless the file is mounted: setupContainerUser in its server/container_create.go. The root file system is
+ * read-only, so an init container writes a copy.
  */
 
 const ACCOUNT = 'account';

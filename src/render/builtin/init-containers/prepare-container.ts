@@ -13,10 +13,16 @@ import { durableVolumes, temporaryMount, volumeMount } from '../volumes/volumes'
 const ZONE_LABEL = 'topology.kubernetes.io/zone';
 /** Since this version Kubernetes copies the zone of the node to a pod label (KEP-4742, beta and enabled in 1.35). */
 export const MINOR_WITH_ZONE_ON_POD = 35;
-/** The folder on the volume in which a member stores the decision about the bootstrap. It must never change, because it is on existing volumes. */
+/**
+ * The folder on the volume in which a member stores the decision about the bootstrap. It must never change, because it
+ * is on existing volumes.
+ */
 const BOOTSTRAP_FOLDER = 'founding';
 
-/** The variable with the name of the ConfigMap that records the bootstrap. It stays the same for the lifetime of the system. */
+/**
+ * The variable with the name of the ConfigMap that records the bootstrap. It stays the same for the lifetime of the
+ * system.
+ */
 export const BOOTSTRAP_MARKER_VARIABLE = 'FOUNDING_MARKER';
 
 /**
@@ -34,7 +40,10 @@ export function prepareScripts(
   );
 }
 
-/** Returns the script that the init container runs. The bootstrap has a separate one: prepare.sh must not change, because it is in the immutable ConfigMaps of Jobs. */
+/**
+ * Returns the script that the init container runs. The bootstrap has a separate one: prepare.sh must not change,
+ * because it is in the immutable ConfigMaps of Jobs.
+ */
 function entryScript(component: ComponentPlan): string {
   return needsBootstrapDecision(component) ? 'prepare-voter.sh' : 'prepare.sh';
 }
@@ -68,7 +77,10 @@ export function needsBootstrapDecision(component: ComponentPlan): boolean {
   return component.prepare?.founderVolume !== undefined;
 }
 
-/** The ConfigMaps with which the members after the first report an empty volume. Without `joinedFiles` they can't tell whether it is empty. */
+/**
+ * The ConfigMaps with which the members after the first report an empty volume. Without `joinedFiles` they can't tell
+ * whether it is empty.
+ */
 export function emptyVolumeReportNames(plan: WorkloadPlan, component: ComponentPlan): string[] {
   if (component.prepare?.joinedFiles === undefined) return [];
   return Array.from(
@@ -101,7 +113,10 @@ function bootstrapVolume(path: string, component: ComponentPlan): VolumePlan {
   return volume!;
 }
 
-/** The resources of an init container: those of the main container, up to a maximum. They only affect scheduling if they are larger than those of all containers together. */
+/**
+ * The resources of an init container: those of the main container, up to a maximum. They only affect scheduling if they
+ * are larger than those of all containers together.
+ */
 export function initContainerResources(
   resources: ResourcePlan,
   maxBytes = 64 * 1024 * 1024,
@@ -161,7 +176,8 @@ export function prepareContainer(path: string, plan: WorkloadPlan, component: Co
   if (needsBootstrapDecision(component)) {
     const volume = bootstrapVolume(path, component);
     variables.FOUNDING_DIR = `${volume.path}/${BOOTSTRAP_FOLDER}`;
-    // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the ConfigMap
+    // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the
+    // ConfigMap
     variables.FOUNDING_LABELS = 'app.kubernetes.io/managed-by=cdk8s-data';
     variables[BOOTSTRAP_MARKER_VARIABLE] = bootstrapMarkerName(plan, component);
     if (prepare!.joinedFiles !== undefined) variables.JOINED_FILES = prepare!.joinedFiles;

@@ -8,7 +8,8 @@ import { plainScriptText } from '../script-text';
 import { sharedVolumes } from '../volumes/volumes';
 
 /*
- * Kubernetes applies fsGroup to a ReadWriteMany volume only if its driver asks for that: https://kubernetes-csi.github.io/docs/support-fsgroup.html.
+ * Kubernetes applies fsGroup to a ReadWriteMany volume only if its driver asks for that:
+ * https://kubernetes-csi.github.io/docs/support-fsgroup.html.
  * Otherwise a job finds out at its first checkpoint.
  */
 

@@ -24,10 +24,16 @@ export function cronJob(
   };
 }
 
-/** The number of successful runs of a schedule that are kept, and of failed ones. By default each failure would delete the logs of the previous one. */
+/**
+ * The number of successful runs of a schedule that are kept, and of failed ones. By default each failure would delete
+ * the logs of the previous one.
+ */
 export const JOB_HISTORY_LIMIT = 3;
 
-/** Returns the CronJob that creates a Job on a schedule, or the Job if there is no schedule. The label of a queue is only on the Jobs. */
+/**
+ * Returns the CronJob that creates a Job on a schedule, or the Job if there is no schedule. The label of a queue is
+ * only on the Jobs.
+ */
 export function wrapInCronJob(job: k8s.Job, schedule?: SchedulePlan): k8s.Job | k8s.CronJob {
   if (!schedule) return job;
   const { suspend, ...spec } = job.spec;

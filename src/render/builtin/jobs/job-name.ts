@@ -1,7 +1,10 @@
 import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { podOwnerName } from '../names';
 
-/** The placeholder for the name of the Job in the variables of indexed work on a schedule. Each start is a Job with another name. */
+/**
+ * The placeholder for the name of the Job in the variables of indexed work on a schedule. Each start is a Job with
+ * another name.
+ */
 export const JOB_PLACEHOLDER = '{job-name}';
 
 /** The variable with that name. */

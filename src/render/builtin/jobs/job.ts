@@ -27,7 +27,9 @@ interface FailureRules extends Pick<
   readonly counted?: number[];
 }
 
-/** Returns how the failures of a component's pods count, including the exit codes of the scripts that start its command. */
+/**
+ * Returns how the failures of a component's pods count, including the exit codes of the scripts that start its command.
+ */
 export function componentFailureRules(component: ComponentPlan): FailureRules {
   const { fatal, counted } = failingExitCodes(component);
   return { ...component.finish, fatalExitCodes: fatal, counted };
@@ -123,7 +125,10 @@ function completionFields(path: string, plan: WorkloadPlan, component: Component
   };
 }
 
-/** Renders the failure policy. The API server accepts rules for exit codes only with `restartPolicy: Never`, so not with inPlace. */
+/**
+ * Renders the failure policy. The API server accepts rules for exit codes only with `restartPolicy: Never`, so not with
+ * inPlace.
+ */
 function failureFields(path: string, component: ComponentPlan): FailureFields {
   const { name, finish } = component;
   const failureRules = componentFailureRules(component);

@@ -71,7 +71,10 @@ export function needsIndex(component: ComponentPlan): boolean {
   );
 }
 
-/** Returns the command of a pod. With several roles, a script sets the variables of the pod's role before it runs the command. */
+/**
+ * Returns the command of a pod. With several roles, a script sets the variables of the pod's role before it runs the
+ * command.
+ */
 export function podCommand(path: string, component: ComponentPlan): string[] | undefined {
   const { name } = component;
   const command = commandWithRunScript(component);

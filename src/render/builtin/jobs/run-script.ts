@@ -34,7 +34,10 @@ function detectsFullTmp({ finish, temporaryBytes }: ComponentPlan): boolean {
   return finish?.zeroWhenStopped === true && temporaryBytes !== undefined;
 }
 
-/** Returns the exit codes that fail the job, and those that count as a failure even if the pod was evicted, including the codes of these scripts. */
+/**
+ * Returns the exit codes that fail the job, and those that count as a failure even if the pod was evicted, including
+ * the codes of these scripts.
+ */
 export function failingExitCodes(component: ComponentPlan): { fatal: number[]; counted: number[] } {
   const fatal = [
     ...(component.finish?.fatalExitCodes ?? []),
@@ -78,7 +81,8 @@ export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan)
 }
 
 /**
- * Returns the variables of wait-for-pods.sh. If there are several roles, only the first pod needs all others, because they serve it.
+ * Returns the variables of wait-for-pods.sh. If there are several roles, only the first pod needs all others, because
+ * they serve it.
  * @param hasFirst whether the pod with index 0 of this template is the first pod of the job
  */
 export function waitForPodsVariables(

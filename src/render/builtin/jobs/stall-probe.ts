@@ -1,7 +1,10 @@
 import { CheckPlan, ComponentPlan } from '../../../core/plan';
 import { plainScriptText } from '../script-text';
 
-/** The longest time between two probes. A probe has as long to respond, because a trainer can keep all cores of its node busy. */
+/**
+ * The longest time between two probes. A probe has as long to respond, because a trainer can keep all cores of its node
+ * busy.
+ */
 const PROBE_SECONDS = 20;
 
 /** Returns the variables of progress.sh and stalled.sh. */

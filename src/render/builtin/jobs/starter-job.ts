@@ -23,8 +23,8 @@ import { addedMounts, addedVolumes } from '../volumes/pod-mounts';
 import { temporaryMount, temporaryVolume } from '../volumes/volumes';
 
 /*
- * A small Job that waits for earlier work, and then creates the component's Job. An init container would hold the accelerators and the quota of a
- * queue while it waits, and a Job that is resumed in the cluster would differ from git.
+ * A small Job that waits for earlier work, and then creates the component's Job. An init container would hold the
+ * accelerators and the quota of a queue while it waits, and a Job that is resumed in the cluster would differ from git.
  */
 
 const PART = 'wait';
@@ -53,15 +53,18 @@ function starterRbacRules(
 }
 
 /**
- * Renders a Job that waits for earlier work. Its template is in a suspended CronJob, so the API server, policies and patches see it when the
- * manifests are applied.
+ * Renders a Job that waits for earlier work. Its template is in a suspended CronJob, so the API server, policies and
+ * patches see it when the manifests are applied.
  */
 export function jobWithStarter(path: string, plan: WorkloadPlan, component: ComponentPlan, job: k8s.Job): Manifest[] {
   const template = wrapInCronJob({ ...job, spec: { ...job.spec, suspend: true } }, NEVER_SCHEDULE);
   return [template, ...starterManifests(path, plan, component, component.finish!.after!, job.metadata!.labels!)];
 }
 
-/** Returns the options of the pod that waits. It has the platform's default placement and not that of the job, so that it does not occupy a node with accelerators. */
+/**
+ * Returns the options of the pod that waits. It has the platform's default placement and not that of the job, so that
+ * it does not occupy a node with accelerators.
+ */
 function starterPod({ site }: WorkloadPlan, { pod, resources }: ComponentPlan): PodPlan {
   return {
     ...site.pods,

@@ -4,7 +4,10 @@ import { SweepPlan, WorkloadPlan } from '../../../core/plan';
 
 /** Since this version, a Job can count failures for each index (KEP-3850, beta and enabled by default in 1.29). */
 export const MINOR_WITH_LIMIT_PER_INDEX = 29;
-/** Linux starts no program with a longer environment variable: MAX_ARG_STRLEN in https://man7.org/linux/man-pages/man2/execve.2.html */
+/**
+ * Linux starts no program with a longer environment variable: MAX_ARG_STRLEN in
+ * https://man7.org/linux/man-pages/man2/execve.2.html
+ */
 const MAX_TRIALS_BYTES = 128 * 1024 - 'RUN_TRIALS=\0'.length;
 
 function shellQuote(value: string): string {
@@ -39,7 +42,10 @@ export function sweepVariables(
 /** The fields of a Job that define how failures count. */
 export type FailureFields = Pick<k8s.JobSpec, 'backoffLimit' | 'podFailurePolicy'>;
 
-/** Renders the fields of a Job with an index for each trial. The backoff limit and the fatal exit codes apply to each trial. */
+/**
+ * Renders the fields of a Job with an index for each trial. The backoff limit and the fatal exit codes apply to each
+ * trial.
+ */
 export function sweepFields(
   path: string,
   { site }: WorkloadPlan,

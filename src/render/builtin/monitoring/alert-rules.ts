@@ -26,8 +26,8 @@ function ruleGroups(plan: WorkloadPlan, { alerts }: MonitoringPlan): object[] {
 }
 
 /**
- * Renders the alerts for Prometheus: as a PrometheusRule for the Prometheus operator, or without the operator as a rule file, which
- * the user must mount. `part`: the name of a further set of alerts, which gets a separate object.
+ * Renders the alerts for Prometheus: as a PrometheusRule for the Prometheus operator, or without the operator as a rule
+ * file, which the user must mount. `part`: the name of a further set of alerts, which gets a separate object.
  */
 export function alertRules(plan: WorkloadPlan, monitoring: MonitoringPlan, part?: string): Manifest {
   const owner = part === undefined ? plan.name : partName(plan, part);

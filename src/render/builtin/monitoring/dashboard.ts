@@ -7,7 +7,8 @@ import { partName } from '../names';
 
 /*
  * A dashboard in Grafana's classic JSON model, which Grafana 13 still supports.
- * Source: Grafana, Dashboard JSON model, https://grafana.com/docs/grafana/latest/visualizations/dashboards/build-dashboards/view-dashboard-json-model/
+ * Source: Grafana, Dashboard JSON model,
+ * https://grafana.com/docs/grafana/latest/visualizations/dashboards/build-dashboards/view-dashboard-json-model/
  */
 
 const SCHEMA_VERSION = 39;
@@ -22,7 +23,9 @@ const DATA_SOURCE = { type: 'prometheus', uid: '${datasource}' };
 
 type GridPosition = Record<'h' | 'w' | 'x' | 'y', number>;
 
-/** Places the panels side by side, in display order. A panel starts a new row if it does not fit or has another height. */
+/**
+ * Places the panels side by side, in display order. A panel starts a new row if it does not fit or has another height.
+ */
 function layOutPanels(panels: PanelPlan[]): GridPosition[] {
   let x = 0;
   let y = 0;

@@ -6,8 +6,8 @@ import type * as k8s from '../../../core/manifests/k8s';
 import { Audience, EndpointPlan, EndpointRole, ExposedBy, ExposurePlan, WorkloadPlan } from '../../../core/plan';
 
 /**
- * The annotations from which external-dns reads the host name. Versions up to 0.21 only read the first, and later ones only the second. If one were
- * missing during an upgrade of external-dns, it would delete the DNS records.
+ * The annotations from which external-dns reads the host name. Versions up to 0.21 only read the first, and later ones
+ * only the second. If one were missing during an upgrade of external-dns, it would delete the DNS records.
  * https://github.com/kubernetes-sigs/external-dns/releases/tag/v0.22.0
  */
 const HOST_ANNOTATIONS = ['external-dns.alpha.kubernetes.io/hostname', 'external-dns.kubernetes.io/hostname'];
@@ -66,8 +66,8 @@ function exposedService(
           nodePort: exposure.nodePort === undefined ? undefined : exposure.nodePort + (ordinal ?? 0),
         },
       ],
-      // A member serves the data that it leads before it is ready and while it stops. This also spares slow load balancers
-      // from handling a restart on the same node.
+      // A member serves the data that it leads before it is ready and while it stops. This also spares slow load
+      // balancers from handling a restart on the same node.
       publishNotReadyAddresses: ordinal === undefined ? undefined : true,
       selector: endpointSelector(path, plan, component, endpoint, ordinal),
       type: byLoadBalancer ? 'LoadBalancer' : 'NodePort',

@@ -15,7 +15,10 @@ export function namespacePeer(name: string): k8s.NetworkPolicyPeer {
   return { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } } };
 }
 
-/** Returns the component labels of a task's Jobs, including those of an earlier release, which ran exclusive tasks separately. These need access to exit cleanly when a newer Job exists. */
+/**
+ * Returns the component labels of a task's Jobs, including those of an earlier release, which ran exclusive tasks
+ * separately. These need access to exit cleanly when a newer Job exists.
+ */
 function taskComponentNames(task: TaskPlan): string[] {
   return [...new Set([task.name, ...exclusiveTasks(task)])];
 }
@@ -31,8 +34,8 @@ function prometheusPeers({ monitoring }: WorkloadPlan, port: PortPlan): k8s.Netw
 
 /**
  * Renders a rule for each port that peers, tasks or Prometheus use. Declared clients get access by additional policies.
- * A port for all clients has a rule without a source, because it is not defined whether policies see the original or the translated source
- * address if a load balancer or a node translates it.
+ * A port for all clients has a rule without a source, because it is not defined whether policies see the original or
+ * the translated source address if a load balancer or a node translates it.
  * https://kubernetes.io/docs/concepts/services-networking/network-policies/#behavior-of-to-and-from-selectors (ipBlock)
  */
 function ingressRules(

@@ -40,7 +40,10 @@ export function headlessService(plan: WorkloadPlan, component: ComponentPlan): k
   };
 }
 
-/** Renders a Service for each member. Its ports are open before the member is ready, because members must find each other first. */
+/**
+ * Renders a Service for each member. Its ports are open before the member is ready, because members must find each
+ * other first.
+ */
 export function memberServices(plan: WorkloadPlan, component: ComponentPlan): k8s.Service[] {
   return Array.from({ length: component.replicas }, (_, ordinal) => `${partName(plan, component.name)}-${ordinal}`).map(
     (pod): k8s.Service => ({

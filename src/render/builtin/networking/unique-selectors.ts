@@ -8,8 +8,9 @@ import { WorkloadPlan } from '../../../core/plan';
 type Selector = Record<string, string>;
 
 /**
- * Returns the Services for clients with selectors that differ from each other and from those of the headless Services, if the platform demands that.
- * They only use labels that the pods have anyway, so they select the same pods, and no pod restarts.
+ * Returns the Services for clients with selectors that differ from each other and from those of the headless Services,
+ * if the platform demands that. They only use labels that the pods have anyway, so they select the same pods, and no
+ * pod restarts.
  */
 export function withUniqueSelectors(path: string, plan: WorkloadPlan, services: k8s.Service[]): k8s.Service[] {
   if (!plan.site.admission?.uniqueSelectors) return services;
@@ -31,7 +32,10 @@ export function withUniqueSelectors(path: string, plan: WorkloadPlan, services: 
   });
 }
 
-/** The instance and the component identify the pods among those of this library, because the names of their objects consist of both. */
+/**
+ * The instance and the component identify the pods among those of this library, because the names of their objects
+ * consist of both.
+ */
 function equivalentSelectors(original: Selector): Selector[] {
   const managed: Selector = { ...original, [MANAGED_BY_LABEL]: MANAGED_BY_VALUE };
   const { [NAME_LABEL]: _, ...withoutSystemName } = managed;

@@ -27,8 +27,9 @@ import { unescapeDollars } from '../pods/variable-expansion';
 import { parseQuantity } from '../quantity';
 
 /*
- * Reads the plan back from the objects. Values that the rules need are read from the objects; values that objects don't contain are copied from the plan.
- * Without patches the result equals the plan, as a test checks, so every difference comes from a patch.
+ * Reads the plan back from the objects. Values that the rules need are read from the objects; values that objects don't
+ * contain are copied from the plan. Without patches the result equals the plan, as a test checks, so every difference
+ * comes from a patch.
  */
 
 /** Reports a patch with an effect that can't be expressed in a plan. */
@@ -430,7 +431,8 @@ function readPlacement(
   for (const constraint of template.spec?.topologySpreadConstraints ?? []) {
     const over = findDomain(constraint.topologyKey) ?? FALLBACK_PLACEMENT.over;
     const hard = constraint.whenUnsatisfiable !== 'ScheduleAnyway';
-    // if minDomains is not larger than the number of domains, the skew is relative to the emptiest one and there is no fixed limit
+    // if minDomains is not larger than the number of domains, the skew is relative to the emptiest one and there is no
+    // fixed limit
     const isFixedLimit = (constraint.minDomains ?? 1) >= unreachableMinDomains(plan, over, replicas);
     const zones = plan.site.zones.length;
     const even =
@@ -456,7 +458,10 @@ function readPlacement(
   return comparisonKey(found) === comparisonKey(planned ?? []) ? planned : found;
 }
 
-/** Returns the components whose pod affinity still keeps them on one node. A component whose pods another pod creates has no object to patch, so it is kept. */
+/**
+ * Returns the components whose pod affinity still keeps them on one node. A component whose pods another pod creates
+ * has no object to patch, so it is kept.
+ */
 function readOnOneNode(plan: WorkloadPlan, find: FindObject): string[] | undefined {
   const templateOf = (name: string) => {
     const component = plan.components.find((each) => each.name === name)!;
@@ -511,7 +516,9 @@ function readBudgets(
   });
 }
 
-/** Returns the number of evictions that a budget allows while all pods are healthy. Kubernetes rounds percentages up. */
+/**
+ * Returns the number of evictions that a budget allows while all pods are healthy. Kubernetes rounds percentages up.
+ */
 function allowedEvictions({ maxUnavailable, minAvailable }: k8s.PodDisruptionBudgetSpec, pods: number): number {
   const count = (value: number | string) =>
     typeof value === 'string' && value.endsWith('%')
@@ -523,7 +530,10 @@ function allowedEvictions({ maxUnavailable, minAvailable }: k8s.PodDisruptionBud
 
 // ---- selectors
 
-/** Whether a label selector matches these labels. A missing selector matches nothing, and an empty one matches everything. */
+/**
+ * Whether a label selector matches these labels. A missing selector matches nothing, and an empty one matches
+ * everything.
+ */
 export function selectsLabels(selector: Fields | undefined, podLabels: Record<string, string>): boolean {
   if (!selector) return false;
   const matches = Object.entries(selector.matchLabels ?? {}).every(([key, value]) => podLabels[key] === value);

@@ -7,14 +7,18 @@ import { Manifest } from '../manifest';
 import { COMPONENT_LABEL } from '../names';
 
 /*
- * Fields that guarantees depend on but that no rule reads: files, the engine's environment and commands, network policies and selectors.
- * The effect of a patch on them can't be checked, so it counts as a contradiction of the guarantees.
+ * Fields that guarantees depend on but that no rule reads: files, the engine's environment and commands, network
+ * policies and selectors. The effect of a patch on them can't be checked, so it counts as a contradiction of the
+ * guarantees.
  */
 
 /** The parts of an object, by their names in messages. */
 type ProtectedFields = Record<string, unknown>;
 
-/** Returns a conflict for each patched field that the rules can't check. `scheduled`: the components with a schedule. Their CronJobs are compared like Jobs; those of tasks are not compared. */
+/**
+ * Returns a conflict for each patched field that the rules can't check. `scheduled`: the components with a schedule.
+ * Their CronJobs are compared like Jobs; those of tasks are not compared.
+ */
 export function unverifiablePatchConflicts(objects: PlannedObject[], scheduled: string[] = []): ConflictPlan[] {
   return objects
     .filter((object) => object.patchCount > 0 && affectsGuarantees(object))

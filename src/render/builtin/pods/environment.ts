@@ -17,7 +17,10 @@ import { JOB_NAME_VARIABLE, needsJobName, withJobNameReference } from '../jobs/j
 import { needsIndex, rankVariableNames, rankVariables } from '../jobs/ranks';
 import { runScriptVariables } from '../jobs/run-script';
 
-/** Renders environment variables with plain values, sorted by name. An empty variable gets no value, because the API server drops it. */
+/**
+ * Renders environment variables with plain values, sorted by name. An empty variable gets no value, because the API
+ * server drops it.
+ */
 export function envVars(variables: Record<string, string> | undefined): k8s.EnvVar[] {
   return Object.entries(variables ?? {})
     .sort(([a], [b]) => (a < b ? -1 : 1))
@@ -69,7 +72,10 @@ export function mergeEnvVars(
   return envVars({ ...systemVariables, ...userVariables });
 }
 
-/** The variable with the pod's index. The Job controller would add it itself, but after all others, which then could not refer to it. */
+/**
+ * The variable with the pod's index. The Job controller would add it itself, but after all others, which then could not
+ * refer to it.
+ */
 const INDEX_ENV_VAR: k8s.EnvVar = {
   name: 'JOB_COMPLETION_INDEX',
   valueFrom: {
@@ -88,7 +94,10 @@ export function fieldVariable(name: string, fieldPath: string): k8s.EnvVar {
   return { name, valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath } } };
 }
 
-/** Returns all variables of a component's main container, sorted by name. Values can only refer to earlier variables, so index and name come first. */
+/**
+ * Returns all variables of a component's main container, sorted by name. Values can only refer to earlier variables, so
+ * index and name come first.
+ */
 export function containerEnvironment(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.EnvVar[] {
   const { name: part, secretVariables: systemSecrets = [] } = component;
   const rankEnvironment = rankVariables(plan, component);

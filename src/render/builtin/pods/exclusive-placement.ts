@@ -3,15 +3,19 @@ import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { contentHash } from '../content-hash';
 
 /*
- * Gives the pods of a workload a whole group of nodes, such as a node pool. With the affinity alone, the first pods of two workloads could choose the
- * same group, and then neither would get all of its nodes. JobSet's exclusive placement began with the same two terms:
+ * Gives the pods of a workload a whole group of nodes, such as a node pool. With the affinity alone, the first pods of
+ * two workloads could choose the same group, and then neither would get all of its nodes. JobSet's exclusive placement
+ * began with the same two terms:
  * https://github.com/kubernetes-sigs/jobset/pull/36
  */
 
 const EXCLUSIVE_LABEL = 'cdk8s-data/exclusive';
 const HASH_LENGTH = 16;
 
-/** Returns a hash of the workload's namespace and name. Workloads of all namespaces compete for the nodes, and both names together can be too long for a label. */
+/**
+ * Returns a hash of the workload's namespace and name. Workloads of all namespaces compete for the nodes, and both
+ * names together can be too long for a label.
+ */
 function exclusiveLabelValue({ namespaceName, name }: WorkloadPlan): string {
   return contentHash([namespaceName, name], HASH_LENGTH);
 }

@@ -5,8 +5,8 @@ import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
 import { claimTemplate, durableVolumes } from '../volumes/volumes';
 
 /**
- * Returns the template of pods that another component creates. The launcher sets the image, the ports, the memory and the CPU. Persistent volumes
- * are generic ephemeral volumes, so the launcher needs no permission for claims.
+ * Returns the template of pods that another component creates. The launcher sets the image, the ports, the memory and
+ * the CPU. Persistent volumes are generic ephemeral volumes, so the launcher needs no permission for claims.
  */
 export function launchedPodTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
   const { metadata, spec } = podTemplate(path, plan, { ...component, ports: [] });
@@ -31,8 +31,8 @@ export function launchedPodTemplate(path: string, plan: WorkloadPlan, component:
 }
 
 /**
- * Returns the component with the manifests of the pods that it creates. They are in its environment and not in a ConfigMap, so that a run that is
- * active during a change keeps the pods that it started with.
+ * Returns the component with the manifests of the pods that it creates. They are in its environment and not in a
+ * ConfigMap, so that a run that is active during a change keeps the pods that it started with.
  */
 export function withLaunchedPods(path: string, plan: WorkloadPlan, component: ComponentPlan): ComponentPlan {
   const manifests = plan.components

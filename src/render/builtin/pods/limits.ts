@@ -28,7 +28,10 @@ export function withCpuLimit<Resources extends k8s.ResourceRequirements | undefi
   };
 }
 
-/** Returns the resources of a container with the platform's ephemeral storage. `volumeBytes`: the sizes of the volumes on the node's disk, which count too. */
+/**
+ * Returns the resources of a container with the platform's ephemeral storage. `volumeBytes`: the sizes of the volumes
+ * on the node's disk, which count too.
+ */
 export function withDiskLimit<Resources extends k8s.ResourceRequirements | undefined>(
   { admission }: SitePlan,
   resources: Resources,
@@ -56,7 +59,10 @@ export function withContainerLimits<Resources extends k8s.ResourceRequirements |
   return withDiskLimit(site, withCpuLimit(site, resources), volumeBytes);
 }
 
-/** Returns the spec of a pod with limits for all containers. The kubelet compares the volumes with the sum of the limits, so the first container covers them. */
+/**
+ * Returns the spec of a pod with limits for all containers. The kubelet compares the volumes with the sum of the
+ * limits, so the first container covers them.
+ */
 export function withPodLimits(site: SitePlan, spec: k8s.PodSpec): k8s.PodSpec {
   if (!site.admission?.limits) return spec;
   const onDisk = asItems(spec.volumes).filter(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory');

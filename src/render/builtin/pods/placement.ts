@@ -33,7 +33,11 @@ export function topologyKey(plan: WorkloadPlan, over: Domain): string {
   return over === Domain.ZONE ? plan.site.zoneLabel : plan.site.hostLabel;
 }
 
-/** Whether old and new pods of a Deployment exist at the same time during a rolling update. If they were counted together, a hard limit would leave no place for new pods and block the update, so the label `pod-template-hash` separates them. */
+/**
+ * Whether old and new pods of a Deployment exist at the same time during a rolling update. If they were counted
+ * together, a hard limit would leave no place for new pods and block the update, so the label `pod-template-hash`
+ * separates them.
+ */
 function rollsBySurge(component: ComponentPlan): boolean {
   return component.life === ComponentLife.STATELESS && component.update.order === UpdateOrder.SURGE;
 }
@@ -98,7 +102,10 @@ function podAffinity(
   return terms.length === 0 ? undefined : { requiredDuringSchedulingIgnoredDuringExecution: terms };
 }
 
-/** Restricts members to the zones of the plan, because the limits only cover those, and keeps steady pods off interruptible nodes. */
+/**
+ * Restricts members to the zones of the plan, because the limits only cover those, and keeps steady pods off
+ * interruptible nodes.
+ */
 function nodeAffinity({ site }: WorkloadPlan, component: ComponentPlan): k8s.NodeAffinity | undefined {
   const byZone =
     site.zones.length > 0 &&
@@ -115,7 +122,10 @@ function nodeAffinity({ site }: WorkloadPlan, component: ComponentPlan): k8s.Nod
     : undefined;
 }
 
-/** Returns the node selector terms that exclude spot nodes. A node matches if it lacks Karpenter's spot label and at least one of the platform's. */
+/**
+ * Returns the node selector terms that exclude spot nodes. A node matches if it lacks Karpenter's spot label and at
+ * least one of the platform's.
+ */
 function nonSpotNodeTerms({ interruptible }: SitePlan): k8s.NodeSelectorRequirement[][] {
   const notInRequirements = (labels: Record<string, string> = {}) =>
     Object.entries(labels).map(([key, value]): k8s.NodeSelectorRequirement => ({

@@ -50,7 +50,10 @@ export function pullPolicy(pod: PodPlan | undefined): k8s.Container['imagePullPo
   return pod?.pullImages as k8s.Container['imagePullPolicy'];
 }
 
-/** Refuses a pull policy that an operator can't apply. The platform's default policy only causes a warning, because it is meant for other pods too. */
+/**
+ * Refuses a pull policy that an operator can't apply. The platform's default policy only causes a warning, because it
+ * is meant for other pods too.
+ */
 export function checkNoPullPolicy(
   path: string,
   site: SitePlan,

@@ -8,7 +8,10 @@ export const POD_NAME_ENV_VAR: k8s.EnvVar = {
   valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.name' } },
 };
 
-/** Escapes a text of a component's command or environment, and turns each `namePlaceholder` into a reference to the pod's name. */
+/**
+ * Escapes a text of a component's command or environment, and turns each `namePlaceholder` into a reference to the
+ * pod's name.
+ */
 export function withPodNameReference({ namePlaceholder }: ComponentPlan, text: string): string {
   if (!namePlaceholder) return escapeDollars(text);
   // a single dollar sign before a reference would escape it

@@ -8,7 +8,10 @@ import { SitePlan } from '../../../core/plan';
 
 const PLATFORM_ASSIGNED_FIELDS = ['fsGroup', 'runAsGroup', 'runAsUser', 'seLinuxOptions'];
 
-/** Returns the security context of a pod: all processes run as this user, and volumes belong to its group, unless the platform assigns the ids. */
+/**
+ * Returns the security context of a pod: all processes run as this user, and volumes belong to its group, unless the
+ * platform assigns the ids.
+ */
 export function podSecurity(path: string, site: SitePlan, part: string, user: number): k8s.PodSecurityContext {
   if (!Number.isInteger(user) || user < 1) {
     refuse({

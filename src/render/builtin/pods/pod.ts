@@ -50,7 +50,10 @@ import {
   volumeMount,
 } from '../volumes/volumes';
 
-/** A pod keeps the files that it started with. So a changed file changes the pod template, unless the plan excludes the file. */
+/**
+ * A pod keeps the files that it started with. So a changed file changes the pod template, unless the plan excludes the
+ * file.
+ */
 const FILES_ANNOTATION = 'cdk8s-data/files';
 
 export function hasPermissions(component: ComponentPlan): boolean {
@@ -278,8 +281,9 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
 }
 
 /**
- * Renders the volume and the mount of the files that change in running pods, if a component has some. The mount has no `subPath`, because the kubelet
- * would not update it: https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
+ * Renders the volume and the mount of the files that change in running pods, if a component has some. The mount has no
+ * `subPath`, because the kubelet would not update it:
+ * https://kubernetes.io/docs/concepts/configuration/configmap/#mounted-configmaps-are-updated-automatically
  */
 function liveFiles(
   path: string,

@@ -80,7 +80,9 @@ function roleInOtherNamespace(
   }));
 }
 
-/** The permissions to create and read the ConfigMaps that decide the bootstrap. `create` can't be restricted to a name. */
+/**
+ * The permissions to create and read the ConfigMaps that decide the bootstrap. `create` can't be restricted to a name.
+ */
 export function bootstrapRole(plan: WorkloadPlan, component: ComponentPlan): RbacObject[] {
   return roleAndBinding(plan, component.name, `${partName(plan, component.name)}-founding`, [
     policyRule({ apiGroup: '', resource: 'configmaps', verbs: ['create'] }),
@@ -93,7 +95,10 @@ export function bootstrapRole(plan: WorkloadPlan, component: ComponentPlan): Rba
   ]);
 }
 
-/** The permission to read the zone of a node, for all components that need it. Nodes are cluster-scoped, so this is a ClusterRole. */
+/**
+ * The permission to read the zone of a node, for all components that need it. Nodes are cluster-scoped, so this is a
+ * ClusterRole.
+ */
 export function zoneReaderRole(plan: WorkloadPlan, [first, ...others]: ComponentPlan[]): RbacObject[] {
   return clusterRoleAndBinding(
     plan,

@@ -3,7 +3,10 @@ import { ComponentPlan, IdentityPlan, WorkloadPlan } from '../../../core/plan';
 import { crossRunMetadata } from '../manifest';
 import { serviceAccountName } from '../names';
 
-/** Renders a separate ServiceAccount for each component and task, which all runs of a job share. Pods only get a token if they need the API server. */
+/**
+ * Renders a separate ServiceAccount for each component and task, which all runs of a job share. Pods only get a token
+ * if they need the API server.
+ */
 export function serviceAccount(plan: WorkloadPlan, part: string, identity?: IdentityPlan): k8s.ServiceAccount {
   return {
     apiVersion: 'v1',

@@ -3,8 +3,8 @@ const MAP = Symbol('map');
 const END = Symbol('end');
 
 /**
- * Returns a function that calls `compute` again only if its input has changed. The input is compared at any depth with the values that it had
- * at the last call, so changes inside of the same objects count too.
+ * Returns a function that calls `compute` again only if its input has changed. The input is compared at any depth with
+ * the values that it had at the last call, so changes inside of the same objects count too.
  */
 export function memoizeLast<Input, Result>(compute: (input: Input) => Result): (input: Input) => Result {
   let last: { readonly values: unknown[]; readonly result: Result } | undefined;

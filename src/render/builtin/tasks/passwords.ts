@@ -2,7 +2,8 @@ import { Duty, TaskPlan, TaskWhen, WorkloadPlan } from '../../../core/plan';
 import { plainScriptText } from '../script-text';
 
 /**
- * The task that creates Secrets with random passwords in the cluster, because manifests must not contain passwords. Existing Secrets are kept.
+ * The task that creates Secrets with random passwords in the cluster, because manifests must not contain passwords.
+ * Existing Secrets are kept.
  */
 export function passwordsTask(plan: WorkloadPlan, secretNames: string[]): TaskPlan {
   const { image, user } = plan.components[0];
@@ -14,7 +15,10 @@ export function passwordsTask(plan: WorkloadPlan, secretNames: string[]): TaskPl
   };
 }
 
-/** The same task without the names of Secrets. A system that calculates passwords adds a script that sources passwords.sh. */
+/**
+ * The same task without the names of Secrets. A system that calculates passwords adds a script that sources
+ * passwords.sh.
+ */
 export function basePasswordsTask(namespaceName: string, image: string, user: number): TaskPlan {
   return {
     name: 'passwords',
@@ -27,7 +31,8 @@ export function basePasswordsTask(namespaceName: string, image: string, user: nu
     cpuMillis: 50,
     temporaryBytes: 16 * 1024 * 1024, // the shell's here-strings
     environment: {
-      // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the Secret
+      // not the workload's labels: a GitOps tool that selects its objects by app.kubernetes.io/instance would prune the
+      // Secret
       LABELS: 'app.kubernetes.io/managed-by=cdk8s-data\n',
       NAMESPACE: namespaceName,
     },

@@ -70,7 +70,10 @@ export function combineTasks(path: string, plan: WorkloadPlan, job: string, task
   };
 }
 
-/** Returns the position of a task in its Job. Users come first, because revocations are the most urgent. Clients wait for users and for resources such as topics, so tasks that take long run last. */
+/**
+ * Returns the position of a task in its Job. Users come first, because revocations are the most urgent. Clients wait
+ * for users and for resources such as topics, so tasks that take long run last.
+ */
 function runOrder({ duty, takesLong }: TaskPlan): number {
   if (takesLong) return 3;
   if (duty === Duty.PRINCIPALS) return 0;

@@ -43,8 +43,8 @@ export class TaskJobs {
   }
 
   /**
-   * Adds a one-shot task. `produce` is called again at synthesis, so that it includes later declarations. The schedule and
-   * the permissions of the task must be the same both times.
+   * Adds a one-shot task. `produce` is called again at synthesis, so that it includes later declarations. The schedule
+   * and the permissions of the task must be the same both times.
    */
   public addTask(name: string, produce: () => TaskPlan): PlannedObject {
     const { job, exclusive } = produce();
@@ -63,7 +63,10 @@ export class TaskJobs {
     return shared.object;
   }
 
-  /** Adds a Job or CronJob with the objects that it needs. A Job can't be changed, so its name ends with a hash of everything that it does. `combine` makes one task of its `tasks`. */
+  /**
+   * Adds a Job or CronJob with the objects that it needs. A Job can't be changed, so its name ends with a hash of
+   * everything that it does. `combine` makes one task of its `tasks`.
+   */
   private addJob(name: string, tasks: (() => TaskPlan)[], combine: (parts: TaskPlan[]) => TaskPlan): PlannedObject {
     const produce = () => tasks.map((task) => task());
     const initialTask = combine(produce());

@@ -32,7 +32,10 @@ import {
 } from '../volumes/volumes';
 
 const CONTAINER = 'task';
-/** The label with a Job's name, since Kubernetes 1.27: https://kubernetes.io/docs/reference/labels-annotations-taints/#batch-kubernetes-io-job-name */
+/**
+ * The label with a Job's name, since Kubernetes 1.27:
+ * https://kubernetes.io/docs/reference/labels-annotations-taints/#batch-kubernetes-io-job-name
+ */
 const JOB_NAME_FIELD_PATH = "metadata.labels['batch.kubernetes.io/job-name']";
 const CURRENT_TASK = 'CURRENT_TASK';
 
@@ -51,7 +54,10 @@ export function exclusiveTasks(task: TaskPlan | SharedTask): string[] {
   return 'exclusiveTasks' in task ? task.exclusiveTasks : [task.name];
 }
 
-/** Returns the task or component whose ServiceAccount a task uses. A task that uses the API server or a cloud identity has its own. Other tasks share that of the component that provides their files. */
+/**
+ * Returns the task or component whose ServiceAccount a task uses. A task that uses the API server or a cloud identity
+ * has its own. Other tasks share that of the component that provides their files.
+ */
 export function serviceAccountOwner(plan: WorkloadPlan, task: TaskPlan): string {
   return taskHasPermissions(task) || task.identity ? task.name : (plan.commonFiles ?? task.name);
 }

@@ -7,7 +7,10 @@ import { isPlatformDefault } from '../../../core/platform/defaults';
 
 const volumeName = (index: number) => `pods-mount-${index}`;
 
-/** Renders the user's volumes. Those of files keep the default mode, because the pods of operators may have no group for volumes. */
+/**
+ * Renders the user's volumes. Those of files keep the default mode, because the pods of operators may have no group for
+ * volumes.
+ */
 export function addedVolumes(pod: PodPlan | undefined): k8s.Volume[] {
   const files = (pod?.mounts ?? []).map(({ secretName, configMapName, keys }, index) => {
     const items = keys && { items: keys.map((key) => ({ key, path: key })) };
@@ -39,7 +42,10 @@ export interface MountLimit {
   readonly allowedProps: (mount: PodMountPlan) => string;
 }
 
-/** @throws if the operator does not support a mount of the construct. A default mount of the platform only causes a warning, because it is meant for other pods too. */
+/**
+ * @throws if the operator does not support a mount of the construct. A default mount of the platform only causes a
+ * warning, because it is meant for other pods too.
+ */
 export function checkMountLimit(
   path: string,
   site: SitePlan,

@@ -34,8 +34,8 @@ export interface SecretCopy {
 }
 
 /**
- * Renders the objects with which the External Secrets Operator copies a Secret: the permission in the source namespace, and the request in the target
- * namespace. https://external-secrets.io/latest/provider/kubernetes
+ * Renders the objects with which the External Secrets Operator copies a Secret: the permission in the source namespace,
+ * and the request in the target namespace. https://external-secrets.io/latest/provider/kubernetes
  */
 export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBinding)[]; target: Manifest[] } {
   const { name, targetName = name, roleName, from, to, secretName, keys, trustSecretName, refreshMinutes } = copy;

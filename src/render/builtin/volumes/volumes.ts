@@ -14,7 +14,10 @@ import {
 import { pathsOverlap } from '../../../core/props/mount-path';
 import { byteQuantity } from '../quantity';
 
-/** An older kubelet never starts a pod with two volumes of the same claim: https://github.com/kubernetes/kubernetes/pull/122140 */
+/**
+ * An older kubelet never starts a pod with two volumes of the same claim:
+ * https://github.com/kubernetes/kubernetes/pull/122140
+ */
 const MINOR_WITH_REPEATED_CLAIMS = 35;
 
 /** An in-memory folder for small files that must not outlive the pod. */
@@ -22,7 +25,10 @@ export function memoryVolume(name: string): k8s.Volume {
   return { name, emptyDir: { medium: 'Memory', sizeLimit: byteQuantity(16 * 1024 * 1024) } };
 }
 
-/** The folder /tmp, because the root file system is read-only. `limit`: the size in bytes above which the kubelet evicts the pod. */
+/**
+ * The folder /tmp, because the root file system is read-only. `limit`: the size in bytes above which the kubelet evicts
+ * the pod.
+ */
 export function temporaryVolume(limit?: number): k8s.Volume {
   return { name: 'tmp', emptyDir: limit === undefined ? {} : { sizeLimit: byteQuantity(limit) } };
 }
@@ -59,7 +65,11 @@ export function configMapMount(config: ConfigMountPlan): k8s.VolumeMount {
   return { name: config.name, mountPath: config.path, readOnly: true };
 }
 
-/** Renders the shared PVCs of a pod. All mounts of a PVC use one volume, unless the kubelet supports a volume for each mount. On such versions the separate volumes stay, because Jobs rendered by earlier releases run with them, and a Job's template can't be changed. */
+/**
+ * Renders the shared PVCs of a pod. All mounts of a PVC use one volume, unless the kubelet supports a volume for each
+ * mount. On such versions the separate volumes stay, because Jobs rendered by earlier releases run with them, and a
+ * Job's template can't be changed.
+ */
 export function sharedVolumes(
   { kubernetesMinor }: SitePlan,
   shared: SharedVolumePlan[],
@@ -78,8 +88,8 @@ export function sharedVolumes(
 }
 
 /**
- * A shared claim. Volumes that a pod only reads are also read-only in the volume source and not just in the mount. Otherwise the kubelet would change the group
- * of the files, and a disk for many readers would be attached for writing.
+ * A shared claim. Volumes that a pod only reads are also read-only in the volume source and not just in the mount.
+ * Otherwise the kubelet would change the group of the files, and a disk for many readers would be attached for writing.
  */
 function sharedVolume({ name, claim }: SharedVolumePlan, allMounts: SharedVolumePlan[]): k8s.Volume {
   const isReadOnly = allMounts.every((other) => other.claim !== claim || other.readOnly);
@@ -110,8 +120,8 @@ export function checkSharedClaimsExist(path: string, plan: WorkloadPlan, compone
 }
 
 /**
- * Checks the paths that the user has chosen for shared claims. An inner mount hides a folder of the outer one, and the container does not start if
- * that one is read-only and lacks the folder.
+ * Checks the paths that the user has chosen for shared claims. An inner mount hides a folder of the outer one, and the
+ * container does not start if that one is read-only and lacks the folder.
  */
 export function checkMountPathOverlap(path: string, { shared = [] }: ComponentPlan, mounts: k8s.VolumeMount[]): void {
   for (const { claim, path: chosen } of shared.filter(({ pathIsChosen }) => pathIsChosen)) {

@@ -1,4 +1,7 @@
-/* Reads the statements of a keyspace's `schema`, as far as comparing them needs it. keyspace-check.ts has refused all other kinds. */
+/*
+ * Reads the statements of a keyspace's `schema`, as far as comparing them needs it. keyspace-check.ts has refused all
+ * other kinds.
+ */
 
 /** A table, a type, an index or a column. Cassandra skips a statement that creates it if it exists. */
 interface Definition {

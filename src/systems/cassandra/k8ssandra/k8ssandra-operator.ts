@@ -12,15 +12,16 @@ import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { Renderer } from '../../../render/renderer';
 
 /**
- * k8ssandra-operator, which runs Apache Cassandra with backups by Medusa and repairs by Reaper: https://k8ssandra.io. Version 1.32.0 or later. Its chart
- * also installs cass-operator, and needs cert-manager.
+ * k8ssandra-operator, which runs Apache Cassandra with backups by Medusa and repairs by Reaper: https://k8ssandra.io.
+ * Version 1.32.0 or later. Its chart also installs cass-operator, and needs cert-manager.
  *
  * Only the operators start Cassandra in a pod, so a member that restarts while they are down stays stopped.
  */
 export class K8ssandraOperator extends InstalledOperator implements IClusterOperator {
   /**
-   * Refers to an existing k8ssandra-operator, by default in the namespace `k8ssandra-operator`. Its cass-operator must be in the same namespace. For
-   * clusters with `backup` or `restore`, it must watch that namespace too. Nothing is rendered and no files are read.
+   * Refers to an existing k8ssandra-operator, by default in the namespace `k8ssandra-operator`. Its cass-operator must
+   * be in the same namespace. For clusters with `backup` or `restore`, it must watch that namespace too. Nothing is
+   * rendered and no files are read.
    *
    * @throws if the version is not supported
    */
@@ -48,7 +49,8 @@ export class K8ssandraOperator extends InstalledOperator implements IClusterOper
       props,
       (request) => {
         const declared = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
-        // For a cluster with Medusa, the operator looks for an old CronJob in its own namespace, and fails if it does not watch it.
+        // For a cluster with Medusa, the operator looks for an old CronJob in its own namespace, and fails if it does
+        // not watch it.
         const watched = declared === 'all' ? declared : [...new Set([...declared, request.namespaceName])].sort();
         return {
           watched,

@@ -6,8 +6,9 @@ import { IInstalledOperator } from '../../../render/operator/installed-operator'
  */
 export interface K8ssandraWatchOptions {
   /**
-   * The namespaces with Cassandra clusters. If one of them is not the operator's own, its chart grants cluster-wide permissions. An operator
-   * that this app installs also watches its own namespace, because it can't create clusters with backups otherwise.
+   * The namespaces with Cassandra clusters. If one of them is not the operator's own, its chart grants cluster-wide
+   * permissions. An operator that this app installs also watches its own namespace, because it can't create clusters
+   * with backups otherwise.
    * @default - the namespace of the operator
    */
   readonly watches?: string[];
@@ -19,8 +20,8 @@ export interface K8ssandraWatchOptions {
 }
 
 /**
- * Properties of a `K8ssandraOperator`. Set `install` to `OperatorInstall.argoCd()` or `OperatorInstall.flux()`, because the project publishes no file with
- * manifests. `resources` and `pods` apply to both operators.
+ * Properties of a `K8ssandraOperator`. Set `install` to `OperatorInstall.argoCd()` or `OperatorInstall.flux()`, because
+ * the project publishes no file with manifests. `resources` and `pods` apply to both operators.
  */
 export interface K8ssandraOperatorProps extends InstalledOperatorProps, K8ssandraWatchOptions {
   /**

@@ -24,8 +24,10 @@ const PLURALS = {
 };
 
 /**
- * k8ssandra-operator with cass-operator, which its chart contains. The project publishes no file with manifests, so it can't be vendored.
- * Sources: charts/k8ssandra-operator and main.go at the tag v1.32.5 of https://github.com/k8ssandra/k8ssandra-operator; README.md of cass-operator.
+ * k8ssandra-operator with cass-operator, which its chart contains. The project publishes no file with manifests, so it
+ * can't be vendored.
+ * Sources: charts/k8ssandra-operator and main.go at the tag v1.32.5 of https://github.com/k8ssandra/k8ssandra-operator;
+ * README.md of cass-operator.
  */
 export const K8SSANDRA: CatalogueEntry = {
   name: 'k8ssandra-operator',

@@ -34,7 +34,10 @@ export interface FlinkAutoscaling {
   readonly window?: Duration;
 }
 
-/** Returns the autoscaler's settings in the operator's notation. @throws if a value is not valid, or if minParallelism is above maxParallelism */
+/**
+ * Returns the autoscaler's settings in the operator's notation. @throws if a value is not valid, or if minParallelism
+ * is above maxParallelism
+ */
 export function autoscalerSettings(path: string, autoscaling: FlinkAutoscaling | undefined): Record<string, string> {
   if (autoscaling === undefined) return {};
   const { targetUtilization: target, minParallelism: min, maxParallelism: max, stabilization, window } = autoscaling;

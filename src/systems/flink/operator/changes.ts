@@ -5,8 +5,10 @@ import { emptySavepointPath } from '../identity';
 import { findStateVersionProblem } from '../state-compatibility';
 
 /*
- * Changes of the resources of the Flink Kubernetes Operator: docs/content/docs/custom-resource/job-management.md, and the annotations @SpecDiff in
- * flink-kubernetes-operator-api/src/main/java/org/apache/flink/kubernetes/operator/api/spec/: https://github.com/apache/flink-kubernetes-operator
+ * Changes of the resources of the Flink Kubernetes Operator: docs/content/docs/custom-resource/job-management.md, and
+ * the annotations @SpecDiff in
+ * flink-kubernetes-operator-api/src/main/java/org/apache/flink/kubernetes/operator/api/spec/:
+ * https://github.com/apache/flink-kubernetes-operator
  */
 
 const JOB = ['spec', 'job'];
@@ -62,7 +64,10 @@ function readUpgradeMode(object: KubeObject): string {
   return String(at(object, ...UPGRADE_MODE) ?? 'stateless');
 }
 
-/** Whether the operator drops the state of the job, and starts it from `initialSavepointPath`. It ignores a removed nonce. */
+/**
+ * Whether the operator drops the state of the job, and starts it from `initialSavepointPath`. It ignores a removed
+ * nonce.
+ */
 function isRedeployed(before: KubeObject, after: KubeObject): boolean {
   return at(after, ...REDEPLOY_NONCE) !== undefined && at(after, ...REDEPLOY_NONCE) !== at(before, ...REDEPLOY_NONCE);
 }
@@ -154,7 +159,9 @@ function statelessModeChanges(before: KubeObject, after: KubeObject, restarts: b
   ];
 }
 
-/** An explicit maximum parallelism must be equal to that of the state: Checkpoints.loadAndValidateCheckpoint in Flink. */
+/**
+ * An explicit maximum parallelism must be equal to that of the state: Checkpoints.loadAndValidateCheckpoint in Flink.
+ */
 function maxParallelismChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const path = [...CONFIGURATION, 'pipeline.max-parallelism'];
   const [previous, next] = [before, after].map((object) => Number(at(object, ...path)));

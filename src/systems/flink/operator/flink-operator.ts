@@ -44,8 +44,9 @@ function resolveDeploymentOptions(
 }
 
 /**
- * Apache Flink's Kubernetes operator, which runs stream processors: https://nightlies.apache.org/flink/flink-kubernetes-operator-docs-stable. Version
- * 1.15.0 or later, installed with Argo CD or Flux. Its own namespace and those that it watches must exist. It needs cert-manager, unless `webhook` is
+ * Apache Flink's Kubernetes operator, which runs stream processors:
+ * https://nightlies.apache.org/flink/flink-kubernetes-operator-docs-stable. Version 1.15.0 or later, installed with
+ * Argo CD or Flux. Its own namespace and those that it watches must exist. It needs cert-manager, unless `webhook` is
  * false. If its CRDs were deleted, all jobs and the metadata with which they find their checkpoints would be deleted.
  */
 export class FlinkOperator extends InstalledOperator implements IStreamOperator {
@@ -74,7 +75,8 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
   private readonly deploymentOptions: DeploymentOptions;
 
   /**
-   * @throws without Argo CD or Flux, if the Kubernetes version is not supported, or if the app has another Flink operator
+   * @throws without Argo CD or Flux, if the Kubernetes version is not supported, or if the app has another Flink
+   * operator
    */
   constructor(scope: Construct, id: string, props: FlinkOperatorProps) {
     super(scope, id);

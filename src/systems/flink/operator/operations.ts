@@ -5,8 +5,8 @@ const ALL_DOCS = 'https://github.com/apache/flink-kubernetes-operator/blob/relea
 const DOCS = `${ALL_DOCS}/custom-resource`;
 
 /**
- * The operations on a stream processor with the Flink operator, with the same names as for built-in objects. `autoscales`: whether the autoscaler is
- * on.
+ * The operations on a stream processor with the Flink operator, with the same names as for built-in objects.
+ * `autoscales`: whether the autoscaler is on.
  */
 export function operations(autoscales: boolean): OperationPlan[] {
   return [

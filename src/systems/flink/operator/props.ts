@@ -18,20 +18,22 @@ export interface FlinkWatchOptions {
    */
   readonly watchesAll?: boolean;
   /**
-   * Whether the operator creates the TaskManagers (mode `standalone`), and not the JobManager. The JobManager then needs no permission to create pods, and
-   * a Deployment replaces lost TaskManagers. The mode of an existing job can't be changed.
+   * Whether the operator creates the TaskManagers (mode `standalone`), and not the JobManager. The JobManager then
+   * needs no permission to create pods, and a Deployment replaces lost TaskManagers. The mode of an existing job can't
+   * be changed.
    * @default false
    */
   readonly standalone?: boolean;
   /**
-   * Enables the autoscaler for all stream processors that use this declaration. For other settings, declare the operator a second time with
-   * `existing`.
+   * Enables the autoscaler for all stream processors that use this declaration. For other settings, declare the
+   * operator a second time with `existing`.
    * @default - no autoscaler: the parallelism is the declared one
    */
   readonly autoscaling?: FlinkAutoscaling;
   /**
-   * Settings of the operator for the processors that it runs, such as `{ 'kubernetes.operator.periodic.savepoint.interval': '6 h' }`. There are
-   * settings for rollbacks, health checks, periodic savepoints, restarts of failed jobs and the deletion of a FlinkDeployment. All begin with
+   * Settings of the operator for the processors that it runs, such as
+   * `{ 'kubernetes.operator.periodic.savepoint.interval': '6 h' }`. There are settings for rollbacks, health checks,
+   * periodic savepoints, restarts of failed jobs and the deletion of a FlinkDeployment. All begin with
    * `kubernetes.operator.`.
    * @see https://nightlies.apache.org/flink/flink-kubernetes-operator-docs-release-1.15/docs/operations/configuration/#resourceuser-configuration
    * @default - the defaults of the operator
@@ -44,8 +46,8 @@ export interface FlinkWatchOptions {
  */
 export interface FlinkOperatorProps extends InstalledOperatorProps, FlinkWatchOptions {
   /**
-   * Whether a webhook validates Flink resources before the API server accepts them. It needs cert-manager. Without the webhook, an invalid
-   * FlinkDeployment is accepted, and the error is only in its status.
+   * Whether a webhook validates Flink resources before the API server accepts them. It needs cert-manager. Without the
+   * webhook, an invalid FlinkDeployment is accepted, and the error is only in its status.
    * @default true
    */
   readonly webhook?: boolean;
@@ -55,7 +57,8 @@ export interface FlinkOperatorProps extends InstalledOperatorProps, FlinkWatchOp
    */
   readonly certManager?: IInstalledOperator;
   /**
-   * A Secret in the operator's namespace. Its key `password` contains the password of the keystore, which holds the webhook's certificate.
+   * A Secret in the operator's namespace. Its key `password` contains the password of the keystore, which holds the
+   * webhook's certificate.
    * @default - the default password of the chart, which is public
    */
   readonly keystoreSecret?: string;

@@ -1,8 +1,10 @@
 import { CatalogueEntry } from '../../../operators/vendor/entry';
 
 /**
- * The Flink operator 1.15.0 and later. The project publishes a chart and no manifests. The chart of a release refers to the image by its commit.
- * Sources: helm, docs/content/docs/operations and tools/releasing at the tag release-1.15.0 of https://github.com/apache/flink-kubernetes-operator.
+ * The Flink operator 1.15.0 and later. The project publishes a chart and no manifests. The chart of a release refers to
+ * the image by its commit.
+ * Sources: helm, docs/content/docs/operations and tools/releasing at the tag release-1.15.0 of
+ * https://github.com/apache/flink-kubernetes-operator.
  * They name no lowest version of Kubernetes; 1.27 is the lowest that this library supports.
  */
 export const FLINK_OPERATOR: CatalogueEntry = {

@@ -17,7 +17,8 @@ const FREE_FIELDS: FreeFields = {
 };
 
 /**
- * Returns the renderer for stream processors on a version of the Flink operator. For each change, the operator stops the job and restores its state.
+ * Returns the renderer for stream processors on a version of the Flink operator. For each change, the operator stops
+ * the job and restores its state.
  */
 export function flinkRenderer(operator: FlinkOperatorConfig): Renderer {
   const name = `flink-operator ${operator.version}`;

@@ -6,7 +6,10 @@ import { softSpreadConstraints } from '../../../operators/vendor/controller';
 import { Quantities } from '../../../operators/vendor/controller-settings';
 import { WatchedNamespaces } from '../../../operators/vendor/watched';
 
-/** The chart's default settings of the operator. They are repeated here, because a value for the same field replaces them. */
+/**
+ * The chart's default settings of the operator. They are repeated here, because a value for the same field replaces
+ * them.
+ */
 const CHART_SETTINGS: Record<string, string> = {
   'kubernetes.operator.metrics.reporter.slf4j.factory.class': 'org.apache.flink.metrics.slf4j.Slf4jReporterFactory',
   'kubernetes.operator.metrics.reporter.slf4j.interval': '5 MINUTE',
@@ -55,7 +58,9 @@ export function flinkOperatorValues(
   });
 }
 
-/** Returns the settings for leader election: docs/content/docs/operations/configuration.md at the tag release-1.15.0. */
+/**
+ * Returns the settings for leader election: docs/content/docs/operations/configuration.md at the tag release-1.15.0.
+ */
 function leaderElectionConfig(): string {
   const settings: Record<string, string> = {
     ...CHART_SETTINGS,

@@ -6,14 +6,17 @@ import { StreamRequest } from '../../../workloads/stream/stream-application';
 import { Program } from '../flink-plan';
 import { FlinkVersion } from '../flink-version';
 
-/** The main class for SQL scripts in application mode, which Flink has since 2.0 (FLIP-480). It runs them with the classes of the SQL gateway. */
+/**
+ * The main class for SQL scripts in application mode, which Flink has since 2.0 (FLIP-480). It runs them with the
+ * classes of the SQL gateway.
+ */
 export const SQL_DRIVER = 'org.apache.flink.table.runtime.application.SqlDriver';
 /** Linux allows 128 KiB for one argument. */
 const MAX_SCRIPT_BYTES = 96 * 1024;
 
 /**
- * Returns the program that runs the statements, after those that create the base tables. The script is an argument, so that a changed statement is a
- * changed program for leaders, the operator and `check`.
+ * Returns the program that runs the statements, after those that create the base tables. The script is an argument, so
+ * that a changed statement is a changed program for leaders, the operator and `check`.
  */
 export function sqlProgram(request: StreamRequest, version: FlinkVersion, statements: string): Program {
   const { path } = request;
@@ -47,7 +50,9 @@ export function sqlProgram(request: StreamRequest, version: FlinkVersion, statem
   };
 }
 
-/** Refuses `LIKE` with the name of a topic or store that is not declared, and that the script does not create itself. */
+/**
+ * Refuses `LIKE` with the name of a topic or store that is not declared, and that the script does not create itself.
+ */
 function checkLikeClauses(path: string, script: string, tables: BaseTable[]): void {
   const statements = parseStatements(script);
   const created = statements.flatMap(

@@ -2,7 +2,10 @@ import { refuse, warn } from '../../../core/guarantees/message';
 import { embedsPassword } from '../../../core/props/embedded-password';
 import { formatValue } from '../../../core/props/values';
 
-/** Matches a comment, a quoted string or name, or any other character. Quoted text may contain comment marks and semicolons. A doubled quote matches as two strings. */
+/**
+ * Matches a comment, a quoted string or name, or any other character. Quoted text may contain comment marks and
+ * semicolons. A doubled quote matches as two strings.
+ */
 const TOKENS = /--[^\n]*|\/\*[^]*?\*\/|'[^']*'|"[^"]*"|`[^`]*`|[^]/g;
 const STARTS_JOB = /^(INSERT|EXECUTE|COMPILE AND EXECUTE|BEGIN STATEMENT SET)\b/i;
 const STARTS_SET = /^(EXECUTE |BEGIN |EXPLAIN |COMPILE .*)STATEMENT SET\b/i;
@@ -24,7 +27,10 @@ export function parseStatements(script: string): string[] {
   return statements.map((statement) => statement.replace(/\s+/g, ' ').trim()).filter((statement) => statement !== '');
 }
 
-/** Returns the script. Only Flink can check its syntax. @throws if it does not fit a processor, which is one job with declared settings */
+/**
+ * Returns the script. Only Flink can check its syntax. @throws if it does not fit a processor, which is one job with
+ * declared settings
+ */
 export function checkStatements(path: string, script: string): string {
   const statements = typeof script === 'string' && !script.includes('\0') ? parseStatements(script) : [];
   if (statements.length === 0) {

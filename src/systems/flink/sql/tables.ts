@@ -5,13 +5,18 @@ import { StreamRequest } from '../../../workloads/stream/stream-application';
 import { SHADED_PACKAGE } from '../kafka-connector';
 import { storeAddresses } from '../stores';
 
-/** A table without columns and format, from which the program's tables inherit the options of a connection with `LIKE`. */
+/**
+ * A table without columns and format, from which the program's tables inherit the options of a connection with `LIKE`.
+ */
 export interface BaseTable {
   readonly name: string;
   readonly options: Record<string, string>;
 }
 
-/** Returns a table for each topic and store in `reads` and `writes`. They are part of the leaders' Job, so their options can't change in a later release. */
+/**
+ * Returns a table for each topic and store in `reads` and `writes`. They are part of the leaders' Job, so their options
+ * can't change in a later release.
+ */
 export function baseTables(request: StreamRequest): BaseTable[] {
   return [
     ...(request.servers ?? []).flatMap((server) => topicTables(request, server)),
@@ -55,8 +60,8 @@ function topicTables({ name: processor, flows }: StreamRequest, server: FlowServ
 }
 
 /**
- * A first run starts at the offsets of the group, and fails if there are none, unless `auto.offset.reset` is set. `scan.startup.mode` would not
- * do, because the connector `upsert-kafka` refuses it.
+ * A first run starts at the offsets of the group, and fails if there are none, unless `auto.offset.reset` is set.
+ * `scan.startup.mode` would not do, because the connector `upsert-kafka` refuses it.
  */
 function sourceOptions(group: string): Record<string, string> {
   return {
@@ -66,7 +71,10 @@ function sourceOptions(group: string): Record<string, string> {
   };
 }
 
-/** Each sink needs another prefix, or the sinks abort each other's transactions. Without these options, a sink writes at least once. */
+/**
+ * Each sink needs another prefix, or the sinks abort each other's transactions. Without these options, a sink writes at
+ * least once.
+ */
 function transactionOptions(idPrefix: string, flows: FlowPlan[]): Record<string, string> {
   const seconds = flows.find(({ transactionSeconds }) => transactionSeconds !== undefined)?.transactionSeconds;
   if (seconds === undefined) return {};

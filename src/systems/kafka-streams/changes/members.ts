@@ -5,7 +5,8 @@ import { at, asMap, asMaps } from '../../../core/manifests/value';
 import { STATE_VOLUME, WORKER } from '../identity';
 
 /*
- * The pods are static members of a group. The tasks of a member that stops wait for it until its session ends, and so does a rebalance.
+ * The pods are static members of a group. The tasks of a member that stops wait for it until its session ends, and so
+ * does a rebalance.
  */
 
 /** The pods of a processor. */

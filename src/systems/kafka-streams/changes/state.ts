@@ -5,8 +5,8 @@ import { compareMinors } from '../../../core/props/version';
 import { SOURCES_FILE, VERSION_FILE, WORKER } from '../identity';
 
 /*
- * Kafka Streams finds its offsets, its internal topics and its folder on the volumes by the application id. Each task has one partition of each source
- * topic and of each changelog topic.
+ * Kafka Streams finds its offsets, its internal topics and its folder on the volumes by the application id. Each task
+ * has one partition of each source topic and of each changelog topic.
  */
 
 /** Returns the changes after which a program loses its state, or does not start. */
@@ -62,7 +62,10 @@ function sourceChanges(before: DeclaredSystem, after: DeclaredSystem): Processor
     }));
 }
 
-/** Another host name of a declared cluster means another cluster. An external cluster may have several names, so it may be the same one. */
+/**
+ * Another host name of a declared cluster means another cluster. An external cluster may have several names, so it may
+ * be the same one.
+ */
 function bootstrapAddressChange(
   before: string | undefined,
   after: string | undefined,

@@ -11,7 +11,10 @@ type ClusterChange = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 
 const NEW_CLUSTER_REMEDY = 'create a second cluster and move the data';
 
-/** Reports a growth to three brokers or more. It raises the declared replication factor, but existing topics, also Kafka's own, keep theirs. */
+/**
+ * Reports a growth to three brokers or more. It raises the declared replication factor, but existing topics, also
+ * Kafka's own, keep theirs.
+ */
 export function replicationFactorChanges(previous: ClusterContents, next: ClusterContents): ClusterChange[] {
   const [before, after] = [previous, next].map(({ brokers }) => Number(brokers['offsets.topic.replication.factor']));
   if (!(before < 3 && after >= 3)) return [];
@@ -55,7 +58,10 @@ export function listenerChanges(previous: ClusterContents, next: ClusterContents
   );
 }
 
-/** Reports another certificate issuer. The manifests don't show the root CA of the user's own Secrets, so a change to them passes. */
+/**
+ * Reports another certificate issuer. The manifests don't show the root CA of the user's own Secrets, so a change to
+ * them passes.
+ */
 export function issuerChanges({ issuer: was }: DeclaredSystem, { issuer: is }: DeclaredSystem): ClusterChange[] {
   if (was === is || is === undefined) return [];
   const remedy =

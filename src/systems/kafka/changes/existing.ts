@@ -10,7 +10,10 @@ export function createsAcls({ workloads }: DeclaredSystem): boolean {
   return workloads.some(({ environment }) => 'ADMIN_PRINCIPAL' in environment);
 }
 
-/** Reports that the Job of an existing cluster adopts topics or begins to create ACLs, which can affect clients outside of this app. */
+/**
+ * Reports that the Job of an existing cluster adopts topics or begins to create ACLs, which can affect clients outside
+ * of this app.
+ */
 export function adoptionChanges(previous: DeclaredSystem, next: DeclaredSystem): SystemChange[] {
   if (!managesExistingCluster(next)) return [];
   const { namespace, name } = next;

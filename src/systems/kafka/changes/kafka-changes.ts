@@ -52,7 +52,10 @@ function runsBrokers({ workloads }: DeclaredSystem): boolean {
   return workloads.some(({ component }) => component === BROKER);
 }
 
-/** Such a Job manages the users. Topics and settings are in the operator's resources, and their changes are reported with those kinds. */
+/**
+ * Such a Job manages the users. Topics and settings are in the operator's resources, and their changes are reported
+ * with those kinds.
+ */
 function hasJobsBesideOperator({ workloads, resources }: DeclaredSystem): boolean {
   return resources.Kafka !== undefined && workloads.length > 0;
 }

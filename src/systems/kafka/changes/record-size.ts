@@ -2,7 +2,8 @@ import { TopicAndBrokerSettings, Settings } from './retention';
 import { formatMiBOrGiB } from '../../../core/guarantees/words';
 
 /*
- * A broker refuses batches of records that are larger than max.message.bytes of the topic, or else message.max.bytes of the brokers:
+ * A broker refuses batches of records that are larger than max.message.bytes of the topic, or else message.max.bytes of
+ * the brokers:
  * https://kafka.apache.org/43/configuration/topic-configs/ (max.message.bytes)
  */
 
@@ -10,7 +11,9 @@ export const TOPIC_MAX_BATCH_KEY = 'max.message.bytes';
 export const BROKER_MAX_BATCH_KEY = 'message.max.bytes';
 const DEFAULT_MAX_BATCH_BYTES = 1048588;
 
-/** Describes what happens to producers if a topic only accepts smaller batches than before. Returns undefined otherwise. */
+/**
+ * Describes what happens to producers if a topic only accepts smaller batches than before. Returns undefined otherwise.
+ */
 export function describeLowerTopicLimit(
   before: TopicAndBrokerSettings,
   after: TopicAndBrokerSettings,

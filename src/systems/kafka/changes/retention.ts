@@ -1,9 +1,9 @@
 import { formatMiBOrGiB, formatCount } from '../../../core/guarantees/words';
 
 /*
- * Which records a changed setting deletes. Sources: https://kafka.apache.org/43/configuration/topic-configs/ (cleanup.policy, retention.ms,
- * retention.bytes) and https://kafka.apache.org/43/configuration/broker-configs/ (log.retention.*: ms before minutes before hours); records
- * without a key: Cleaner.shouldRetainRecord.
+ * Which records a changed setting deletes. Sources: https://kafka.apache.org/43/configuration/topic-configs/
+ * (cleanup.policy, retention.ms, retention.bytes) and https://kafka.apache.org/43/configuration/broker-configs/
+ * (log.retention.*: ms before minutes before hours); records without a key: Cleaner.shouldRetainRecord.
  */
 
 /** The settings of a topic, or of the brokers. */

@@ -4,10 +4,11 @@ import { minorOf, versionNumbers } from '../../../core/props/version';
 /*
  * The upgrade steps that Kafka supports. Steps that its documentation does not mention are rejected.
  * Source: Kafka, Upgrading: https://kafka.apache.org/44/getting-started/upgrade/
- * - Since 3.3 (KRaft), the binaries can be upgraded to any later version, also across several minor versions, one member at a time. For 4.x the metadata version must also be 3.3 or later.
+ * - Since 3.3 (KRaft), the binaries can be upgraded to any later version, also across several minor versions, one
+ *   member at a time. For 4.x the metadata version must also be 3.3 or later.
  * - The metadata version is raised when all members run the new binaries. It can't be newer than the binaries.
- * - Older binaries can't join a cluster with newer metadata. The metadata version can only be lowered if no version in between changed the format.
- *   Manifests don't show whether one did; 4.3 did.
+ * - Older binaries can't join a cluster with newer metadata. The metadata version can only be lowered if no version in
+ *   between changed the format. Manifests don't show whether one did; 4.3 did.
  */
 
 /** The oldest version of binaries and metadata from which an upgrade to 4.x is documented. */
@@ -50,7 +51,10 @@ function defaultMetadataVersion({ version }: Software): string {
   return minorOf(version);
 }
 
-/** Compares two versions. The result is negative if a is older. Only the parts that both have are compared, so 4.3.1 equals 4.3. */
+/**
+ * Compares two versions. The result is negative if a is older. Only the parts that both have are compared, so 4.3.1
+ * equals 4.3.
+ */
 function compareCommonParts(a: Version, b: Version): number {
   const differing = a.findIndex((part, i) => i < b.length && part !== b[i]);
   return differing < 0 ? 0 : a[differing] - b[differing];

@@ -15,8 +15,8 @@ export interface KafkaClientOptions {
    */
   readonly external?: boolean;
   /**
-   * Whether the values go into the configuration of a Spring Boot program, such as the Helm values of kafka-ui. Spring would take
-   * Kafka's references to files, `${directory:...}`, for its own placeholders, so they are escaped.
+   * Whether the values go into the configuration of a Spring Boot program, such as the Helm values of kafka-ui. Spring
+   * would take Kafka's references to files, `${directory:...}`, for its own placeholders, so they are escaped.
    * @default false
    */
   readonly escapeForSpring?: boolean;
@@ -99,7 +99,10 @@ export function clientProperties(connection: ClientConnection): Record<string, s
   return { ...properties, ...settings };
 }
 
-/** Returns the result of a cluster's public `clientProperties()`, with the options `mountPath` and `escapeForSpring` applied. */
+/**
+ * Returns the result of a cluster's public `clientProperties()`, with the options `mountPath` and `escapeForSpring`
+ * applied.
+ */
 export function clientPropertiesWithOptions(
   connection: ClientConnection,
   options: KafkaClientOptions,

@@ -3,8 +3,8 @@ import { FlowClient } from '../../../core/flow/flow-client';
 import { formatMessage, refuse } from '../../../core/guarantees/message';
 
 /*
- * Kafka Streams derives its consumer group, its transactional IDs and the names of its internal topics from its application id. The names of the topics
- * depend on the program, so permissions are granted for a prefix.
+ * Kafka Streams derives its consumer group, its transactional IDs and the names of its internal topics from its
+ * application id. The names of the topics depend on the program, so permissions are granted for a prefix.
  */
 
 /** Refuses a client whose consumer group another processor uses. */
@@ -20,7 +20,10 @@ export function checkGroupIsUnused(client: FlowClient, others: KafkaFlowClient[]
   });
 }
 
-/** Returns a warning for each client whose prefix also covers declared topics, or the internal topics and transactions of another processor. */
+/**
+ * Returns a warning for each client whose prefix also covers declared topics, or the internal topics and transactions
+ * of another processor.
+ */
 export function sharedPrefixWarnings(clients: KafkaFlowClient[], topicNames: string[]): string[] {
   return clients
     .filter(({ client, user }) => client.internalTopics && user)

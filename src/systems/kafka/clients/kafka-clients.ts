@@ -15,7 +15,10 @@ import { ClusterUsers } from '../../../workloads/cluster/clients/cluster-users';
 import { Connection } from '../../../workloads/cluster/clients/grant-values';
 import { ClusterName, crossNamespaceName } from '../../../workloads/cluster/clients/secret-copies';
 
-/** The facts about a cluster that its clients need. For an existing cluster they come from the props, and are not verified. */
+/**
+ * The facts about a cluster that its clients need. For an existing cluster they come from the props, and are not
+ * verified.
+ */
 export interface KafkaFacts {
   /** The version of Kafka's image for Kafka Connect workers. */
   readonly version: string;
@@ -99,7 +102,10 @@ export class KafkaClients {
     return topic;
   }
 
-  /** Connects a workload. Java clients read files, so only a grant with `secret` or `variables` needs the values of its connection. */
+  /**
+   * Connects a workload. Java clients read files, so only a grant with `secret` or `variables` needs the values of its
+   * connection.
+   */
   public grant(workload: IConstruct, options: KafkaGrantOptions = {}, group?: string): KafkaUser {
     if (options.secret === undefined && options.variables === undefined) return this.users.grant(workload, options);
     return this.users.grant(workload, {
@@ -113,7 +119,10 @@ export class KafkaClients {
     });
   }
 
-  /** Connects a stream processor or Kafka Connect as a client, with a separate user, mounted files and a network policy for all its topics. */
+  /**
+   * Connects a stream processor or Kafka Connect as a client, with a separate user, mounted files and a network policy
+   * for all its topics.
+   */
   public clientOf(client: FlowClient): KafkaFlowClient {
     const { cluster, users, facts } = this;
     let flowClient = this.flowClients.get(client.path);

@@ -28,9 +28,10 @@ interface KafkaFlowClientProps {
 }
 
 /**
- * A stream processor as a client of a Kafka cluster. Like other connected workloads, it finds its files under `/etc/kafka/<cluster>`. In addition it gets
- * `config/consumer.properties` and `config/producer.properties` with the settings for its flows, and `<role>-shaded.properties` if a connector of its
- * system has Kafka's classes under other names.
+ * A stream processor as a client of a Kafka cluster. Like other connected workloads, it finds its files under
+ * `/etc/kafka/<cluster>`. In addition it gets `config/consumer.properties` and `config/producer.properties` with the
+ * settings for its flows, and `<role>-shaded.properties` if a connector of its system has Kafka's classes under other
+ * names.
  */
 export class KafkaFlowClient extends Construct {
   public readonly user?: KafkaUser;
@@ -128,7 +129,10 @@ export class KafkaFlowClient extends Construct {
   }
 }
 
-/** Returns the mounts of a user's Secrets. Public CAs need none, because Java trusts them by default. A declared cluster's Secrets are mounted whole, because Flink's Job can't be changed. */
+/**
+ * Returns the mounts of a user's Secrets. Public CAs need none, because Java trusts them by default. A declared
+ * cluster's Secrets are mounted whole, because Flink's Job can't be changed.
+ */
 function secretMounts(
   clusterName: string,
   mountPath: string,

@@ -15,14 +15,16 @@ import { IClusterOperator } from '../../../render/operator/cluster-operator';
 import { Renderer } from '../../../render/renderer';
 
 /**
- * Confluent for Kubernetes, the commercial operator that runs Kafka as Confluent Server. Version 3.4.0 or later, on Kubernetes 1.28 or later:
+ * Confluent for Kubernetes, the commercial operator that runs Kafka as Confluent Server. Version 3.4.0 or later, on
+ * Kubernetes 1.28 or later:
  * https://docs.confluent.io/operator/3.4/release-notes.html. It needs a licence after 30 days.
  *
  * This library's tests check the custom resources against their CRDs, but don't run the operator.
  */
 export class ConfluentOperator extends InstalledOperator implements IClusterOperator {
   /**
-   * Refers to an existing Confluent for Kubernetes, by default in the namespace `confluent`. Nothing is rendered and no files are read.
+   * Refers to an existing Confluent for Kubernetes, by default in the namespace `confluent`. Nothing is rendered and no
+   * files are read.
    *
    * @throws if the version is not supported
    */
@@ -39,7 +41,8 @@ export class ConfluentOperator extends InstalledOperator implements IClusterOper
   private readonly globalLicense: boolean;
 
   /**
-   * @throws without Argo CD or Flux in `install`, if the Kubernetes version is not supported, or if the app has another Confluent for Kubernetes
+   * @throws without Argo CD or Flux in `install`, if the Kubernetes version is not supported, or if the app has another
+   * Confluent for Kubernetes
    */
   constructor(scope: Construct, id: string, props: ConfluentOperatorProps) {
     super(scope, id);

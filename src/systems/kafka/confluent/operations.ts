@@ -5,7 +5,10 @@ const { AUTOMATIC, HELPER, MANUAL, NONE } = Automation;
 const PAGE = 'docs/kafka/confluent.md';
 const SCALING = `${LATEST_DOCS}/co-scale-cluster.html`;
 
-/** The operations on Kafka with Confluent for Kubernetes, according to its documentation and examples. None of them was run. */
+/**
+ * The operations on Kafka with Confluent for Kubernetes, according to its documentation and examples. None of them was
+ * run.
+ */
 export const OPERATIONS: OperationPlan[] = [
   {
     name: 'safe restart',

@@ -5,7 +5,8 @@ import { ExistingOperatorOptions, InstalledOperatorProps } from '../../../operat
  */
 export interface ConfluentWatchOptions {
   /**
-   * The namespaces with Kafka clusters. An operator that this app installs also watches its own namespace, because the chart requires that.
+   * The namespaces with Kafka clusters. An operator that this app installs also watches its own namespace, because the
+   * chart requires that.
    * @default - the namespace of the operator
    */
   readonly watches?: string[];
@@ -17,7 +18,8 @@ export interface ConfluentWatchOptions {
 }
 
 /**
- * Properties of a `ConfluentOperator`. Set `install` to `OperatorInstall.argoCd()` or `OperatorInstall.flux()`, because Confluent publishes only a chart.
+ * Properties of a `ConfluentOperator`. Set `install` to `OperatorInstall.argoCd()` or `OperatorInstall.flux()`, because
+ * Confluent publishes only a chart.
  */
 export interface ConfluentOperatorProps extends InstalledOperatorProps, ConfluentWatchOptions {
   /**
@@ -26,7 +28,8 @@ export interface ConfluentOperatorProps extends InstalledOperatorProps, Confluen
    */
   readonly chartVersion?: string;
   /**
-   * The name of a Secret in the operator's namespace, with the licence under the key `license.txt`. All clusters of the operator use it.
+   * The name of a Secret in the operator's namespace, with the licence under the key `license.txt`. All clusters of the
+   * operator use it.
    * @default - none: the trial ends after 30 days, and synthesis prints a warning
    */
   readonly licenseSecret?: string;

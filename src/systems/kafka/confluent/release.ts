@@ -13,8 +13,10 @@ export const GROUP = 'platform.confluent.io';
 export const CHART_VERSIONS: Readonly<Record<string, string>> = { '3.4.0': '0.2038.1' };
 
 /**
- * Confluent for Kubernetes. It is proprietary, so neither its manifests nor its CRDs can be vendored, and it was not run.
- * Sources: https://docs.confluent.io/operator/3.4/release-notes.html; the values and CRDs of the chart for 3.1.2. Later charts have more CRDs.
+ * Confluent for Kubernetes. It is proprietary, so neither its manifests nor its CRDs can be vendored, and it was not
+ * run.
+ * Sources: https://docs.confluent.io/operator/3.4/release-notes.html; the values and CRDs of the chart for 3.1.2. Later
+ * charts have more CRDs.
  */
 export const CONFLUENT: CatalogueEntry = {
   name: 'confluent',

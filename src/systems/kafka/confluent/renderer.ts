@@ -11,8 +11,8 @@ import { IInstalledOperator } from '../../../render/operator/installed-operator'
 import { Renderer } from '../../../render/renderer';
 
 /**
- * Returns the renderer for a cluster on Confluent for Kubernetes. The operator has no users, so clients keep the certificates of built-in objects.
- * The pods get the labels of built-in objects too.
+ * Returns the renderer for a cluster on Confluent for Kubernetes. The operator has no users, so clients keep the
+ * certificates of built-in objects. The pods get the labels of built-in objects too.
  * @param path the cluster's path, for messages
  * @throws if the operator does not watch the namespace, or does not support the Kubernetes version
  */

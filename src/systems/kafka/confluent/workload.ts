@@ -17,10 +17,12 @@ const FREE_MEMBER_FIELDS = ['configOverrides.log4j', 'configOverrides.log4j2', '
 const FREE_FIELDS: FreeFields = { Kafka: FREE_MEMBER_FIELDS, KRaftController: FREE_MEMBER_FIELDS };
 
 /**
- * The duties without a Job. The operator creates topics, and Self-Balancing moves partitions. A person raises the metadata version: the library's
- * task raises all features of a release, and `kraft.version` would break the operator's static quorum. Users with passwords are refused.
+ * The duties without a Job. The operator creates topics, and Self-Balancing moves partitions. A person raises the
+ * metadata version: the library's task raises all features of a release, and `kraft.version` would break the operator's
+ * static quorum. Users with passwords are refused.
  *
- * The task for settings stays, because Kafka keeps a cluster-wide `min.insync.replicas` that has priority over the members' files.
+ * The task for settings stays, because Kafka keeps a cluster-wide `min.insync.replicas` that has priority over the
+ * members' files.
  */
 const DUTIES_WITHOUT_JOB = [Duty.CONTENTS, Duty.SPREAD, Duty.STATE_VERSION, Duty.PASSWORDS];
 

@@ -6,7 +6,10 @@ import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '..
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { Fields, asMap } from '../../../core/manifests/value';
 
-/** The effects of changed workers and connectors on built-in objects. The database reports the effects on the slot of a capture. */
+/**
+ * The effects of changed workers and connectors on built-in objects. The database reports the effects on the slot of a
+ * capture.
+ */
 export const kafkaConnectChanges: CompareSystems = (previous, next) =>
   previous.flatMap((former) => {
     const system = findSameSystem(former, next);

@@ -12,7 +12,10 @@ function parsePort(address: string): number {
   return Number(/:(\d+)$/.exec(authority)?.[1] ?? (scheme === 'http' ? 80 : 443));
 }
 
-/** Allows the workers to connect to the ports of addresses outside of the program, if the platform enables egress rules. A NetworkPolicy can't name a host, so it allows all hosts. */
+/**
+ * Allows the workers to connect to the ports of addresses outside of the program, if the platform enables egress rules.
+ * A NetworkPolicy can't name a host, so it allows all hosts.
+ */
 export function allowEgress(
   scope: Construct,
   plan: WorkloadPlan,

@@ -92,7 +92,10 @@ export function withNullsPreserved(call: CallSite, settings: Settings): Settings
   return { ...options, ...settings };
 }
 
-/** Copies the inherited converters into a connector's settings, because Kafka ignores its converter options unless it names the class. */
+/**
+ * Copies the inherited converters into a connector's settings, because Kafka ignores its converter options unless it
+ * names the class.
+ */
 export function withExplicitConverters(workers: Settings, connector: Settings): Settings {
   const settings = { ...connector };
   for (const name of ignoredOptions(connector)) delete settings[name];

@@ -8,18 +8,20 @@ import { KafkaCluster } from '../kafka-cluster';
 import { IKafkaCluster } from '../kafka-interface';
 
 /**
- * The guarantees of Kafka Connect. Connectors pause while their tasks move to another worker, also during updates and node drains.
+ * The guarantees of Kafka Connect. Connectors pause while their tasks move to another worker, also during updates and
+ * node drains.
  */
 export interface KafkaConnectGuarantees {
   /**
-   * The largest failure after which other workers continue the tasks. `NODE` needs two workers, and `ZONE` also two zones. It says nothing about the
-   * systems that connectors read or write.
+   * The largest failure after which other workers continue the tasks. `NODE` needs two workers, and `ZONE` also two
+   * zones. It says nothing about the systems that connectors read or write.
    * @default - that of the Kafka cluster
    */
   readonly survives?: Failure;
   /**
-   * How often a record of a source connector appears in Kafka, after failures. With `EXACTLY_ONCE` the workers write records and positions in one
-   * transaction, and readers need `isolation.level=read_committed`. Sink connectors may repeat records with both values.
+   * How often a record of a source connector appears in Kafka, after failures. With `EXACTLY_ONCE` the workers write
+   * records and positions in one transaction, and readers need `isolation.level=read_committed`. Sink connectors may
+   * repeat records with both values.
    * @default Delivery.EXACTLY_ONCE
    */
   readonly delivery?: Delivery;
@@ -29,7 +31,10 @@ export interface KafkaConnectGuarantees {
  * Properties of a `KafkaConnect`.
  */
 export interface KafkaConnectProps extends KafkaWorkersOptions {
-  /** The cluster that the connectors write to and read from, and in which the workers store their state. If Strimzi runs it, Strimzi runs the workers too. */
+  /**
+   * The cluster that the connectors write to and read from, and in which the workers store their state. If Strimzi runs
+   * it, Strimzi runs the workers too.
+   */
   readonly kafka: KafkaCluster;
 }
 
@@ -37,7 +42,10 @@ export interface KafkaConnectProps extends KafkaWorkersOptions {
  * Properties of `KafkaConnect.forCluster()`.
  */
 export interface KafkaConnectForClusterProps extends KafkaWorkersOptions {
-  /** The cluster that the connectors write to and read from, and in which the workers store their state. It may be declared or existing. */
+  /**
+   * The cluster that the connectors write to and read from, and in which the workers store their state. It may be
+   * declared or existing.
+   */
   readonly kafka: IKafkaCluster;
 }
 
@@ -53,7 +61,8 @@ export interface KafkaWorkersOptions {
    */
   readonly guarantees?: KafkaConnectGuarantees;
   /**
-   * An image with plugins in `/opt/kafka/plugins`. It must be built from `apache/kafka`, or with Strimzi from Strimzi's Kafka image.
+   * An image with plugins in `/opt/kafka/plugins`. It must be built from `apache/kafka`, or with Strimzi from Strimzi's
+   * Kafka image.
    * @default - the official image, or Strimzi's, in the version of the Kafka cluster
    */
   readonly image?: string;
@@ -63,8 +72,8 @@ export interface KafkaWorkersOptions {
    */
   readonly plugins?: ConnectPlugin[];
   /**
-   * Settings of the workers, such as `offset.flush.interval.ms`. Those for addresses, identity and security are refused.
-   * Converters apply to a capture only with its `inheritsConverters`.
+   * Settings of the workers, such as `offset.flush.interval.ms`. Those for addresses, identity and security are
+   * refused. Converters apply to a capture only with its `inheritsConverters`.
    * @default - keys and values are JSON without schemas; the tasks of a lost worker move at once
    */
   readonly config?: Record<string, string>;
@@ -74,7 +83,8 @@ export interface KafkaWorkersOptions {
    */
   readonly resources?: ContainerResources;
   /**
-   * The exporter of the workers' metrics, `Metrics.ofSystem()`. It also adds scraping, alerts and network access for Prometheus.
+   * The exporter of the workers' metrics, `Metrics.ofSystem()`. It also adds scraping, alerts and network access for
+   * Prometheus.
    * @default - none: no metrics and no alerts
    */
   readonly metrics?: Metrics;
@@ -99,8 +109,9 @@ export interface KafkaWorkersOptions {
    */
   readonly imageRegistry?: string;
   /**
-   * The first part of all object names, and the name of the workers' user, group and topics. If you change it, all connectors start without their positions.
-   * On an existing cluster, the group and the topics begin with `<namespace>.<connectName>`.
+   * The first part of all object names, and the name of the workers' user, group and topics. If you change it, all
+   * connectors start without their positions. On an existing cluster, the group and the topics begin with
+   * `<namespace>.<connectName>`.
    * @default - the construct's ID
    */
   readonly connectName?: string;

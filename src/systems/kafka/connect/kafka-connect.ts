@@ -43,12 +43,13 @@ import { STRIMZI } from '../strimzi/release';
 const CONNECTOR_NAME = /^[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?$/;
 
 /**
- * Workers of Kafka Connect, with the connectors that they run. An apply adds, changes, pauses and removes connectors, and failed tasks are restarted. All
- * connectors share the workers' user in Kafka and can read each other's Secrets.
+ * Workers of Kafka Connect, with the connectors that they run. An apply adds, changes, pauses and removes connectors,
+ * and failed tasks are restarted. All connectors share the workers' user in Kafka and can read each other's Secrets.
  */
 export class KafkaConnect extends Construct implements IPodSelector, INetworkPolicyPeer {
   /**
-   * Declares workers for any cluster, also for one from `KafkaCluster.existing()`. For a `KafkaCluster` the result is that of the constructor.
+   * Declares workers for any cluster, also for one from `KafkaCluster.existing()`. For a `KafkaCluster` the result is
+   * that of the constructor.
    * @throws as the constructor does
    */
   public static forCluster(scope: Construct, id: string, props: KafkaConnectForClusterProps): KafkaConnect {
@@ -161,8 +162,9 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
   }
 
   /**
-   * Adds change data capture (CDC) from tables into topics. The database gets a login, a publication, a slot and the settings for them, and the workers restart with
-   * Debezium and the password. A renamed capture starts again in new topics, and the slot of the old name is dropped.
+   * Adds change data capture (CDC) from tables into topics. The database gets a login, a publication, a slot and the
+   * settings for them, and the workers restart with Debezium and the password. A renamed capture starts again in new
+   * topics, and the slot of the old name is dropped.
    * @param name lower-case letters, digits and hyphens; the first part of the topics' names
    * @throws if the database can't keep a slot, a table is named twice, or a setting could lose changes
    */
@@ -182,7 +184,8 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
   }
 
   /**
-   * Copies topics and the positions of consumer groups from another cluster into that of the workers. Only committed records are copied.
+   * Copies topics and the positions of consumer groups from another cluster into that of the workers. Only committed
+   * records are copied.
    * @param name lower-case letters, digits and hyphens. A renamed mirror copies all records again.
    * @throws if the records would come back to their source, or a topic has other partitions at the target
    */
@@ -263,7 +266,10 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     user?._allowConnectWorkers(group, topics);
   }
 
-  /** Adds the Debezium plugin, unless `plugins` has it or `image` is set. The user's image is expected to contain Debezium. */
+  /**
+   * Adds the Debezium plugin, unless `plugins` has it or `image` is set. The user's image is expected to contain
+   * Debezium.
+   */
   private addDebezium(what: string): void {
     const { path, image, plugins } = this.workersRequest;
     if (hasDebezium(path, what, plugins) || image !== undefined) return;

@@ -30,7 +30,8 @@ export interface ConnectorSecret {
  */
 export interface CommonConnectorOptions {
   /**
-   * Further settings. Values can refer to variables of the workers, such as `${env:PGPASSWORD}` of a grant. A password as text is refused.
+   * Further settings. Values can refer to variables of the workers, such as `${env:PGPASSWORD}` of a grant. A password
+   * as text is refused.
    * @default - none
    */
   readonly config?: Record<string, string>;
@@ -59,7 +60,8 @@ export interface KafkaConnectorOptions extends CommonConnectorOptions {
    */
   readonly parallelism?: number;
   /**
-   * The topics that a sink connector reads. They become its setting `topics`, and it reads them in the group `<connectName>-<name>`.
+   * The topics that a sink connector reads. They become its setting `topics`, and it reads them in the group
+   * `<connectName>-<name>`.
    * @default - none
    */
   readonly reads?: KafkaTopic[];
@@ -99,7 +101,10 @@ export interface ConnectorContext {
   allowEgress(addresses: string[]): void;
 }
 
-/** The record format of each topic that a capture writes. The map is global, because the topic's sinks may run on other workers. */
+/**
+ * The record format of each topic that a capture writes. The map is global, because the topic's sinks may run on other
+ * workers.
+ */
 export const capturedTopicFormats = new WeakMap<KafkaTopic, CapturedFormat>();
 
 /** The settings that follow from the options of every connector. */
@@ -116,8 +121,8 @@ const RESERVED_BY_READS: ReservedSettings = [
 ];
 
 /**
- * A connector of a `KafkaConnect`. It takes grants, such as `database.grantReadWriteData(connector)`. Their files and variables go to the workers, so all
- * connectors of these workers can use them.
+ * A connector of a `KafkaConnect`. It takes grants, such as `database.grantReadWriteData(connector)`. Their files and
+ * variables go to the workers, so all connectors of these workers can use them.
  */
 export class KafkaConnector extends Construct {
   /** @internal */

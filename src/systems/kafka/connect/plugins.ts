@@ -5,7 +5,10 @@ import { formatValue } from '../../../core/props/values';
  * A plugin that the workers download when their pod starts.
  */
 export interface ConnectPlugin {
-  /** The HTTP or HTTPS address of a file that ends in `.jar`, `.zip`, `.tar.gz` or `.tgz`. The manifests contain it, so it must not contain a password. */
+  /**
+   * The HTTP or HTTPS address of a file that ends in `.jar`, `.zip`, `.tar.gz` or `.tgz`. The manifests contain it, so
+   * it must not contain a password.
+   */
   readonly url: string;
   /** The SHA-256 checksum of the file, as `sha256sum` prints it. A worker doesn't start with another file. */
   readonly sha256: string;

@@ -8,7 +8,10 @@ import { formatValue, formatSettingCode } from '../../../core/props/values';
 /** Settings that can't be set, each with the reason. */
 export type ReservedSettings = readonly (readonly [RegExp, string])[];
 
-/** Connectors refer to mounted Secrets and to variables through these providers, so that Kafka stores only the references. */
+/**
+ * Connectors refer to mounted Secrets and to variables through these providers, so that Kafka stores only the
+ * references.
+ */
 const CONFIG_PROVIDERS = {
   'config.providers': 'directory,env',
   'config.providers.directory.class': 'org.apache.kafka.common.config.provider.DirectoryConfigProvider',
@@ -40,7 +43,8 @@ export function workerSettings(
     ...Object.fromEntries(
       Object.keys(INTERNAL_TOPICS).map((kind) => [`${kind}.storage.topic`, internalTopicName(group, kind)]),
     ),
-    // From `disabled`, workers would need two rolling restarts to reach `enabled`: https://kafka.apache.org/43/kafka-connect/user-guide/
+    // From `disabled`, workers would need two rolling restarts to reach `enabled`:
+    // https://kafka.apache.org/43/kafka-connect/user-guide/
     'exactly.once.source.support': delivery === Delivery.EXACTLY_ONCE ? 'enabled' : 'preparing',
     // Sink connectors must not see the records of aborted transactions.
     'consumer.isolation.level': 'read_committed',
@@ -50,7 +54,10 @@ export function workerSettings(
   };
 }
 
-/** Returns the settings with which the workers create their topics as they are declared. Without `copies` they create none. */
+/**
+ * Returns the settings with which the workers create their topics as they are declared. Without `copies` they create
+ * none.
+ */
 export function topicCreationSettings(copies?: number): Record<string, string> {
   const settings: Record<string, string> = {};
   if (copies === undefined) return settings;
@@ -61,7 +68,10 @@ export function topicCreationSettings(copies?: number): Record<string, string> {
   return settings;
 }
 
-/** Returns the settings with which a worker and the clients of its connectors connect. `client`: the properties of a client of the cluster. */
+/**
+ * Returns the settings with which a worker and the clients of its connectors connect. `client`: the properties of a
+ * client of the cluster.
+ */
 export function connectionSettings(client: Record<string, string>): Record<string, string> {
   return Object.assign(
     {},

@@ -33,7 +33,10 @@ function restApiTask(
   };
 }
 
-/** The task that creates and updates the declared connectors, and deletes all others. `secrets`: those that the workers mount. */
+/**
+ * The task that creates and updates the declared connectors, and deletes all others. `secrets`: those that the workers
+ * mount.
+ */
 export function connectorsTask(plan: WorkloadPlan, connectors: ContentPlan[], secrets: SecretMountPlan[]): TaskPlan {
   const environment = { MEMBER_DIR: '/run/task', CURRENT_FILE: '/etc/task/current/name' };
   const files = connectors.map(connectorFile);

@@ -74,7 +74,10 @@ const MIN_MEMORY_BYTES = 512 * MIB;
 /** Tasks get 5 s to stop (`task.shutdown.graceful.timeout.ms`), and the REST server up to 60 s for open requests. */
 const STOP_SECONDS = 90;
 
-/** Returns the plan of the workers. They keep their state in Kafka, so they are a Deployment, which also replaces the pods of a lost node. */
+/**
+ * Returns the plan of the workers. They keep their state in Kafka, so they are a Deployment, which also replaces the
+ * pods of a lost node.
+ */
 export function workersPlan(request: WorkersRequest): WorkloadPlan {
   const { name, namespaceName, version, promise, site, replicas, metrics, acceptedRisks } = request;
   const component = workerComponent(request);
@@ -135,7 +138,8 @@ function workerComponent(request: WorkersRequest): ComponentPlan {
     temporaryBytes: MEMBER_TMP_BYTES,
     secrets: kafka.secrets,
     configs: kafka.configs,
-    // The worker answers within 10 s. The liveness probe does not use this path, because it also fails while Kafka is down.
+    // The worker answers within 10 s. The liveness probe does not use this path, because it also fails while Kafka is
+    // down.
     gate: { command: [], http: { port: REST_PORT.name, path: '/health' }, everySeconds: 5, timeoutSeconds: 15 },
     alive: {
       command: optionalScriptCommand(`${FILES_PATH}/alive.sh`),

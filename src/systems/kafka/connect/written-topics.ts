@@ -14,7 +14,10 @@ export const DEFAULT_MAX_RECORD_BYTES = 16 * MIB;
 /** The settings of a producer that limit the size of a record, with their defaults. */
 const PRODUCER_LIMITS = { 'max.request.size': MIB, 'buffer.memory': 32 * MIB };
 
-/** Declares a topic with the state of the workers or of a mirror. On an existing cluster they may create it before the Job does. */
+/**
+ * Declares a topic with the state of the workers or of a mirror. On an existing cluster they may create it before the
+ * Job does.
+ */
 export function addStateTopic(kafka: IKafkaCluster, name: string, partitions: number): void {
   kafka.addTopic(name, { partitions, config: { 'cleanup.policy': 'compact' } });
   kafka._clients.facts.existing?.adopt(name);

@@ -27,7 +27,10 @@ import { checkTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from '..
 import { KafkaUser, KafkaUserOptions } from '../kafka-user';
 import { KafkaVersion } from '../kafka-version';
 
-/** A cluster that the program does not declare. No provider lets clients create users, so each user stands for a login of the program. */
+/**
+ * A cluster that the program does not declare. No provider lets clients create users, so each user stands for a login
+ * of the program.
+ */
 export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   /** @internal */
   public readonly _clients: KafkaClients;
@@ -152,7 +155,10 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
     return this.credentialsOfLogin(`addUser('${name}')`, { secret: { name: secretName } as ISecret, username: name });
   }
 
-  /** Returns the principal of a login, or an empty text if it is unknown and no ACL needs it. `what`: the prop that states it. */
+  /**
+   * Returns the principal of a login, or an empty text if it is unknown and no ACL needs it. `what`: the prop that
+   * states it.
+   */
   private resolvePrincipal(what: string, { systemName, kind }: UserCredentials, declared?: string): string {
     const { path } = this.node;
     const change = `write ${formatPropCode(what, "'User:shop'")}, with the name that the cluster's ACLs use for this login`;
@@ -201,7 +207,10 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
     );
   }
 
-  /** Returns an error for each adopted topic that is not declared. The errors omit the construct's path, which cdk8s adds. */
+  /**
+   * Returns an error for each adopted topic that is not declared. The errors omit the construct's path, which cdk8s
+   * adds.
+   */
   private validateAdoptedTopics(): string[] {
     const change = 'call addTopic() for it, or remove it';
     return [...this.adoptedTopics]

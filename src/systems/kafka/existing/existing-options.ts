@@ -3,7 +3,8 @@ import { ExistingClusterProps, LoginSecret } from '../../../workloads/cluster/ex
 import { KafkaVersion } from '../kafka-version';
 
 /**
- * The principals for the ACLs on an existing cluster. They are needed unless a login has a password and its `username` is the principal's name.
+ * The principals for the ACLs on an existing cluster. They are needed unless a login has a password and its `username`
+ * is the principal's name.
  */
 export interface KafkaAclOptions {
   /**
@@ -12,7 +13,8 @@ export interface KafkaAclOptions {
    */
   readonly loginPrincipal?: string;
   /**
-   * The principal of `admin`. It gets Alter and AlterConfigs on the program's topics, because their other ACLs may lock it out.
+   * The principal of `admin`. It gets Alter and AlterConfigs on the program's topics, because their other ACLs may lock
+   * it out.
    * @default - `User:` and its `username`
    */
   readonly adminPrincipal?: string;
@@ -35,12 +37,14 @@ export interface ExistingKafkaProps extends ExistingClusterProps {
    */
   readonly admin?: LoginSecret;
   /**
-   * Let the Job create the ACLs of the grants, and remove them with the grants: `acls: {}`. It creates none on topics and groups that others use.
+   * Let the Job create the ACLs of the grants, and remove them with the grants: `acls: {}`. It creates none on topics
+   * and groups that others use.
    * @default - no ACLs: a workload has the permissions of its login
    */
   readonly acls?: KafkaAclOptions;
   /**
-   * Declared topics that the Job treats as its own although it did not create them. With `acls`, their other clients may lose access.
+   * Declared topics that the Job treats as its own although it did not create them. With `acls`, their other clients
+   * may lose access.
    * @default - none
    */
   readonly adoptTopics?: string[];
@@ -50,8 +54,8 @@ export interface ExistingKafkaProps extends ExistingClusterProps {
    */
   readonly replicationFactor?: number;
   /**
-   * Your statement of the brokers' settings, for the checks and the settings of clients: `transaction.max.timeout.ms`, `message.max.bytes`,
-   * `log.cleanup.policy`, and the limits of session timeouts. Nothing is changed on the brokers.
+   * Your statement of the brokers' settings, for the checks and the settings of clients: `transaction.max.timeout.ms`,
+   * `message.max.bytes`, `log.cleanup.policy`, and the limits of session timeouts. Nothing is changed on the brokers.
    * @default - Kafka's defaults
    */
   readonly brokerSettings?: Record<string, string>;

@@ -44,8 +44,10 @@ export class KafkaLoginMethod {
   }
 
   /**
-   * Your own settings of a Java client, for other logins such as Amazon's IAM or OAuth. The images of the clients need the classes that they name.
-   * @param settings names that begin with `security.`, `sasl.` or `ssl.`. `${directory:/etc/kafka/<cluster>/user:password}` is the password of `login`
+   * Your own settings of a Java client, for other logins such as Amazon's IAM or OAuth. The images of the clients need
+   * the classes that they name.
+   * @param settings names that begin with `security.`, `sasl.` or `ssl.`.
+   * `${directory:/etc/kafka/<cluster>/user:password}` is the password of `login`
    * @throws if a value contains a secret
    */
   public static custom(settings: Record<string, string>): KafkaLoginMethod {

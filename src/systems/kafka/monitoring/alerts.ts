@@ -25,9 +25,11 @@ import { AlertPlan, AlertSeverity } from '../../../core/plan';
 import { overdueRenewalsQuery } from '../../../workloads/cluster/certificate-alert';
 
 /**
- * The alerts of a Kafka cluster. docs/kafka/alerts.md is generated from them; docs/kafka/operations.md contains the runbooks.
+ * The alerts of a Kafka cluster. docs/kafka/alerts.md is generated from them; docs/kafka/operations.md contains the
+ * runbooks.
  *
- * Each alert monitors the condition of a rule on the running cluster. Alerts about the whole cluster fire once and not for each member.
+ * Each alert monitors the condition of a rule on the running cluster. Alerts about the whole cluster fire once and not
+ * for each member.
  */
 
 /** The cluster that the expressions select. */
@@ -84,7 +86,10 @@ export function freeSpaceRatio(cluster: MonitoredCluster): string {
   return `kubelet_volume_stats_available_bytes${claims} / kubelet_volume_stats_capacity_bytes${claims}`;
 }
 
-/** The brokers that still send heartbeats, but no longer respond to scrapes. The count excludes brokers that were removed. */
+/**
+ * The brokers that still send heartbeats, but no longer respond to scrapes. The count excludes brokers that were
+ * removed.
+ */
 function silentBrokers(cluster: MonitoredCluster): string {
   const state = clusterSeries(BROKER_STATE, cluster);
   const brokerCount = cluster.members.find(({ component }) => component === BROKER)?.replicas ?? 0;
@@ -309,7 +314,10 @@ export const ALERTS: readonly AlertDefinition[] = [
 /** The page with the runbooks. The anchor is the alert's name in lower case. */
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/kafka-operations.md';
 
-/** Returns the alerts of a cluster. Alerts that don't apply are omitted, such as those for volumes in a cluster without claims. */
+/**
+ * Returns the alerts of a cluster. Alerts that don't apply are omitted, such as those for volumes in a cluster without
+ * claims.
+ */
 export function alerts(cluster: MonitoredCluster, runbooks = RUNBOOKS): AlertPlan[] {
   const hasClaims = cluster.members.some(({ durable }) => durable);
   return ALERTS.filter(({ expression }) => hasClaims || !expression(cluster).includes('kubelet_')).map((alert) => ({

@@ -1,4 +1,5 @@
-// Kafka deletes log segments if it starts on a full volume. On built-in objects, scripts/free-space.sh prevents that start.
+// Kafka deletes log segments if it starts on a full volume. On built-in objects, scripts/free-space.sh prevents that
+// start.
 import { warn } from '../../../core/guarantees/message';
 import { PromisePlan } from '../../../core/plan/promise';
 import { ClusterProps } from '../../../workloads/cluster/cluster-props';

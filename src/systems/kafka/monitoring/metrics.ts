@@ -12,8 +12,8 @@ import { FilePlan } from '../../../core/plan';
  * The exported metrics. The JMX exporter's configuration, the alerts and the dashboard use this list.
  *
  * The names follow Strimzi's example rules (packaging/examples/metrics/kafka-metrics.yaml), so that dashboards for
- * those rules work. The lag of consumer groups is missing, because brokers don't export it. It is a metric of the consumer
- * (`records-lag-max`) or of tools that compare offsets.
+ * those rules work. The lag of consumer groups is missing, because brokers don't export it. It is a metric of the
+ * consumer (`records-lag-max`) or of tools that compare offsets.
  */
 
 type HistogramMetric = Omit<ExportedMetric, 'type' | 'attribute'>;
@@ -180,11 +180,16 @@ export const EXPORTED_METRICS: readonly ExportedMetric[] = [
   BROKER_APPLY_ERRORS,
 ];
 
-/** The validity period of the certificate that a process uses, as Unix times. start-watched.sh exports them, because Kafka has no such MBeans. Built-in objects only. */
+/**
+ * The validity period of the certificate that a process uses, as Unix times. start-watched.sh exports them, because
+ * Kafka has no such MBeans. Built-in objects only.
+ */
 export const CERTIFICATE_START = 'kafka_server_certificate_not_before_timestamp_seconds';
 export const CERTIFICATE_END = 'kafka_server_certificate_not_after_timestamp_seconds';
 
-/** The label that distinguishes clusters, `<namespace>/<name>`. It does not depend on the labels that Prometheus adds. */
+/**
+ * The label that distinguishes clusters, `<namespace>/<name>`. It does not depend on the labels that Prometheus adds.
+ */
 export const CLUSTER_LABEL = 'kafka_cluster';
 
 /** The request types with an exported latency. Of about eighty types, these transfer messages. */

@@ -25,7 +25,10 @@ import { DashboardPlan } from '../../../core/plan';
  * The panels of the dashboard: first the guarantees, then the load of the cluster, then its free capacity.
  */
 
-/** Kafka's documentation on monitoring: request handlers and network threads should be idle for more than 0.3 of the time. */
+/**
+ * Kafka's documentation on monitoring: request handlers and network threads should be idle for more than 0.3 of the
+ * time.
+ */
 const MIN_IDLE_RATIO = 0.3;
 
 /** Returns the dashboard of a cluster. */

@@ -2,7 +2,10 @@ import { createHash } from 'crypto';
 import type * as k8s from '../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../core/plan';
 
-/** The pod templates of Kafka's operators have no nodeSelector, so it is rendered as a node affinity and merged into the existing term. */
+/**
+ * The pod templates of Kafka's operators have no nodeSelector, so it is rendered as a node affinity and merged into the
+ * existing term.
+ */
 export function withNodeSelector(
   affinity: k8s.Affinity | undefined,
   nodeSelector: Record<string, string> | undefined,
@@ -17,7 +20,10 @@ export function withNodeSelector(
   return { ...affinity, nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } };
 }
 
-/** Returns the name of a topic's object. Unlike topics, objects can't have capital letters and underscores, so changed names end with a hash. */
+/**
+ * Returns the name of a topic's object. Unlike topics, objects can't have capital letters and underscores, so changed
+ * names end with a hash.
+ */
 export function topicObjectName(plan: WorkloadPlan, topic: string): string {
   const fullName = `${plan.name}-${topic}`;
   const slug = fullName

@@ -18,7 +18,8 @@ interface DeclaredImage {
 }
 
 /**
- * Checks the image of members that run on built-in objects. Images with unknown names are accepted, because they may be built from the official one.
+ * Checks the image of members that run on built-in objects. Images with unknown names are accepted, because they may be
+ * built from the official one.
  * @throws if no member can start with it
  */
 export function checkKafkaImage(path: string, { image, version, metadataVersion }: DeclaredImage): void {

@@ -62,24 +62,32 @@ const RUN_PATH = '/run/member';
  * `guards.rollout` the API server makes rolling restarts wait without a limit.
  */
 const BROKER_STOP = { waitSeconds: 240, stopSeconds: 330, graceSeconds: 600 };
-/** A single broker can't move its leaderships. With a controlled shutdown, it would wait 300 s for a controller that may have been deleted at the same time. */
+/**
+ * A single broker can't move its leaderships. With a controlled shutdown, it would wait 300 s for a controller that may
+ * have been deleted at the same time.
+ */
 const SINGLE_BROKER_SETTINGS = { 'controlled.shutdown.enable': 'false' };
 /** A controller only transfers its leadership. */
 const CONTROLLER_STOP = { waitSeconds: 120, stopSeconds: 30, graceSeconds: 180 };
 
 /**
- * The time limit for a call of a Kafka tool in the readiness probe and the preStop hook. Each call starts a JVM, which takes
- * 2 s on an idle core. On a node where six members started at once on two cores, calls with a limit of 20 s never
- * completed and slowed each other down (observed). The kubelet runs only one probe of a pod at a time, so a long limit has no cost.
+ * The time limit for a call of a Kafka tool in the readiness probe and the preStop hook. Each call starts a JVM, which
+ * takes 2 s on an idle core. On a node where six members started at once on two cores, calls with a limit of 20 s never
+ * completed and slowed each other down (observed). The kubelet runs only one probe of a pod at a time, so a long limit
+ * has no cost.
  */
 const TOOL_TIMEOUT_SECONDS = 60;
 
-/** How long the readiness probe waits for the socket of a starting process, in seconds. Otherwise each start would also wait for the next probe. */
+/**
+ * How long the readiness probe waits for the socket of a starting process, in seconds. Otherwise each start would also
+ * wait for the next probe.
+ */
 const LISTEN_SECONDS = 20;
 
 /**
- * A probe of a frozen server takes up to 24 s, so the server is restarted after it has accepted no connection for at least 80 s.
- * The controllers have fenced a broker long before. A frozen process ignores SIGTERM, so it does not get the pod's grace period.
+ * A probe of a frozen server takes up to 24 s, so the server is restarted after it has accepted no connection for at
+ * least 80 s. The controllers have fenced a broker long before. A frozen process ignores SIGTERM, so it does not get
+ * the pod's grace period.
  */
 const LIVENESS = { everySeconds: 15, timeoutSeconds: 30, failures: 4, graceSeconds: 30 };
 
@@ -167,7 +175,10 @@ function serverProperties(
   };
 }
 
-/** Controllers apply the default replication factor of topics. A broker with this setting logs a warning that it is ignored (observed with 4.3.1). */
+/**
+ * Controllers apply the default replication factor of topics. A broker with this setting logs a warning that it is
+ * ignored (observed with 4.3.1).
+ */
 function settingsForRoles({ roles, settings }: MemberGroup): Record<string, string> {
   const { 'default.replication.factor': factor, ...rest } = settings;
   return roles.includes('controller') ? settings : rest;
@@ -196,7 +207,10 @@ function memberEnvironment(cluster: ResolvedCluster, group: MemberGroup, waitSec
   };
 }
 
-/** The variables are the same for all brokers, except for the ordinal, so that adding a broker does not restart the others. */
+/**
+ * The variables are the same for all brokers, except for the ordinal, so that adding a broker does not restart the
+ * others.
+ */
 function externalAddressVariables({ _brokers: brokers }: KafkaExternalAccess): Record<string, string> {
   return {
     EXTERNAL_HOST: brokers.host,

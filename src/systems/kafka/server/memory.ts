@@ -6,9 +6,10 @@ import { requestedCpuMillis, ResourceRequest } from '../../../core/props/resourc
 import { halfOfMemory } from '../../../workloads/cluster/members/java-heap';
 
 /**
- * The smallest memory of a member. Half of it is the server's heap. The rest must be enough for the JVM's other memory and for the tools of the readiness probe and the preStop hook,
- * which may run at the same time. The heap of a tool may use an eighth of the container's memory (kafka-member.sh), here 96 MiB, which is enough for 7,000
- * topics (measured with 4.3.1).
+ * The smallest memory of a member. Half of it is the server's heap. The rest must be enough for the JVM's other memory
+ * and for the tools of the readiness probe and the preStop hook, which may run at the same time. The heap of a tool may
+ * use an eighth of the container's memory (kafka-member.sh), here 96 MiB, which is enough for 7,000 topics (measured
+ * with 4.3.1).
  */
 const MIN_MEMORY_BYTES = 768 * MIB;
 /** Kafka's hardware guide recommends a heap of 4 to 6 GB, and the remaining memory for the page cache. */

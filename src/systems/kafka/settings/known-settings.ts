@@ -6,8 +6,8 @@ import { compareMinors } from '../../../core/props/version';
 
 /**
  * The settings of Kafka 4.2 and 4.3 and their valid values, from Kafka's own definitions (setting-definitions.ts).
- * A broker ignores settings that neither Kafka nor a plugin reads, and does not start if a value is not valid. A topic with an unknown setting
- * or an invalid value is rejected.
+ * A broker ignores settings that neither Kafka nor a plugin reads, and does not start if a value is not valid. A topic
+ * with an unknown setting or an invalid value is rejected.
  */
 
 interface ValueType {
@@ -109,8 +109,8 @@ export function checkBrokerSetting(path: string, key: string, value: string): vo
 }
 
 /**
- * Warnings about settings that brokers ignore. With a plugin in the configuration there are none, because it may read them. Settings that begin
- * with the name of the operator belong to the brokers of its vendor.
+ * Warnings about settings that brokers ignore. With a plugin in the configuration there are none, because it may read
+ * them. Settings that begin with the name of the operator belong to the brokers of its vendor.
  */
 export function ignoredSettingWarnings(config: Record<string, string>, operatorName?: string): string[] {
   if (PLUGIN_SETTINGS.some((key) => config[key])) return [];
@@ -171,7 +171,10 @@ function topicSettingHint(key: string, value: string): string {
   return distance > name.length / 3 ? 'remove it' : `write '${word}', or remove it`;
 }
 
-/** Returns a known setting with the same time or size, for a name that ends in another unit: `'retention.ms': '86400000'` for `retention.hours`. */
+/**
+ * Returns a known setting with the same time or size, for a name that ends in another unit:
+ * `'retention.ms': '86400000'` for `retention.hours`.
+ */
 function findSettingInOtherUnit(key: string, value: string, known: ReadonlyMap<string, unknown>): string | undefined {
   const [, stem, unit] = /^(.+)\.(\w+)$/.exec(key) ?? [];
   const amounts = { ms: parseDurationMillis(`${value}${unit}`), bytes: parseSizeBytes(`${value}${unit}`) };

@@ -5,9 +5,10 @@ import { exclusiveTask, joinLines, TaskContext } from '../setup/tasks';
 /**
  * Lists which settings can change at run time and which need a restart.
  *
- * Kafka calls the first kind cluster-wide (KIP-226; "Update Mode" in https://kafka.apache.org/43/configuration/broker-configs/). Together the lists
- * equal the output of `DynamicBrokerConfig.dynamicConfigUpdateModes()` in Kafka 4.4.0. A test compares them with the recorded
- * output in test/systems/kafka/scripts/recorded/. Older versions have no others.
+ * Kafka calls the first kind cluster-wide (KIP-226; "Update Mode" in
+ * https://kafka.apache.org/43/configuration/broker-configs/). Together the lists equal the output of
+ * `DynamicBrokerConfig.dynamicConfigUpdateModes()` in Kafka 4.4.0. A test compares them with the recorded output in
+ * test/systems/kafka/scripts/recorded/. Older versions have no others.
  */
 
 /** Settings that a Job applies to the whole cluster at once. */
@@ -63,9 +64,10 @@ export const LIVE_SETTINGS: readonly string[] = [
 ];
 
 /**
- * Thread counts, which Kafka can only double or halve in one step, starting from the current value of the process. After a restart that is the value in its file. If a broker restarts with
- * 8 in the file and 32 in the cluster, it ignores all cluster-wide settings, unless its last metadata snapshot contained them
- * (KAFKA-20890, https://github.com/apache/kafka/pull/23304).
+ * Thread counts, which Kafka can only double or halve in one step, starting from the current value of the process.
+ * After a restart that is the value in its file. If a broker restarts with 8 in the file and 32 in the cluster, it
+ * ignores all cluster-wide settings, unless its last metadata snapshot contained them (KAFKA-20890,
+ * https://github.com/apache/kafka/pull/23304).
  */
 const THREADS = 'can only be doubled or halved in one step, and a restarted broker begins with the value in its file';
 /** Settings that guarantees depend on. They must be in effect before any Job has run. */
@@ -75,7 +77,10 @@ const THROTTLE = 'a throttle that tools for moving data set and remove';
 /** Settings that Kafka 4.4 added. They are excluded because the Job uses the same list for all versions. */
 const SINCE_4_4 = 'is unknown to older brokers';
 
-/** Cluster-wide settings that the Job does not apply, with the reasons. Those that users may set stay in the file, and a change restarts the members. */
+/**
+ * Cluster-wide settings that the Job does not apply, with the reasons. Those that users may set stay in the file, and a
+ * change restarts the members.
+ */
 export const EXCLUDED_LIVE_SETTINGS: Readonly<Record<string, string>> = {
   'background.threads': THREADS,
   'config.providers': 'defines where the values of other settings come from',
@@ -112,8 +117,8 @@ export function fileSettings(settings: Record<string, string>): Record<string, s
 }
 
 /**
- * Returns the Job that applies cluster-wide settings. Settings that guarantees depend on are in the files. Cluster-wide values have priority over the files,
- * so the Job also corrects such values if they exist.
+ * Returns the Job that applies cluster-wide settings. Settings that guarantees depend on are in the files. Cluster-wide
+ * values have priority over the files, so the Job also corrects such values if they exist.
  */
 export function configTask(context: TaskContext, settings: Record<string, string>): TaskPlan {
   const declared = [MIN_IN_SYNC_KEY, UNCLEAN_ELECTION_KEY, ...LIVE_SETTINGS].filter((key) => key in settings);

@@ -15,9 +15,9 @@ export interface Replication {
 }
 
 /**
- * Three copies, two of which must be in sync: if one is lost or restarts, the other two still accept writes. If the replication factor
- * equalled the in-sync minimum, each restart would stop writes. Fewer than three brokers can't give these guarantees,
- * so they get as many copies as possible.
+ * Three copies, two of which must be in sync: if one is lost or restarts, the other two still accept writes. If the
+ * replication factor equalled the in-sync minimum, each restart would stop writes. Fewer than three brokers can't give
+ * these guarantees, so they get as many copies as possible.
  */
 export function derivedReplication(replicas: number): Replication {
   const factor = Math.min(3, replicas);
@@ -85,8 +85,8 @@ interface ReplicationContext {
 }
 
 /**
- * Returns the most copies that the failure in `survives` can destroy. Kafka places one copy in each zone before it places a second one in any zone,
- * so with more copies than zones all remaining copies may be in one zone.
+ * Returns the most copies that the failure in `survives` can destroy. Kafka places one copy in each zone before it
+ * places a second one in any zone, so with more copies than zones all remaining copies may be in one zone.
  */
 function maxCopiesLost(copies: number, promise: PromisePlan, replicas: number, zones: number): number {
   return promise.survives === Failure.ZONE && zones > 1 ? maxCopiesInDomains(copies, Math.min(zones, replicas)) : 1;
@@ -134,8 +134,8 @@ export function replicationConflicts(
     const minInSync = Number(config[minIsrKey] ?? inherited[minIsrKey] ?? derived.minInSync);
     const lostWithFactor = (candidate: number) => maxCopiesLost(candidate, promise, replicas, zones);
     const lost = lostWithFactor(copies);
-    // A setting is reported only if it is set here and another value of it solves the problem. Otherwise the cause is a value that it depends on,
-    // which is reported where it is set, or by the rules on the plan.
+    // A setting is reported only if it is set here and another value of it solves the problem. Otherwise the cause is a
+    // value that it depends on, which is reported where it is set, or by the rules on the plan.
     if (copies - lost < minInSync) {
       const higherFactor =
         factorKey in config

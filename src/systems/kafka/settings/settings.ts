@@ -47,9 +47,10 @@ export function isReservedSetting(setting: string): boolean {
 
 /**
  * Settings of all members for every renderer.
- * - `auto.create.topics.enable`: topics are declared, so a typing error in a client must not create a topic with default settings.
- * - `initial.broker.registration.timeout.ms`: by default a broker without a quorum exits after 60 s. After an installation or a cold start
- *   the controllers may need more time, and each exit doubles the back-off.
+ * - `auto.create.topics.enable`: topics are declared, so a typing error in a client must not create a topic with
+ *   default settings.
+ * - `initial.broker.registration.timeout.ms`: by default a broker without a quorum exits after 60 s. After an
+ *   installation or a cold start the controllers may need more time, and each exit doubles the back-off.
  * - `num.recovery.threads.per.data.dir`: log recovery after a crash runs before the ports open.
  */
 export function commonSettings(): Record<string, string> {
@@ -135,7 +136,8 @@ export function checkBrokerConfig(
         change: 'remove it',
       });
     }
-    // characters that Java's Properties would interpret: separators and comments in names, spaces before a value, and everything beyond Latin-1
+    // characters that Java's Properties would interpret: separators and comments in names, spaces before a value, and
+    // everything beyond Latin-1
     if (!/^[A-Za-z][\w.-]*$/.test(key)) {
       refuse({
         path,

@@ -6,7 +6,8 @@ import { imageName, IMAGES } from '../../../core/props/known-images';
 import { script } from '../scripts';
 
 /*
- * kafkactl (Apache License 2.0) is a static program, which the Job copies from its image: https://github.com/deviceinsight/kafkactl
+ * kafkactl (Apache License 2.0) is a static program, which the Job copies from its image:
+ * https://github.com/deviceinsight/kafkactl
  */
 
 const KAFKACTL_PATH = '/opt/kafkactl/kafkactl';

@@ -7,7 +7,10 @@ import { checkWholeNumber } from '../../../core/props/values';
 import { drainingOrdinals } from '../../../workloads/cluster/members/draining';
 import { derivedReplication } from '../settings/replication';
 
-/** Kafka, Basic operations, "Limiting bandwidth usage during data migration": https://kafka.apache.org/43/operations/basic-kafka-operations/ */
+/**
+ * Kafka, Basic operations, "Limiting bandwidth usage during data migration":
+ * https://kafka.apache.org/43/operations/basic-kafka-operations/
+ */
 const DEFAULT_BYTES_PER_SECOND = 50_000_000;
 /** Cruise Control, Configurations, num.concurrent.partition.movements.per.broker. */
 const DEFAULT_PARTITIONS_AT_ONCE = 5;

@@ -14,7 +14,8 @@ import { TASK_TMP_BYTES } from '../server/tmp-sizes';
 import { ADMIN_TLS_PATH } from '../settings/settings';
 
 /**
- * The tasks of a cluster, including those for topics, users and permissions. Each can be repeated at any time without further effect.
+ * The tasks of a cluster, including those for topics, users and permissions. Each can be repeated at any time without
+ * further effect.
  */
 
 /** The properties that all tasks of a cluster share. */
@@ -29,13 +30,13 @@ export interface TaskContext extends CertificateOwner {
 /** The Job that runs all tasks. */
 const JOB = 'sync';
 /**
- * The memory of a task. The heap of a tool may use 60 % of it (kafka-task.sh). `kafka-topics --describe` for 20,000 topics needs a heap of 280 MB and 340 MB
- * in total. With 230 MB it runs out of memory (measured with 4.3.1).
+ * The memory of a task. The heap of a tool may use 60 % of it (kafka-task.sh). `kafka-topics --describe` for 20,000
+ * topics needs a heap of 280 MB and 340 MB in total. With 230 MB it runs out of memory (measured with 4.3.1).
  */
 const TASK_MEMORY_BYTES = 512 * 1024 * 1024;
 /**
- * The CPU request of a task. Each tool starts a JVM, which takes 2 s of a core. Without a request, calls took 40 to 60 s and timed out on two cores that were busy with
- * six members (observed).
+ * The CPU request of a task. Each tool starts a JVM, which takes 2 s of a core. Without a request, calls took 40 to 60
+ * s and timed out on two cores that were busy with six members (observed).
  */
 const TASK_CPU_MILLIS = 100;
 /** The exit code of the scripts if the declaration can't be applied and a retry is useless. */

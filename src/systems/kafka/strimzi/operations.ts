@@ -5,8 +5,8 @@ const SOURCE = 'https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0';
 const DOCS = `${SOURCE}/documentation`;
 
 /**
- * The operations on Kafka with Strimzi, with the same names as for built-in objects. `drainCleaner`: whether it turns evictions into rolling
- * restarts.
+ * The operations on Kafka with Strimzi, with the same names as for built-in objects. `drainCleaner`: whether it turns
+ * evictions into rolling restarts.
  */
 export function operations(drainCleaner: boolean): OperationPlan[] {
   return [

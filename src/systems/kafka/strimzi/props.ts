@@ -6,8 +6,8 @@ import { IInstalledOperator } from '../../../render/operator/installed-operator'
  */
 export interface StrimziWatchOptions {
   /**
-   * The namespaces with Kafka clusters. Strimzi gets permissions there. With Helm it also gets them in its own namespace, because the chart always
-   * adds it.
+   * The namespaces with Kafka clusters. Strimzi gets permissions there. With Helm it also gets them in its own
+   * namespace, because the chart always adds it.
    * @default - the namespace of the operator
    */
   readonly watches?: string[];
@@ -17,7 +17,8 @@ export interface StrimziWatchOptions {
    */
   readonly watchesAll?: boolean;
   /**
-   * Whether Strimzi's Drain Cleaner is installed elsewhere. It rejects evictions, and Strimzi restarts the pods one by one instead.
+   * Whether Strimzi's Drain Cleaner is installed elsewhere. It rejects evictions, and Strimzi restarts the pods one by
+   * one instead.
    * @default false
    */
   readonly drainCleaner?: boolean;
@@ -28,10 +29,10 @@ export interface StrimziWatchOptions {
  */
 export interface StrimziOperatorProps extends InstalledOperatorProps, StrimziWatchOptions {
   /**
-   * Also installs this version of Strimzi's Drain Cleaner, such as `1.6.1`, in the same way and namespace, and with the same number of pods. It
-   * rejects evictions, and Strimzi restarts the pods one by one instead. It needs cert-manager, and node drains need one node more than there are
-   * pods that must run on different nodes. With two pods, drains continue while one of them is evicted itself. The name for vendoring is
-   * `strimzi-drain-cleaner`.
+   * Also installs this version of Strimzi's Drain Cleaner, such as `1.6.1`, in the same way and namespace, and with the
+   * same number of pods. It rejects evictions, and Strimzi restarts the pods one by one instead. It needs cert-manager,
+   * and node drains need one node more than there are pods that must run on different nodes. With two pods, drains
+   * continue while one of them is evicted itself. The name for vendoring is `strimzi-drain-cleaner`.
    * @default - not installed
    */
   readonly drainCleanerVersion?: string;

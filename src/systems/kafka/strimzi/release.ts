@@ -2,8 +2,8 @@ import { CatalogueEntry } from '../../../operators/vendor/entry';
 
 /**
  * Strimzi 1.0.0 and later. Older versions use the API version v1beta2, which was removed.
- * Sources: install/cluster-operator, helm-charts/helm3, documentation/modules/deploying, CHANGELOG.md (Kubernetes 1.30) and
- * Makefile (release_single_file) at the tag 1.2.0 of https://github.com/strimzi/strimzi-kafka-operator.
+ * Sources: install/cluster-operator, helm-charts/helm3, documentation/modules/deploying, CHANGELOG.md (Kubernetes 1.30)
+ * and Makefile (release_single_file) at the tag 1.2.0 of https://github.com/strimzi/strimzi-kafka-operator.
  */
 export const STRIMZI: CatalogueEntry = {
   name: 'strimzi',
@@ -48,7 +48,8 @@ export const STRIMZI: CatalogueEntry = {
   watch: {
     variable: 'STRIMZI_NAMESPACE',
     all: '*',
-    // from proc-deploy-cluster-operator-watch-whole-cluster.adoc; a ClusterRoleBinding already has the name of the first one
+    // from proc-deploy-cluster-operator-watch-whole-cluster.adoc; a ClusterRoleBinding already has the name of the
+    // first one
     bindings: [
       { name: 'strimzi-cluster-operator', nameForAll: 'strimzi-cluster-operator-namespaced' },
       { name: 'strimzi-cluster-operator-watched', nameForAll: 'strimzi-cluster-operator-watched' },
@@ -58,8 +59,8 @@ export const STRIMZI: CatalogueEntry = {
       },
     ],
   },
-  // The first five are from KafkaCluster.generateNetworkPolicy and similar methods: Strimzi creates these policies itself. The last is from
-  // install/cluster-operator, 060-Deployment, which listens on no other ports.
+  // The first five are from KafkaCluster.generateNetworkPolicy and similar methods: Strimzi creates these policies
+  // itself. The last is from install/cluster-operator, 060-Deployment, which listens on no other ports.
   ports: [
     { number: 9090, from: 'operator', to: 'controllers and brokers: control plane' },
     { number: 9091, from: 'operator', to: 'brokers: replication listener' },

@@ -23,10 +23,11 @@ import { IInstalledOperator } from '../../../render/operator/installed-operator'
 import { Renderer } from '../../../render/renderer';
 
 /**
- * Strimzi's cluster operator, which runs Kafka: https://strimzi.io. Version 1.0.0 or later, on Kubernetes 1.30 or later.
+ * Strimzi's cluster operator, which runs Kafka: https://strimzi.io. Version 1.0.0 or later, on Kubernetes 1.30 or
+ * later.
  *
- * Its own namespace and those that it watches must exist. If its CRDs were deleted, all Kafka clusters would be deleted, so they have annotations
- * that prevent GitOps tools from pruning them.
+ * Its own namespace and those that it watches must exist. If its CRDs were deleted, all Kafka clusters would be
+ * deleted, so they have annotations that prevent GitOps tools from pruning them.
  */
 export class StrimziOperator extends Construct implements IClusterOperator {
   /**
@@ -55,7 +56,8 @@ export class StrimziOperator extends Construct implements IClusterOperator {
   private readonly drainCleaner: boolean;
 
   /**
-   * @throws if the release is missing in the repository or was changed, if the Kubernetes version is not supported, or if the app has another Strimzi
+   * @throws if the release is missing in the repository or was changed, if the Kubernetes version is not supported, or
+   * if the app has another Strimzi
    */
   constructor(scope: Construct, id: string, props: StrimziOperatorProps) {
     super(scope, id);

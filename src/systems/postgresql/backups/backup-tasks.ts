@@ -47,7 +47,10 @@ export function backupTasks(request: BackupRequest, plan: WorkloadPlan, initiali
   ];
 }
 
-/** Returns the file with the ConfigMap key under which the server looks up the name of its newest backup. Only an empty volume needs it, so a change restarts nothing. */
+/**
+ * Returns the file with the ConfigMap key under which the server looks up the name of its newest backup. Only an empty
+ * volume needs it, so a change restarts nothing.
+ */
 export function backupSearchFile(request: BackupRequest, backup: BackupPlan, initializeAgain?: string): FilePlan {
   return { name: 'backup-question', content: backupSearchHash(request, backup, initializeAgain), rolls: false };
 }

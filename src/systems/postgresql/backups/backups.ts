@@ -18,7 +18,8 @@ const MAX_PARALLEL_WAL_UPLOADS = 8;
 export const MIN_ARCHIVE_RPO_SECONDS = MIN_ARCHIVE_TIMEOUT_SECONDS + UPLOAD_SECONDS;
 
 /**
- * The longest time until the server closes a file of the write-ahead log, so that it is archived. CloudNativePG's default is five minutes.
+ * The longest time until the server closes a file of the write-ahead log, so that it is archived. CloudNativePG's
+ * default is five minutes.
  * https://www.postgresql.org/docs/17/runtime-config-wal.html#GUC-ARCHIVE-TIMEOUT
  */
 export function archiveTimeoutSeconds({ recoveryPointSeconds = Infinity }: PromisePlan): number {
@@ -71,7 +72,11 @@ function checkParallelWalUploads({ path, operatorName }: PlanRequest, options: P
   }
 }
 
-/** Returns the folder in the store for a cluster that an operator runs. It contains the major version, because after a major upgrade the names of WAL files repeat, and would overwrite those that the older backups need. https://cloudnative-pg.io/docs/1.30/postgres_upgrades */
+/**
+ * Returns the folder in the store for a cluster that an operator runs. It contains the major version, because after a
+ * major upgrade the names of WAL files repeat, and would overwrite those that the older backups need.
+ * https://cloudnative-pg.io/docs/1.30/postgres_upgrades
+ */
 export function archiveFolder({ version }: WorkloadPlan, clusterName: string): string {
   return `${clusterName}-${majorOf(version)}`;
 }

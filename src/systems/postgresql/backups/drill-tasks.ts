@@ -17,7 +17,10 @@ const HEARTBEAT_START_SECONDS = 30;
 /** The age of the restored data that a drill accepts without `recoveryPoint`. */
 const DEFAULT_MAX_AGE_SECONDS = 3600;
 
-/** Returns the drill of a plan, and with an operator its heartbeat. The check runs in `postgres` unless the options or `withDrillDatabase` name another database. */
+/**
+ * Returns the drill of a plan, and with an operator its heartbeat. The check runs in `postgres` unless the options or
+ * `withDrillDatabase` name another database.
+ */
 export function drillTasks(request: BackupRequest, plan: WorkloadPlan, options?: PostgresDrillOptions): TaskPlan[] {
   if (!plan.backup?.drill) return [];
   const { database = 'postgres' } = options!;
@@ -56,7 +59,10 @@ export function withDrillDatabase(drill: TaskPlan, database?: string): TaskPlan 
   return database === undefined ? drill : { ...drill, environment: { ...drill.environment, DATABASE: database } };
 }
 
-/** Returns the longest interval of heartbeats with which the archive of an idle database meets `recoveryPoint`. If no interval does, the drill accepts data that is older by the difference. */
+/**
+ * Returns the longest interval of heartbeats with which the archive of an idle database meets `recoveryPoint`. If no
+ * interval does, the drill accepts data that is older by the difference.
+ */
 function chooseHeartbeatInterval({ promise, backup }: WorkloadPlan): { minutes: number; oldestSeconds: number } {
   const { recoveryPointSeconds = DEFAULT_MAX_AGE_SECONDS } = promise;
   const maxAgeAtInterval = (minutes: number) => minutes * 60 + HEARTBEAT_START_SECONDS + backup!.losesSeconds;
@@ -65,7 +71,8 @@ function chooseHeartbeatInterval({ promise, backup }: WorkloadPlan): { minutes: 
 }
 
 /**
- * An idle server archives nothing, which in the store looks like an archive that has stopped. So this task commits a transaction that changes no data.
+ * An idle server archives nothing, which in the store looks like an archive that has stopped. So this task commits a
+ * transaction that changes no data.
  */
 function heartbeatTask(plan: WorkloadPlan, minutes: number): TaskPlan {
   const [{ image, user }] = plan.components;
@@ -79,7 +86,8 @@ function heartbeatTask(plan: WorkloadPlan, minutes: number): TaskPlan {
     deadlineSeconds: 300,
     image,
     user,
-    // A network plugin that enforces NetworkPolicies admits a new pod with a delay, and each retry would be a new pod. The deadline limits the wait.
+    // A network plugin that enforces NetworkPolicies admits a new pod with a delay, and each retry would be a new pod.
+    // The deadline limits the wait.
     command: [
       'bash',
       '-c',

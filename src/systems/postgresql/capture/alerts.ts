@@ -10,7 +10,10 @@ import { exporterSeries } from '../monitoring/exporter';
 
 const RUNBOOKS = manualPageUrl('kafka/capture.md');
 
-/** Returns the alerts on the slots of captures. They read the database, because a connector can report that it runs for half an hour after its slot was lost. */
+/**
+ * Returns the alerts on the slots of captures. They read the database, because a connector can report that it runs for
+ * half an hour after its slot was lost.
+ */
 export function captureAlerts(plan: WorkloadPlan, maxSlotWalBytes: number, operated: boolean): AlertPlan[] {
   const {
     name,

@@ -28,7 +28,9 @@ const MIN_FAILOVER_SLOTS_MAJOR = 17;
 /** The default of `max_wal_senders`, and without an operator of `max_replication_slots`. */
 const DEFAULT_WAL_SENDERS = 10;
 
-/** The captures that read a cluster's WAL, for change data capture (CDC). Each has a login, a publication and a slot. */
+/**
+ * The captures that read a cluster's WAL, for change data capture (CDC). Each has a login, a publication and a slot.
+ */
 export class Captures {
   public readonly all: Capture[] = [];
   private prepared = false;

@@ -1,7 +1,8 @@
 import { CAPTURE_PREFIX } from '../../../core/flow/capture';
 
 /*
- * The SQL that creates publications, and drops and watches slots, for psql. The connector creates its slot itself, because its snapshot must begin there.
+ * The SQL that creates publications, and drops and watches slots, for psql. The connector creates its slot itself,
+ * because its snapshot must begin there.
  */
 
 /** A reader of the WAL, with the fields that the server's Jobs need. */
@@ -14,7 +15,10 @@ export interface Capture {
   readonly wholeRows: boolean;
 }
 
-/** The declared tables, each with the reason why it can't be published. A table is `keyless` if PostgreSQL can't identify its rows in the log. */
+/**
+ * The declared tables, each with the reason why it can't be published. A table is `keyless` if PostgreSQL can't
+ * identify its rows in the log.
+ */
 const TABLES = `
 WITH found AS (
   SELECT name, class.oid, relkind, relpersistence, relreplident,
@@ -35,8 +39,9 @@ WITH found AS (
 )`;
 
 /**
- * Publishes the tables of one capture. A new publication waits until all its tables are there, so that the snapshot contains them all. PostgreSQL refuses
- * updates and deletions in a published table without a key, unless it logs whole rows: https://www.postgresql.org/docs/17/logical-replication-publication.html
+ * Publishes the tables of one capture. A new publication waits until all its tables are there, so that the snapshot
+ * contains them all. PostgreSQL refuses updates and deletions in a published table without a key, unless it logs whole
+ * rows: https://www.postgresql.org/docs/17/logical-replication-publication.html
  */
 const PUBLISH = [
   'BEGIN;',
@@ -103,8 +108,10 @@ export const PUBLISH_FILE = { name: 'publish.sql', parts: PUBLISH };
 export const REPORT_FILE = { name: 'report.sql', parts: REPORT };
 
 /**
- * On a standby, drops the slots that it kept from its time as the primary. They keep PostgreSQL from synchronizing the slots of the same name:
- * https://github.com/cloudnative-pg/cloudnative-pg/issues/9969. A declared slot stays unless it is `usable` on the primary, because it may be the last copy.
+ * On a standby, drops the slots that it kept from its time as the primary. They keep PostgreSQL from synchronizing the
+ * slots of the same name:
+ * https://github.com/cloudnative-pg/cloudnative-pg/issues/9969. A declared slot stays unless it is `usable` on the
+ * primary, because it may be the last copy.
  */
 export const DROP_STALE_SLOTS = `
 SELECT 'dropped the stale slot ' || slot_name || ' of the standby ' || host(inet_server_addr()) || pg_drop_replication_slot(slot_name)
@@ -116,7 +123,10 @@ export function captureVariables({ slot, tables, wholeRows }: Capture): string[]
   return [`\\set slot ${slot}`, `\\set tables ${tables}`, `\\set whole_rows ${wholeRows}`];
 }
 
-/** Returns the statements of the scheduled task for one capture. It only adds, because a run of an earlier declaration may still be active. */
+/**
+ * Returns the statements of the scheduled task for one capture. It only adds, because a run of an earlier declaration
+ * may still be active.
+ */
 export function watchCaptureSql(capture: Capture): string[] {
   return [
     `\\connect ${capture.database}`,
@@ -126,11 +136,15 @@ export function watchCaptureSql(capture: Capture): string[] {
   ];
 }
 
-/** Returns the statements of the setup Job for one database. It needs the captures of the whole cluster, because slots of removed databases must be dropped too. */
+/**
+ * Returns the statements of the setup Job for one database. It needs the captures of the whole cluster, because slots
+ * of removed databases must be dropped too.
+ */
 export function setUpCapturesSql(database: string, clusterCaptures: readonly Capture[], operated: boolean): string[] {
   const databaseCaptures = clusterCaptures.filter((capture) => capture.database === database);
   return [
-    // The server does not start with a logical slot and a lower `wal_level`, so the setting must outlast the declaration.
+    // The server does not start with a logical slot and a lower `wal_level`, so the setting must outlast the
+    // declaration.
     ...(operated || clusterCaptures.length === 0 ? [] : ['ALTER SYSTEM SET wal_level = logical;']),
     ...(operated ? [] : databaseCaptures.map(({ role }) => `ALTER ROLE ${role} REPLICATION BYPASSRLS;`)),
     dropOtherPublicationsSql(CAPTURE_PREFIX, databaseCaptures),
@@ -143,7 +157,10 @@ export function setUpCapturesSql(database: string, clusterCaptures: readonly Cap
 /** Leaves only the declared tables in the publication of the capture that the variables describe. */
 export const PUBLISH_EXACTLY = [UNPUBLISH, `\\ir ${PUBLISH_FILE.name}`];
 
-/** Drops the publications that are not declared. Without its publication, a connector that still runs can't create its slot again. */
+/**
+ * Drops the publications that are not declared. Without its publication, a connector that still runs can't create its
+ * slot again.
+ */
 export function dropOtherPublicationsSql(prefix: string, databaseCaptures: readonly Capture[]): string {
   return `
 SELECT format('DROP PUBLICATION %I', pubname) FROM pg_publication

@@ -23,8 +23,9 @@ export const CAPTURES_TASK = {
 } satisfies Partial<TaskPlan>;
 
 /**
- * The task that publishes tables which a migration creates after the setup, and that fails if a slot is in danger. With standbys it runs each minute, because
- * the instance on which a slot was created gets no copy of it as a standby, until this task has dropped the original.
+ * The task that publishes tables which a migration creates after the setup, and that fails if a slot is in danger. With
+ * standbys it runs each minute, because the instance on which a slot was created gets no copy of it as a standby, until
+ * this task has dropped the original.
  */
 export function capturesTask(plan: WorkloadPlan, captures: readonly Capture[], operated: boolean): TaskPlan {
   const [{ image, user, replicas }] = plan.components;

@@ -49,7 +49,10 @@ export function captureChanges(previous: DeclaredSystem[], next: DeclaredSystem[
   });
 }
 
-/** Judges the removal of a capture. The slots of a declared cluster are deleted with it, but those of an existing server stay. */
+/**
+ * Judges the removal of a capture. The slots of a declared cluster are deleted with it, but those of an existing server
+ * stay.
+ */
 function removalChanges(former: DeclaredSystem, system?: DeclaredSystem): CaptureChange[] {
   const isDropped = system !== undefined && keepsOwnership(former, system);
   if (findExistingServerMarker(former) === undefined || isDropped) return system ? [removedCaptureChange(system)] : [];

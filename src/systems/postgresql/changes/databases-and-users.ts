@@ -15,7 +15,10 @@ interface DatabasesAndUsers {
   readonly userComment?: string;
 }
 
-/** Reads the files that setup-sql.ts writes. The release 622ad5b had the statements for roles and databases in one file, `setup.sql`. */
+/**
+ * Reads the files that setup-sql.ts writes. The release 622ad5b had the statements for roles and databases in one file,
+ * `setup.sql`.
+ */
 export function readDatabasesAndUsers({ workloads, files }: DeclaredSystem): DatabasesAndUsers {
   const mounted = workloads.filter(({ component }) => component === SETUP).flatMap(({ configMaps }) => configMaps);
   const setupFiles = new Map(mounted.flatMap((name) => Object.entries(files[name] ?? {})));

@@ -52,7 +52,10 @@ function ownershipChanges(before: DeclaredSystem, after: DeclaredSystem): Omit<S
   return [{ path: ['admin'], is: 'present', effect: Effect.PREREQUISITE_MISSING, remedy }];
 }
 
-/** Finds the databases that a kept cluster creates without an import, while an existing server is removed. Without `admin` its databases are unknown. */
+/**
+ * Finds the databases that a kept cluster creates without an import, while an existing server is removed. Without
+ * `admin` its databases are unknown.
+ */
 function missingImportChanges(
   removed: DeclaredSystem,
   previous: DeclaredSystem[],

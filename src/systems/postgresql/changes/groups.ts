@@ -3,7 +3,9 @@ import { ownerRole, readerRole, writerRole } from '../identity';
 /** The groups of a database. Each has all privileges of those before it. */
 const LEVELS = [readerRole, writerRole, ownerRole];
 
-/** Returns the groups that a user leaves, except those whose privileges it keeps in another group of the same database. */
+/**
+ * Returns the groups that a user leaves, except those whose privileges it keeps in another group of the same database.
+ */
 export function lostGroups(before: readonly string[], after: readonly string[]): string[] {
   return before.filter((group) => {
     const levels = LEVELS.map((level) => level(group.replace(/_[a-z]+$/, '')));

@@ -10,7 +10,10 @@ type JobLogin = Required<Pick<TaskPlan, 'environment' | 'secrets' | 'secretVaria
 /** The folder from which the scripts read the certificate. */
 const TLS_PATH = '/etc/postgresql/tls';
 
-/** Returns the certificate that logs in as the superuser. If `Certificates.secrets()` names none for that, it is the server's certificate. */
+/**
+ * Returns the certificate that logs in as the superuser. If `Certificates.secrets()` names none for that, it is the
+ * server's certificate.
+ */
 export function superuserCertificate({ certificates }: WorkloadPlan): CertificatePlan {
   return certificates.find(({ name }) => name === SUPERUSER) ?? certificates[0];
 }
@@ -41,7 +44,10 @@ export function warnOfSuperuserAccess(
   }
 }
 
-/** CloudNativePG creates one role with a database of the same name, and keeps its password in the Secret `<cluster>-app`. The setup Job uses that role. */
+/**
+ * CloudNativePG creates one role with a database of the same name, and keeps its password in the Secret
+ * `<cluster>-app`. The setup Job uses that role.
+ */
 export function setupLogin(plan: WorkloadPlan): JobLogin {
   return {
     environment: { PGHOST: dnsName(plan.site, serviceHostName(plan, PRIMARY)), PGUSER: SETUP_ROLE },

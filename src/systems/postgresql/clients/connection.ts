@@ -68,7 +68,8 @@ function connectionUrl(login: ClientLogin, dialect: UrlDialect): string {
       // SQLAlchemy passes parameters as arguments to asyncpg, which takes a CA file only inside its argument `dsn`.
       return `postgresql+asyncpg://${location}?dsn=${encodeURIComponent(`postgresql://?${tls}`)}`;
     case UrlDialect.PRISMA:
-      // Here `sslcert` is the CA certificate, and the server is only verified with `sslaccept`: https://www.prisma.io/docs/orm/overview/databases/postgresql
+      // Here `sslcert` is the CA certificate, and the server is only verified with `sslaccept`:
+      // https://www.prisma.io/docs/orm/overview/databases/postgresql
       return `postgresql://${location}?${sslMode === 'disable' ? tls : `sslmode=require&sslaccept=strict&sslcert=${caFile}`}`;
     default:
       return `postgresql://${location}?${tls}`;

@@ -24,15 +24,18 @@ import { Renderer } from '../../../render/renderer';
 const WATCH_VARIABLE = 'WATCH_NAMESPACE';
 
 /**
- * CloudNativePG, the operator that runs PostgreSQL: https://cloudnative-pg.io. Version 1.30.0 or later, on Kubernetes 1.29 or later.
+ * CloudNativePG, the operator that runs PostgreSQL: https://cloudnative-pg.io. Version 1.30.0 or later, on Kubernetes
+ * 1.29 or later.
  *
- * Its namespace must exist. If its CRDs were deleted, all clusters and their volumes would be deleted, so they have annotations that prevent GitOps
- * tools from pruning them. Only the operator promotes a standby: with `replicas: 2` it does so also when its own node is lost.
+ * Its namespace must exist. If its CRDs were deleted, all clusters and their volumes would be deleted, so they have
+ * annotations that prevent GitOps tools from pruning them. Only the operator promotes a standby: with `replicas: 2` it
+ * does so also when its own node is lost.
  */
 export class CloudNativePg extends InstalledOperator implements IClusterOperator {
   /**
-   * Refers to an existing CloudNativePG, by default in the namespace `cnpg-system`. Nothing is rendered and no files are read. Clusters with `backup`
-   * or `restore` need its Barman Cloud plugin there, and the operator must watch that namespace too.
+   * Refers to an existing CloudNativePG, by default in the namespace `cnpg-system`. Nothing is rendered and no files
+   * are read. Clusters with `backup` or `restore` need its Barman Cloud plugin there, and the operator must watch that
+   * namespace too.
    *
    * @throws if the version is not supported
    */
@@ -53,7 +56,8 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
   private readonly backupPlugin?: Installation;
 
   /**
-   * @throws if the release is missing in the repository or was changed, if the Kubernetes version is not supported, or if the app has another CloudNativePG
+   * @throws if the release is missing in the repository or was changed, if the Kubernetes version is not supported, or
+   * if the app has another CloudNativePG
    */
   constructor(scope: Construct, id: string, props: CloudNativePgProps) {
     super(scope, id);

@@ -6,8 +6,8 @@ import { IInstalledOperator } from '../../../render/operator/installed-operator'
  */
 export interface CloudNativePgWatchOptions {
   /**
-   * The namespaces with PostgreSQL clusters. An installed operator also watches its own namespace, where it finds plugins. It has cluster-wide
-   * permissions in any case.
+   * The namespaces with PostgreSQL clusters. An installed operator also watches its own namespace, where it finds
+   * plugins. It has cluster-wide permissions in any case.
    * @default - all namespaces
    */
   readonly watches?: string[];
@@ -18,19 +18,20 @@ export interface CloudNativePgWatchOptions {
  */
 export interface CloudNativePgProps extends InstalledOperatorProps, CloudNativePgWatchOptions {
   /**
-   * The version of the Helm chart whose app version is `version`: `0.29.0` for `1.30.0`. `OperatorInstall.argoCd()` and `OperatorInstall.flux()`
-   * require it, because the project numbers its charts separately.
+   * The version of the Helm chart whose app version is `version`: `0.29.0` for `1.30.0`. `OperatorInstall.argoCd()` and
+   * `OperatorInstall.flux()` require it, because the project numbers its charts separately.
    * @default - none
    */
   readonly chartVersion?: string;
   /**
-   * Also installs this version of the Barman Cloud plugin, such as `0.15.0`, in the same way and namespace. Clusters with `backup` or `restore` need it.
-   * It needs cert-manager. The name for vendoring is `plugin-barman-cloud`.
+   * Also installs this version of the Barman Cloud plugin, such as `0.15.0`, in the same way and namespace. Clusters
+   * with `backup` or `restore` need it. It needs cert-manager. The name for vendoring is `plugin-barman-cloud`.
    * @default - not installed
    */
   readonly backupPluginVersion?: string;
   /**
-   * The version of the Helm chart whose app version is `backupPluginVersion`. `OperatorInstall.argoCd()` and `OperatorInstall.flux()` require it.
+   * The version of the Helm chart whose app version is `backupPluginVersion`. `OperatorInstall.argoCd()` and
+   * `OperatorInstall.flux()` require it.
    * @default - none
    */
   readonly backupPluginChartVersion?: string;

@@ -4,7 +4,8 @@ import { CatalogueEntry } from '../../../operators/vendor/entry';
 export const CHART_REPOSITORY = 'https://cloudnative-pg.github.io/charts';
 
 /**
- * CloudNativePG 1.30.0 and later. Sources: releases and docs/src/security.md at the tag v1.30.2 of https://github.com/cloudnative-pg/cloudnative-pg,
+ * CloudNativePG 1.30.0 and later. Sources: releases and docs/src/security.md at the tag v1.30.2 of
+ * https://github.com/cloudnative-pg/cloudnative-pg,
  * and `kubeVersion` of its chart 0.29.0.
  */
 export const CLOUD_NATIVE_PG: CatalogueEntry = {

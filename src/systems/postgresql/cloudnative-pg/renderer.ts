@@ -36,7 +36,8 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
   return {
     name,
     operations: OPERATIONS,
-    // The operator's own CA keeps its key in the same Secret as its certificate, which clients in other namespaces must read.
+    // The operator's own CA keeps its key in the same Secret as its certificate, which clients in other namespaces must
+    // read.
     issuesCertificates: false,
     createdSecrets,
     access: (plan) => ({ podLabels: () => clusterLabels(plan) }),

@@ -42,7 +42,10 @@ export function resolveServerAddress(
   return { host, port, sslMode: 'verify-ca' };
 }
 
-/** Checks the name of a database that the library does not create. It needs no encoding in a URL, and no quotes for psql's `\connect`. */
+/**
+ * Checks the name of a database that the library does not create. It needs no encoding in a URL, and no quotes for
+ * psql's `\connect`.
+ */
 export function checkExistingDatabaseName(
   call: CallSite,
   name: string,
@@ -57,7 +60,9 @@ export function checkExistingDatabaseName(
   });
 }
 
-/** Returns the variables `<prefix>USER` and `<prefix>PASSWORD`, the mount of CA_FILE, and the egress rules of a task. */
+/**
+ * Returns the variables `<prefix>USER` and `<prefix>PASSWORD`, the mount of CA_FILE, and the egress rules of a task.
+ */
 export function taskLogin(server: ExistingServer, credentials: UserCredentials, prefix: string): TaskLogin {
   const { systemName, secretName } = credentials;
   const fromSecret = (name: string, file: string) => ({

@@ -5,7 +5,9 @@ import { ExistingClusterProps, LoginSecret } from '../../../workloads/cluster/ex
  * The address of a PostgreSQL server that this program does not declare.
  */
 export interface PostgresAddress {
-  /** The host name or IPv4 address of the primary. Jobs and captures don't work through a pooler in transaction mode. */
+  /**
+   * The host name or IPv4 address of the primary. Jobs and captures don't work through a pooler in transaction mode.
+   */
   readonly host: string;
   /**
    * Its port.
@@ -13,15 +15,17 @@ export interface PostgresAddress {
    */
   readonly port?: number;
   /**
-   * Whether the server's certificate must name `host` (`sslmode=verify-full`). Without it, clients accept each certificate of the CA
-   * (`verify-ca`), so turn it off only for a CA that signs no other server, such as that of a Cloud SQL instance.
+   * Whether the server's certificate must name `host` (`sslmode=verify-full`). Without it, clients accept each
+   * certificate of the CA (`verify-ca`), so turn it off only for a CA that signs no other server, such as that of a
+   * Cloud SQL instance.
    * @default true
    */
   readonly verifiesHost?: boolean;
 }
 
 /**
- * The login with which a Job creates databases, users and privileges on an existing server. The role needs CREATEROLE and CREATEDB, but no superuser.
+ * The login with which a Job creates databases, users and privileges on an existing server. The role needs CREATEROLE
+ * and CREATEDB, but no superuser.
  */
 export interface PostgresAdmin extends LoginSecret {
   /**
@@ -30,7 +34,8 @@ export interface PostgresAdmin extends LoginSecret {
    */
   readonly database?: string;
   /**
-   * Whether the Job sends only the hashes of passwords. Neon refuses them. Without it, the server's log may contain the passwords.
+   * Whether the Job sends only the hashes of passwords. Neon refuses them. Without it, the server's log may contain the
+   * passwords.
    * @default true
    */
   readonly hashesPasswords?: boolean;
@@ -41,14 +46,15 @@ export interface PostgresAdmin extends LoginSecret {
  */
 export interface ExistingPostgresProps extends ExistingClusterProps, PostgresAddress {
   /**
-   * The administrator of a server with version 15 or later. With it a Job creates the declared databases and users, and grants limit their users.
-   * The Job refuses databases and roles that it did not create. Not with `login`.
+   * The administrator of a server with version 15 or later. With it a Job creates the declared databases and users, and
+   * grants limit their users. The Job refuses databases and roles that it did not create. Not with `login`.
    * @default - the databases exist, and clients use `login`
    */
   readonly admin?: PostgresAdmin;
   /**
-   * The name with which the roles, slots and publications of this declaration are marked. Declarations with the same name manage the same roles, so
-   * set it if two Kubernetes clusters with the same namespace share a server. After a change, the Job refuses the roles of the former name.
+   * The name with which the roles, slots and publications of this declaration are marked. Declarations with the same
+   * name manage the same roles, so set it if two Kubernetes clusters with the same namespace share a server. After a
+   * change, the Job refuses the roles of the former name.
    * @default - `<namespace>/<clusterName>`
    */
   readonly programName?: string;
@@ -58,8 +64,8 @@ export interface ExistingPostgresProps extends ExistingClusterProps, PostgresAdd
    */
   readonly preparesTransactions?: boolean;
   /**
-   * The most write-ahead log (WAL) that the slot of a capture may retain: the server's `max_slot_wal_keep_size`, or its free disk space. A CronJob
-   * fails when a slot retains half of it.
+   * The most write-ahead log (WAL) that the slot of a capture may retain: the server's `max_slot_wal_keep_size`, or its
+   * free disk space. A CronJob fails when a slot retains half of it.
    * @default - 10 GiB, and each capture warns
    */
   readonly retainedWal?: Size;

@@ -32,7 +32,9 @@ const NO_PREPARED_TRANSACTIONS = {
 /** The paths of an app's constructs with `admin`, by their server and `programName`. */
 const managingConstructs = memoize<Map<string, string>, IConstruct>(() => new Map());
 
-/** A PostgreSQL server that the program does not declare. With `admin` its setup Job creates the databases and users. */
+/**
+ * A PostgreSQL server that the program does not declare. With `admin` its setup Job creates the databases and users.
+ */
 export class ExistingPostgres extends ExistingCluster implements IPostgresCluster {
   public readonly host: string;
   public readonly port: number;

@@ -23,9 +23,10 @@ import { grantedGroups } from '../setup/setup-sql';
 import { raiseSql, sqlFile } from '../setup/sql-file';
 
 /*
- * The SQL of the setup Job on an existing server. It needs no superuser, and changes only what the program has created: the roles with its comment, the
- * databases that these own, and the slots and publications with its prefix. A group of all users could not mark them, because the administrator must join
- * each role that it manages, and anybody may add members.
+ * The SQL of the setup Job on an existing server. It needs no superuser, and changes only what the program has created:
+ * the roles with its comment, the databases that these own, and the slots and publications with its prefix. A group of
+ * all users could not mark them, because the administrator must join each role that it manages, and anybody may add
+ * members.
  */
 
 /** The declarations of one program on an existing server. */
@@ -43,7 +44,10 @@ const OWN_ROLES = `(SELECT * FROM pg_roles WHERE ${ROLE_COMMENT} IN (:'user_mark
 const DECLARED_ROLES = `(SELECT unnest(:'groups'::text[]) AS name, :'group_mark' AS mark
     UNION ALL SELECT unnest(:'users'::text[]), :'user_mark') AS declared`;
 const ADMIN = '(SELECT * FROM pg_roles WHERE rolname = session_user) AS administrator';
-/** From this version on, a role manages only the roles for which it has the admin option, and revokes only its own grants. */
+/**
+ * From this version on, a role manages only the roles for which it has the admin option, and revokes only its own
+ * grants.
+ */
 const HAS_GRANTORS = "current_setting('server_version_num')::int >= 160000";
 
 /** Returns the files that setup.sh and existing-server.sh run, and those that they include. */
@@ -152,7 +156,8 @@ SELECT format('REVOKE %s FROM %s', group_name, user_name) || CASE WHEN ${HAS_GRA
   `
 SELECT format('GRANT %s TO %s', split_part(declared, ':', 2), split_part(declared, ':', 1))
   FROM unnest(:'grants'::text[]) AS declared WHERE declared NOT IN (SELECT entry FROM ${MEMBERSHIPS}) \\gexec`,
-  // A session keeps the role that it acts as. With `\;` the server ends the sessions even if the Job is killed after the commit.
+  // A session keeps the role that it acts as. With `\;` the server ends the sessions even if the Job is killed after
+  // the commit.
   `
 COMMIT \\;
 SELECT pg_terminate_backend(pid) FROM pg_stat_activity
@@ -168,7 +173,10 @@ const OPEN_PUBLIC_SCHEMA = `
 SELECT format('GRANT ALL ON SCHEMA public TO %s', :'owner') FROM pg_namespace
   WHERE nspname = 'public' AND NOT has_schema_privilege(:'owner', oid, 'CREATE') \\gexec`;
 
-/** The initial snapshot would lack the rows that a policy hides, although the WAL has them. `role`: an expression with the name of the reader. */
+/**
+ * The initial snapshot would lack the rows that a policy hides, although the WAL has them. `role`: an expression with
+ * the name of the reader.
+ */
 export function failIfRowsAreHiddenSql(role: string): string {
   return `
 SELECT ${raiseSql('EXCEPTION', 'row-level security of %s hides rows from the capture: run ALTER ROLE %I BYPASSRLS', 'class.oid::regclass, rolname')}
@@ -218,7 +226,9 @@ SELECT 'ALTER ROLE ${role} BYPASSRLS' FROM ${ADMIN}
   ];
 }
 
-/** Drops the slots of removed captures. Their users lose the attributes, because a later user may have the same name. */
+/**
+ * Drops the slots of removed captures. Their users lose the attributes, because a later user may have the same name.
+ */
 function slotCleanupSql({ programName, captures }: ProgramDeclarations): string[] {
   const removedUsers = `${OWN_USERS} AS users WHERE NOT rolcanlogin`;
   return [

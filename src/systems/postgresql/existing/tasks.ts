@@ -22,7 +22,10 @@ export const JOB_USER = 999;
 const SERVICE = 'existing';
 const SERVICE_FILE = 'pg_service.conf';
 
-/** The scripts set the TLS variables of a declared cluster, and a service takes precedence over variables. https://www.postgresql.org/docs/17/libpq-pgservice.html */
+/**
+ * The scripts set the TLS variables of a declared cluster, and a service takes precedence over variables.
+ * https://www.postgresql.org/docs/17/libpq-pgservice.html
+ */
 function serviceFile({ address: { host, port, sslMode }, database }: JobAccess): FilePlan {
   const settings = [
     `host=${host}`,
@@ -80,7 +83,10 @@ export interface WatchedCaptures {
   readonly isManaged: boolean;
 }
 
-/** Returns the task that fails if a slot is in danger or endangers the server, and that publishes tables which were created after the setup. */
+/**
+ * Returns the task that fails if a slot is in danger or endangers the server, and that publishes tables which were
+ * created after the setup.
+ */
 export function existingCapturesTask(access: JobAccess, watched: WatchedCaptures): TaskPlan {
   return {
     ...CAPTURES_TASK,

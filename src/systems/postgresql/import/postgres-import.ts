@@ -2,7 +2,8 @@ import { ExistingServerProps } from '../../../workloads/cluster/existing/existin
 import { PostgresAddress } from '../existing/existing-postgres-props';
 
 /**
- * The database that `importFrom` copies. Its `login` must be able to read all tables, and needs no superuser. The source is never changed.
+ * The database that `importFrom` copies. Its `login` must be able to read all tables, and needs no superuser. The
+ * source is never changed.
  */
 export interface PostgresImport extends ExistingServerProps, PostgresAddress {
   /**
@@ -11,12 +12,14 @@ export interface PostgresImport extends ExistingServerProps, PostgresAddress {
    */
   readonly database?: string;
   /**
-   * Whether the database is copied although clients may write to it. **Their changes after the start of the copy are missing in it.**
+   * Whether the database is copied although clients may write to it. **Their changes after the start of the copy are
+   * missing in it.**
    * @default false - the Job refuses such a source
    */
   readonly acceptsWriters?: boolean;
   /**
-   * Extensions of the source that are not copied, such as those of its provider. The import fails if a table or an index needs one.
+   * Extensions of the source that are not copied, such as those of its provider. The import fails if a table or an
+   * index needs one.
    * @default - none
    */
   readonly omittedExtensions?: string[];

@@ -3,7 +3,8 @@ import { FilePlan } from '../../../core/plan';
 import { sqlFile } from '../setup/sql-file';
 
 /*
- * The SQL with which import.sh inspects the source. It needs no superuser, and changes nothing. Each line of a report begins with `obstacle` or `warning`.
+ * The SQL with which import.sh inspects the source. It needs no superuser, and changes nothing. Each line of a report
+ * begins with `obstacle` or `warning`.
  */
 
 /** The order of text in a database. The columns for ICU and the built-in provider have other names in each version. */

@@ -3,11 +3,14 @@ import { GRANT_EXISTING_DATA } from '../setup/database-sql';
 import { raiseSql, sqlFile } from '../setup/sql-file';
 
 /*
- * The SQL with which the setup Job closes a database until its import, and with which import.sh fills and opens it. While a database is closed, it belongs
- * to the role of the Jobs, and none of its groups may connect.
+ * The SQL with which the setup Job closes a database until its import, and with which import.sh fills and opens it.
+ * While a database is closed, it belongs to the role of the Jobs, and none of its groups may connect.
  */
 
-/** The key of the advisory lock that the transaction of an import holds in its database. Jobs of all releases must use the same. */
+/**
+ * The key of the advisory lock that the transaction of an import holds in its database. Jobs of all releases must use
+ * the same.
+ */
 const ADVISORY_LOCK_KEY = 4344836;
 /** The comments on the database. A backup contains them too. */
 const AWAITING_COMMENT = 'cdk8s-data keeps this database closed until its import';
@@ -34,8 +37,8 @@ SELECT ${raiseSql('EXCEPTION', 'the operator has not changed the owner of %s yet
   FROM pg_database WHERE datname = :'DBNAME' AND pg_get_userbyid(datdba) <> session_user \\gexec`;
 
 /**
- * Returns the statements of the setup Job that close an empty database, and set `:is_open`. With an operator the group gets privileges instead of the
- * database, because the operator would change the owner back.
+ * Returns the statements of the setup Job that close an empty database, and set `:is_open`. With an operator the group
+ * gets privileges instead of the database, because the operator would change the owner back.
  * @param connectedUsers the end of a query whose column `member` has the declared users with a session in the database
  */
 export function closeUntilImportedSql(operated: boolean, connectedUsers: string): string[] {
@@ -75,7 +78,10 @@ export const ALLOW_IMPORT = ['\\if :closes', `COMMENT ON DATABASE :DBNAME IS '${
 
 const IS_CLOSED = "NOT has_database_privilege(:'owner', current_database(), 'CONNECT')";
 
-/** Prints the state of the import, after waiting for the transaction of an earlier pod. It also checks the extensions, because an operator creates them some time after the database. */
+/**
+ * Prints the state of the import, after waiting for the transaction of an earlier pod. It also checks the extensions,
+ * because an operator creates them some time after the database.
+ */
 const IMPORT_STATE = `
 SELECT FROM pg_advisory_lock(${ADVISORY_LOCK_KEY}) \\gset
 SELECT CASE
@@ -130,7 +136,10 @@ function finishImportSql(operated: boolean): string[] {
   ];
 }
 
-/** Patterns for the lines of `pg_restore --list`. Only their owners may comment on extensions and on the schemas that exist. */
+/**
+ * Patterns for the lines of `pg_restore --list`. Only their owners may comment on extensions and on the schemas that
+ * exist.
+ */
 const OMITTED_ENTRIES = `
 SELECT '^[0-9; ]+ ' || entry || ' ' FROM (
   SELECT 'COMMENT - EXTENSION'

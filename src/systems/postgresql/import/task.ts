@@ -24,7 +24,10 @@ interface ImportRequest {
   readonly initializeAgain?: string;
 }
 
-/** Returns the task that imports one database. It does not depend on users and grants, so that a change of these does not interrupt it. */
+/**
+ * Returns the task that imports one database. It does not depend on users and grants, so that a change of these does
+ * not interrupt it.
+ */
 export function importTask(
   plan: WorkloadPlan,
   { database, options, source, operated, initializeAgain }: ImportRequest,

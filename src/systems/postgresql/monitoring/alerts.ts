@@ -5,8 +5,8 @@ import { AlertSeverity, WorkloadPlan } from '../../../core/plan';
 import { SERVER } from '../identity';
 
 /*
- * The alerts that read postgres_exporter and the kubelet, on built-in objects. docs/postgresql/alerts.md has their runbooks. The alerts of
- * cloudnative-pg/render/alerts.ts have the same names and thresholds.
+ * The alerts that read postgres_exporter and the kubelet, on built-in objects. docs/postgresql/alerts.md has their
+ * runbooks. The alerts of cloudnative-pg/render/alerts.ts have the same names and thresholds.
  */
 
 const { CRITICAL, WARNING } = AlertSeverity;
@@ -19,7 +19,10 @@ export function pvcSelector({ name, namespaceName }: WorkloadPlan): string {
   return `{namespace="${namespaceName}", persistentvolumeclaim=~"data-${name}-${SERVER}-[0-9]+"}`;
 }
 
-/** Returns the share of the connections that clients use, 0 to 1. Those that are reserved for the superuser don't count as available. */
+/**
+ * Returns the share of the connections that clients use, 0 to 1. Those that are reserved for the superuser don't count
+ * as available.
+ */
 export function usedConnectionsRatio(plan: WorkloadPlan): string {
   const setting = (name: string) => `max(${exporterSeries(plan, `pg_settings_${name}`)})`;
   // The exporter omits its own connection, so a server without clients has no such series.

@@ -15,8 +15,9 @@ import { PlanRequest } from '../../../workloads/cluster/engine';
 import { serviceHostName, METRICS, METRICS_ROLE, metricsSecret, PORT, PRIMARY } from '../identity';
 
 /*
- * postgres_exporter for the instance on built-in objects: https://github.com/prometheus-community/postgres_exporter. It has its own pod. As a container
- * beside the server it could log in as the superuser through the socket, and a failed pull of its image would take the only instance out of its Service.
+ * postgres_exporter for the instance on built-in objects: https://github.com/prometheus-community/postgres_exporter. It
+ * has its own pod. As a container beside the server it could log in as the superuser through the socket, and a failed
+ * pull of its image would take the only instance out of its Service.
  */
 
 /** `nobody`, as in the image. */
@@ -85,7 +86,10 @@ function exporterComponent(
   };
 }
 
-/** Returns the PromQL selector for a metric of the exporter, such as `pg_up`. If a Deployment has a long name, the names of its pods lack the last hyphen. */
+/**
+ * Returns the PromQL selector for a metric of the exporter, such as `pg_up`. If a Deployment has a long name, the names
+ * of its pods lack the last hyphen.
+ */
 export function exporterSeries({ name, namespaceName }: WorkloadPlan, metric: string, ...matchers: string[]): string {
   return `${metric}{${[`namespace="${namespaceName}"`, `pod=~"${name}-${METRICS}-[a-z0-9]*-?[a-z0-9]{5}"`, ...matchers].join(', ')}}`;
 }

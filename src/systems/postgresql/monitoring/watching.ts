@@ -11,8 +11,8 @@ import { taskAlerts } from '../../../workloads/cluster/task-alerts';
 const RUNBOOKS = manualPageUrl('postgresql/alerts.md');
 
 /**
- * Returns the monitoring of a plan that has its components, backups and tasks. An operator has its own exporter, so its renderer adds the alerts that
- * read it, and the panels.
+ * Returns the monitoring of a plan that has its components, backups and tasks. An operator has its own exporter, so its
+ * renderer adds the alerts that read it, and the panels.
  */
 export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, operated: boolean): MonitoringPlan {
   const { collectorNamespace, scrape, runbooks } = metrics;

@@ -3,8 +3,8 @@ import { imageName, IMAGES, POSTGRES_DEBIAN } from '../../../core/props/known-im
 import { compareVersions } from '../../../core/props/version';
 
 /*
- * The images of PostgreSQL that hints name, and what is known about their C library. It decides the order of text in the indexes of all databases
- * whose locale provider is libc: https://wiki.postgresql.org/wiki/Locale_data_changes
+ * The images of PostgreSQL that hints name, and what is known about their C library. It decides the order of text in
+ * the indexes of all databases whose locale provider is libc: https://wiki.postgresql.org/wiki/Locale_data_changes
  */
 
 /** Versions before 0.8.3 can corrupt HNSW indexes: https://github.com/pgvector/pgvector/blob/master/CHANGELOG.md */

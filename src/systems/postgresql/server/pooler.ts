@@ -58,7 +58,8 @@ export function poolerComponent(
       });
     }
   }
-  // Each session holds a connection of the pool. With PgBouncer's default of 20, further clients would wait although the server has room for them.
+  // Each session holds a connection of the pool. With PgBouncer's default of 20, further clients would wait although
+  // the server has room for them.
   const sessionsPerPod = Math.max(
     1,
     Math.floor(((Number(server.settings!.max_connections) || 100) - RESERVED_CONNECTIONS) / replicas),

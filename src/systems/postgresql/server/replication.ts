@@ -27,7 +27,10 @@ export function remedies(
   };
 }
 
-/** @throws if built-in objects can't provide the replicas or guarantees, or if one lost instance would stop synchronous replication */
+/**
+ * @throws if built-in objects can't provide the replicas or guarantees, or if one lost instance would stop synchronous
+ * replication
+ */
 export function checkReplication(request: PlanRequest): void {
   const { path, replicas, promise, operatorName } = request;
   const { operator } = remedies(request);
@@ -68,7 +71,11 @@ export function checkReplication(request: PlanRequest): void {
   }
 }
 
-/** Returns the instances as a group. If the declared failure can take down n instances, a commit waits for n standbys, so that one copy remains. That is also the smallest number with which CloudNativePG's quorum check (R + W > N) permits the failover: https://cloudnative-pg.io/docs/1.30/failover */
+/**
+ * Returns the instances as a group. If the declared failure can take down n instances, a commit waits for n standbys,
+ * so that one copy remains. That is also the smallest number with which CloudNativePG's quorum check (R + W > N)
+ * permits the failover: https://cloudnative-pg.io/docs/1.30/failover
+ */
 export function replicationGroup({ replicas, promise, site }: PlanRequest): GroupPlan {
   const lostInstances =
     promise.survives === Failure.ZONE && site.zones.length > 1 ? evenShare(replicas, site.zones.length) : 1;

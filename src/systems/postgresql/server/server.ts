@@ -16,11 +16,16 @@ import { PostgresOptions } from '../postgres-options';
 import { serverSettings } from '../settings/settings';
 import { checkSettings } from '../settings/settings-check';
 
-/** The default images, with their users. The operator's process runs in the same container as the server, and needs memory too. */
+/**
+ * The default images, with their users. The operator's process runs in the same container as the server, and needs
+ * memory too.
+ */
 const OFFICIAL_IMAGE = { image: IMAGES.postgres, user: 999, minMebibytes: 128 };
 const OPERATOR_IMAGE = { image: IMAGES.operatedPostgres, user: 26, minMebibytes: 256 };
 
-/** The longest time for the last checkpoint. If the server is killed, it replays the write-ahead log at its next start. */
+/**
+ * The longest time for the last checkpoint. If the server is killed, it replays the write-ahead log at its next start.
+ */
 const STOP_SECONDS = 300;
 /** An empty cluster has 40 MiB, and each file of the write-ahead log 16 MiB. */
 const MIN_STORAGE_BYTES = 512 * MIB;

@@ -17,7 +17,8 @@ const STOP_WAIT_SECONDS = 60;
 
 const HOST_RULES = [
   'local all postgres peer',
-  // The superuser has no password. Jobs log in with a certificate, whose whole subject must match, because other clusters may have the same issuer.
+  // The superuser has no password. Jobs log in with a certificate, whose whole subject must match, because other
+  // clusters may have the same issuer.
   'hostssl all postgres all cert clientname=DN map=admin',
   // Test runners connect to the database `postgres` to create their databases.
   `hostssl postgres +${CREATORS} all scram-sha-256`,

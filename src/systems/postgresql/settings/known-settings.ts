@@ -1,7 +1,10 @@
 /** The kind of a setting's value. Enums count as texts. */
 export type SettingKind = 'flag' | 'number' | 'size' | 'time' | 'text';
 
-/** The settings of PostgreSQL 17: `SELECT lower(name), vartype, unit FROM pg_settings WHERE context <> 'internal' ORDER BY 1`. */
+/**
+ * The settings of PostgreSQL 17: `SELECT lower(name), vartype, unit FROM pg_settings WHERE context <> 'internal' ORDER
+ * BY 1`.
+ */
 const NAMES: Record<SettingKind, string> = {
   flag: `
     allow_alter_system allow_in_place_tablespaces allow_system_table_mods array_nulls autovacuum bonjour check_function_bodies data_sync_retry
@@ -92,7 +95,10 @@ export function knownSettings(major: number): ReadonlyMap<string, SettingKind> {
   return new Map([...parseSettingKinds(NAMES), ...(major >= 18 ? parseSettingKinds(NAMES_SINCE_18) : [])]);
 }
 
-/** All values of the enum settings that people often set. Many other enums also accept values that `pg_settings.enumvals` omits. */
+/**
+ * All values of the enum settings that people often set. Many other enums also accept values that
+ * `pg_settings.enumvals` omits.
+ */
 export const ENUM_VALUES: Readonly<Record<string, string[]>> = {
   default_transaction_isolation: ['serializable', 'repeatable read', 'read committed', 'read uncommitted'],
   log_error_verbosity: ['terse', 'default', 'verbose'],

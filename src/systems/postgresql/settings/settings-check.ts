@@ -103,7 +103,10 @@ export function checkSettings(request: PlanRequest, options: PostgresOptions, me
   checkSizes(request, config, memoryBytes);
 }
 
-/** Libraries whose settings begin with their name, and have no effect unless the library is loaded. CloudNativePG loads some of them itself. */
+/**
+ * Libraries whose settings begin with their name, and have no effect unless the library is loaded. CloudNativePG loads
+ * some of them itself.
+ */
 const NEEDS_PRELOADING = ['auth_delay', 'auto_explain', 'passwordcheck', 'pg_prewarm', 'pg_stat_statements', 'pgaudit'];
 const PRELOADED_BY_OPERATOR = ['auto_explain', 'pg_stat_statements', 'pgaudit'];
 

@@ -9,7 +9,8 @@ function clampToInteger(min: number, value: number, max: number): number {
 
 /**
  * Returns the settings of the server: those that follow from its resources, and the user's.
- * https://www.postgresql.org/docs/17/runtime-config-resource.html, https://www.postgresql.org/docs/17/runtime-config-wal.html
+ * https://www.postgresql.org/docs/17/runtime-config-resource.html,
+ * https://www.postgresql.org/docs/17/runtime-config-wal.html
  */
 export function serverSettings(
   request: PlanRequest,

@@ -10,7 +10,10 @@ import { FilePlan } from '../../../core/plan';
 
 /** The parts of the SQL that differ between declared and existing servers. */
 export interface ServerVariant {
-  /** Returns the FROM and WHERE clauses of a query with the columns `member` and `name`. They select the program's users among the roles that `query` returns, if the Job may change them. */
+  /**
+   * Returns the FROM and WHERE clauses of a query with the columns `member` and `name`. They select the program's users
+   * among the roles that `query` returns, if the Job may change them.
+   */
   readonly usersAmong: (query: string) => string;
   /** Whether a database may be closed until its import. The SQL of each database then sets `:is_open`. */
   readonly hasImports: boolean;
@@ -125,8 +128,9 @@ const WITH_ROLE_SETTING = `SELECT unnest(string_to_array(:'owners', ','))::regro
       WHERE datname = :'DBNAME' AND setting LIKE 'role=%'`;
 
 /**
- * The permissions in one database. Only its owner can alter a table, so the sessions of the users in `:owners` act as the database's owner, and share its
- * objects. A session can leave that role, so each of them also passes the permissions for its own objects on to the groups.
+ * The permissions in one database. Only its owner can alter a table, so the sessions of the users in `:owners` act as
+ * the database's owner, and share its objects. A session can leave that role, so each of them also passes the
+ * permissions for its own objects on to the groups.
  * https://www.postgresql.org/docs/17/sql-alterdefaultprivileges.html
  */
 function privilegesSql({ usersAmong, hasImports }: ServerVariant): string[] {
@@ -142,7 +146,8 @@ function privilegesSql({ usersAmong, hasImports }: ServerVariant): string[] {
       `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ALL ON ${objects} TO :owner;`,
       `ALTER DEFAULT PRIVILEGES FOR ROLE :owners GRANT ${readPrivilege} ON ${objects} TO :reader;`,
     ]),
-    // REASSIGN OWNED would also move whole databases, so their owners are omitted. Users with a grant for data keep their temporary tables and large objects.
+    // REASSIGN OWNED would also move whole databases, so their owners are omitted. Users with a grant for data keep
+    // their temporary tables and large objects.
     `
 SELECT format('REASSIGN OWNED BY %s TO %s', name, :'owner')
   FROM ${usersAmong(OWNING_OBJECTS)}
@@ -155,7 +160,8 @@ SELECT format('SET ROLE %s', name),
       CASE WHEN name = ANY (string_to_array(:'owners', ',')) THEN :'owner' ELSE 'DEFAULT' END),
     'SET ROLE NONE'
   FROM ${usersAmong(WITH_ROLE_SETTING)} \\gexec`,
-    // Objects that were created before these defaults have no permissions yet. Permissions that people have changed are kept.
+    // Objects that were created before these defaults have no permissions yet. Permissions that people have changed are
+    // kept.
     `
 SELECT format('GRANT ALL ON %1$s TO %2$s; GRANT SELECT ON %1$s TO %3$s', oid::regclass, :'owner', :'reader')
   FROM pg_class
@@ -191,7 +197,10 @@ SELECT format('GRANT USAGE ON SCHEMA %I TO %s', nspname, :'writer')
   WHERE nspowner::regrole::text = ANY (string_to_array(:'owners', ',')) \\gexec`,
 ];
 
-/** The privileges of the group `:writer`. Existing objects get them only the first time, so that privileges that people revoke stay revoked. */
+/**
+ * The privileges of the group `:writer`. Existing objects get them only the first time, so that privileges that people
+ * revoke stay revoked.
+ */
 function writerPrivilegesSql({ hasImports }: ServerVariant): string[] {
   return [
     'BEGIN;',
@@ -208,8 +217,8 @@ function writerPrivilegesSql({ hasImports }: ServerVariant): string[] {
 }
 
 /**
- * Runs `initSql` unless a comment records it. Without an operator the session is that of a superuser, so the comment is on the owner's role, where users can't
- * remove it. An operator would remove it there.
+ * Runs `initSql` unless a comment records it. Without an operator the session is that of a superuser, so the comment is
+ * on the owner's role, where users can't remove it. An operator would remove it there.
  */
 function runInitSql({ databaseName: name, ownerRole }: PostgresDatabase, isSuperuser: boolean): string[] {
   const [object, oid, catalog] = isSuperuser

@@ -18,7 +18,8 @@ import { raiseSql, sqlFile } from './sql-file';
 import { FilePlan } from '../../../core/plan';
 
 /*
- * The SQL of the setup Job, for psql. All names were checked, so they need no quotes. `\gexec` runs the statements that a query returns.
+ * The SQL of the setup Job, for psql. All names were checked, so they need no quotes. `\gexec` runs the statements that
+ * a query returns.
  */
 
 /** The databases and users of a cluster. */
@@ -33,7 +34,10 @@ export interface SetupDeclarations {
   readonly captures?: readonly Capture[];
 }
 
-/** The comment on groups that only exist when a grant needs them. It tells them from groups of the same name that people have created. */
+/**
+ * The comment on groups that only exist when a grant needs them. It tells them from groups of the same name that people
+ * have created.
+ */
 const MANAGED_GROUP_COMMENT = 'cdk8s-data manages the declared users in this group';
 
 /** Returns the groups of the databases for which a user has a grant. */
@@ -76,15 +80,19 @@ function isImported({ _options: { importFrom } }: PostgresDatabase): boolean {
 }
 
 /**
- * The exporter reads statistics, and no table. As a declared user it loses its login when it is removed. The group of the creators only admits it to
- * the database `postgres`: creating databases is an attribute, which it lacks. It needs two connections for each Prometheus server.
+ * The exporter reads statistics, and no table. As a declared user it loses its login when it is removed. The group of
+ * the creators only admits it to the database `postgres`: creating databases is an attribute, which it lacks. It needs
+ * two connections for each Prometheus server.
  */
 const EXPORTER_LOGIN = [
   `ALTER ROLE ${METRICS_ROLE} LOGIN CONNECTION LIMIT 6;`,
   `GRANT ${DECLARED_USERS}, ${CREATORS}, pg_read_all_stats TO ${METRICS_ROLE};`,
 ];
 
-/** Creates the roles. All users lose their login and their groups, and the declared ones get them back, in one transaction. */
+/**
+ * Creates the roles. All users lose their login and their groups, and the declared ones get them back, in one
+ * transaction.
+ */
 function rolesSql({ databases, users, hasExporter }: SetupDeclarations): string[] {
   const groups = databases.flatMap(({ ownerRole, readerRole }) => [ownerRole, readerRole]);
   const creators = users.filter(({ _createsDatabases }) => _createsDatabases);
@@ -131,8 +139,8 @@ SELECT format('ALTER ROLE %s PASSWORD NULL', member::regrole) FROM users JOIN pg
     `
 SELECT ${raiseSql('WARNING', 'the removed user %s is declared again: unless its Secret is new, its former clients can log in', 'rolname')}
   FROM users JOIN pg_roles ON oid = member WHERE rolcanlogin AND NOT had_login \\gexec`,
-    // A session keeps the role that it acts as, even if its user has left that group. With `\;` psql sends both statements at once, so the server
-    // ends the sessions even if the Job is killed after the commit.
+    // A session keeps the role that it acts as, even if its user has left that group. With `\;` psql sends both
+    // statements at once, so the server ends the sessions even if the Job is killed after the commit.
     `
 COMMIT \\;
 SELECT pg_terminate_backend(pid) FROM pg_stat_activity
@@ -167,7 +175,11 @@ function databaseSql(
 /** The roles with a session in this database. */
 const CONNECTED_ROLES = "SELECT usesysid FROM pg_stat_activity WHERE datname = :'DBNAME'";
 
-/** Returns the FROM and WHERE clauses that select the declared users among the roles of a query, if the Job may change them. With an operator, the Job's role is no member of removed users. No statement is for all users, because the work would grow with databases times users. */
+/**
+ * Returns the FROM and WHERE clauses that select the declared users among the roles of a query, if the Job may change
+ * them. With an operator, the Job's role is no member of removed users. No statement is for all users, because the work
+ * would grow with databases times users.
+ */
 function usersAmong(query: string): string {
   return `pg_auth_members, text(member::regrole) AS name
   WHERE member = ANY (ARRAY(${query}))

@@ -27,16 +27,16 @@ interface SetupOptions extends SetupDeclarations {
 }
 
 /**
- * The task that creates passwords and sets the permissions in each database. Without an operator it also creates roles, databases and extensions,
- * and records that the volume has data.
+ * The task that creates passwords and sets the permissions in each database. Without an operator it also creates roles,
+ * databases and extensions, and records that the volume has data.
  */
 export function setupTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
   return plan.pair?.isPrimary === false ? replicaSiteTask(plan, setup) : primarySiteTask(plan, setup);
 }
 
 /**
- * A replica site only needs the Secrets, and the operator creates the password of this task when it promotes the site. The task keeps the files
- * with SQL, from which `check` reads the databases.
+ * A replica site only needs the Secrets, and the operator creates the password of this task when it promotes the site.
+ * The task keeps the files with SQL, from which `check` reads the databases.
  */
 function replicaSiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
   const task = primarySiteTask(plan, setup);
@@ -92,7 +92,9 @@ function operatorSetupServer(plan: WorkloadPlan): Omit<SetupServer, 'image' | 'u
   };
 }
 
-/** Returns a variable that changes with `restore`, because a cluster that is created again from a backup needs new Jobs. */
+/**
+ * Returns a variable that changes with `restore`, because a cluster that is created again from a backup needs new Jobs.
+ */
 export function restoreVariable({ restore, backup }: WorkloadPlan): Record<string, string> {
   return restore ? { RESTORE: contentHash([restore, backup?.store], 10) } : {};
 }

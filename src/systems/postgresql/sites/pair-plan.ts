@@ -8,7 +8,10 @@ import { archiveTimeoutSeconds } from '../backups/backups';
 import { PostgresOptions } from '../postgres-options';
 import { remedies } from '../server/replication';
 
-/** Returns the options of the cluster at a site. It always has backups, and a replica starts from those of the primary instead of `restore`. */
+/**
+ * Returns the options of the cluster at a site. It always has backups, and a replica starts from those of the primary
+ * instead of `restore`.
+ */
 export function resolveSiteOptions<Options extends PostgresOptions>(
   path: string,
   options: Options,
@@ -25,8 +28,9 @@ export function resolveSiteOptions<Options extends PostgresOptions>(
 }
 
 /**
- * After a start, the checkpointer of PostgreSQL sleeps for `checkpoint_timeout` before it first applies `archive_timeout`, and each promotion of a site
- * restarts its primary. With several instances the operator promotes a standby instead, which wakes the checkpointer.
+ * After a start, the checkpointer of PostgreSQL sleeps for `checkpoint_timeout` before it first applies
+ * `archive_timeout`, and each promotion of a site restarts its primary. With several instances the operator promotes a
+ * standby instead, which wakes the checkpointer.
  */
 export function siteSettings({ replicas, promise }: PlanRequest): Record<string, string> {
   return replicas === 1 ? { checkpoint_timeout: `${archiveTimeoutSeconds(promise)}s` } : {};

@@ -8,29 +8,37 @@ import { formatValue } from '../../../core/props/values';
  */
 export interface PostgresFailoverOptions {
   /**
-   * Whether the store of the lost site does not answer either. The promotion then does not wait for its timeouts, and loses the part of the WAL
-   * that the replica has not read yet.
+   * Whether the store of the lost site does not answer either. The promotion then does not wait for its timeouts, and
+   * loses the part of the WAL that the replica has not read yet.
    * @default false - the replica first reads the rest of the WAL from that store
    */
   readonly storeLost?: boolean;
 }
 
 /**
- * The site that accepts writes, and how it got this role. A planned move is two commits: `demoted()`, then `promoted()`.
+ * The site that accepts writes, and how it got this role. A planned move is two commits: `demoted()`, then
+ * `promoted()`.
  */
 export class PostgresPrimary {
-  /** The site that creates the data, or has it already; the other is cloned from it. Another name does not move the data safely, and `cdk8s-data check` stops it. */
+  /**
+   * The site that creates the data, or has it already; the other is cloned from it. Another name does not move the data
+   * safely, and `cdk8s-data check` stops it.
+   */
   public static at(site: string): PostgresPrimary {
     return new PostgresPrimary(PairState.INITIAL, site);
   }
 
-  /** The first commit of a planned move (switchover). The primary stops accepting writes, archives the rest of its WAL, and publishes a token. */
+  /**
+   * The first commit of a planned move (switchover). The primary stops accepting writes, archives the rest of its WAL,
+   * and publishes a token.
+   */
   public static demoted(): PostgresPrimary {
     return new PostgresPrimary(PairState.DEMOTED);
   }
 
   /**
-   * The second commit of a planned move. The site accepts writes when it has replayed all commits of the demoted primary.
+   * The second commit of a planned move. The site accepts writes when it has replayed all commits of the demoted
+   * primary.
    * @param site the new primary, or the demoted one to cancel the move
    * @param token `status.demotionToken` of the demoted Cluster. It contains a position in the WAL, and no secret.
    * @throws if it is not such a token
@@ -50,8 +58,8 @@ export class PostgresPrimary {
   }
 
   /**
-   * Promotes a site after the loss of the primary. The commits that have not reached the store are lost. The lost site becomes read-only, and follows
-   * no primary until it is cloned again with `at()`.
+   * Promotes a site after the loss of the primary. The commits that have not reached the store are lost. The lost site
+   * becomes read-only, and follows no primary until it is cloned again with `at()`.
    */
   public static failover(site: string, options: PostgresFailoverOptions = {}): PostgresPrimary {
     return new PostgresPrimary(PairState.FAILOVER, site, undefined, options.storeLost);

@@ -18,7 +18,8 @@ export interface PostgresSiteOptions {
   /** The store for its backups and its write-ahead log (WAL), from which the other site replicates. */
   readonly store: ObjectStore;
   /**
-   * The same bucket and path, with the address and the credentials with which the other site reads them. A site in another cloud needs it.
+   * The same bucket and path, with the address and the credentials with which the other site reads them. A site in
+   * another cloud needs it.
    * @default - the other site uses `store`, with its own cloud identity or with a Secret of the same name
    */
   readonly remoteAccess?: ObjectStore;
@@ -37,8 +38,9 @@ export interface PostgresSitesProps {
 const PATH = 'PostgresSites';
 
 /**
- * Two Kubernetes clusters with the same PostgreSQL data, on CloudNativePG. One is the primary, and the other replays its write-ahead log (WAL) from the store, so they need
- * no network between them. Declare a `PostgresCluster` with `site` for each, in separate apps. See docs/postgresql/two-sites.md.
+ * Two Kubernetes clusters with the same PostgreSQL data, on CloudNativePG. One is the primary, and the other replays
+ * its write-ahead log (WAL) from the store, so they need no network between them. Declare a `PostgresCluster` with
+ * `site` for each, in separate apps. See docs/postgresql/two-sites.md.
  */
 export class PostgresSites {
   private readonly sites: PostgresSite[];

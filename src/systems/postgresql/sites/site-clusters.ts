@@ -13,7 +13,10 @@ interface SiteCluster {
   describeDeclarations(): string[];
 }
 
-/** A replica stops replaying if one of them is lower than on the primary: https://www.postgresql.org/docs/17/hot-standby.html#HOT-STANDBY-ADMIN */
+/**
+ * A replica stops replaying if one of them is lower than on the primary:
+ * https://www.postgresql.org/docs/17/hot-standby.html#HOT-STANDBY-ADMIN
+ */
 const SHARED_SETTINGS = [
   'max_connections',
   'max_locks_per_transaction',

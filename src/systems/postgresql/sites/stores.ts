@@ -9,7 +9,10 @@ function formatStoreFolder({ kind, account, bucket, path }: ObjectStoreRequest):
   return `${kind}://${[account, bucket, path].filter(Boolean).join('/')}`;
 }
 
-/** Returns the host of a compatible store, or undefined for Amazon S3, which can also be declared as a compatible store for access with keys. */
+/**
+ * Returns the host of a compatible store, or undefined for Amazon S3, which can also be declared as a compatible store
+ * for access with keys.
+ */
 function findCustomHost({ endpoint }: ObjectStoreRequest): string | undefined {
   const host = endpoint?.replace(/^https?:\/\//, '').toLowerCase();
   return host?.endsWith('.amazonaws.com') ? undefined : host;
@@ -56,7 +59,9 @@ export function checkIsSiteStore(path: string, site: PostgresSite, declared: Obj
   });
 }
 
-/** Returns the store of the other site, as this site reads it. @throws if its platform can't have that cloud identity */
+/**
+ * Returns the store of the other site, as this site reads it. @throws if its platform can't have that cloud identity
+ */
 export function resolveOtherSiteStore(
   path: string,
   site: PostgresSite,

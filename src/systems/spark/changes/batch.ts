@@ -56,7 +56,10 @@ function readJob(system: DeclaredSystem): DeclaredJob {
   };
 }
 
-/** A CronJob looks for missed times since its last run, with the new schedule: https://github.com/kubernetes/kubernetes/issues/65457 */
+/**
+ * A CronJob looks for missed times since its last run, with the new schedule:
+ * https://github.com/kubernetes/kubernetes/issues/65457
+ */
 function scheduleChanges({ schedule: previous }: DeclaredJob, { schedule: next }: DeclaredJob): JobChange[] {
   if (previous === undefined || next === undefined || previous === next) return [];
   const remedy =
@@ -64,7 +67,9 @@ function scheduleChanges({ schedule: previous }: DeclaredJob, { schedule: next }
   return [{ effect: Effect.RESOURCES_CHANGED, path: ['schedule'], was: previous, is: next, remedy }];
 }
 
-/** Judges a move between a CronJob and a ScheduledSparkApplication. Neither takes the runs of the other into account. */
+/**
+ * Judges a move between a CronJob and a ScheduledSparkApplication. Neither takes the runs of the other into account.
+ */
 function scheduleKindChanges(previous: DeclaredJob, next: DeclaredJob): JobChange[] {
   if (previous.kind === next.kind) return [];
   const change = { path: ['operator'], was: previous.kind, is: next.kind };
@@ -81,7 +86,10 @@ function scheduleKindChanges(previous: DeclaredJob, next: DeclaredJob): JobChang
   return [{ ...change, effect: Effect.PREREQUISITE_MISSING, remedy }];
 }
 
-/** The API server refuses a changed Job. It accepts the same run as another kind of object, and a changed template of a run that waits. */
+/**
+ * The API server refuses a changed Job. It accepts the same run as another kind of object, and a changed template of a
+ * run that waits.
+ */
 function singleRunChanges(previous: DeclaredJob, next: DeclaredJob): JobChange[] {
   if (previous.scheduled || next.scheduled) return [];
   const rerunAdvice = 'even if it has already succeeded: write a new name in run';
@@ -107,8 +115,8 @@ function singleRunChanges(previous: DeclaredJob, next: DeclaredJob): JobChange[]
 }
 
 /**
- * Returns the effects of the runs that replace a removed one. Only runs such as `r3` have a known order. The Job of an earlier run was deleted with the
- * next release, so a reverted commit creates it again.
+ * Returns the effects of the runs that replace a removed one. Only runs such as `r3` have a known order. The Job of an
+ * earlier run was deleted with the next release, so a reverted commit creates it again.
  */
 export function replacedRunChanges(removed: DeclaredSystem, added: DeclaredSystem[]): SystemChange[] {
   const previous = findNumberedRun(removed);

@@ -113,7 +113,10 @@ function editedStreamChanges(previous: DeclaredStream, next: DeclaredStream): St
   ];
 }
 
-/** A checkpoint has the offsets of topics and partitions, and does not name their cluster. Its sources are matched by their order. */
+/**
+ * A checkpoint has the offsets of topics and partitions, and does not name their cluster. Its sources are matched by
+ * their order.
+ */
 function sourceClusterChanges(
   { clusters: previous }: DeclaredStream,
   { clusters: next }: DeclaredStream,

@@ -4,7 +4,8 @@ import { SpecChange } from '../../../operators/custom-resources/spec-change';
 
 /*
  * Changes of the resources of Kubeflow's Spark operator: internal/controller/sparkapplication/event_filter.go and
- * internal/controller/scheduledsparkapplication/controller.go at the tag v2.5.2 of https://github.com/kubeflow/spark-operator.
+ * internal/controller/scheduledsparkapplication/controller.go at the tag v2.5.2 of
+ * https://github.com/kubeflow/spark-operator.
  */
 
 /** The operator submits the application again for each change of another field, even if it has ended. */

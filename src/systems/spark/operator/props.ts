@@ -23,7 +23,8 @@ export interface SparkWatchOptions {
 }
 
 /**
- * Properties of a `SparkOperator`. The controller starts a JVM for each submission, up to ten at a time, so `resources` needs memory for them.
+ * Properties of a `SparkOperator`. The controller starts a JVM for each submission, up to ten at a time, so `resources`
+ * needs memory for them.
  */
 export interface SparkOperatorProps extends InstalledOperatorProps, SparkWatchOptions {
   /**

@@ -1,9 +1,10 @@
 import { CatalogueEntry } from '../../../operators/vendor/entry';
 
 /**
- * Kubeflow's Spark operator 2.5.0 and later. It is installed from its chart, because the manifests in config/default refer to another version's image.
- * Sources: charts/spark-operator-chart and README.md at the tag v2.5.2 of https://github.com/kubeflow/spark-operator. They accept older versions of
- * Kubernetes than this library.
+ * Kubeflow's Spark operator 2.5.0 and later. It is installed from its chart, because the manifests in config/default
+ * refer to another version's image.
+ * Sources: charts/spark-operator-chart and README.md at the tag v2.5.2 of https://github.com/kubeflow/spark-operator.
+ * They accept older versions of Kubernetes than this library.
  */
 export const SPARK_OPERATOR: CatalogueEntry = {
   name: 'spark-operator',

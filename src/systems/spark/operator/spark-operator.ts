@@ -15,13 +15,15 @@ import { IStreamOperator } from '../../../render/operator/stream-operator';
 import { Renderer } from '../../../render/renderer';
 
 /**
- * A Spark operator in a Kubernetes cluster, whether this app installs it or not. It runs batch jobs and stream processors.
+ * A Spark operator in a Kubernetes cluster, whether this app installs it or not. It runs batch jobs and stream
+ * processors.
  */
 export interface ISparkOperator extends IBatchOperator, IStreamOperator {}
 
 /**
- * Kubeflow's Spark operator, which runs batch jobs and stream processors: https://github.com/kubeflow/spark-operator. Version 2.5.0 or later,
- * installed with Argo CD or Flux. Its own namespace and those that it watches must exist. It creates the certificate of its webhook itself.
+ * Kubeflow's Spark operator, which runs batch jobs and stream processors: https://github.com/kubeflow/spark-operator.
+ * Version 2.5.0 or later, installed with Argo CD or Flux. Its own namespace and those that it watches must exist. It
+ * creates the certificate of its webhook itself.
  */
 export class SparkOperator extends InstalledOperator implements ISparkOperator {
   /**
@@ -42,7 +44,8 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
   private readonly volcano: boolean;
 
   /**
-   * @throws without Argo CD or Flux, if the Kubernetes version is not supported, or if the app has another Spark operator
+   * @throws without Argo CD or Flux, if the Kubernetes version is not supported, or if the app has another Spark
+   * operator
    */
   constructor(scope: Construct, id: string, props: SparkOperatorProps) {
     super(scope, id);

@@ -1,5 +1,6 @@
 /*
- * The controllers for training jobs and their features. The renderers, error messages and docs/training/controllers.md use this table.
+ * The controllers for training jobs and their features. The renderers, error messages and docs/training/controllers.md
+ * use this table.
  */
 
 import { Ability } from '../../../workloads/training/needs';

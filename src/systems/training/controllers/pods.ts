@@ -30,13 +30,17 @@ interface RoleTemplateOptions {
    */
   readonly indexField?: string;
   /**
-   * The host name of the first pod, and the headless Service of all pods. With them, the pods wait for each other until the start deadline.
+   * The host name of the first pod, and the headless Service of all pods. With them, the pods wait for each other until
+   * the start deadline.
    * @default - the command starts immediately
    */
   readonly addresses?: { readonly firstHost: string; readonly service: string };
 }
 
-/** Returns a role as a separate component, with its own resources and additions. Only workers need the folders of drivers, and a TPU slice. */
+/**
+ * Returns a role as a separate component, with its own resources and additions. Only workers need the folders of
+ * drivers, and a TPU slice.
+ */
 function roleAsComponent({ site }: WorkloadPlan, { component }: Training, role: RolePlan): ComponentPlan {
   const { ranks: _, nodeFolders, exclusiveBy, temporaryBytes, ...rest } = component;
   const inherited =
@@ -93,8 +97,8 @@ export function rolePodTemplate(
 }
 
 /**
- * Returns the environment variables of the nodes, with the host names that the controller assigns. Variables that the controller sets itself are
- * omitted.
+ * Returns the environment variables of the nodes, with the host names that the controller assigns. Variables that the
+ * controller sets itself are omitted.
  */
 export function roleEnvironment(
   { ranks }: Training,
@@ -124,7 +128,10 @@ export function supportingObjects(path: string, plan: WorkloadPlan, { component 
 /** The longest label value, host name or Service name. */
 const MAX_NAME_LENGTH = 63;
 
-/** @throws if the controller would derive a pod or Service name that is too long. `longestNameFor` returns the longest such name for a plan's name */
+/**
+ * @throws if the controller would derive a pod or Service name that is too long. `longestNameFor` returns the longest
+ * such name for a plan's name
+ */
 export function checkDerivedNameLength(
   path: string,
   plan: WorkloadPlan,

@@ -11,7 +11,10 @@ export interface Training {
   readonly maxRestarts: number;
 }
 
-/** Checks a training job. @throws if the controller does not support its framework or one of its features; the error names the controllers that do */
+/**
+ * Checks a training job. @throws if the controller does not support its framework or one of its features; the error
+ * names the controllers that do
+ */
 export function resolveTraining(
   path: string,
   controller: ControllerProfile,

@@ -16,8 +16,9 @@ export interface JaxOptions {
 const PORT = 6666;
 
 /**
- * Distributed training with JAX: https://docs.jax.dev/en/latest/multi_process.html. JAX reads `JAX_COORDINATOR_ADDRESS` itself. The trainer passes
- * `JAX_NUM_PROCESSES` and `JAX_PROCESS_ID` to `jax.distributed.initialize`, with `cluster_detection_method='deactivate'`.
+ * Distributed training with JAX: https://docs.jax.dev/en/latest/multi_process.html. JAX reads `JAX_COORDINATOR_ADDRESS`
+ * itself. The trainer passes `JAX_NUM_PROCESSES` and `JAX_PROCESS_ID` to `jax.distributed.initialize`, with
+ * `cluster_detection_method='deactivate'`.
  */
 export class Jax {
   /**

@@ -3,7 +3,9 @@ import { refuse } from '../../../core/guarantees/message';
 import { formatValue } from '../../../core/props/values';
 import { parseShellCommands, SHELL_PROGRAM } from '../../../workloads/training/command';
 
-/** Valid values for arguments of torchrun that are already set by variables, each with a hint how to change the value. */
+/**
+ * Valid values for arguments of torchrun that are already set by variables, each with a hint how to change the value.
+ */
 export type AllowedTorchrunOptions = Record<string, { readonly right: string[]; readonly change: string }>;
 
 /** How the processes of a node are started. */
@@ -28,7 +30,10 @@ const TORCHRUN = /(^|\/)torchrun$/;
 const DEEPSPEED = /(^|\/)deepspeed$/;
 const ACCELERATE = /(^|\/)accelerate(-launch)?$/;
 const MPI = /(^|\/)(mpirun|mpiexec)$/;
-/** Words before the program of a command: assignments, keywords of the shell, and programs that start another one, as in `uv run`. */
+/**
+ * Words before the program of a command: assignments, keywords of the shell, and programs that start another one, as in
+ * `uv run`.
+ */
 const COMMAND_PREFIX = /^(\w+=.*|exec|env|time|if|then|else|do|uv|poetry|run)$/;
 /** The module names of torchrun. The second one is older and has the same arguments. */
 const TORCHRUN_MODULES = ['torch.distributed.run', 'torch.distributed.launch'];
@@ -37,7 +42,10 @@ const PYTHON_OPTIONS_WITH_VALUE = ['-W', '-X', '--check-hash-based-pycs'];
 /** Options of torchrun without a value: torch/distributed/run.py of https://github.com/pytorch/pytorch */
 const TORCHRUN_FLAGS = ['standalone', 'm', 'module', 'no-python', 'run-path', 'use-env', 'h', 'help'];
 
-/** Options of DeepSpeed's launcher without a value: deepspeed/launcher/runner.py of https://github.com/deepspeedai/DeepSpeed */
+/**
+ * Options of DeepSpeed's launcher without a value: deepspeed/launcher/runner.py of
+ * https://github.com/deepspeedai/DeepSpeed
+ */
 const DEEPSPEED_FLAGS = [
   '--module',
   '--no_python',
@@ -72,8 +80,8 @@ export function parseLauncher([program = '', ...args]: string[]): Launcher {
 }
 
 /**
- * Returns the launcher that a command starts, directly or in the script of `sh -c`. The result is only certain enough for warnings, because
- * variables and conditions of the script are not evaluated.
+ * Returns the launcher that a command starts, directly or in the script of `sh -c`. The result is only certain enough
+ * for warnings, because variables and conditions of the script are not evaluated.
  */
 export function guessLauncher(command: string[]): Launcher | undefined {
   const words = command.slice(
@@ -110,7 +118,10 @@ function parseDeepSpeedProgram(args: string[]): string[] {
   return [...(args.slice(0, index).includes('--module') ? ['-m'] : []), ...args.slice(index)];
 }
 
-/** Returns the options before the trainer, which has separate options. Hyphens and underscores in the names are equivalent. */
+/**
+ * Returns the options before the trainer, which has separate options. Hyphens and underscores in the names are
+ * equivalent.
+ */
 function parseTorchrunOptions(args: string[]): Map<string, string> {
   const options = new Map<string, string>();
   for (let index = 0; index < args.length && args[index].startsWith('-') && args[index] !== '--'; index++) {
@@ -122,7 +133,8 @@ function parseTorchrunOptions(args: string[]): Map<string, string> {
 }
 
 /**
- * Checks the arguments of torchrun. An argument overrides the variable with the same setting: torch/distributed/argparse_util.py.
+ * Checks the arguments of torchrun. An argument overrides the variable with the same setting:
+ * torch/distributed/argparse_util.py.
  * @throws if an argument contradicts a variable
  */
 export function checkTorchrunOptions(

@@ -19,7 +19,10 @@ const NODE_NUMBER = /RANK|JOB_COMPLETION_INDEX|HOSTNAME/;
 const ACCELERATE_OPTION = /--(num[-_]machines|num[-_]processes|machine[-_]rank|config[-_]file|accelerate[-_]config)\b/;
 const THROUGH_SHELL = 'pass $PET_NODE_RANK through a shell as in docs/training/launchers.md';
 
-/** Warns about launchers that don't read the variables of torchrun, unless they get the number of the node in another way. */
+/**
+ * Warns about launchers that don't read the variables of torchrun, unless they get the number of the node in another
+ * way.
+ */
 export function warnOfLauncher({ path, command, args }: TrainingRequest, topology: Topology): void {
   const what = args ? 'args' : 'command';
   const words = args ?? command;
@@ -100,7 +103,10 @@ function suggestReplacement({ name, replacement }: Wrapper, hasOptions = false):
   return `replace "${name}" with "${replacement}"${hasOptions ? ' and remove the options of Accelerate' : ''}`;
 }
 
-/** Reports `args` that start Python directly although the job needs torchrun. Many entry points only run their arguments, but that is not certain, so this is a warning and not an error as for `command`. */
+/**
+ * Reports `args` that start Python directly although the job needs torchrun. Many entry points only run their
+ * arguments, but that is not certain, so this is a warning and not an error as for `command`.
+ */
 function findSingleProcessProblem(args: string[] | undefined, { processes, isElastic }: Topology): Finding | undefined {
   const launcher = parseLauncher(args ?? []);
   if (launcher.by !== 'python' || (processes === 1 && !isElastic)) return undefined;

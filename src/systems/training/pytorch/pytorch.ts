@@ -21,7 +21,8 @@ export interface ElasticOptions {
   /** The smallest number of nodes with which the job continues: from 1 to `nodes`. */
   readonly minNodes: number;
   /**
-   * How often the processes may restart from the last checkpoint because nodes joined or left, or because a process failed.
+   * How often the processes may restart from the last checkpoint because nodes joined or left, or because a process
+   * failed.
    * @default 100
    */
   readonly maxRestarts?: number;
@@ -34,8 +35,8 @@ export interface DistributedOptions {
   /** The number of nodes, 1 or more. In an elastic job, this is the largest number. */
   readonly nodes: number;
   /**
-   * The number of processes in each node, 1 or more. Each process needs a device, if the nodes have devices. With Trainium, write
-   * the number of cores.
+   * The number of processes in each node, 1 or more. Each process needs a device, if the nodes have devices. With
+   * Trainium, write the number of cores.
    * @default - one for each device; one without devices
    */
   readonly processesPerNode?: number;
@@ -45,7 +46,8 @@ export interface DistributedOptions {
    */
   readonly elastic?: ElasticOptions;
   /**
-   * The version of PyTorch in the image, such as `2.12` or `2.6.0+cu124`. Before 2.12, torchrun kills its processes 30 seconds after the stop signal.
+   * The version of PyTorch in the image, such as `2.12` or `2.6.0+cu124`. Before 2.12, torchrun kills its processes 30
+   * seconds after the stop signal.
    * @default - unknown: the library prints a warning if a checkpoint takes longer
    */
   readonly torchVersion?: string;
@@ -58,11 +60,14 @@ export interface DistributedOptions {
 const STATIC_PORT = 29500;
 const ELASTIC_PORT = 29400;
 /**
- * How long the nodes wait for each other, in seconds. The default of torchrun is 10 minutes, which is also the longest delay before Kubernetes
- * replaces a failed pod. Some nodes would therefore give up just before the others are ready.
+ * How long the nodes wait for each other, in seconds. The default of torchrun is 10 minutes, which is also the longest
+ * delay before Kubernetes replaces a failed pod. Some nodes would therefore give up just before the others are ready.
  */
 const JOIN_SECONDS = 1800;
-/** How long torchrun waits for its processes after SIGTERM by default. Since PyTorch 2.12, this can be configured: torch/distributed/run.py */
+/**
+ * How long torchrun waits for its processes after SIGTERM by default. Since PyTorch 2.12, this can be configured:
+ * torch/distributed/run.py
+ */
 const SHUTDOWN_SECONDS = 30;
 const MINOR_WITH_SHUTDOWN_TIMEOUT = 12;
 /** Additional seconds for torchrun itself. The grace period of the pod is 30 seconds longer than a checkpoint. */
@@ -70,15 +75,17 @@ const SHUTDOWN_SLACK_SECONDS = 15;
 /** The default is high, because each node that joins again causes a restart. */
 const DEFAULT_MAX_RESTARTS = 100;
 /**
- * A device with several cores, each of which takes a process. AWS starts 32 processes on the 16 devices of trn1.32xlarge: dp_bert_hf_pretrain of
+ * A device with several cores, each of which takes a process. AWS starts 32 processes on the 16 devices of
+ * trn1.32xlarge: dp_bert_hf_pretrain of
  * https://github.com/aws-neuron/aws-neuron-eks-samples
  */
 const NEURON = 'aws.amazon.com/neuron';
 
 /**
- * Distributed training with PyTorch. `torchrun` starts the processes of each node, and reads its options from environment variables (`PET_*`). The
- * command begins with it: `['torchrun', 'train.py']`. With one process in each node, the command may also start the trainer directly:
- * `['python', 'train.py']`. Exit codes of the trainer are only available without torchrun, which exits with 1 for every error.
+ * Distributed training with PyTorch. `torchrun` starts the processes of each node, and reads its options from
+ * environment variables (`PET_*`). The command begins with it: `['torchrun', 'train.py']`. With one process in each
+ * node, the command may also start the trainer directly: `['python', 'train.py']`. Exit codes of the trainer are only
+ * available without torchrun, which exits with 1 for every error.
  */
 export class PyTorch {
   /**
@@ -170,7 +177,8 @@ class PyTorchFramework implements ITrainingFramework {
           elastic,
           environment,
         },
-        // Elastic nodes connect through the first node. When that one is done, a node that joins late would wait for it until the timeout.
+        // Elastic nodes connect through the first node. When that one is done, a node that joins late would wait for it
+        // until the timeout.
         doneWhen: elastic ? DoneWhen.FIRST : DoneWhen.ALL,
         ...(!elastic && processes === 1 && { copiedVariables: LIGHTNING_VARIABLES }),
       },
@@ -183,7 +191,10 @@ class PyTorchFramework implements ITrainingFramework {
     return { TORCH_ELASTIC_SHUTDOWN_TIMEOUT: String(stopSeconds + SHUTDOWN_SLACK_SECONDS) };
   }
 
-  /** Returns the shutdown plan with torchrun's time limit, if that is certain. Warns if the launcher may prevent the last checkpoint. */
+  /**
+   * Returns the shutdown plan with torchrun's time limit, if that is certain. Warns if the launcher may prevent the
+   * last checkpoint.
+   */
   private resolveShutdown({ path, command, args, farewell }: TrainingRequest): FarewellPlan {
     const launcher = guessLauncher(args ?? command)?.by;
     // The deepspeed launcher has no handler for SIGTERM: deepspeed/launcher/runner.py of DeepSpeed 0.20.
@@ -310,13 +321,16 @@ class PyTorchFramework implements ITrainingFramework {
 }
 
 /**
- * Exit codes that don't come from the trainer: wrong arguments of torchrun, errors of the shell, and signals. Torchrun exits with 1 for all errors.
+ * Exit codes that don't come from the trainer: wrong arguments of torchrun, errors of the shell, and signals. Torchrun
+ * exits with 1 for all errors.
  */
 const isLauncherExitCode = (code: number) => [2, 126, 127].includes(code) || code > 128;
 
 /**
- * Lightning reads the number of the node from NODE_RANK if torchrun does not start it: src/lightning/fabric/plugins/environments/lightning.py of
- * https://github.com/Lightning-AI/pytorch-lightning. Each renderer sets PET_NODE_RANK, and the user may have set NODE_RANK.
+ * Lightning reads the number of the node from NODE_RANK if torchrun does not start it:
+ * src/lightning/fabric/plugins/environments/lightning.py of
+ * https://github.com/Lightning-AI/pytorch-lightning. Each renderer sets PET_NODE_RANK, and the user may have set
+ * NODE_RANK.
  */
 const LIGHTNING_VARIABLES = { NODE_RANK: 'PET_NODE_RANK' };
 
@@ -332,7 +346,8 @@ function staticEnvironment(nodes: number): Record<string, string> {
 }
 
 /**
- * Returns the variables that `init_process_group` reads. With them, a single process in each node needs no torchrun, which hides exit codes:
+ * Returns the variables that `init_process_group` reads. With them, a single process in each node needs no torchrun,
+ * which hides exit codes:
  * https://docs.pytorch.org/docs/stable/distributed.html#environment-variable-initialization
  */
 function processEnvironment(nodes: number): Record<string, string> {
@@ -353,8 +368,9 @@ function elasticEnvironment(name: string, { fewest, most, restarts }: ElasticPla
     PET_RDZV_ENDPOINT: `{host:0}:${ELASTIC_PORT}`,
     PET_RDZV_ID: name,
     PET_RDZV_CONF: `join_timeout=${JOIN_SECONDS}`,
-    // If all rounds share a store, nodes from the previous round don't publish their address again. A node that joins later waits for it until the
-    // timeout, and then all nodes fail: next_rendezvous in torch/distributed/elastic/rendezvous/dynamic_rendezvous.py, seen with PyTorch 2.6.
+    // If all rounds share a store, nodes from the previous round don't publish their address again. A node that joins
+    // later waits for it until the timeout, and then all nodes fail: next_rendezvous in
+    // torch/distributed/elastic/rendezvous/dynamic_rendezvous.py, seen with PyTorch 2.6.
     TORCH_DISABLE_SHARE_RDZV_TCP_STORE: '1',
   };
 }

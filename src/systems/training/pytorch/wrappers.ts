@@ -17,7 +17,8 @@ export interface Wrapper {
    */
   readonly alwaysLaunches?: boolean;
   /**
-   * Whether its own process joins the training if the pod has a RANK, and so takes the port of the trainer that it starts.
+   * Whether its own process joins the training if the pod has a RANK, and so takes the port of the trainer that it
+   * starts.
    * @default false
    */
   readonly takesRank?: boolean;

@@ -18,7 +18,8 @@ export interface MultiWorkerOptions {
 }
 
 /**
- * Options of training with parameter servers. A chief coordinates the workers, and the parameter servers store the variables of the model.
+ * Options of training with parameter servers. A chief coordinates the workers, and the parameter servers store the
+ * variables of the model.
  */
 export interface ParameterServerOptions {
   /** The number of workers, 1 or more. */
@@ -41,16 +42,17 @@ export interface ParameterServerOptions {
    */
   readonly parameterServerResources?: ContainerResources;
   /**
-   * Whether all roles have the same resources as the workers, including accelerators. This is required for accelerators in a Kubernetes Job, which
-   * has only one template for all pods. The accelerators of the other roles are then idle. Some controllers have a template for each role and don't
-   * need it.
+   * Whether all roles have the same resources as the workers, including accelerators. This is required for accelerators
+   * in a Kubernetes Job, which has only one template for all pods. The accelerators of the other roles are then idle.
+   * Some controllers have a template for each role and don't need it.
    * @default false: only workers have accelerators
    */
   readonly alike?: boolean;
 }
 
 /**
- * TensorFlow's strategies for training on several machines. The variable TF_CONFIG describes the cluster to the processes.
+ * TensorFlow's strategies for training on several machines. The variable TF_CONFIG describes the cluster to the
+ * processes.
  */
 export class TensorFlow {
   /**
@@ -63,8 +65,9 @@ export class TensorFlow {
   }
 
   /**
-   * Training with parameter servers: `tf.distribute.ParameterServerStrategy`. One chief coordinates the training. When it is done, the job is done,
-   * and the workers and parameter servers are stopped, because they never end by themselves. In a Kubernetes Job, this needs Kubernetes 1.31.
+   * Training with parameter servers: `tf.distribute.ParameterServerStrategy`. One chief coordinates the training. When
+   * it is done, the job is done, and the workers and parameter servers are stopped, because they never end by
+   * themselves. In a Kubernetes Job, this needs Kubernetes 1.31.
    * @throws if there are no workers, or no parameter servers
    */
   public static parameterServer(options: ParameterServerOptions): ITrainingFramework {

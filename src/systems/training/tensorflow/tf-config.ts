@@ -9,12 +9,15 @@ export interface Tasks {
 /** The port of the tasks. It is also the port of a TFJob. */
 export const TASK_PORT = 2222;
 
-/** The evaluator is not part of the cluster that trains: https://www.tensorflow.org/api_docs/python/tf/distribute/ParameterServerStrategy */
+/**
+ * The evaluator is not part of the cluster that trains:
+ * https://www.tensorflow.org/api_docs/python/tf/distribute/ParameterServerStrategy
+ */
 export const EVALUATOR = 'evaluator';
 
 /**
- * Returns the roles. The variable TF_CONFIG contains the addresses of all tasks, and the role and index of the task itself, in the format of
- * TensorFlow's TFConfigClusterResolver: https://www.tensorflow.org/guide/distributed_training
+ * Returns the roles. The variable TF_CONFIG contains the addresses of all tasks, and the role and index of the task
+ * itself, in the format of TensorFlow's TFConfigClusterResolver: https://www.tensorflow.org/guide/distributed_training
  */
 export function rolesWithTfConfig(tasks: Tasks[]): RolePlan[] {
   let next = 0;

@@ -112,7 +112,10 @@ function addBundleAtSynthesis(object: ApiObject, bundle: Bundle): void {
   });
 }
 
-/** Gives an added init container the limits and pull secrets of the platform. `add` puts it first, and returns whether this pod needs it. */
+/**
+ * Gives an added init container the limits and pull secrets of the platform. `add` puts it first, and returns whether
+ * this pod needs it.
+ */
 function addInitContainer(object: ApiObject, add: (spec: k8s.PodSpec, security: k8s.SecurityContext) => boolean): void {
   const site = Platform.of(object).toSite();
   const pullSecrets = site.pods?.imagePullSecrets ?? [];
@@ -133,7 +136,9 @@ function addInitContainer(object: ApiObject, add: (spec: k8s.PodSpec, security: 
   });
 }
 
-/** In a pod without a limit of ephemeral storage, that of the init container would become the limit of the whole pod. */
+/**
+ * In a pod without a limit of ephemeral storage, that of the init container would become the limit of the whole pod.
+ */
 function limitAddedInitContainer(site: SitePlan, { initContainers: [added] = [], containers }: k8s.PodSpec): void {
   added.resources = asItems(containers).some(hasDiskLimit)
     ? withContainerLimits(site, added.resources)

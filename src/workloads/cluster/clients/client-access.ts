@@ -27,8 +27,8 @@ interface PolicyGroup {
 }
 
 /**
- * Connects workloads to a cluster: mounts credentials and configuration into their containers, and admits their pods in the cluster's network
- * policies. Every engine uses it, so that grants work alike for all systems.
+ * Connects workloads to a cluster: mounts credentials and configuration into their containers, and admits their pods in
+ * the cluster's network policies. Every engine uses it, so that grants work alike for all systems.
  */
 export class ClientAccess<User extends ClientUser> {
   public readonly mounts: ClientMounts;
@@ -39,7 +39,10 @@ export class ClientAccess<User extends ClientUser> {
   private readonly configMapIds = new Set<string>();
   /** For each user, the number of its cdk8s-plus workloads. */
   private readonly plusWorkloads = new Map<User, number>();
-  /** For each workload, its users in the order of the grants. The files are undefined if the flows of a job have mounted them. */
+  /**
+   * For each workload, its users in the order of the grants. The files are undefined if the flows of a job have mounted
+   * them.
+   */
   private readonly workloads = new Map<Grantee, Map<User, ClientFiles | undefined>>();
   private readonly containers = new Map<GranteeContainer, User>();
   private shareCount = 0;
@@ -115,7 +118,10 @@ export class ClientAccess<User extends ClientUser> {
     }
   }
 
-  /** Records the user of a job whose `reads` or `writes` have mounted the files and admitted its pods. Its grants then only add permissions. */
+  /**
+   * Records the user of a job whose `reads` or `writes` have mounted the files and admitted its pods. Its grants then
+   * only add permissions.
+   */
   public recordFlowUser(grantee: Grantee, user: User): void {
     this.workloads.set(grantee, new Map([[user, undefined]]));
     this.recordCa(grantee, this.copies.provideSecrets(this.locateWorkload(grantee), user));
@@ -159,7 +165,10 @@ export class ClientAccess<User extends ClientUser> {
     this.admitInGroup('admitted', checked, user);
   }
 
-  /** Admits the pods of a workload of this program, and allows them to connect if their namespace denies that by default. */
+  /**
+   * Admits the pods of a workload of this program, and allows them to connect if their namespace denies that by
+   * default.
+   */
   public admitClient(pods: ClientPods, user?: User, numbered = true): void {
     this.admitInGroup(`client-${pods.name}`, pods.peer, user, numbered);
     this.egress.allow(pods, this.portsOf(user));
@@ -170,11 +179,12 @@ export class ClientAccess<User extends ClientUser> {
   }
 
   /**
-   * Opens the port for the user's credentials to a peer of a group. A group consists of the peers of one user, or of all admitted peers.
+   * Opens the port for the user's credentials to a peer of a group. A group consists of the peers of one user, or of
+   * all admitted peers.
    *
-   * The first policy of a group contains all its peers, so that removing one peer never disconnects another. Each further peer also has a numbered
-   * policy, unless `numbered` is false. It is redundant, but existing clusters have policies with these names, and a tool that deletes objects before
-   * it applies new ones would disconnect their peers.
+   * The first policy of a group contains all its peers, so that removing one peer never disconnects another. Each
+   * further peer also has a numbered policy, unless `numbered` is false. It is redundant, but existing clusters have
+   * policies with these names, and a tool that deletes objects before it applies new ones would disconnect their peers.
    */
   private admitInGroup(name: string, peer: INetworkPolicyPeer, user?: User, numbered = true): void {
     const { cluster } = this;
@@ -225,7 +235,9 @@ export class ClientAccess<User extends ClientUser> {
     return { ...secrets, configMapName };
   }
 
-  /** Records the CA for the workload's bundle. A client certificate of a declared cluster has the CA in its own Secret. */
+  /**
+   * Records the CA for the workload's bundle. A client certificate of a declared cluster has the CA in its own Secret.
+   */
   private recordCa(grantee: Grantee, secrets: ClientSecrets): void {
     const { secretName, trustSecretName = secretName } = secrets;
     recordGrantCa(grantee, isDeclaredCluster(this.cluster) ? { secretName, trustSecretName } : secrets);
@@ -241,7 +253,9 @@ export class ClientAccess<User extends ClientUser> {
     });
   }
 
-  /** Returns the name of the ConfigMap with a user's files in another namespace. All clients of the user there share it. */
+  /**
+   * Returns the name of the ConfigMap with a user's files in another namespace. All clients of the user there share it.
+   */
   private configMapInOtherNamespace({ chart, namespaceName }: ClientLocation, user: User): string {
     const name = crossNamespaceName(this.cluster, user.userName);
     const id = `ConfigMap-${name}-in-${namespaceName}`;
@@ -253,9 +267,10 @@ export class ClientAccess<User extends ClientUser> {
   }
 
   /**
-   * Returns the name of the ConfigMap with the files of a user's clients. All workloads of a user mount the first one, so that removing a workload
-   * changes no other. Each further workload of cdk8s-plus also has a numbered copy, because running pods may mount it: clusters have ConfigMaps of these
-   * names. Its Job and its Pod keep mounting their copy, because Kubernetes refuses to change their volumes.
+   * Returns the name of the ConfigMap with the files of a user's clients. All workloads of a user mount the first one,
+   * so that removing a workload changes no other. Each further workload of cdk8s-plus also has a numbered copy, because
+   * running pods may mount it: clusters have ConfigMaps of these names. Its Job and its Pod keep mounting their copy,
+   * because Kubernetes refuses to change their volumes.
    */
   private configMapInClusterNamespace({ plusKind }: Grantee, user: User): string {
     const first = this.ensureConfigMap(user, 1);

@@ -39,8 +39,8 @@ export class ClientEgress {
   ) {}
 
   /**
-   * Adds a policy to the chart of the client. An egress policy refuses all other connections of its pods, so only the platform of the client's own
-   * namespace can ask for one.
+   * Adds a policy to the chart of the client. An egress policy refuses all other connections of its pods, so only the
+   * platform of the client's own namespace can ask for one.
    */
   public allow({ peer, namespaceName, name, inForeignNamespace }: ClientPods, ports: number[]): void {
     const { cluster } = this;

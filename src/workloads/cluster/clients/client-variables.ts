@@ -7,7 +7,10 @@ import { formatValue } from '../../../core/props/values';
 import { GrantedValue, GranteeContainer } from '../../grantees/grantee';
 import { CallSite } from '../../grantees/grantees';
 
-/** Environment variables by name: a text, or the value of a file in `user/`, from the Secret with the user's credentials. */
+/**
+ * Environment variables by name: a text, or the value of a file in `user/`, from the Secret with the user's
+ * credentials.
+ */
 export type ClientVariables = Record<string, string | { readonly secretKey: string }>;
 
 /** A grant that sets variables. */
@@ -22,7 +25,10 @@ const VARIABLE_NAME = /^[A-Za-z_]\w*$/;
 /** For each variable of a container, the cluster that set it with a grant. */
 const variableOwners = memoize<Map<string, IConstruct>, GranteeContainer>(() => new Map());
 
-/** Returns the variables with the prefix, and with the Secret that has the credentials. Those of credentials that the user lacks are omitted. */
+/**
+ * Returns the variables with the prefix, and with the Secret that has the credentials. Those of credentials that the
+ * user lacks are omitted.
+ */
 export function resolveGrantVariables(
   { path, what }: CallSite,
   variables: ClientVariables,
@@ -49,7 +55,8 @@ export function resolveGrantVariables(
 }
 
 /**
- * Sets the usual variables of a grant. A variable that the program or an earlier grant of the same cluster has set is kept.
+ * Sets the usual variables of a grant. A variable that the program or an earlier grant of the same cluster has set is
+ * kept.
  * @throws if a grant of another cluster has set one of the variables
  */
 export function setGrantVariables(
@@ -78,7 +85,8 @@ export function setGrantVariables(
 const namedVariables = memoize<Map<string, string>, GranteeContainer>(() => new Map());
 
 /**
- * Sets a variable that an option of the grant names. It replaces a value of the program, because charts have defaults for such variables.
+ * Sets a variable that an option of the grant names. It replaces a value of the program, because charts have defaults
+ * for such variables.
  * @throws if another grant has set it to another value
  */
 export function setNamedVariable(

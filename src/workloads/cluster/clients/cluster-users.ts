@@ -34,7 +34,9 @@ export interface UsersContext extends CertificateOwner {
   addPrincipal(produce: () => PrincipalPlan): void;
 }
 
-/** The users of a cluster of any system: checks their names, creates their credentials, and chooses the user of a grant. */
+/**
+ * The users of a cluster of any system: checks their names, creates their credentials, and chooses the user of a grant.
+ */
 export class ClusterUsers<User extends ClientUser> {
   /** The files and network policies of clients. */
   public readonly clients: ClientAccess<User>;
@@ -115,7 +117,10 @@ export class ClusterUsers<User extends ClientUser> {
     this.hasTask = true;
   }
 
-  /** Connects a workload for a grant, and returns its user: the given one, that of an earlier grant, or a new one with the workload's ID. */
+  /**
+   * Connects a workload for a grant, and returns its user: the given one, that of an earlier grant, or a new one with
+   * the workload's ID.
+   */
   public grant(workload: IConstruct, grant: ClusterGrant<User> = {}): User {
     const call = { path: this.cluster.node.path, what: 'grant(workload)' };
     const targets = [
@@ -219,7 +224,11 @@ export class ClusterUsers<User extends ClientUser> {
     return this.protocol.addUser(name);
   }
 
-  /** Returns a Secret with the certificate authority (CA) that another namespace may read. On built-in objects, users with a password find the CA in the members' Secret. That Secret also contains the members' key, and a Role can't be limited to one key of a Secret. So such a user gets a certificate too, of which only `ca.crt` is copied. */
+  /**
+   * Returns a Secret with the certificate authority (CA) that another namespace may read. On built-in objects, users
+   * with a password find the CA in the members' Secret. That Secret also contains the members' key, and a Role can't be
+   * limited to one key of a Secret. So such a user gets a certificate too, of which only `ca.crt` is copied.
+   */
   private shareableCaSecret(user: User): string | undefined {
     const {
       userName,

@@ -81,7 +81,8 @@ export class ConnectionSecrets {
   }
 
   /**
-   * Returns a task that only writes the Secrets, for a system without another task that can. The image needs bash, base64 and openssl.
+   * Returns a task that only writes the Secrets, for a system without another task that can. The image needs bash,
+   * base64 and openssl.
    * @param passwordCheck the awk program with which another Job skips malformed passwords; see connection-secrets.sh
    */
   public asTask(plan: WorkloadPlan, image: string, user: number, passwordCheck?: FilePlan): TaskPlan {
@@ -104,7 +105,8 @@ export class ConnectionSecrets {
   }
 
   /**
-   * Returns a task that also writes the Secrets, after its own command. The task must have the additions of `jobReplacement()`, and its image needs bash, base64 and openssl. Without Secrets the task is unchanged.
+   * Returns a task that also writes the Secrets, after its own command. The task must have the additions of
+   * `jobReplacement()`, and its image needs bash, base64 and openssl. Without Secrets the task is unchanged.
    * @param insteadOfOpenssl the script api-connect.sh, for an image without openssl
    */
   public extendTask(task: TaskPlan, insteadOfOpenssl?: FilePlan): TaskPlan {
@@ -150,7 +152,10 @@ function formatLoginField({ kind, secretName, keys }: UserCredentials): string {
   return [secretName, keys?.password, keys?.username].filter((part) => part !== undefined).join(':');
 }
 
-/** The script reads the text with `printf %b`. The `=` before it keeps spaces at its beginning, and the `;` those at its end. */
+/**
+ * The script reads the text with `printf %b`. The `=` before it keeps spaces at its beginning, and the `;` those at its
+ * end.
+ */
 function formatKeyLine({ secretName, key, login, text }: SecretKeyEntry): string {
   return `${secretName} ${key} ${login} =${text.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')};\n`;
 }

@@ -25,12 +25,15 @@ export interface Authentication {
 export const STANDARD_KEYS = { certificate: 'tls.crt', key: 'tls.key', password: 'password' };
 
 /**
- * The `systemName` of a login whose user name is only in its Secret. A variable of a grant with this value refers to the Secret, and a Job replaces it
- * in URLs and in the keys of `secret`. Other clients read the file `user/username`.
+ * The `systemName` of a login whose user name is only in its Secret. A variable of a grant with this value refers to
+ * the Secret, and a Job replaces it in URLs and in the keys of `secret`. Other clients read the file `user/username`.
  */
 export const SECRET_USERNAME = '{secretUsername}';
 
-/** The source of the file `trust/ca.crt`. Without one, a declared cluster has `ca.crt` in `user/`, and an existing server has no TLS. */
+/**
+ * The source of the file `trust/ca.crt`. Without one, a declared cluster has `ca.crt` in `user/`, and an existing
+ * server has no TLS.
+ */
 export interface Trust {
   readonly trustSecretName?: string;
   /** The key in that Secret. By default it is `ca.crt`. */
@@ -98,7 +101,10 @@ export function clusterCertificate(owner: CertificateOwner, holder: string, dnsN
   };
 }
 
-/** Returns the certificate of a user. Its organizational unit is the cluster, so that several clusters can share an issuer. */
+/**
+ * Returns the certificate of a user. Its organizational unit is the cluster, so that several clusters can share an
+ * issuer.
+ */
 export function userCertificate(owner: CertificateOwner, user: string): CertificatePlan {
   return {
     name: user,

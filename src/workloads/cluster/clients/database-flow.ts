@@ -14,7 +14,10 @@ interface FlowDatabase {
   grantReadWrite(job: IConstruct): void;
 }
 
-/** Returns a database as a source and a sink. The connections have no mounts, because the grant adds those to the job's plan. */
+/**
+ * Returns a database as a source and a sink. The connections have no mounts, because the grant adds those to the job's
+ * plan.
+ */
 export function databaseFlow(database: FlowDatabase): DatabaseFlow {
   const { flowName: name, keepsAcknowledgedWrites, withoutTransactions } = database;
   return DatabaseFlow._of({

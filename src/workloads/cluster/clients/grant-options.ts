@@ -5,32 +5,36 @@ export interface CaBundleOptions {
   /** The variable that gets the path of the file, such as `NODE_EXTRA_CA_CERTS`. */
   readonly variable: string;
   /**
-   * Whether the file also has the public root certificates of `scriptImage`. Variables that replace a runtime's own roots need them, such as
-   * `SSL_CERT_FILE` and `REQUESTS_CA_BUNDLE`.
+   * Whether the file also has the public root certificates of `scriptImage`. Variables that replace a runtime's own
+   * roots need them, such as `SSL_CERT_FILE` and `REQUESTS_CA_BUNDLE`.
    * @default - only if the workload has a grant of a server with `ServerCa.publicRoots()`
    */
   readonly publicRoots?: boolean;
   /**
-   * The image of the init container that writes the file. It needs bash and awk, and `/etc/ssl/certs/ca-certificates.crt` for the public roots.
+   * The image of the init container that writes the file. It needs bash and awk, and
+   * `/etc/ssl/certs/ca-certificates.crt` for the public roots.
    * @default - docker.io/library/bash:5.2.37, from the cluster's `imageRegistry`
    */
   readonly scriptImage?: string;
 }
 
 /**
- * Options that the grants of all systems have. A grant is given to a workload of any cdk8s-plus version, an `ApiObject` with a pod template,
- * a `Helm` or an `Include`, a `StreamProcessor`, a `BatchJob` or a `TrainingJob`. Pods that another tool deploys are named with `Pods.select()`: they get
- * a user, the `secret` of the grant and network access, but no files and variables.
+ * Options that the grants of all systems have. A grant is given to a workload of any cdk8s-plus version, an `ApiObject`
+ * with a pod template, a `Helm` or an `Include`, a `StreamProcessor`, a `BatchJob` or a `TrainingJob`. Pods that
+ * another tool deploys are named with `Pods.select()`: they get a user, the `secret` of the grant and network access,
+ * but no files and variables.
  */
 export interface GrantOptions {
   /**
-   * The names of the containers that get the files and variables. Init containers can be named too. The containers of a stream processor or a batch job
-   * have the names of its components, such as `driver` and `executor`.
-   * @default - the containers and sidecars, but no other init containers; the main containers of a job or processor of this library
+   * The names of the containers that get the files and variables. Init containers can be named too. The containers of a
+   * stream processor or a batch job have the names of its components, such as `driver` and `executor`.
+   * @default - the containers and sidecars, but no other init containers; the main containers of a job or processor of
+   * this library
    */
   readonly containers?: string[];
   /**
-   * The names of the workloads in a `Helm` or an `Include` that get the grant, or `['*']` for all but Helm's tests. They share one user.
+   * The names of the workloads in a `Helm` or an `Include` that get the grant, or `['*']` for all but Helm's tests.
+   * They share one user.
    * @default - its only workload, apart from Helm's tests
    */
   readonly workloads?: string[];
@@ -45,16 +49,20 @@ export interface GrantOptions {
  * A Secret with the values of a grant under other keys, for a chart that takes an `existingSecret`.
  */
 export interface GrantSecretOptions {
-  /** Its name. It is in the namespace of the workload. If it exists, its other keys are kept, unless the cluster is in another namespace. */
+  /**
+   * Its name. It is in the namespace of the workload. If it exists, its other keys are kept, unless the cluster is in
+   * another namespace.
+   */
   readonly name: string;
   /**
-   * Its keys, with texts in which `{host}`, `{port}`, `{username}`, `{password}`, `{database}`, `{caFile}` and `{url}` are replaced:
-   * `{ 'db-password': '{password}', 'db-uri': '{url}' }`. In a URL of your own, write `{encodedUsername}` and `{encodedPassword}`.
-   * Cassandra has no `{url}`, and Kafka has neither that nor `{database}`.
+   * Its keys, with texts in which `{host}`, `{port}`, `{username}`, `{password}`, `{database}`, `{caFile}` and `{url}`
+   * are replaced: `{ 'db-password': '{password}', 'db-uri': '{url}' }`. In a URL of your own, write `{encodedUsername}`
+   * and `{encodedPassword}`. Cassandra has no `{url}`, and Kafka has neither that nor `{database}`.
    */
   readonly keys: Record<string, string>;
   /**
-   * The path of the CA certificate in `{url}` and `{caFile}`, for pods that mount it themselves or have it in their image.
+   * The path of the CA certificate in `{url}` and `{caFile}`, for pods that mount it themselves or have it in their
+   * image.
    * @default - the `caFile` of the cluster, which a grant mounts
    */
   readonly caFile?: string;
@@ -65,7 +73,8 @@ export interface GrantSecretOptions {
  */
 export interface PasswordGrantOptions extends GrantOptions {
   /**
-   * A Secret that a Job of the cluster writes, so no password is in the manifests. It follows a changed password at the next run of that Job.
+   * A Secret that a Job of the cluster writes, so no password is in the manifests. It follows a changed password at the
+   * next run of that Job.
    * @default - none
    */
   readonly secret?: GrantSecretOptions;
@@ -75,7 +84,10 @@ export interface PasswordGrantOptions extends GrantOptions {
  * The form of a connection URL. Clients disagree about the scheme and about the parameters for TLS.
  */
 export enum UrlDialect {
-  /** `postgresql://` as libpq, psycopg, pgx and node-postgres read it; `rediss://` without parameters, for clients that get the CA certificate in another way. */
+  /**
+   * `postgresql://` as libpq, psycopg, pgx and node-postgres read it; `rediss://` without parameters, for clients that
+   * get the CA certificate in another way.
+   */
   STANDARD = 'standard',
   /** `jdbc:postgresql://`. */
   JDBC = 'jdbc',
@@ -92,8 +104,9 @@ export enum UrlDialect {
  */
 export interface UrlGrantOptions extends PasswordGrantOptions {
   /**
-   * The name of a variable that gets the whole URL, with the password: `DATABASE_URL`. It replaces a variable of this name, and gets no prefix. The
-   * value comes from the Secret `<cluster>-<user>-url`, so the containers start when a Job of the cluster has written that.
+   * The name of a variable that gets the whole URL, with the password: `DATABASE_URL`. It replaces a variable of this
+   * name, and gets no prefix. The value comes from the Secret `<cluster>-<user>-url`, so the containers start when a
+   * Job of the cluster has written that.
    * @default - none
    */
   readonly url?: string;
@@ -114,7 +127,8 @@ export interface UrlGrantOptions extends PasswordGrantOptions {
  */
 export interface AdmitPodsOptions {
   /**
-   * The common name of a client certificate for mTLS, which is issued into the Secret `<cluster>-<userName>-tls` in the cluster's namespace.
+   * The common name of a client certificate for mTLS, which is issued into the Secret `<cluster>-<userName>-tls` in the
+   * cluster's namespace.
    * @default - no certificate
    */
   readonly userName?: string;

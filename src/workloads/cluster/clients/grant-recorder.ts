@@ -1,6 +1,9 @@
 import { INetworkPolicyPeer } from 'cdk8s-plus-27';
 
-/** Records the Secrets, variables and network access that a cluster grants. missing-grants.ts implements it. The interface is separate because that file uses types of Kubernetes objects, which public declarations must not import. */
+/**
+ * Records the Secrets, variables and network access that a cluster grants. missing-grants.ts implements it. The
+ * interface is separate because that file uses types of Kubernetes objects, which public declarations must not import.
+ */
 export interface GrantRecorder {
   /** The namespaces with granted workloads. */
   readonly namespaces: Set<string>;

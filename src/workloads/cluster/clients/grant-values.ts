@@ -84,8 +84,8 @@ export class GrantValues<User extends ClientUser> {
   }
 
   /**
-   * A URL without credentials needs no Secret. On an existing server, another address or login gets another key. New pods then wait for the Job,
-   * instead of starting with the former URL.
+   * A URL without credentials needs no Secret. On an existing server, another address or login gets another key. New
+   * pods then wait for the Job, instead of starting with the former URL.
    */
   private urlValue(call: CallSite, grantee: Grantee, user: User, urlKey: string, url: string): GrantedValue {
     const { kind, secretName: login, keys } = user._credentials;

@@ -13,8 +13,8 @@ import { toKubeLabelSelector } from '../../grantees/label-selector';
 import { podTemplatesIn } from '../../grantees/pod-templates';
 
 /*
- * A chart gives the same values to all its containers, but a grant reaches only the chosen ones. The others would fail in the cluster, with a missing
- * file or with a timeout.
+ * A chart gives the same values to all its containers, but a grant reaches only the chosen ones. The others would fail
+ * in the cluster, with a missing file or with a timeout.
  */
 
 /** Kinds that have no pods, and that are large or slow to write. */
@@ -35,7 +35,10 @@ interface SecretUse {
   readonly key?: string;
 }
 
-/** The files, variables, Secrets and network access that one cluster has given out. Synthesis warns of containers that use them without a grant. */
+/**
+ * The files, variables, Secrets and network access that one cluster has given out. Synthesis warns of containers that
+ * use them without a grant.
+ */
 export class GrantRecord implements GrantRecorder {
   public readonly namespaces = new Set<string>();
   /** The keys of each Secret, by `<namespace>/<name>`. */
@@ -140,7 +143,10 @@ const grantRecordsOfApp = memoize<GrantRecord[], IConstruct>((root) => {
   return records;
 });
 
-/** Compares pods only with the grants and ConfigMaps of their namespace, so that the time is proportional to the number of stacks. */
+/**
+ * Compares pods only with the grants and ConfigMaps of their namespace, so that the time is proportional to the number
+ * of stacks.
+ */
 function findMissingGrants(root: IConstruct, records: GrantRecord[]): Problem[] {
   const recordsByNamespace = groupByKeys(records, (record) => [...record.namespaces]);
   if (recordsByNamespace.size === 0) return [];

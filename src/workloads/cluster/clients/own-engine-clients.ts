@@ -13,7 +13,10 @@ import { resolveGrantees } from '../../grantees/grantees';
 
 type ManageUsers = (protocol: ClientProtocol<ClientUser>) => ClusterUsers<ClientUser>;
 
-/** The clients of an engine that a user has written. They get network access, the address and a certificate. The engine must create the users inside the system itself. */
+/**
+ * The clients of an engine that a user has written. They get network access, the address and a certificate. The engine
+ * must create the users inside the system itself.
+ */
 export class OwnEngineClients {
   private readonly users: ClusterUsers<ClientUser>;
   private readonly address: { readonly host: string; readonly port: string };

@@ -7,7 +7,10 @@ export interface ClientUser {
   readonly _credentials: UserCredentials;
 }
 
-/** The part of users and grants that differs between systems. An engine's construct passes it to `DataCluster._manageUsers()` or `ExistingCluster.manageUsers()`. */
+/**
+ * The part of users and grants that differs between systems. An engine's construct passes it to
+ * `DataCluster._manageUsers()` or `ExistingCluster.manageUsers()`.
+ */
 export interface ClientProtocol<User extends ClientUser> {
   /** The short name of the certificate that the members show to clients. Undefined for an existing system. */
   readonly serverCertificate?: string;
@@ -23,15 +26,23 @@ export interface ClientProtocol<User extends ClientUser> {
   addUser(name: string): User;
   /** The port that accepts the credentials of a user. */
   port(user?: User): number;
-  /** The configuration files of a user's clients, by name. They are mounted as `config/`, beside `user/` and `trust/`. */
+  /**
+   * The configuration files of a user's clients, by name. They are mounted as `config/`, beside `user/` and `trust/`.
+   */
   files(user: User): Record<string, string>;
   /** The permissions of a user inside the system. */
   rights(user: User): RightPlan[];
   /** Further fields of a user in the plan, such as its groups. */
   principal?(user: User): Partial<PrincipalPlan>;
-  /** The task `users`, which creates the users and their permissions on built-in objects. Undefined if the engine creates them in another way. */
+  /**
+   * The task `users`, which creates the users and their permissions on built-in objects. Undefined if the engine
+   * creates them in another way.
+   */
   task?(users: User[]): TaskPlan;
-  /** Adds the task that writes `ClusterUsers.secrets`, when the first grant needs one. Undefined if an existing task writes them. */
+  /**
+   * Adds the task that writes `ClusterUsers.secrets`, when the first grant needs one. Undefined if an existing task
+   * writes them.
+   */
   addSecretsTask?(): void;
 }
 

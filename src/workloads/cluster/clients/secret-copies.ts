@@ -21,7 +21,10 @@ export interface ClientLocation {
   readonly namespaceName: string;
 }
 
-/** Returns the name of a user's objects in other namespaces. No part can contain a dot, so two users never get the same name. */
+/**
+ * Returns the name of a user's objects in other namespaces. No part can contain a dot, so two users never get the same
+ * name.
+ */
 export function crossNamespaceName({ clusterName, namespaceName }: ClusterName, userName: string): string {
   return `${userName}.${clusterName}.${namespaceName}`;
 }
@@ -42,7 +45,8 @@ export class SecretCopies<User extends ClientUser> {
   ) {}
 
   /**
-   * Returns the Secrets of a user in a namespace. Another namespace than that of the cluster gets a copy, whose keys have the names of the files.
+   * Returns the Secrets of a user in a namespace. Another namespace than that of the cluster gets a copy, whose keys
+   * have the names of the files.
    * @throws if a copy is needed, and the cluster has no `secretSync`
    */
   public provideSecrets(location: ClientLocation, user: User): ClientSecrets {

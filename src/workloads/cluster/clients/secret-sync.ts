@@ -14,13 +14,13 @@ export interface ExternalSecretsOptions {
 }
 
 /**
- * The operator that copies credentials to clients in other namespaces. A pod can only mount Secrets of its own namespace, and no built-in
- * object keeps a copy up to date.
+ * The operator that copies credentials to clients in other namespaces. A pod can only mount Secrets of its own
+ * namespace, and no built-in object keeps a copy up to date.
  */
 export class SecretSync {
   /**
-   * The External Secrets Operator, which must be installed and serve `external-secrets.io/v1`. Each namespace may read only the Secrets of
-   * the users that connect from it.
+   * The External Secrets Operator, which must be installed and serve `external-secrets.io/v1`. Each namespace may read
+   * only the Secrets of the users that connect from it.
    * @see https://external-secrets.io/latest/provider/kubernetes
    */
   public static externalSecrets(options: ExternalSecretsOptions = {}): SecretSync {

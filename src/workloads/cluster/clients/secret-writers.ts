@@ -6,7 +6,10 @@ import { requireChartNamespace } from '../../../core/props/construct';
 import { secretRegister } from '../../../render/secret-register';
 import { CallSite } from '../../grantees/grantees';
 
-/* The External Secrets Operator removes all other keys from a Secret that it writes. So a Secret that is a copy can't have another writer. */
+/*
+ * The External Secrets Operator removes all other keys from a Secret that it writes. So a Secret that is a copy can't
+ * have another writer.
+ */
 
 /** The Secret that the option `secret` of a grant names. */
 interface NamedSecret {

@@ -4,7 +4,10 @@ import { refuse } from '../../../core/guarantees/message';
 import { formatEnumConstant } from '../../../core/guarantees/words';
 import { formatValue } from '../../../core/props/values';
 
-/** Returns the part of a URL between the scheme and the path, with a placeholder for the password. `userName` may be empty, or SECRET_USERNAME. */
+/**
+ * Returns the part of a URL between the scheme and the path, with a placeholder for the password. `userName` may be
+ * empty, or SECRET_USERNAME.
+ */
 export function urlAuthority(userName: string, host: string, port: number): string {
   return `${encodedUsername(userName)}:${ENCODED_PASSWORD_PLACEHOLDER}@${host}:${port}`;
 }

@@ -55,8 +55,8 @@ export interface LoginOptions {
 }
 
 /**
- * A system that the program does not declare. It has users, grants and tasks like a `DataCluster`, but no members. The constructs of the systems
- * extend it, and programs see them only through an interface.
+ * A system that the program does not declare. It has users, grants and tasks like a `DataCluster`, but no members. The
+ * constructs of the systems extend it, and programs see them only through an interface.
  */
 export class ExistingCluster extends Construct {
   public readonly clusterName: string;
@@ -155,7 +155,10 @@ export class ExistingCluster extends Construct {
     this.workload.addConflicts(conflicts);
   }
 
-  /** Gives the system users and grants. A subclass calls it once, and passes the result of `resolveCredentials()` with each user. */
+  /**
+   * Gives the system users and grants. A subclass calls it once, and passes the result of `resolveCredentials()` with
+   * each user.
+   */
   protected manageUsers<User extends ClientUser>(protocol: ClientProtocol<User>): ClusterUsers<User> {
     return new ClusterUsers(
       this,
@@ -174,7 +177,8 @@ export class ExistingCluster extends Construct {
   }
 
   /**
-   * Returns the credentials of a user: its own `login`, its name with its `passwordSecret`, those that a task creates, or the system's `login`.
+   * Returns the credentials of a user: its own `login`, its name with its `passwordSecret`, those that a task creates,
+   * or the system's `login`.
    * @param systemName its name on the server, if that differs
    */
   protected resolveCredentials(name: string, options: LoginOptions, systemName = name): UserCredentials {

@@ -6,7 +6,8 @@ import { Platform } from '../../../core/platform/platform';
 import { SecretSync } from '../clients/secret-sync';
 
 /**
- * A login of an existing server, in a Secret of your own. Variables and files refer to that Secret, and pods get none of its other keys.
+ * A login of an existing server, in a Secret of your own. Variables and files refer to that Secret, and pods get none
+ * of its other keys.
  */
 export interface LoginSecret {
   /** The Secret, in the namespace of the construct: `Secret.fromSecretName(chart, 'db-login', 'db-login')`. */
@@ -33,18 +34,22 @@ export interface LoginSecret {
  */
 export interface ExistingServerProps {
   /**
-   * The certificate authority (CA) with which clients verify the server: `ServerCa.publicRoots()`, `ServerCa.fromSecret()` or `ServerCa.fromPem()`.
+   * The certificate authority (CA) with which clients verify the server: `ServerCa.publicRoots()`,
+   * `ServerCa.fromSecret()` or `ServerCa.fromPem()`.
    * @default - none, which needs `plaintext`
    */
   readonly ca?: ServerCa;
   /**
-   * Whether clients connect without TLS, so that passwords and data are readable on the network. It needs the accepted risk `Rule.SECURITY_ENCRYPTED`.
+   * Whether clients connect without TLS, so that passwords and data are readable on the network. It needs the accepted
+   * risk `Rule.SECURITY_ENCRYPTED`.
    * @default false
    */
   readonly plaintext?: boolean;
   /**
-   * The login of the clients. The library creates no user for it, and **a grant does not limit it**: each client has all permissions of this login.
-   * @default - users that the library creates, if it manages them. Otherwise none, which needs the accepted risk `Rule.SECURITY_AUTHENTICATED`
+   * The login of the clients. The library creates no user for it, and **a grant does not limit it**: each client has
+   * all permissions of this login.
+   * @default - users that the library creates, if it manages them. Otherwise none, which needs the accepted risk
+   * `Rule.SECURITY_AUTHENTICATED`
    */
   readonly login?: LoginSecret;
   /**
@@ -55,7 +60,8 @@ export interface ExistingServerProps {
 }
 
 /**
- * Your statement of the guarantees of an existing system. The rule of delivery relies on it; the library can't check it.
+ * Your statement of the guarantees of an existing system. The rule of delivery relies on it; the library can't check
+ * it.
  */
 export interface StatedGuarantees {
   /**
@@ -75,7 +81,8 @@ export interface StatedGuarantees {
  */
 export interface ExistingClusterProps extends ExistingServerProps {
   /**
-   * The system's name in this program. It is the first part of all object names, and the last part of the folder with the clients' files.
+   * The system's name in this program. It is the first part of all object names, and the last part of the folder with
+   * the clients' files.
    * @default - the construct's ID
    */
   readonly clusterName?: string;
@@ -110,7 +117,8 @@ export interface ExistingClusterProps extends ExistingServerProps {
    */
   readonly imageRegistry?: string;
   /**
-   * The image of the init containers that provide the public roots and bundles. It needs bash, awk, cp and `/etc/ssl/certs/ca-certificates.crt`.
+   * The image of the init containers that provide the public roots and bundles. It needs bash, awk, cp and
+   * `/etc/ssl/certs/ca-certificates.crt`.
    * @default - docker.io/library/bash:5.2.37
    */
   readonly scriptImage?: string;

@@ -22,7 +22,10 @@ const MAX_PORT = 65535;
 
 /** The values of a server that its system or its caller provides. */
 export interface ServerDescription {
-  /** The path of the prop with the server, such as `addDatabase('orders').importFrom`. Undefined if its fields are the construct's own props. */
+  /**
+   * The path of the prop with the server, such as `addDatabase('orders').importFrom`. Undefined if its fields are the
+   * construct's own props.
+   */
   readonly what?: string;
   /** The name of the Secret for `ServerCa.fromPem()`. It must be unique in the namespace. */
   readonly caSecretName: string;
@@ -73,7 +76,8 @@ export class ExistingServer {
   }
 
   /**
-   * Returns the credentials of a login with a password. Their `systemName` is SECRET_USERNAME if the name is in the Secret, and empty if there is none.
+   * Returns the credentials of a login with a password. Their `systemName` is SECRET_USERNAME if the name is in the
+   * Secret, and empty if there is none.
    * @param what the prop, for messages
    */
   public passwordLogin(what: string, login: LoginSecret): UserCredentials {
@@ -101,7 +105,9 @@ export class ExistingServer {
     return { ...credentials, systemName: SECRET_USERNAME, keys: { ...keys, username } };
   }
 
-  /** Returns the credentials of a login with a client certificate. Clients find it as `user/tls.crt` and `user/tls.key`. */
+  /**
+   * Returns the credentials of a login with a client certificate. Clients find it as `user/tls.crt` and `user/tls.key`.
+   */
   public certificateLogin(what: string, login: CertificateLogin): UserCredentials {
     const call = (field: string): CallSite => ({ path: this.path, what: `${what}.${field}` });
     const { certificate, key } = STANDARD_KEYS;
@@ -119,8 +125,9 @@ export class ExistingServer {
   }
 
   /**
-   * Returns the mounts and egress rules of a task. It finds the credentials in `<folder>/user`, under the names of a declared cluster, and the CA
-   * in `<folder>/trust/ca.crt`. The file `user/username` exists if `systemName` is SECRET_USERNAME.
+   * Returns the mounts and egress rules of a task. It finds the credentials in `<folder>/user`, under the names of a
+   * declared cluster, and the CA in `<folder>/trust/ca.crt`. The file `user/username` exists if `systemName` is
+   * SECRET_USERNAME.
    * @param name the prefix of the volumes' names
    */
   public accessOfTask(name: string, folder: string, credentials: UserCredentials): ServerAccess {
@@ -203,7 +210,9 @@ function checkUsername(call: CallSite, { username, usernameKey }: LoginSecret): 
   });
 }
 
-/** Checks a host name or an IPv4 address. It may be a token of the AWS CDK or of CDKTF, and is returned with its value. */
+/**
+ * Checks a host name or an IPv4 address. It may be a token of the AWS CDK or of CDKTF, and is returned with its value.
+ */
 export function resolveHost(scope: Construct, call: CallSite, host: string): string {
   if (registerIfToken(host)) return withResolvedTokens(scope, host);
   const isHost = (text: string) => isIP(text) === 4 || isObjectName(text.toLowerCase().replace(/\.$/, ''));

@@ -10,20 +10,21 @@ export interface CaSource {
 }
 
 /**
- * The certificate authority (CA) of an existing server. Clients find it in the file `trust/ca.crt`, as that of a declared cluster.
+ * The certificate authority (CA) of an existing server. Clients find it in the file `trust/ca.crt`, as that of a
+ * declared cluster.
  */
 export class ServerCa {
   /**
-   * The public root certificates, for a server with a certificate of a public CA. An init container copies them from `scriptImage` into each client's
-   * pod, because many images have none.
+   * The public root certificates, for a server with a certificate of a public CA. An init container copies them from
+   * `scriptImage` into each client's pod, because many images have none.
    */
   public static publicRoots(): ServerCa {
     return new ServerCa({});
   }
 
   /**
-   * A private CA in a Secret in the namespace of the construct. Pods mount only this key. A namespace that gets a copy may read the whole Secret, so
-   * with `secretSync` use one without private keys.
+   * A private CA in a Secret in the namespace of the construct. Pods mount only this key. A namespace that gets a copy
+   * may read the whole Secret, so with `secretSync` use one without private keys.
    * @param key the key with the certificates in PEM format; `ca.crt` if it is omitted
    */
   public static fromSecret(secret: ISecret, key?: string): ServerCa {

@@ -7,8 +7,9 @@ export function halfOfMemory(memoryBytes: number, maxBytes: number): number {
 }
 
 /**
- * Options of a Java server. The heap has its full size from the start, because memory that it takes later is missing in the page cache. A server
- * that runs out of memory exits, because it would otherwise remain a member that doesn't answer.
+ * Options of a Java server. The heap has its full size from the start, because memory that it takes later is missing in
+ * the page cache. A server that runs out of memory exits, because it would otherwise remain a member that doesn't
+ * answer.
  */
 export function heapOptions(resources: ResourcePlan): string {
   const mebibytes = Math.floor((resources.heapBytes ?? 0) / MIB);

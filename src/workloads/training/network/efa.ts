@@ -10,8 +10,10 @@ const INSTANCE_TYPE = /^(?:ml\.)?([a-z][-a-z0-9]*)\.([-a-z0-9]+)$/;
 const PATH = 'Network.efa';
 
 /**
- * The instance families with accelerators. For each size with EFA: its accelerators and its interfaces. The other sizes of these families have no EFA.
- * Source: website/content/en/preview/reference/instance-types.md of https://github.com/aws/karpenter-provider-aws, August 2026.
+ * The instance families with accelerators. For each size with EFA: its accelerators and its interfaces. The other sizes
+ * of these families have no EFA.
+ * Source: website/content/en/preview/reference/instance-types.md of https://github.com/aws/karpenter-provider-aws,
+ * August 2026.
  */
 const FAMILIES: Record<string, Record<string, [accelerators: number, interfaces: number]>> = {
   'g4ad': {},
@@ -42,7 +44,10 @@ const FAMILIES: Record<string, Record<string, [accelerators: number, interfaces:
 /** The families with Trainium or Inferentia. The others have GPUs. */
 const NEURON_FAMILY = /^(ml\.)?(inf|trn)/;
 
-/** The huge pages that AWS's manifests request for a whole node: https://docs.aws.amazon.com/eks/latest/userguide/node-efa.html */
+/**
+ * The huge pages that AWS's manifests request for a whole node:
+ * https://docs.aws.amazon.com/eks/latest/userguide/node-efa.html
+ */
 const HUGE_PAGES_PER_NODE = 2560;
 const PAGE_KIB = 2048;
 
@@ -87,12 +92,13 @@ export function efaFabric({ instanceType, interfaces, hugePages }: EfaOptions): 
       environment: {
         FI_PROVIDER: 'efa',
         ...(!(requestedPages > 0) && { FI_EFA_USE_HUGE_PAGE: '0' }),
-        // With the name of a network, NCCL fails instead of falling back to TCP. All versions of the plugin accept this name:
-        // src/nccl_ofi_interface_nvidia.cpp of https://github.com/aws/aws-ofi-nccl
+        // With the name of a network, NCCL fails instead of falling back to TCP. All versions of the plugin accept this
+        // name: src/nccl_ofi_interface_nvidia.cpp of https://github.com/aws/aws-ofi-nccl
         ...(nccl && { NCCL_NET: 'AWS Libfabric' }),
       },
       nodeSelector: { 'node.kubernetes.io/instance-type': instanceType },
-      // https://docs.aws.amazon.com/eks/latest/userguide/device-management-efa.html: EFA connects only the nodes of one zone
+      // https://docs.aws.amazon.com/eks/latest/userguide/device-management-efa.html: EFA connects only the nodes of one
+      // zone
       togetherBy: site.zoneLabel,
     };
   };

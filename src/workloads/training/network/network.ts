@@ -5,12 +5,13 @@ import { EfaOptions, GpuDirectOptions, RdmaOptions } from './options';
 import { rdmaFabric } from './rdma';
 
 /**
- * The network over which the workers of a training job exchange gradients. The nodes need its drivers and its device plugin.
+ * The network over which the workers of a training job exchange gradients. The nodes need its drivers and its device
+ * plugin.
  */
 export class Network {
   /**
-   * The Elastic Fabric Adapter of AWS. The workers request its interfaces and huge pages, and run in one zone. The image needs libfabric and
-   * aws-ofi-nccl; without them NCCL fails instead of using TCP.
+   * The Elastic Fabric Adapter of AWS. The workers request its interfaces and huge pages, and run in one zone. The
+   * image needs libfabric and aws-ofi-nccl; without them NCCL fails instead of using TCP.
    * @throws if the instance type has no EFA, or is not listed and `interfaces` is missing
    */
   public static efa(options: EfaOptions): Network {
@@ -18,8 +19,9 @@ export class Network {
   }
 
   /**
-   * GPUDirect RDMA on GKE. Each worker gets all adapters of its node, and mounts NCCL's plugin from it. The pod security level `baseline` refuses such
-   * mounts, so the namespace needs an exception. The cluster needs Google's DaemonSet `nccl-rdma-installer`.
+   * GPUDirect RDMA on GKE. Each worker gets all adapters of its node, and mounts NCCL's plugin from it. The pod
+   * security level `baseline` refuses such mounts, so the namespace needs an exception. The cluster needs Google's
+   * DaemonSet `nccl-rdma-installer`.
    * @throws if the machine type is not A3 Ultra or A4, or `networks` has not eight names
    */
   public static gpuDirect(options: GpuDirectOptions): Network {
@@ -27,8 +29,8 @@ export class Network {
   }
 
   /**
-   * InfiniBand or RoCE, on AKS or your own machines. The image needs libibverbs; without it NCCL fails instead of using TCP. The container runtime
-   * must not limit locked memory.
+   * InfiniBand or RoCE, on AKS or your own machines. The image needs libibverbs; without it NCCL fails instead of using
+   * TCP. The container runtime must not limit locked memory.
    * @throws if a name is not valid, or `perWorker` is less than 1
    */
   public static rdma(options: RdmaOptions): Network {

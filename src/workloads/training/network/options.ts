@@ -12,7 +12,8 @@ export interface EfaOptions {
    */
   readonly interfaces?: number;
   /**
-   * The memory in huge pages of 2 MiB for each worker. With a size of 0, the pods request none, and libfabric is configured to use none.
+   * The memory in huge pages of 2 MiB for each worker. With a size of 0, the pods request none, and libfabric is
+   * configured to use none.
    * @default - the worker's share of 5 GiB
    */
   readonly hugePages?: Size;
@@ -37,10 +38,14 @@ export interface GpuDirectOptions {
 export interface RdmaOptions {
   /** The extended resource of the device plugin: `rdma/ib`, `rdma/shared_ib`. */
   readonly resource: string;
-  /** The number of these devices for each worker: all adapters of the node with the SR-IOV plugin, 1 with the plugin for shared devices. */
+  /**
+   * The number of these devices for each worker: all adapters of the node with the SR-IOV plugin, 1 with the plugin for
+   * shared devices.
+   */
   readonly perWorker: number;
   /**
-   * The NetworkAttachmentDefinitions of Multus that each worker is attached to, for RoCE. Repeat a name for each interface.
+   * The NetworkAttachmentDefinitions of Multus that each worker is attached to, for RoCE. Repeat a name for each
+   * interface.
    * @default - none
    */
   readonly networks?: string[];

@@ -19,7 +19,10 @@ const UNSUPPORTED: Record<string, { readonly problem: string; readonly change: s
   },
 };
 
-/** On AKS, InfiniBand connects the nodes of one node pool: https://azure.github.io/aks-rdma-infiniband/getting-started/prerequisites */
+/**
+ * On AKS, InfiniBand connects the nodes of one node pool:
+ * https://azure.github.io/aks-rdma-infiniband/getting-started/prerequisites
+ */
 const AKS_POOL_LABEL = 'kubernetes.azure.com/agentpool';
 
 function checkOptionSyntax(what: string, got: string, pattern: string, expected: string, example: string): void {
@@ -65,7 +68,8 @@ export function rdmaFabric({
     if (Object.hasOwn(UNSUPPORTED, platform)) refuse({ path, what: 'network', ...UNSUPPORTED[platform] });
     return {
       resources: { [resource]: String(perWorker) },
-      // With the name of a network, NCCL fails instead of falling back to TCP: https://docs.nvidia.com/deeplearning/nccl/user-guide/docs/env.html
+      // With the name of a network, NCCL fails instead of falling back to TCP:
+      // https://docs.nvidia.com/deeplearning/nccl/user-guide/docs/env.html
       environment: nccl ? { NCCL_NET: 'IB' } : undefined,
       annotations: networks.length > 0 ? { 'k8s.v1.cni.cncf.io/networks': networks.join(',') } : undefined,
       togetherBy: fabricLabel ?? (platform === 'aks' ? AKS_POOL_LABEL : undefined),

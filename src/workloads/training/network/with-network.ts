@@ -72,7 +72,10 @@ const FAST_NETWORK_EXAMPLES: Record<string, string> = {
   gke: "Network.gpuDirect({ machineType: '...' })",
 };
 
-/** In a ring all-reduce, each node sends the gradients up to twice: 2 x 2 GB for a billion parameters of 16 bits, which is 32 Gbit. */
+/**
+ * In a ring all-reduce, each node sends the gradients up to twice: 2 x 2 GB for a billion parameters of 16 bits, which
+ * is 32 Gbit.
+ */
 function warnOfTcp(path: string, { platform }: SitePlan, component: ComponentPlan): void {
   const workers = countWorkers(component);
   if (workers < 2 || !hasGpus(component)) return;

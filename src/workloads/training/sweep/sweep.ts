@@ -27,13 +27,15 @@ export interface SweepOptions {
    */
   readonly maxFailed?: number;
   /**
-   * The longest time that one pod of a trial may run. The trial then fails, and the others continue. The image needs GNU `timeout`.
+   * The longest time that one pod of a trial may run. The trial then fails, and the others continue. The image needs
+   * GNU `timeout`.
    * @default - no limit: a trial that hangs keeps the sweep from ending
    */
   readonly trialDeadline?: Duration;
   /**
-   * Ranks the trials by the number that each writes to the file `TRIAL_SCORE_FILE`. The file `ranking` in the folder of the run lists them, the best
-   * first, as lines `<score> trial-<index> <parameters>`. The checkpoints must be on a PVC.
+   * Ranks the trials by the number that each writes to the file `TRIAL_SCORE_FILE`. The file `ranking` in the folder of
+   * the run lists them, the best first, as lines `<score> trial-<index> <parameters>`. The checkpoints must be on a
+   * PVC.
    * @default - the trials are not ranked
    */
   readonly best?: BestScore;
@@ -46,19 +48,23 @@ interface SweepRequest extends Omit<SweepOptions, 'trialDeadline'> {
   readonly trials: Record<string, string>[];
 }
 
-/** With more indexes, Kubernetes requires a limit for the failed ones: https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/job-v1/ */
+/**
+ * With more indexes, Kubernetes requires a limit for the failed ones:
+ * https://kubernetes.io/docs/reference/kubernetes-api/workload-resources/job-v1/
+ */
 const MAX_TRIALS = 100_000;
 /** The variables that the library sets in each trial. */
 const RESERVED_PARAMETERS = ['index', 'score_file'];
 
 /**
- * Independent trials of one trainer, as one Job with an index for each trial. A parameter `lr` is the variable `TRIAL_LR`, and replaces `{lr}` in
- * the command. Each trial has one pod, its own `attempts`, and the folder `trial-<index>` for its checkpoints.
+ * Independent trials of one trainer, as one Job with an index for each trial. A parameter `lr` is the variable
+ * `TRIAL_LR`, and replaces `{lr}` in the command. Each trial has one pod, its own `attempts`, and the folder
+ * `trial-<index>` for its checkpoints.
  */
 export class Sweep {
   /**
-   * A trial for each combination of the values: `{ lr: ['0.1', '0.01'], batch: ['32', '64'] }` has four. The parameters are combined in the order of
-   * their names, and the last one changes first.
+   * A trial for each combination of the values: `{ lr: ['0.1', '0.01'], batch: ['32', '64'] }` has four. The parameters
+   * are combined in the order of their names, and the last one changes first.
    * @throws if there is no parameter, or one has no values
    */
   public static grid(parameters: Record<string, string[]>, options: SweepOptions = {}): Sweep {

@@ -13,7 +13,10 @@ interface Options {
   readonly volatile?: boolean;
 }
 
-/** A StatefulSet with claims and a budget. By default it is an etcd with one member in each zone, which survives all events. */
+/**
+ * A StatefulSet with claims and a budget. By default it is an etcd with one member in each zone, which survives all
+ * events.
+ */
 export function statefulSet(options: Options): string {
   const {
     name,

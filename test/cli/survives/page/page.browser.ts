@@ -89,7 +89,10 @@ async function marked(within: Page | Locator): Promise<string[]> {
   return members.map((text) => text.replace(/\s+/g, ' '));
 }
 
-/** For each text, the number of the first printed page that has it, or 0. Spaces are ignored, because pdftotext guesses them from the font. */
+/**
+ * For each text, the number of the first printed page that has it, or 0. Spaces are ignored, because pdftotext guesses
+ * them from the font.
+ */
 async function printed(page: Page, texts: string[]): Promise<number[]> {
   const output = execFileSync('pdftotext', ['-raw', '-', '-'], {
     input: await page.pdf({ format: 'A4' }),

@@ -10,7 +10,10 @@ import { collectWarnings } from '../../platform/stack';
 const warnings = collectWarnings();
 const ROOT = join(__dirname, '../../../..');
 
-/** Writes the same app with the library's copy of cdk8s and with its own. It has lazy values, a patch, a resolver, and texts that need quotes. */
+/**
+ * Writes the same app with the library's copy of cdk8s and with its own. It has lazy values, a patch, a resolver, and
+ * texts that need quotes.
+ */
 const PROGRAM = `
 const { CassandraCluster, CassandraVersion, DataStorage, Platform } = require(${JSON.stringify(join(ROOT, 'src'))});
 const copies = [require(${JSON.stringify(require.resolve('cdk8s'))}), require('cdk8s')];

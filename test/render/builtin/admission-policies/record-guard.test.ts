@@ -12,7 +12,9 @@ const set = (replicas: number, draining?: string) => ({
 const ALL = [0, 1, 2, 3, 4, 5],
   FIRST = [0, 1, 2];
 
-/** The message of the refusal, if any. CEL's `filter` reads the keys of a map, so the record's data is a list of them. */
+/**
+ * The message of the refusal, if any. CEL's `filter` reads the keys of a map, so the record's data is a list of them.
+ */
 function answer(owners: number[], oldObject: object, object: object): string | undefined {
   const variables: Record<string, unknown> = {};
   const params = owners.length > 0 ? { data: [...owners.map((ordinal) => `users-node-${ordinal}`), 'note'] } : {};

@@ -77,7 +77,8 @@ describe('a deletion by the StatefulSet controller', () => {
       params: {
         metadata: { name: 'events-broker' },
         spec: { replicas: set.replicas, ...(set.start !== undefined && { ordinals: { start: set.start } }) },
-        status: { replicas: set.pods ?? set.replicas, ...(set.ready && { readyReplicas: set.ready }) }, // 0 is omitted by the API server
+        // 0 is omitted by the API server
+        status: { replicas: set.pods ?? set.replicas, ...(set.ready && { readyReplicas: set.ready }) },
       },
       variables,
     };

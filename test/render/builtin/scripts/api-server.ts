@@ -1,9 +1,10 @@
 import { Sandbox } from './sandbox';
 
 /**
- * A stand-in for busybox wget and the API server behind it. Objects are files below `api/`. Errors are reported as busybox reports them
- * (networking/wget.c: a message on standard error, exit code 1, no body). The file `api/mode` selects a failure: an HTTP status, `silent` (the
- * connection is refused), `hang`, or `lost` (the request succeeds, but its answer is lost once).
+ * A stand-in for busybox wget and the API server behind it. Objects are files below `api/`. Errors are reported as
+ * busybox reports them (networking/wget.c: a message on standard error, exit code 1, no body). The file `api/mode`
+ * selects a failure: an HTTP status, `silent` (the connection is refused), `hang`, or `lost` (the request succeeds, but
+ * its answer is lost once).
  */
 export function apiServer(sandbox: Sandbox): Record<string, string> {
   sandbox.command('bin/wget', {

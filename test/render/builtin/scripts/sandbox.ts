@@ -34,8 +34,8 @@ export interface Outcome {
 }
 
 /**
- * A folder in which a script runs as in a pod: writable directories, a separate /proc, and stand-ins for the commands that connect to other
- * systems. Every call of a stand-in is recorded.
+ * A folder in which a script runs as in a pod: writable directories, a separate /proc, and stand-ins for the commands
+ * that connect to other systems. Every call of a stand-in is recorded.
  */
 export class Sandbox {
   public readonly root = mkdtempSync(join(tmpdir(), 'sandbox-'));
@@ -150,7 +150,10 @@ export class Sandbox {
     return this.bash(this.path(file), environment, []);
   }
 
-  /** The output goes to files, because a child that holds a pipe open would block the test. Such children end with the script, as in a container. */
+  /**
+   * The output goes to files, because a child that holds a pipe open would block the test. Such children end with the
+   * script, as in a container.
+   */
   private bash(script: string, environment: Record<string, string>, args: readonly string[]): Outcome {
     const start = Date.now();
     const files = ['stdout', 'stderr'].map((name) => {

@@ -11,7 +11,10 @@ const environment = Object.fromEntries(
 
 type Roles = Record<string, string[] | null>;
 
-/** The output of cqlsh. `roles`: the roles that exist, each with those that it was granted. `others`: the rows of permissions and tables. */
+/**
+ * The output of cqlsh. `roles`: the roles that exist, each with those that it was granted. `others`: the rows of
+ * permissions and tables.
+ */
 function listed(roles: Roles, others: object[] = []): string {
   const rows = [...Object.entries(roles).map(([role, groups]) => ({ role, member_of: groups })), ...others];
   return [' [json]', '-----', ...rows.map((row) => ` ${JSON.stringify(row)}`)].join('\n');

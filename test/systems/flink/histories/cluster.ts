@@ -3,14 +3,18 @@ import { basename, join, relative } from 'node:path';
 import { FlinkPod } from '../scripts/flink';
 
 /*
- * A Kubernetes cluster and a store for one processor. Its worker runs the scripts of the applied manifests, with their arguments. The API server
- * and Flink are simulated as conformance/systems/flink/seen.md describes them. The state of a job is a text, to which each checkpoint adds a word.
+ * A Kubernetes cluster and a store for one processor. Its worker runs the scripts of the applied manifests, with their
+ * arguments. The API server and Flink are simulated as conformance/systems/flink/seen.md describes them. The state of a
+ * job is a text, to which each checkpoint adds a word.
  */
 
 const SOURCES = join(__dirname, '../../../../src');
 const MOUNT = 'file:///var/lib/flink/state';
 
-/** The API server, with a file for each ConfigMap and for each Job of JobManagers. Pods end with their Job, except those in the file `pods`. */
+/**
+ * The API server, with a file for each ConfigMap and for each Job of JobManagers. Pods end with their Job, except those
+ * in the file `pods`.
+ */
 const API_SERVER = `
   url=\${!#} status=200
   while (($# > 0)); do
@@ -178,7 +182,9 @@ export class Cluster {
     this.pod.remove();
   }
 
-  /** Returns the state that the leader restores. A checkpoint in its ConfigMap comes before the path that it is given. */
+  /**
+   * Returns the state that the leader restores. A checkpoint in its ConfigMap comes before the path that it is given.
+   */
   private startLeader(): string | undefined {
     const record = this.leaders.spec.template.spec.volumes.find(({ name }: any) => name.includes('savepoint'))
       ?.configMap.name;

@@ -9,7 +9,10 @@ export type Call = ['named' | 'at' | 'none' | 'startOfRelease', ...string[]];
 
 /** The program in git. */
 export interface Commit {
-  /** The tag. The pods of one that begins with `missing` never start, and the job of one that begins with `failing` never runs. */
+  /**
+   * The tag. The pods of one that begins with `missing` never start, and the job of one that begins with `failing`
+   * never runs.
+   */
   readonly image: string;
   readonly release?: string;
   readonly restoreFrom?: Call;

@@ -3,8 +3,8 @@ import { advised, Call, check, Commit, manifestsOf, runOf } from './commit';
 import { Origin } from './release-history';
 
 /*
- * A user who commits changes, and does what `check` and the logs advise. After each step the job must run from the state that the manual
- * promises, unless its image is faulty or it is declared as stopped.
+ * A user who commits changes, and does what `check` and the logs advise. After each step the job must run from the
+ * state that the manual promises, unless its image is faulty or it is declared as stopped.
  */
 
 /** How a run goes. A `short` one ends before its first checkpoint. */
@@ -147,7 +147,10 @@ export class History {
     return { ...commit, restoreFrom, upgrade: undefined };
   }
 
-  /** Only the user knows that no worker has started. Without the hint, a run that continues the last state would get advice in its log. */
+  /**
+   * Only the user knows that no worker has started. Without the hint, a run that continues the last state would get
+   * advice in its log.
+   */
   private followHint(commit: Commit, says: string): Commit {
     const [hint] = /If no TaskManager of .* has ever started.*/.exec(says) ?? [];
     const getsLog =

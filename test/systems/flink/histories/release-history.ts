@@ -3,8 +3,9 @@ import { Call, check, Commit, manifestsOf } from './commit';
 import { Fate } from './history';
 
 /*
- * A pipeline that raises `release` with each commit, and applies it whatever `check` says. After each step the job must run from the state that the
- * manual promises, unless its image is faulty, it is declared as stopped, or a higher release came before it.
+ * A pipeline that raises `release` with each commit, and applies it whatever `check` says. After each step the job must
+ * run from the state that the manual promises, unless its image is faulty, it is declared as stopped, or a higher
+ * release came before it.
  */
 
 /** What named runs have left behind when the processor gets its first release. */
@@ -61,7 +62,10 @@ export class ReleaseHistory {
     this.commit(this.next(fate), false);
   }
 
-  /** `back`: the number of releases between the faulty one and this one. The faulty one may be skipped, or may never have started. */
+  /**
+   * `back`: the number of releases between the faulty one and this one. The faulty one may be skipped, or may never
+   * have started.
+   */
   public rollBack(back: number, fate: Fate): void {
     this.restore(fate, ['startOfRelease', releaseOf(Math.max(BEFORE_FIRST, this.minor - back))]);
   }

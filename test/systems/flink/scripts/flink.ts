@@ -1,7 +1,10 @@
 import { chmodSync, mkdirSync } from 'node:fs';
 import { Sandbox } from '../../../render/builtin/scripts/sandbox';
 
-/** The pod of a leader or a worker, with mocks of Flink's programs. The file `started` contains the arguments that they got. */
+/**
+ * The pod of a leader or a worker, with mocks of Flink's programs. The file `started` contains the arguments that they
+ * got.
+ */
 export class FlinkPod extends Sandbox {
   public constructor(more: Record<string, string> = {}) {
     super({ HOSTNAME: 'fraud-worker-0', CHECK_PORT: '6122', HIGHLY_AVAILABLE: 'true', ...more });

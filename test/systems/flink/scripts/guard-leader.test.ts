@@ -34,7 +34,10 @@ function state(folder: string): string {
   return `${root()}/${folder}`;
 }
 
-/** Runs the script with the configuration that the operator writes for Flink 2. `declared`: the path and the name in `restoreFrom`. */
+/**
+ * Runs the script with the configuration that the operator writes for Flink 2. `declared`: the path and the name in
+ * `restoreFrom`.
+ */
 function guard(start?: string, declared: string[] = [], folder = root()) {
   const path = start === undefined ? '' : `  savepoint:\n    path: ${start}\n`;
   pod.write(

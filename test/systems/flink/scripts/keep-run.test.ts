@@ -3,8 +3,9 @@ import { FlinkPod } from './flink';
 import { Answer } from '../../../render/builtin/scripts/sandbox';
 
 /**
- * Runs keep-run.sh beside a worker that ends after the script has sent several requests. A mock replaces `curl` and returns the answers of the API
- * server. `timeout` fails, as if no leader answers. The results of jobs have the format of Flink 2.3.0.
+ * Runs keep-run.sh beside a worker that ends after the script has sent several requests. A mock replaces `curl` and
+ * returns the answers of the API server. `timeout` fails, as if no leader answers. The results of jobs have the format
+ * of Flink 2.3.0.
  */
 const JOB = '00000000b4c81ca80000000000000000';
 const OTHER_JOB = 'ffffffffcef3f54e0000000000000000';

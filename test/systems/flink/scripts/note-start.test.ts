@@ -1,6 +1,7 @@
 import { FlinkPod } from './flink';
 
-// test/systems/flink/histories has the runs that this library starts. These tests are about runs of 622ad5b, and about failures of the store.
+// test/systems/flink/histories has the runs that this library starts. These tests are about runs of 622ad5b, and about
+// failures of the store.
 
 const JOB = '00000000b4c81ca80000000000000000';
 const NOTE = 'state/runs/fraud-leader-r8.start';

@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { FlinkPod } from './flink';
 
 /**
- * A mock replaces `curl` and returns the answers of Flink and of the API server. The answers of Flink 2.3.0 were recorded on a real cluster.
+ * A mock replaces `curl` and returns the answers of Flink and of the API server. The answers of Flink 2.3.0 were
+ * recorded on a real cluster.
  */
 const JOB = '00000000b4c81ca80000000000000000';
 const LOCATION = 's3://shop-flink/streams/fraud/savepoints/r8/savepoint-000000-4709e1f10e74';
@@ -31,8 +32,8 @@ beforeEach(() => {
 afterEach(() => pod.remove());
 
 /**
- * Sets the answers for each kind of request, as `status text`. They are returned in this order, and the last one is repeated. The address of a request
- * defines its kind.
+ * Sets the answers for each kind of request, as `status text`. They are returned in this order, and the last one is
+ * repeated. The address of a request defines its kind.
  */
 function plays(answers: Partial<Record<'record' | 'make' | 'jobs' | 'look' | 'stop', string[]>>): void {
   const all = {

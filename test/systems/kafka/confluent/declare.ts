@@ -3,7 +3,9 @@ import { declare as declareKafka } from '../strimzi/declare';
 
 export const CONFLUENT = ConfluentOperator.existing({ version: '3.4.0', watches: ['orders'], globalLicense: true });
 
-/** Declares a Kafka cluster with three brokers in three zones, by default on Confluent for Kubernetes with a licence. */
+/**
+ * Declares a Kafka cluster with three brokers in three zones, by default on Confluent for Kubernetes with a licence.
+ */
 export function declare(props: Partial<KafkaClusterProps> = {}) {
   const declared = declareKafka({ operator: CONFLUENT, ...props });
   return {

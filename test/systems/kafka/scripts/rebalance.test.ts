@@ -29,7 +29,10 @@ beforeEach(() => {
 });
 afterEach(() => job.remove());
 
-/** Returns a cluster with brokers 0 to n - 1 in the zones a, b and c. `012` is a partition with replicas on the brokers 0, 1 and 2. */
+/**
+ * Returns a cluster with brokers 0 to n - 1 in the zones a, b and c. `012` is a partition with replicas on the brokers
+ * 0, 1 and 2.
+ */
 function kafka(brokers: number, partitions: string, more: Partial<State> = {}): State {
   return {
     brokers: Array.from({ length: brokers }, (_, id) => ({ id, rack: `zone-${'abc'[id % 3]}`, state: 'unfenced' })),

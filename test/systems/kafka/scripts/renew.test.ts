@@ -7,7 +7,8 @@ const STORES = ['tls.key', 'tls.crt', 'ca.crt'];
 const NOON = 1_795_392_000; // a multiple of six hours, the period of the checks
 
 /**
- * Prepares the start of a broker. `turns`: a command for each wait of renew.sh; the server ends after the last one, or when it gets SIGTERM.
+ * Prepares the start of a broker. `turns`: a command for each wait of renew.sh; the server ends after the last one, or
+ * when it gets SIGTERM.
  */
 function life(ordinal: number, turns: string[], more: Record<string, string> = {}) {
   member = new Member('broker', ordinal, {

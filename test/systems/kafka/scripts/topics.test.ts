@@ -12,7 +12,10 @@ beforeEach(() => {
 });
 afterEach(() => job.remove());
 
-/** Simulates these topics: a.b with 4, axb with 2 and orders with 6 partitions, and 3 replicas each. orders and a.b have topic settings. */
+/**
+ * Simulates these topics: a.b with 4, axb with 2 and orders with 6 partitions, and 3 replicas each. orders and a.b have
+ * topic settings.
+ */
 function tools(topics: Answer[] = [], configs: Answer[] = []) {
   job.command('kafka/bin/kafka-topics.sh', ...topics, { when: '--describe', out: recorded('4.3.1-topics') });
   job.command('kafka/bin/kafka-configs.sh', ...configs, { when: '--describe', out: recorded('4.3.1-topic-configs') });

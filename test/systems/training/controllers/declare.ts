@@ -49,7 +49,10 @@ export function training(
 
 export const rendered = (...all: Parameters<typeof training>): any[] => Testing.synth(training(...all));
 
-/** Returns the objects of some kinds as YAML. Of each pod template it contains only the name, command and port of the container, and the restart policy. */
+/**
+ * Returns the objects of some kinds as YAML. Of each pod template it contains only the name, command and port of the
+ * container, and the restart policy.
+ */
 export function written(objects: any[], ...kinds: string[]): string {
   return objects
     .filter(({ kind }) => kinds.includes(kind))

@@ -8,7 +8,10 @@ afterEach(() => pod.remove());
 
 const [OLDER, NEWER] = ['20261223T030000Z-b2', '20261224T030000Z-a1'];
 
-/** Runs the Job, and returns the changes of the record. Unless it serves already, the cluster does after the first pause. */
+/**
+ * Runs the Job, and returns the changes of the record. Unless it serves already, the cluster does after the first
+ * pause.
+ */
 function recorded(environment = {}): object[] {
   const serving = pod.path('serving');
   for (const file of ['api/namespace', 'api/token', 'patches']) pod.write(file, '');

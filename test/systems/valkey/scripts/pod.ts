@@ -50,7 +50,10 @@ export const MOMENT = 1_800_000_000;
 export const identity = (ordinal: number, answering = ordinal) =>
   server(ordinal, 'config get replica-announce-ip', 'replica-announce-ip', host(answering));
 
-/** The answers of a replica whose volume was up to date at that time. By default it has not reached a primary since it started. */
+/**
+ * The answers of a replica whose volume was up to date at that time. By default it has not reached a primary since it
+ * started.
+ */
 export const peer = (ordinal: number, time: number, line = 'master_link_down_since_seconds:-1') => [
   identity(ordinal),
   server(ordinal, 'config get', 'cluster-node-timeout', String(time)),

@@ -9,7 +9,9 @@ let pod: Pod;
 beforeEach(() => (pod = new Pod()));
 afterEach(() => pod.remove());
 
-/** Returns the file with which the server starts. `errors`: the offsets that the check tool reports, one for each run. */
+/**
+ * Returns the file with which the server starts. `errors`: the offsets that the check tool reports, one for each run.
+ */
 function repaired(content: string, ...errors: number[]): string {
   pod.write(FILE, content);
   pod.write('errors', errors.map((at) => `AOF analyzed: size=9, ok_up_to=${at}, ok_up_to_line=6, diff=9\n`).join(''));

@@ -58,7 +58,10 @@ export function backupStores({ backup, restore, pair }: WorkloadPlan): ObjectSto
   return [backup?.store, restore?.store, pair?.otherStore].flatMap((store) => store ?? []);
 }
 
-/** Renders the policy of some pods, if the platform asks for egress rules. `pods` is called again at synthesis, so that it includes later declarations. */
+/**
+ * Renders the policy of some pods, if the platform asks for egress rules. `pods` is called again at synthesis, so that
+ * it includes later declarations.
+ */
 export function egressPolicy(plan: WorkloadPlan, pods: () => EgressSource): k8s.NetworkPolicy[] {
   const { egress } = plan.site;
   if (!egress) return [];

@@ -5,7 +5,10 @@ import { orNone } from '../../../../core/plan/absent';
 import { sortedJson } from '../../content-hash';
 import { namespacePeer } from '../network-policy';
 
-/* The rules of egress policies, by destination. Most network plugins apply policies after the address of a Service has been translated to that of a pod or an endpoint, so the rules name the target ports. */
+/*
+ * The rules of egress policies, by destination. Most network plugins apply policies after the address of a Service has
+ * been translated to that of a pod or an endpoint, so the rules name the target ports.
+ */
 
 /** OpenShift's DNS pods listen on the second port. */
 const DNS_PORTS = [53, 5353];
@@ -18,7 +21,10 @@ const HTTPS = 443;
 const METADATA_CIDR = '169.254.169.254/32';
 /** The agent of EKS Pod Identity: https://docs.aws.amazon.com/eks/latest/userguide/pod-id-agent-setup.html */
 const POD_IDENTITY_AGENT = ['169.254.170.23/32', 'fd00:ec2::23/128'];
-/** GKE's metadata server without Dataplane V2: https://cloud.google.com/kubernetes-engine/docs/concepts/workload-identity */
+/**
+ * GKE's metadata server without Dataplane V2:
+ * https://cloud.google.com/kubernetes-engine/docs/concepts/workload-identity
+ */
 const GKE_METADATA = { range: '169.254.169.252/32', port: 988 };
 
 export function tcpPorts(ports: number[]): k8s.NetworkPolicyPort[] {
@@ -83,7 +89,10 @@ function findServiceNamespace(host: string, ownNamespace: string): string | unde
   return /^[A-Za-z0-9-]+$/.test(host) ? ownNamespace : /\.([^.]+)\.svc(\.|$)/.exec(host)?.[1];
 }
 
-/** The port behind a Service is unknown, so a store in the Kubernetes cluster is allowed by its namespace. The services for tokens use HTTPS, like the clouds' stores. */
+/**
+ * The port behind a Service is unknown, so a store in the Kubernetes cluster is allowed by its namespace. The services
+ * for tokens use HTTPS, like the clouds' stores.
+ */
 function egressToStoreEndpoint(
   { storeAddresses }: EgressPlan,
   ownNamespace: string,
@@ -99,7 +108,10 @@ function egressToStoreEndpoint(
   return egressToAddresses(storeAddresses ?? (isIP(host) ? [`${host}/32`] : undefined), ports);
 }
 
-/** A declared role of AWS or identity of Azure needs no service on the node, because the pods exchange the token of their ServiceAccount. */
+/**
+ * A declared role of AWS or identity of Azure needs no service on the node, because the pods exchange the token of
+ * their ServiceAccount.
+ */
 function egressToIdentityService({ kind, keys, identity }: ObjectStoreRequest): k8s.NetworkPolicyEgressRule[] {
   if (keys) return [];
   switch (kind) {

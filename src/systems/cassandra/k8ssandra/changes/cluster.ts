@@ -30,8 +30,9 @@ const POD_FIELDS = [
 ];
 
 /**
- * The effects of changes to a K8ssandraCluster. Sources: apis/k8ssandra/v1alpha1/k8ssandracluster_webhook.go and controllers/k8ssandra; in cass-operator
- * 1.30.3, ValidateDatacenterFieldChanges, and decommission_node.go and handler.go in pkg/reconciliation.
+ * The effects of changes to a K8ssandraCluster. Sources: apis/k8ssandra/v1alpha1/k8ssandracluster_webhook.go and
+ * controllers/k8ssandra; in cass-operator 1.30.3, ValidateDatacenterFieldChanges, and decommission_node.go and
+ * handler.go in pkg/reconciliation.
  */
 export const CLUSTER: KnownKind = {
   describeDataLoss: (cluster) =>
@@ -195,7 +196,10 @@ function datacenterConsequences(change: DatacenterChange): Consequence[] {
   ];
 }
 
-/** cass-operator decommissions with `force`, so Cassandra does not check whether enough members remain for the copies of a keyspace. */
+/**
+ * cass-operator decommissions with `force`, so Cassandra does not check whether enough members remain for the copies of
+ * a keyspace.
+ */
 function sizeConsequences(change: DatacenterChange): Consequence[] {
   const [previous = 1, next = 1] = change.values<number>('size');
   const backupAdvice = change.cluster.values('medusa')[1]

@@ -2,7 +2,10 @@ import { CLUSTER } from './cluster';
 import { BACKUP_SCHEDULE, RESTORE_JOB } from './medusa';
 import { KnownKind } from '../../../../core/changes/known-kind';
 
-/** The effects of changes to the resources of k8ssandra-operator: https://github.com/k8ssandra/k8ssandra-operator/tree/v1.32.5 */
+/**
+ * The effects of changes to the resources of k8ssandra-operator:
+ * https://github.com/k8ssandra/k8ssandra-operator/tree/v1.32.5
+ */
 export const K8SSANDRA_KINDS: Record<string, KnownKind> = {
   'k8ssandra.io/K8ssandraCluster': CLUSTER,
   'medusa.k8ssandra.io/MedusaBackupSchedule': BACKUP_SCHEDULE,

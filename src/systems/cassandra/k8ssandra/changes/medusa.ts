@@ -32,7 +32,10 @@ export const RESTORE_JOB: KnownKind = {
 
 const STORE_FIELD = 'medusa.storageProperties';
 
-/** Returns the effects of changes to the field `medusa` of a K8ssandraCluster. `restart`: how members restart. Sources: pkg/medusa/reconcile.go; Medusa's purge.py. */
+/**
+ * Returns the effects of changes to the field `medusa` of a K8ssandraCluster. `restart`: how members restart. Sources:
+ * pkg/medusa/reconcile.go; Medusa's purge.py.
+ */
 export function medusaConsequences(change: SpecChange, restart: string): Consequence[] {
   const [previous, next] = change.values<Fields>('medusa');
   if (!previous) return change.effectIfChanged(Effect.RESTARTED, 'medusa', restart);

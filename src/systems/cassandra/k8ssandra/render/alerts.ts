@@ -7,7 +7,10 @@ import { BACKUP_AGE } from '../../identity';
 const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/cassandra-operator.md';
 const DAY_MILLIS = 24 * 3600 * 1000;
 
-/** Returns the engine's alerts, with the metrics of the management API's agent and of Reaper. Those that these metrics can't express are omitted. */
+/**
+ * Returns the engine's alerts, with the metrics of the management API's agent and of Reaper. Those that these metrics
+ * can't express are omitted.
+ */
 export function k8ssandraAlerts(plan: WorkloadPlan, monitoring: MonitoringPlan): AlertPlan[] {
   const runbooks = monitoring.runbooks ?? RUNBOOKS;
   const overrides = alertOverrides(plan, runbooks);

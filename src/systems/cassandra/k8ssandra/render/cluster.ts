@@ -27,7 +27,10 @@ import { serviceAccount } from '../../../../render/builtin/rbac/service-account'
 import { addedMounts, addedVolumes } from '../../../../render/builtin/volumes/pod-mounts';
 import { DATACENTER, TLS_PATH } from '../../identity';
 
-/** The containers that the operator creates. Sources: pkg/reconciliation/construct_podtemplatespec.go of cass-operator, pkg/medusa/reconcile.go. */
+/**
+ * The containers that the operator creates. Sources: pkg/reconciliation/construct_podtemplatespec.go of cass-operator,
+ * pkg/medusa/reconcile.go.
+ */
 export const OPERATOR_CONTAINERS = [
   'cassandra',
   'medusa',
@@ -37,7 +40,9 @@ export const OPERATOR_CONTAINERS = [
   'server-system-logger',
 ];
 
-/** The volumes that the operator adds, from the same sources. It would take a user's volume with such a name instead. */
+/**
+ * The volumes that the operator adds, from the same sources. It would take a user's volume with such a name instead.
+ */
 export const OPERATOR_VOLUMES = [
   'etc-cassandra',
   'server-config',
@@ -107,7 +112,10 @@ export function clusterResource(path: string, plan: WorkloadPlan): Manifest {
   };
 }
 
-/** The operator completes containers with these names. Their security contexts make the pods meet the restricted Pod Security Standard. */
+/**
+ * The operator completes containers with these names. Their security contexts make the pods meet the restricted Pod
+ * Security Standard.
+ */
 function containers(
   { site }: WorkloadPlan,
   { pod }: ComponentPlan,
@@ -141,7 +149,8 @@ function containers(
 
 function podMetadata(path: string, plan: WorkloadPlan): k8s.ObjectMeta | undefined {
   const [{ name, pod }] = plan.components;
-  // The operator leaves the backup's name in the pods until the datacenter changes. With this annotation, removing `restore` is such a change.
+  // The operator leaves the backup's name in the pods until the datacenter changes. With this annotation, removing
+  // `restore` is such a change.
   const restoreAnnotation = plan.restore && { 'cdk8s-data/restored-from': plan.restore.source };
   const secretsAnnotation = storeAnnotation(plan, findMedusaStore(plan));
   const annotations = mergePodAnnotations(
@@ -154,7 +163,10 @@ function podMetadata(path: string, plan: WorkloadPlan): k8s.ObjectMeta | undefin
   return annotations || labels ? { annotations, labels } : undefined;
 }
 
-/** Renders the ServiceAccounts of the members and of Reaper. The operator has no field for pull Secrets, so the pods get them from there. */
+/**
+ * Renders the ServiceAccounts of the members and of Reaper. The operator has no field for pull Secrets, so the pods get
+ * them from there.
+ */
 export function serviceAccounts(plan: WorkloadPlan): k8s.ServiceAccount[] {
   const [{ name, pod }] = plan.components;
   return [

@@ -9,11 +9,17 @@ import { partName } from '../../../../render/builtin/names';
 import { withContainerLimits } from '../../../../render/builtin/pods/limits';
 import { containerSecurity } from '../../../../render/builtin/pods/pod-security';
 
-/* Backups with Medusa. Sources: pkg/medusa/reconcile.go; medusa/storage and medusa/purge.py of https://github.com/thelastpickle/cassandra-medusa/tree/v0.29.1 */
+/*
+ * Backups with Medusa. Sources: pkg/medusa/reconcile.go; medusa/storage and medusa/purge.py of
+ * https://github.com/thelastpickle/cassandra-medusa/tree/v0.29.1
+ */
 
 /** The operator's limit for uploads. Medusa's megabyte has 2^20 bytes. */
 const DEFAULT_MEGABYTES_PER_SECOND = 50;
-/** Each member counts its own part of a backup, even if the others failed. So a few failures must not displace all complete backups. */
+/**
+ * Each member counts its own part of a backup, even if the others failed. So a few failures must not displace all
+ * complete backups.
+ */
 const MIN_RETENTION_DAYS = 7;
 
 /** Returns the only store that Medusa uses, for backups and for restores. */
@@ -21,7 +27,10 @@ export function findMedusaStore({ backup, restore }: WorkloadPlan): ObjectStoreR
   return (backup ?? restore)?.store;
 }
 
-/** Returns Medusa's folder in the store. Each pod has a subfolder there. Medusa restores only from its own folder, so it is that of the source during a restore. */
+/**
+ * Returns Medusa's folder in the store. Each pod has a subfolder there. Medusa restores only from its own folder, so it
+ * is that of the source during a restore.
+ */
 export function medusaFolder(plan: WorkloadPlan): string {
   return findMedusaStore(plan)?.path || `${plan.namespaceName}-${plan.restore?.source ?? plan.name}`;
 }
@@ -70,8 +79,9 @@ export function medusaSpec(plan: WorkloadPlan): object | undefined {
 }
 
 /**
- * Returns the value of `transferMaxBandwidth`. The operator has no field for Medusa's setting `kms_id`, but writes this value into medusa.ini unchanged. So the
- * setting is its second line, with the indentation of the operator's other lines.
+ * Returns the value of `transferMaxBandwidth`. The operator has no field for Medusa's setting `kms_id`, but writes this
+ * value into medusa.ini unchanged. So the setting is its second line, with the indentation of the operator's other
+ * lines.
  */
 function uploadSettings(megabytesPerSecond: number, { kmsKeyArn }: ObjectStoreRequest): string | undefined {
   const bandwidth = `${Math.max(megabytesPerSecond, DEFAULT_MEGABYTES_PER_SECOND)}MB/s`;

@@ -7,7 +7,10 @@ import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
 import { podMonitorForSelector } from '../../../../render/builtin/monitoring/pod-monitor';
 import { partName } from '../../../../render/builtin/names';
 
-/** Renders the objects for scraping and alerts. The operator's own ServiceMonitors can't have another interval, and it has no alerts. */
+/**
+ * Renders the objects for scraping and alerts. The operator's own ServiceMonitors can't have another interval, and it
+ * has no alerts.
+ */
 export function monitoringObjects(plan: WorkloadPlan): Manifest[] {
   const { monitoring } = plan;
   if (!monitoring) return [];

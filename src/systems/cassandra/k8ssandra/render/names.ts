@@ -2,7 +2,10 @@ import { WorkloadPlan } from '../../../../core/plan';
 import { FIXED_ANNOTATION_PREFIX } from '../../../../render/builtin/annotations/member-state';
 import { operatorRoles } from '../../operator-plan';
 
-/* The names that the operators derive: apis/cassandra/v1beta1/cassandradatacenter_types.go of cass-operator, pkg/reaper/resource.go of k8ssandra-operator. */
+/*
+ * The names that the operators derive: apis/cassandra/v1beta1/cassandradatacenter_types.go of cass-operator,
+ * pkg/reaper/resource.go of k8ssandra-operator.
+ */
 
 /** Annotations of a datacenter: whether its PVCs are deleted with it, and whether they may grow. */
 export const DELETE_PVC_ANNOTATION = 'cassandra.datastax.com/delete-pvc';
@@ -19,7 +22,10 @@ export function memberLabels({ name }: WorkloadPlan): Record<string, string> {
   return { 'cassandra.datastax.com/cluster': name };
 }
 
-/** Returns the beginning of the names of a cluster's members. Its CassandraDatacenter has the cluster's name, so that a namespace can have several clusters. */
+/**
+ * Returns the beginning of the names of a cluster's members. Its CassandraDatacenter has the cluster's name, so that a
+ * namespace can have several clusters.
+ */
 export function podPrefix(clusterName: string): string {
   return `${clusterName}-${clusterName}-`;
 }

@@ -32,7 +32,10 @@ export function checkPlan(path: string, plan: WorkloadPlan): void {
   warnOfSpotNodes(path, plan);
 }
 
-/** The operator joins an affinity with the labels of a rack by "or": calculateNodeAffinity of cass-operator. So only labels can keep members off spot nodes. */
+/**
+ * The operator joins an affinity with the labels of a rack by "or": calculateNodeAffinity of cass-operator. So only
+ * labels can keep members off spot nodes.
+ */
 function warnOfSpotNodes(path: string, { site: { interruptible }, components: [{ steady, pod }] }: WorkloadPlan): void {
   const labels = Object.keys({ ...interruptible?.labels, ...KARPENTER_SPOT });
   if (!steady || interruptible?.onRequest || labels.some((key) => pod?.nodeSelector?.[key] !== undefined)) return;
@@ -44,7 +47,10 @@ function warnOfSpotNodes(path: string, { site: { interruptible }, components: [{
   });
 }
 
-/** The operator accepts 60 characters for a StatefulSet, but Kubernetes can't create pods with more than 52. The cluster's name is in it twice. */
+/**
+ * The operator accepts 60 characters for a StatefulSet, but Kubernetes can't create pods with more than 52. The
+ * cluster's name is in it twice.
+ */
 function checkNames(plan: WorkloadPlan, reject: Reject): void {
   if (plan.site.zones.some(hasUndeployedValue)) return;
   const rackNames = racks(plan).map(({ name }) => name);

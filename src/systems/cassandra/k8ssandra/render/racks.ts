@@ -9,7 +9,10 @@ interface Rack {
   readonly nodeAffinityLabels?: Record<string, string>;
 }
 
-/** Renders a rack for each zone, or one for all members. The operator has no node selector, but requires all of a rack's labels. */
+/**
+ * Renders a rack for each zone, or one for all members. The operator has no node selector, but requires all of a rack's
+ * labels.
+ */
 export function racks(plan: WorkloadPlan): Rack[] {
   const zones = rackZones(plan);
   const selector = plan.components[0].pod?.nodeSelector;
@@ -19,8 +22,8 @@ export function racks(plan: WorkloadPlan): Rack[] {
 }
 
 /**
- * Whether members may share nodes. By default the operator keeps the members of all clusters in a namespace apart, and it permits sharing only with
- * a limit on CPU: ValidateSingleDatacenter of cass-operator.
+ * Whether members may share nodes. By default the operator keeps the members of all clusters in a namespace apart, and
+ * it permits sharing only with a limit on CPU: ValidateSingleDatacenter of cass-operator.
  */
 export function canShareNodes({ placement = [], resources }: ComponentPlan): boolean {
   return placement.some(({ over, hard }) => over === Domain.HOST && !hard) && resources.cpuLimitMillis !== undefined;

@@ -64,7 +64,8 @@ export function reaperSpec(path: string, plan: WorkloadPlan): object | undefined
       ({
         nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] } },
       } satisfies k8s.Affinity),
-    // Full repairs. The default, incremental repairs, marks the data files, which can only be undone while a member is stopped.
+    // Full repairs. The default, incremental repairs, marks the data files, which can only be undone while a member is
+    // stopped.
     autoScheduling: { enabled: true, repairType: 'ADAPTIVE' },
     deploymentMode: 'SINGLE',
     heapSize: '512Mi',

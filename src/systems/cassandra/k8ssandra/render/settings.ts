@@ -4,8 +4,9 @@ import { byteQuantity } from '../../../../render/builtin/quantity';
 import { TLS_PATH } from '../../identity';
 
 /**
- * Returns the settings that k8ssandra-client merges into cassandra_latest.yaml of the image. The operators add addresses, seeds, the snitch and
- * authentication. Source: pkg/config/builder.go of https://github.com/k8ssandra/k8ssandra-client/tree/v0.8.14
+ * Returns the settings that k8ssandra-client merges into cassandra_latest.yaml of the image. The operators add
+ * addresses, seeds, the snitch and authentication. Source: pkg/config/builder.go of
+ * https://github.com/k8ssandra/k8ssandra-client/tree/v0.8.14
  */
 export function cassandraYaml({ settings = {} }: ComponentPlan): object {
   const tls = () => ({

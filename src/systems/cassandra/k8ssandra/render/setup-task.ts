@@ -13,8 +13,8 @@ const readScript = strippedScriptReader(join(__dirname, '../scripts'));
 const EXIT_RESTORED_NOTHING = 3;
 
 /**
- * Lets the setup task wait for the operator before its own work. It then restores the backup of the plan, or checks that an empty cluster has none.
- * Other tasks are returned unchanged.
+ * Lets the setup task wait for the operator before its own work. It then restores the backup of the plan, or checks
+ * that an empty cluster has none. Other tasks are returned unchanged.
  */
 export function withOperatorSteps(plan: WorkloadPlan, task: TaskPlan): TaskPlan {
   if (task.name !== SETUP) return task;
@@ -51,7 +51,10 @@ function storeScripts({ backup, restore }: WorkloadPlan): string[] {
   return backup ? ['refuse-empty.py'] : [];
 }
 
-/** A cluster that goes back to its own older backup has newer ones in any case, so they alone don't show that the restore was done before. */
+/**
+ * A cluster that goes back to its own older backup has newer ones in any case, so they alone don't show that the
+ * restore was done before.
+ */
 function needsRestoreRecord({ name, backup, restore }: WorkloadPlan): boolean {
   return backup !== undefined && restore?.source === name && restore.before !== undefined;
 }

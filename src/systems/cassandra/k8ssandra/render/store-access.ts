@@ -5,8 +5,10 @@ import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 
 /*
- * The access keys and the private CA of Medusa's store. The operator gives Medusa no variables and has no field for a CA, but its webhook mounts Secrets.
- * Sources: pkg/medusa/reconcile.go and controllers/secrets-webhook of the operator; k8s/Dockerfile and medusa/storage/s3_base_storage.py of Medusa 0.29.1.
+ * The access keys and the private CA of Medusa's store. The operator gives Medusa no variables and has no field for a
+ * CA, but its webhook mounts Secrets.
+ * Sources: pkg/medusa/reconcile.go and controllers/secrets-webhook of the operator; k8s/Dockerfile and
+ * medusa/storage/s3_base_storage.py of Medusa 0.29.1.
  */
 
 /** The parts of the names of the Secrets that the library creates. */
@@ -14,7 +16,9 @@ export const KEYS_SECRET_SUFFIX = 'store-keys';
 const TRUST_SECRET_SUFFIX = 'store-trust';
 const KEYS_FOLDER = '/etc/store-keys';
 const CA_FOLDER = '/etc/store-ca';
-/** The image's PYTHONPATH is the parent of this folder, so Python finds it before the installed package of that name. */
+/**
+ * The image's PYTHONPATH is the parent of this folder, so Python finds it before the installed package of that name.
+ */
 const CERTIFI_FOLDER = '/home/cassandra/certifi';
 
 /** The webhook mounts each Secret only once. */
@@ -42,13 +46,19 @@ export function storeSecrets(plan: WorkloadPlan, store?: ObjectStoreRequest): Ma
   ];
 }
 
-/** A credentials file of AWS with a command that reads the keys from the declared Secret. Source: ProcessProvider in credentials.py of botocore. */
+/**
+ * A credentials file of AWS with a command that reads the keys from the declared Secret. Source: ProcessProvider in
+ * credentials.py of botocore.
+ */
 function credentialsFile({ accessKey, secretKey }: StoreKeysRequest): string {
   const json = '{\\"Version\\": 1, \\"AccessKeyId\\": \\"%s\\", \\"SecretAccessKey\\": \\"%s\\"}';
   return `[default]\ncredential_process = sh -c 'printf "${json}" "$(cat ${KEYS_FOLDER}/${accessKey})" "$(cat ${KEYS_FOLDER}/${secretKey})"'\n`;
 }
 
-/** Medusa passes `verify=True` to botocore, which then ignores all settings for CAs and reads the file that `certifi.where()` returns. */
+/**
+ * Medusa passes `verify=True` to botocore, which then ignores all settings for CAs and reads the file that
+ * `certifi.where()` returns.
+ */
 function certifiModule(folder: string, { key }: StoreCaRequest): string {
   return `def where():\n    return "${folder}/${key}"\n`;
 }

@@ -8,8 +8,8 @@ import { LEADER } from '../../identity';
 const ALL_VERBS = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'];
 
 /**
- * Returns the permissions of the JobManager. If it creates the workers, it also needs permissions for pods, and for its own Deployment, which owns
- * them. jobRbacRules of
+ * Returns the permissions of the JobManager. If it creates the workers, it also needs permissions for pods, and for its
+ * own Deployment, which owns them. jobRbacRules of
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/helm/flink-kubernetes-operator/templates/rbac/_helpers.tpl
  */
 export function jobManagerPermissions(standalone: boolean, permissions: PermissionPlan[] = []): PermissionPlan[] {
@@ -23,7 +23,9 @@ export function jobManagerPermissions(standalone: boolean, permissions: Permissi
   ];
 }
 
-/** Renders a NetworkPolicy for the operator, which reads the job's status from the JobManager and stops the job there. */
+/**
+ * Renders a NetworkPolicy for the operator, which reads the job's status from the JobManager and stops the job there.
+ */
 export function operatorIngressPolicy(
   plan: WorkloadPlan,
   leader: ComponentPlan,
@@ -58,7 +60,10 @@ export function operatorIngressPolicy(
   ];
 }
 
-/** Returns the destinations of the pods. With the operator, a JobManager may use the API server even if the job has no state. */
+/**
+ * Returns the destinations of the pods. With the operator, a JobManager may use the API server even if the job has no
+ * state.
+ */
 export function podConnections(plan: WorkloadPlan): EgressSource[] {
   return plan.components
     .map((component) => componentEgressSource(plan, component))

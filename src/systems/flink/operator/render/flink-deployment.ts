@@ -23,8 +23,8 @@ import { logConfiguration } from '../../logging';
 export interface FlinkOperatorConfig {
   readonly version: string;
   /**
-   * The operator's namespace, from which it connects to JobManagers. Undefined if the app does not set it, because the operator's quick start defines
-   * none.
+   * The operator's namespace, from which it connects to JobManagers. Undefined if the app does not set it, because the
+   * operator's quick start defines none.
    */
   readonly operatorNamespace?: string;
   /** Whether the operator creates the workers, and not the JobManager. */
@@ -33,7 +33,10 @@ export interface FlinkOperatorConfig {
   readonly settings: Record<string, string>;
 }
 
-/** Renders a FlinkDeployment (flink.apache.org/v1beta1) with its ServiceAccounts, permissions, network policies, budgets and monitoring. */
+/**
+ * Renders a FlinkDeployment (flink.apache.org/v1beta1) with its ServiceAccounts, permissions, network policies, budgets
+ * and monitoring.
+ */
 export function flinkDeployment(path: string, plan: WorkloadPlan, operator: FlinkOperatorConfig): Manifest[] {
   const [plannedLeader, worker] = checkPlan(path, operator.version, plan);
   const leader = {
@@ -115,16 +118,20 @@ function rbacAndNetworkPolicy(path: string, plan: WorkloadPlan, component: Compo
   ];
 }
 
-/** Returns the setting for spare workers, because a JobManager that creates the workers creates only as many as the job needs. */
+/**
+ * Returns the setting for spare workers, because a JobManager that creates the workers creates only as many as the job
+ * needs.
+ */
 function standbyWorkerSettings({ groups }: WorkloadPlan, worker: ComponentPlan): Record<string, string> {
   const needed = groups.find(({ components }) => components.includes(worker.name))?.servesWith ?? worker.replicas;
   return worker.replicas > needed ? { 'slotmanager.redundant-taskmanager-num': String(worker.replicas - needed) } : {};
 }
 
 /**
- * The JobManager's Deployment owns the workers that the JobManager creates (Fabric8FlinkKubeClient.setOwnerReference). For `maxUnavailable`,
- * Kubernetes would use the replicas of that Deployment as their number, so their budget has `minAvailable`. If the autoscaler sets their number, they
- * have no budget, because one for more workers than there are would block drains.
+ * The JobManager's Deployment owns the workers that the JobManager creates (Fabric8FlinkKubeClient.setOwnerReference).
+ * For `maxUnavailable`, Kubernetes would use the replicas of that Deployment as their number, so their budget has
+ * `minAvailable`. If the autoscaler sets their number, they have no budget, because one for more workers than there are
+ * would block drains.
  */
 function disruptionBudgets(
   path: string,
@@ -142,7 +149,10 @@ function disruptionBudgets(
     .map((budget) => disruptionBudget(path, plan, budget, canUseMaxUnavailable));
 }
 
-/** Renders the objects for scraping, alerts and the dashboard. Alerts about the number of pods of `autoscaledComponent` are omitted. */
+/**
+ * Renders the objects for scraping, alerts and the dashboard. Alerts about the number of pods of `autoscaledComponent`
+ * are omitted.
+ */
 function monitoringObjects(plan: WorkloadPlan, autoscaledComponent?: ComponentPlan): Manifest[] {
   if (!plan.monitoring) return [];
   const alerts = plan.monitoring.alerts.filter(

@@ -5,7 +5,10 @@ import { ComponentPlan, Duty, WorkloadPlan } from '../../../../core/plan';
 /** DefaultValidator.DEPLOYMENT_NAME_PATTERN of release-1.15.0. */
 const DEPLOYMENT_NAME = /^[a-z]([-a-z\d]{0,43}[a-z\d])?$/;
 
-/** Returns the leader and the worker. @throws for parts of the plan that the operator does not support, or does in its own way */
+/**
+ * Returns the leader and the worker. @throws for parts of the plan that the operator does not support, or does in its
+ * own way
+ */
 export function checkPlan(path: string, version: string, plan: WorkloadPlan): [ComponentPlan, ComponentPlan] {
   const leader = plan.components.find(({ program }) => program !== undefined);
   const worker = plan.components.find((component) => component !== leader);
@@ -104,8 +107,8 @@ export function jobSpec(path: string, { version }: WorkloadPlan, { program, sett
 }
 
 /**
- * Returns the number whose change makes the operator cancel the job and start it from `initialSavepointPath`. Its formula must never change, and an
- * unchanged program must never get one, because the job would go back to that path.
+ * Returns the number whose change makes the operator cancel the job and start it from `initialSavepointPath`. Its
+ * formula must never change, and an unchanged program must never get one, because the job would go back to that path.
  */
 function redeployNonce(run?: string, path?: string): number {
   return createHash('sha256').update(`${run} ${path}`).digest().readUInt32BE() % 2 ** 31;

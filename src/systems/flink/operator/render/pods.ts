@@ -9,8 +9,8 @@ import { byteQuantity } from '../../../../render/builtin/quantity';
 const MAIN_CONTAINER = 'flink-main-container';
 const PLUGINS_VARIABLE = 'ENABLE_BUILT_IN_PLUGINS';
 /**
- * The folder to which the image's entry point and the log configuration in the operator's chart write. A volume, because the root file system is
- * read-only.
+ * The folder to which the image's entry point and the log configuration in the operator's chart write. A volume,
+ * because the root file system is read-only.
  */
 const LOG_PATH = '/opt/flink/log';
 const PLUGIN_PATH = '/opt/flink/plugins';
@@ -26,13 +26,17 @@ const SCRIPT_VARIABLES = [
 ];
 
 /**
- * An unused volume that keeps the job's jar visible in the image. An operator that creates the workers mounts an empty volume over
- * `/opt/flink/usrlib`, where the image contains the jar, unless the template has a mount with a path that begins like this.
+ * An unused volume that keeps the job's jar visible in the image. An operator that creates the workers mounts an empty
+ * volume over `/opt/flink/usrlib`, where the image contains the jar, unless the template has a mount with a path that
+ * begins like this.
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-kubernetes-standalone/src/main/java/org/apache/flink/kubernetes/operator/kubeclient/decorators/UserLibMountDecorator.java
  */
 const UNUSED_USRLIB_VOLUME = { name: 'usrlib-unused', path: '/opt/flink/usrlib-unused', durable: false };
 
-/** Returns the pod template of a component, without the parts that Flink or other fields of the FlinkDeployment define. `isStandaloneLeader`: whether it is for the JobManager of an operator that creates the TaskManagers. */
+/**
+ * Returns the pod template of a component, without the parts that Flink or other fields of the FlinkDeployment define.
+ * `isStandaloneLeader`: whether it is for the JobManager of an operator that creates the TaskManagers.
+ */
 export function flinkPodTemplate(
   path: string,
   plan: WorkloadPlan,

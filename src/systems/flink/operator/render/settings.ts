@@ -55,7 +55,9 @@ interface SettingsInput {
   readonly added: Record<string, string>;
 }
 
-/** Returns the settings of a FlinkDeployment, sorted. @throws for settings that the operator's validator would reject */
+/**
+ * Returns the settings of a FlinkDeployment, sorted. @throws for settings that the operator's validator would reject
+ */
 export function resolveFlinkConfiguration(
   path: string,
   { version, components: [leader, worker], keepsState, added }: SettingsInput,
@@ -139,7 +141,10 @@ export function resolveFlinkConfiguration(
   );
 }
 
-/** Renames the region of a store that also has an endpoint, whose key is a prefix of the region's. The plugin for S3 reads both names. */
+/**
+ * Renames the region of a store that also has an endpoint, whose key is a prefix of the region's. The plugin for S3
+ * reads both names.
+ */
 function unnestRegion(settings: Record<string, string>): void {
   if (settings['s3.endpoint'] === undefined || settings['s3.endpoint.region'] === undefined) return;
   settings['fs.s3a.endpoint.region'] = settings['s3.endpoint.region'];
@@ -147,8 +152,8 @@ function unnestRegion(settings: Record<string, string>): void {
 }
 
 /**
- * Flink 2 reads its settings as nested YAML, where a key can't have both a value and keys below it. With such a key the operator would create no
- * JobManager.
+ * Flink 2 reads its settings as nested YAML, where a key can't have both a value and keys below it. With such a key the
+ * operator would create no JobManager.
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-kubernetes-operator/src/main/java/org/apache/flink/kubernetes/kubeclient/decorators/FlinkConfMountDecorator.java
  */
 function checkNesting(
@@ -171,8 +176,8 @@ function checkNesting(
 }
 
 /**
- * Returns fixed numbers for ports that Flink would choose at random, because no network policy could allow those. Flink or the operator defines the
- * others.
+ * Returns fixed numbers for ports that Flink would choose at random, because no network policy could allow those. Flink
+ * or the operator defines the others.
  */
 function portSettings(ports: PortPlan[]): Record<string, string> {
   const setting = (name: string, key: string) =>

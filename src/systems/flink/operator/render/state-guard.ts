@@ -10,7 +10,8 @@ import { FACTS_FILE, GUARD } from '../../identity';
 import { plainScript } from '../../scripts';
 
 /*
- * The init container that keeps a JobManager from starting without the last state in its store: scripts/guard-leader.sh.
+ * The init container that keeps a JobManager from starting without the last state in its store:
+ * scripts/guard-leader.sh.
  */
 
 const SCRIPTS = ['flink-member.sh', 'guard-leader.sh', 'record.sh', 'runs.sh', 'store.sh'];
@@ -24,7 +25,9 @@ export const FLINK_CONFIG_MOUNT: k8s.VolumeMount = {
 /** For Hadoop's shell, a Java process with a heap of 96 MiB. */
 const MEMORY_BYTES = 512 * MIB;
 
-/** Returns the folder of the processor in its store, if the job keeps checkpoints in the layout that the script knows. */
+/**
+ * Returns the folder of the processor in its store, if the job keeps checkpoints in the layout that the script knows.
+ */
 function findStateFolder({ settings = {} }: ComponentPlan): string | undefined {
   return /^(.+)\/checkpoints$/.exec(settings['execution.checkpointing.dir'] ?? '')?.[1];
 }
@@ -43,7 +46,10 @@ export function stateGuardConfigMap(plan: WorkloadPlan, leader: ComponentPlan, w
   ];
 }
 
-/** Adds the init container to the pod template of the JobManager. It has the variables and volumes of the JobManager, and so its access to the store. */
+/**
+ * Adds the init container to the pod template of the JobManager. It has the variables and volumes of the JobManager,
+ * and so its access to the store.
+ */
 export function withStateGuard(
   plan: WorkloadPlan,
   leader: ComponentPlan,

@@ -10,7 +10,9 @@ const FLINK_MINORS: Readonly<Record<string, readonly string[]>> = {
   '1.15.0': ['1.15', '1.16', '1.17', '1.18', '1.19', '1.20', '2.0', '2.1', '2.2'],
 };
 
-/** Returns the version in the operator's notation: `v2_2`. @throws if the operator does not support the minor version */
+/**
+ * Returns the version in the operator's notation: `v2_2`. @throws if the operator does not support the minor version
+ */
 export function resolveFlinkVersionField(path: string, operatorVersion: string, version: string): string {
   const minor = minorOf(version);
   const supported = FLINK_MINORS[operatorVersion];
@@ -27,7 +29,8 @@ export function resolveFlinkVersionField(path: string, operatorVersion: string, 
 }
 
 /**
- * Flink 2.0 removed an argument that this release of the operator still passes to highly available JobManagers in the mode `standalone`.
+ * Flink 2.0 removed an argument that this release of the operator still passes to highly available JobManagers in the
+ * mode `standalone`.
  * https://issues.apache.org/jira/browse/FLINK-40047
  */
 export function checkStandalone(

@@ -5,7 +5,10 @@ import { GROUP } from '../release';
 
 const [KAFKA, TOPIC] = [`${GROUP}/Kafka`, `${GROUP}/KafkaTopic`];
 
-/** Returns the namespace and name of a Kafka resource, or of the one that a topic names. The name is empty if the topic names none. */
+/**
+ * Returns the namespace and name of a Kafka resource, or of the one that a topic names. The name is empty if the topic
+ * names none.
+ */
 export function clusterKey(object: KubeObject): string {
   const objectName = objectNameOf(object);
   const { namespace = objectName.namespace ?? '', name = '' } =

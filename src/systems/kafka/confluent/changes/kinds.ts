@@ -3,7 +3,10 @@ import { TOPIC_KIND } from './topic';
 import { KnownKind } from '../../../../core/changes/known-kind';
 import { GROUP } from '../release';
 
-/** The effects of changes to Confluent's resources, according to the sources in docs/kafka/confluent.md. The operator was not run. */
+/**
+ * The effects of changes to Confluent's resources, according to the sources in docs/kafka/confluent.md. The operator
+ * was not run.
+ */
 export const CONFLUENT_KINDS: Record<string, KnownKind> = {
   [`${GROUP}/KRaftController`]: CONTROLLER_KIND,
   [`${GROUP}/Kafka`]: KAFKA_KIND,

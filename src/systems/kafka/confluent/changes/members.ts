@@ -35,7 +35,10 @@ const POD_FIELDS = [
   'tls',
 ];
 
-/** A resource that is added while another one of its kind is removed is taken for its successor, which starts without data. */
+/**
+ * A resource that is added while another one of its kind is removed is taken for its successor, which starts without
+ * data.
+ */
 const identity = () => 'members';
 
 /** The effects of changes to a KRaftController. */

@@ -42,7 +42,10 @@ function hasRacks({ site }: WorkloadPlan): boolean {
   return site.zones.length > 1;
 }
 
-/** Self-Balancing runs in the controllers and connects to the brokers' listener for replication, so they need its settings too. */
+/**
+ * Self-Balancing runs in the controllers and connects to the brokers' listener for replication, so they need its
+ * settings too.
+ */
 function kraftController(
   path: string,
   plan: WorkloadPlan,
@@ -58,8 +61,8 @@ function kraftController(
 }
 
 /**
- * With a fixed ID, retained volumes still fit after the resource was created again. Kafka itself creates no IDs that begin with a hyphen,
- * because command lines take them for options.
+ * With a fixed ID, retained volumes still fit after the resource was created again. Kafka itself creates no IDs that
+ * begin with a hyphen, because command lines take them for options.
  */
 function clusterId({ builtinOptions }: WorkloadPlan, { environment }: ComponentPlan): string {
   const id = environment!.CLUSTER_ID;
@@ -89,7 +92,10 @@ function kafkaResource(
   });
 }
 
-/** The Service of built-in objects, without the port for passwords. It uses a port number, because the operator's ports have other names. */
+/**
+ * The Service of built-in objects, without the port for passwords. It uses a port number, because the operator's ports
+ * have other names.
+ */
 function clientService(path: string, plan: WorkloadPlan): k8s.Service {
   const [service] = clientServices(path, {
     ...plan,

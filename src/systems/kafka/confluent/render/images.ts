@@ -5,8 +5,9 @@ import { hasUndeployedValue } from '../../../../core/props/tokens';
 import { minorOf } from '../../../../core/props/version';
 
 /**
- * The release of Confluent Platform that contains a release of Kafka. Their patch numbers are independent. Confluent for Kubernetes 3.4 runs both.
- * Confluent names the pair 4.3 and 8.3 in https://docs.confluent.io/operator/3.4/co-upgrade-cp.html. The pair 4.2 and 8.2 comes from its users.
+ * The release of Confluent Platform that contains a release of Kafka. Their patch numbers are independent. Confluent
+ * for Kubernetes 3.4 runs both. Confluent names the pair 4.3 and 8.3 in
+ * https://docs.confluent.io/operator/3.4/co-upgrade-cp.html. The pair 4.2 and 8.2 comes from its users.
  */
 export const CONFLUENT_PLATFORM_RELEASES: Readonly<Record<string, string>> = { 4.2: '8.2', 4.3: '8.3' };
 

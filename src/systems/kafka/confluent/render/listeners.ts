@@ -3,8 +3,8 @@ import { WorkloadPlan } from '../../../../core/plan';
 import { BROKER } from '../../identity';
 
 /**
- * The ports that the operator assigns. Its listener `external` has the port of the library's clients. Without `externalAccess` it advertises the
- * DNS names of the pods, so it serves clients inside the Kubernetes cluster.
+ * The ports that the operator assigns. Its listener `external` has the port of the library's clients. Without
+ * `externalAccess` it advertises the DNS names of the pods, so it serves clients inside the Kubernetes cluster.
  */
 export const PORTS = { external: 9092, internal: 9071, rest: 8090, metrics: 7778 };
 
@@ -18,14 +18,17 @@ export function certificateSecretName({ certificates }: WorkloadPlan, certificat
   return certificates.find(({ name }) => name === certificateName)!.secretName;
 }
 
-/** A listener with mutual TLS. Without mapping rules the principal is the certificate's subject, as on built-in objects. */
+/**
+ * A listener with mutual TLS. Without mapping rules the principal is the certificate's subject, as on built-in objects.
+ */
 export function mutualTls(): Fields {
   return { authentication: { type: 'mtls' }, tls: { enabled: true } };
 }
 
 /**
- * The connection from the Admin REST API in each broker to Kafka. It needs its own `secretRef`: without it the operator starts the cluster, but applies no
- * later change. https://github.com/confluentinc/confluent-kubernetes-examples/issues/318
+ * The connection from the Admin REST API in each broker to Kafka. It needs its own `secretRef`: without it the operator
+ * starts the cluster, but applies no later change.
+ * https://github.com/confluentinc/confluent-kubernetes-examples/issues/318
  */
 export function restClient(plan: WorkloadPlan, host: string): Fields {
   return {

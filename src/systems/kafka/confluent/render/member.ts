@@ -36,8 +36,9 @@ export interface ConfluentInstallation {
 }
 
 /**
- * Renders a Kafka or a KRaftController, with the fields that both kinds have. The operator names its StatefulSet and headless Service after the
- * resource. With the name `<cluster>-<component>`, the pods therefore have the DNS names in the library's certificates.
+ * Renders a Kafka or a KRaftController, with the fields that both kinds have. The operator names its StatefulSet and
+ * headless Service after the resource. With the name `<cluster>-<component>`, the pods therefore have the DNS names in
+ * the library's certificates.
  */
 export function memberResource(
   path: string,
@@ -57,7 +58,8 @@ export function memberResource(
   const storageClass = volume.storageClass ?? plan.site.storageClass;
   const budget = plan.budgets.find(({ components }) => components.includes(name));
   const secured = usesMutualTls(plan);
-  // the operator deletes the claims with the resource, so retaining them means that GitOps tools must not delete the resource
+  // the operator deletes the claims with the resource, so retaining them means that GitOps tools must not delete the
+  // resource
   const annotations = {
     [UNPROVEN_ANNOTATION]: operator.name,
     ...guaranteesAnnotation(plan),

@@ -8,8 +8,9 @@ import { namespacePeer } from '../../../../render/builtin/networking/network-pol
 import { OPERATOR_LABELS } from '../values';
 
 /**
- * Admits the members and the operator to all ports, because Confluent does not document which ones they use. The Job and Prometheus get one port
- * each. Grants add policies for clients. Only this policy keeps clients from the Admin REST API, which accepts their certificates too.
+ * Admits the members and the operator to all ports, because Confluent does not document which ones they use. The Job
+ * and Prometheus get one port each. Grants add policies for clients. Only this policy keeps clients from the Admin REST
+ * API, which accepts their certificates too.
  */
 export function confluentNetworkPolicy(plan: WorkloadPlan, operatorNamespace: string): k8s.NetworkPolicy {
   const members = {
@@ -38,7 +39,10 @@ export function confluentNetworkPolicy(plan: WorkloadPlan, operatorNamespace: st
   };
 }
 
-/** Returns the destinations of the members. The operator's init container reads the zone of the node from the API server. */
+/**
+ * Returns the destinations of the members. The operator's init container reads the zone of the node from the API
+ * server.
+ */
 export function podConnections(plan: WorkloadPlan): EgressSource[] {
   return plan.components.map((component) => ({ ...componentEgressSource(plan, component), usesApiServer: true }));
 }

@@ -12,7 +12,10 @@ import { GROUP } from '../release';
 /** Confluent's documented minimum. Its own topics have three copies. */
 const MIN_BROKERS = 3;
 
-/** The operator requires an odd number of controllers, and at least this many: https://docs.confluent.io/operator/3.4/co-configure-kraft.html */
+/**
+ * The operator requires an odd number of controllers, and at least this many:
+ * https://docs.confluent.io/operator/3.4/co-configure-kraft.html
+ */
 const MIN_CONTROLLERS = 3;
 
 /** The limit of `tls.secretRef` in the CRDs of Kafka and KRaftController. */

@@ -34,7 +34,10 @@ export function restClass(plan: WorkloadPlan): Manifest {
   };
 }
 
-/** Renders a KafkaTopic. It names its cluster and its class, because the operator's defaults fail if a namespace has two clusters. */
+/**
+ * Renders a KafkaTopic. It names its cluster and its class, because the operator's defaults fail if a namespace has two
+ * clusters.
+ */
 export function topicResource(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {
   return {
     apiVersion: API_VERSION,

@@ -4,14 +4,15 @@ import { KafkaTopicOptions } from '../../kafka-topic';
 import { CommonConnectorOptions } from '../kafka-connector';
 
 /**
- * Options of change data capture (CDC). `config` takes settings of Debezium, such as `column.exclude.list`; those that could lose changes are refused.
+ * Options of change data capture (CDC). `config` takes settings of Debezium, such as `column.exclude.list`; those that
+ * could lose changes are refused.
  */
 export interface KafkaCaptureOptions extends CommonConnectorOptions {
   /** The database, from `PostgresCluster.addDatabase()`. The first capture restarts a server on built-in objects. */
   readonly database: ICaptureSource;
   /**
-   * The tables with their schema, in the case that the catalog has: `public.orders`. The capture starts when all of them exist. A table that is added to
-   * the list later gets no initial snapshot: only its later changes are captured.
+   * The tables with their schema, in the case that the catalog has: `public.orders`. The capture starts when all of
+   * them exist. A table that is added to the list later gets no initial snapshot: only its later changes are captured.
    */
   readonly tables: string[];
   /**
@@ -22,9 +23,10 @@ export interface KafkaCaptureOptions extends CommonConnectorOptions {
    */
   readonly topicOptions?: KafkaTopicOptions;
   /**
-   * Whether each change contains the whole previous row (`REPLICA IDENTITY FULL`), which makes the WAL larger. Otherwise large values that an update
-   * does not change arrive as `__debezium_unavailable_value`. Tables keep the setting if you remove this option.
-   * Compaction and JDBC sinks cause a warning unless it is set; `false` states that the tables have no large values.
+   * Whether each change contains the whole previous row (`REPLICA IDENTITY FULL`), which makes the WAL larger.
+   * Otherwise large values that an update does not change arrive as `__debezium_unavailable_value`. Tables keep the
+   * setting if you remove this option. Compaction and JDBC sinks cause a warning unless it is set; `false` states that
+   * the tables have no large values.
    * @default - only for tables without a key
    */
   readonly wholeRows?: boolean;
@@ -45,8 +47,9 @@ export interface KafkaCaptureOptions extends CommonConnectorOptions {
    */
   readonly longestAbsence?: Duration;
   /**
-   * A new value, such as `lost-2026-12`, replaces the slot and takes a new initial snapshot into the same topics. It repairs a capture after its slot was lost.
-   * Rows that were deleted in the meantime get no record. Keep the value afterwards.
+   * A new value, such as `lost-2026-12`, replaces the slot and takes a new initial snapshot into the same topics. It
+   * repairs a capture after its slot was lost. Rows that were deleted in the meantime get no record. Keep the value
+   * afterwards.
    * @default - none
    */
   readonly snapshotAgain?: string;

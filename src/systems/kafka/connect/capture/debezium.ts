@@ -68,8 +68,9 @@ export const RESERVED_BY_CAPTURE: ReservedSettings = [
 const SNAPSHOT_MODES = ['initial', 'no_data'];
 
 /**
- * A stopping server waits until each reader has confirmed the whole log, which Debezium does not do for the records after the last commit. It only gives up when
- * its next heartbeat fails. So this time is added to each switchover and restart, in which the database accepts no writes.
+ * A stopping server waits until each reader has confirmed the whole log, which Debezium does not do for the records
+ * after the last commit. It only gives up when its next heartbeat fails. So this time is added to each switchover and
+ * restart, in which the database accepts no writes.
  */
 const HEARTBEAT_MILLIS = 2000,
   LONG_HEARTBEAT_MILLIS = 10_000;
@@ -171,7 +172,8 @@ export function debeziumSettings({
     'offset.mismatch.strategy': 'trust_offset',
     'table.include.list': tables.map((table) => table.replace('.', '\\.')).join(','),
     'topic.prefix': prefix,
-    // A message in the log advances the slot while only other tables or databases change. It needs no table, and gets no record.
+    // A message in the log advances the slot while only other tables or databases change. It needs no table, and gets
+    // no record.
     'heartbeat.interval.ms': String(HEARTBEAT_MILLIS),
     'heartbeat.action.query': `SELECT pg_logical_emit_message(true, '${HEARTBEAT_PREFIX}', '')`,
     'message.prefix.exclude.list': '.*',

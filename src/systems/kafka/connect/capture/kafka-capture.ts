@@ -23,8 +23,8 @@ const HEARTBEAT_TOPIC_OPTIONS = { partitions: 1, config: { 'retention.ms': '3600
 const TABLE_NAME = /^[A-Za-z_]\w{0,62}\.[A-Za-z_]\w{0,62}$/;
 
 /**
- * Change data capture (CDC) of some tables of a database, each table in a topic. Debezium takes an initial snapshot of all rows, and then reads the
- * changes from the write-ahead log (WAL).
+ * Change data capture (CDC) of some tables of a database, each table in a topic. Debezium takes an initial snapshot of
+ * all rows, and then reads the changes from the write-ahead log (WAL).
  */
 export class KafkaCapture {
   /** @internal */
@@ -88,7 +88,9 @@ export class KafkaCapture {
     public readonly connectorName: string,
     /** The name of its replication slot and of its publication. */
     public readonly slotName: string,
-    /** How long the connector may be away until the server drops the log that it needs, at the rate of `logPerSecond`. */
+    /**
+     * How long the connector may be away until the server drops the log that it needs, at the rate of `logPerSecond`.
+     */
     public readonly longestAbsence: Duration,
     private readonly topics: WrittenTopics,
   ) {}

@@ -30,11 +30,15 @@ export interface KafkaMirrorOptions extends CommonConnectorOptions {
   /** The cluster to copy from. The target is the cluster of the workers. */
   readonly source: KafkaMirrorSource;
   /**
-   * The names of the topics, which are the same in both clusters. A topic that the target does not declare yet gets the partitions and settings that the source
-   * declares. For an existing or external source that does not, declare each on the target first, with the same number of partitions.
+   * The names of the topics, which are the same in both clusters. A topic that the target does not declare yet gets the
+   * partitions and settings that the source declares. For an existing or external source that does not, declare each on
+   * the target first, with the same number of partitions.
    */
   readonly topics: string[];
-  /** The consumer groups that can continue at the target. Their positions are copied while they have no members there. It may be empty. */
+  /**
+   * The consumer groups that can continue at the target. Their positions are copied while they have no members there.
+   * It may be empty.
+   */
   readonly groups: string[];
   /**
    * The largest number of tasks that copy records.
@@ -48,7 +52,8 @@ const UNCOPIED_SETTINGS =
   /^(min\.insync\.replicas|unclean\.leader\.election\.enable|message\.timestamp\..*|remote\..*|local\.retention\..*)$/;
 
 /**
- * A copy of topics and of the positions of consumer groups from another cluster. It is asynchronous, and its records have other offsets.
+ * A copy of topics and of the positions of consumer groups from another cluster. It is asynchronous, and its records
+ * have other offsets.
  */
 export class KafkaMirror {
   /** @internal */

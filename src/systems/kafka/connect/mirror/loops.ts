@@ -28,7 +28,10 @@ function reachesSource(topic: string, start: IKafkaCluster, source: KafkaMirrorS
   return isSource(source, start) || outgoing.some(({ to }) => reachesSource(topic, to, source));
 }
 
-/** Records the topics of a mirror. @throws if their records would come back to the source, because MirrorMaker can't see that in topics that keep their names */
+/**
+ * Records the topics of a mirror. @throws if their records would come back to the source, because MirrorMaker can't see
+ * that in topics that keep their names
+ */
 export function checkNoLoop(
   call: { path: string; what: string },
   from: KafkaMirrorSource,

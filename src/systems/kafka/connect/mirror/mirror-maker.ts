@@ -112,7 +112,10 @@ export function compressionSettings(workers: Record<string, string>): Record<str
   return 'producer.compression.type' in workers ? {} : { 'producer.override.compression.type': 'gzip' };
 }
 
-/** Returns the settings of the connector that copies the positions of groups. By default it finds a group after ten minutes, and never writes its position. */
+/**
+ * Returns the settings of the connector that copies the positions of groups. By default it finds a group after ten
+ * minutes, and never writes its position.
+ */
 export function checkpointConnectorSettings(request: MirrorRequest): Record<string, string> {
   return {
     ...commonSettings(request),

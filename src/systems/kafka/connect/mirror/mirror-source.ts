@@ -15,10 +15,14 @@ const SECRET_NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/;
  * Options of a source in another Kubernetes cluster.
  */
 export interface KafkaOtherSiteOptions {
-  /** The user of the source as which the mirror reads. It gets the permissions. Its credentials must be of the kind that `externalAccess` accepts. */
+  /**
+   * The user of the source as which the mirror reads. It gets the permissions. Its credentials must be of the kind that
+   * `externalAccess` accepts.
+   */
   readonly user: KafkaUser;
   /**
-   * The name of a Secret in the namespace of the workers, into which you copy the keys of the user's Secret, and the source's CA certificate as `ca.crt`.
+   * The name of a Secret in the namespace of the workers, into which you copy the keys of the user's Secret, and the
+   * source's CA certificate as `ca.crt`.
    */
   readonly secretName: string;
 }
@@ -30,8 +34,10 @@ export interface KafkaExternalSourceOptions {
   /** The addresses of its brokers: `kafka-1.example.com:9094,kafka-2.example.com:9094`. */
   readonly bootstrapServers: string;
   /**
-   * The name of a Secret in the namespace of the workers, with `ca.crt`, and with `password` or with `tls.crt` and `tls.key` (PKCS#8).
-   * @default - TLS with the CAs that Java trusts, and no login; the mirror's `config` and `secrets` can set `source.cluster.*`
+   * The name of a Secret in the namespace of the workers, with `ca.crt`, and with `password` or with `tls.crt` and
+   * `tls.key` (PKCS#8).
+   * @default - TLS with the CAs that Java trusts, and no login; the mirror's `config` and `secrets` can set
+   * `source.cluster.*`
    */
   readonly secretName?: string;
   /**
@@ -53,8 +59,8 @@ interface SourceClient {
  */
 export class KafkaMirrorSource {
   /**
-   * A declared cluster in the Kubernetes cluster of the workers, or one from `KafkaCluster.existing()`. The workers get a user, credentials and a
-   * network policy.
+   * A declared cluster in the Kubernetes cluster of the workers, or one from `KafkaCluster.existing()`. The workers get
+   * a user, credentials and a network policy.
    */
   public static cluster(cluster: IKafkaCluster): KafkaMirrorSource {
     checkInstance(
@@ -91,8 +97,8 @@ export class KafkaMirrorSource {
   }
 
   /**
-   * A cluster outside of this program. Its user must be allowed to describe and read the topics, and to describe the groups. For other logins,
-   * or a Secret with other keys, pass the result of `KafkaCluster.existing()` to `cluster()`.
+   * A cluster outside of this program. Its user must be allowed to describe and read the topics, and to describe the
+   * groups. For other logins, or a Secret with other keys, pass the result of `KafkaCluster.existing()` to `cluster()`.
    * @throws if an address is not valid
    */
   public static external(options: KafkaExternalSourceOptions): KafkaMirrorSource {
@@ -150,7 +156,10 @@ function checkSecretName(path: string, name?: string): string {
   });
 }
 
-/** Mounts the Secret as `user/` and as `trust/`, because the client properties refer to both folders, as those of a grant do. */
+/**
+ * Mounts the Secret as `user/` and as `trust/`, because the client properties refer to both folders, as those of a
+ * grant do.
+ */
 function mountCredentials(context: ConnectorContext, folder: string, secretName: string): void {
   const name = folder.slice(folder.lastIndexOf('/') + 1);
   context.mount({ name: `${name}-user`, secretName, path: `${folder}/user`, optional: true });

@@ -9,8 +9,9 @@ import { POOLS_ANNOTATION } from '../render/kafka';
 const LISTENERS_PATH = ['spec', 'kafka', 'listeners'];
 
 /**
- * The effects of changes to a Kafka resource. Sources: documentation/modules/configuring/ref-list-of-kafka-cluster-resources.adoc for the objects
- * that are deleted with it; RestartReason and KafkaReconciler in cluster-operator for restarts.
+ * The effects of changes to a Kafka resource. Sources:
+ * documentation/modules/configuring/ref-list-of-kafka-cluster-resources.adoc for the objects that are deleted with it;
+ * RestartReason and KafkaReconciler in cluster-operator for restarts.
  */
 export const KAFKA_KIND: KnownKind = {
   describeDataLoss: (kafka) =>

@@ -5,9 +5,9 @@ import { at, Fields, unionOfKeys, asMaps, isDeepEqual } from '../../../../core/m
 import { parseQuantity } from '../../../../render/builtin/quantity';
 
 /**
- * The effects of changes to a KafkaNodePool. Sources: con-config-node-pool-roles.adoc, proc-scaling-down-node-pools.adoc,
- * con-skipping-scale-down-checks.adoc and proc-managing-storage-node-pools.adoc in documentation/modules/configuring; KafkaClusterCreator,
- * StorageDiff and NodePoolUtils in cluster-operator.
+ * The effects of changes to a KafkaNodePool. Sources: con-config-node-pool-roles.adoc,
+ * proc-scaling-down-node-pools.adoc, con-skipping-scale-down-checks.adoc and proc-managing-storage-node-pools.adoc in
+ * documentation/modules/configuring; KafkaClusterCreator, StorageDiff and NodePoolUtils in cluster-operator.
  */
 export const NODE_POOL_KIND: KnownKind = {
   describeDataLoss: (pool) =>
@@ -38,7 +38,10 @@ function hasRole(pool: KubeObject, role: string): boolean {
 const STATIC_QUORUM_PROBLEM =
   'the quorum of controllers is static: with another number of controllers, there could be two majorities, or one without the metadata. Strimzi does not support this change, but does not refuse it';
 
-/** The name that a pool needs to take over the nodes of a cluster without pools, because their pods and claims are named `<cluster>-kafka-<id>`. */
+/**
+ * The name that a pool needs to take over the nodes of a cluster without pools, because their pods and claims are named
+ * `<cluster>-kafka-<id>`.
+ */
 const FIRST_POOL_NAME = 'kafka';
 
 /**
@@ -123,7 +126,10 @@ function replicasChanges(before: KubeObject, after: KubeObject, { next }: Compar
       );
 }
 
-/** Whether a limit of pods per domain becomes too low for the running brokers. `maxSkew` is such a limit with fewer domains than `minDomains`. */
+/**
+ * Whether a limit of pods per domain becomes too low for the running brokers. `maxSkew` is such a limit with fewer
+ * domains than `minDomains`.
+ */
 function isMaxSkewTooLow(before: KubeObject, after: KubeObject, runningBrokers: number): boolean {
   const [previous, next] = [before, after].map((pool) =>
     asMaps(at(pool, 'spec', 'template', 'pod', 'topologySpreadConstraints')),

@@ -9,7 +9,8 @@ import { topicRetentionLosses } from '../../changes/retention';
 const MANAGED_ANNOTATION = 'strimzi.io/managed';
 
 /**
- * The effects of changes to a KafkaTopic. Sources: BatchingTopicController and KubernetesHandler in topic-operator; documentation/modules/operators.
+ * The effects of changes to a KafkaTopic. Sources: BatchingTopicController and KubernetesHandler in topic-operator;
+ * documentation/modules/operators.
  */
 export const TOPIC_KIND: KnownKind = {
   describeDataLoss: (topic) =>

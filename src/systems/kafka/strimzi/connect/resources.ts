@@ -92,8 +92,8 @@ export function kafkaConnect(
 }
 
 /**
- * Strimzi's probes ask `/health`, which fails while a worker starts its tasks, and may take 10 s. With Strimzi's defaults the kubelet ends a worker that
- * needs more than 80 s to start, and there is no startup probe.
+ * Strimzi's probes ask `/health`, which fails while a worker starts its tasks, and may take 10 s. With Strimzi's
+ * defaults the kubelet ends a worker that needs more than 80 s to start, and there is no startup probe.
  */
 function livenessProbe({ alive }: ComponentPlan): object {
   const { everySeconds, timeoutSeconds, failures } = alive!;

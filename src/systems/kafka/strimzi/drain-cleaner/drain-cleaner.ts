@@ -43,8 +43,9 @@ export function installDrainCleaner(
 }
 
 /**
- * Its release and its chart set no security context, unlike those of the operator. A namespace with the level `restricted` would refuse its pods, and the
- * API server would then allow evictions without it. The image has the user 1001.
+ * Its release and its chart set no security context, unlike those of the operator. A namespace with the level
+ * `restricted` would refuse its pods, and the API server would then allow evictions without it. The image has the
+ * user 1001.
  */
 function restrictedSecurityContext(): k8s.SecurityContext {
   return { ...containerSecurity(), runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } };

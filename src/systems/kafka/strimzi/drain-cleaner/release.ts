@@ -16,10 +16,11 @@ const FILES = [
 ].map((name) => `${name}.yaml`);
 
 /**
- * Strimzi's Drain Cleaner rejects evictions of Kafka pods and marks the pods, so that the operator restarts them in its own order. The
- * PodDisruptionBudget does not change, and still applies if the webhook does not respond (failurePolicy: Ignore). Sources: install/certmanager,
- * helm-charts/helm3 and ValidatingWebhook.java at the tag 1.6.0 of https://github.com/strimzi/drain-cleaner; and 1.6.1, which is published with
- * Strimzi 1.2.0 (install/drain-cleaner). Releases are only published as archives, so the manifests are read from the tag.
+ * Strimzi's Drain Cleaner rejects evictions of Kafka pods and marks the pods, so that the operator restarts them in its
+ * own order. The PodDisruptionBudget does not change, and still applies if the webhook does not respond (failurePolicy:
+ * Ignore). Sources: install/certmanager, helm-charts/helm3 and ValidatingWebhook.java at the tag 1.6.0 of
+ * https://github.com/strimzi/drain-cleaner; and 1.6.1, which is published with Strimzi 1.2.0 (install/drain-cleaner).
+ * Releases are only published as archives, so the manifests are read from the tag.
  */
 export const DRAIN_CLEANER: CatalogueEntry = {
   name: 'strimzi-drain-cleaner',

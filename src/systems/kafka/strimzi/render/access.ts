@@ -28,7 +28,10 @@ export function strimziAccess(path: string, plan: WorkloadPlan): Access {
   };
 }
 
-/** Returns the destinations of the cluster's pods, which include the entity operator and Cruise Control. Brokers read their zone from the API server. */
+/**
+ * Returns the destinations of the cluster's pods, which include the entity operator and Cruise Control. Brokers read
+ * their zone from the API server.
+ */
 export function podConnections({ name }: WorkloadPlan): EgressSource[] {
   const labels = { [CLUSTER_LABEL]: name, 'strimzi.io/kind': 'Kafka' };
   return [{ name: 'kafka', labels, peers: [labels], usesApiServer: true, stores: [] }];

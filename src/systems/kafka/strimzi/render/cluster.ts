@@ -32,7 +32,10 @@ export function strimziCluster(
   ];
 }
 
-/** Returns a Service as with built-in objects, which selects the operator's pods. It uses port numbers, because Strimzi's ports have other names. */
+/**
+ * Returns a Service as with built-in objects, which selects the operator's pods. It uses port numbers, because
+ * Strimzi's ports have other names.
+ */
 function withBrokerSelector(plan: WorkloadPlan, service: Manifest): Manifest {
   const ports = service.spec.ports.map((port: any) => ({ ...port, targetPort: port.port }));
   return {

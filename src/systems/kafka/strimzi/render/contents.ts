@@ -4,7 +4,10 @@ import { ContentPlan, Credentials, PrincipalPlan, RightPlan, WorkloadPlan } from
 import { Manifest } from '../../../../render/builtin/manifest';
 import { topicObjectName } from '../../server/custom-resources';
 
-/** Renders a KafkaTopic. The topic's name is a separate field, because the object's name also contains the cluster's name. */
+/**
+ * Renders a KafkaTopic. The topic's name is a separate field, because the object's name also contains the cluster's
+ * name.
+ */
 export function topicResource(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {
   return {
     apiVersion: API_VERSION,

@@ -22,10 +22,11 @@ const RACK_GOAL = 'RackAwareDistribution';
 const CAPACITY_GOALS = ['ReplicaCapacity', 'DiskCapacity'];
 
 /**
- * The goals of Cruise Control if a partition may have more copies than there are zones with brokers. Strimzi's default hard goal `RackAwareGoal`
- * requires a zone for each copy. With it every rebalance would fail, new brokers would stay empty, and removed brokers would keep their data.
- * Otherwise that goal stays, because it refuses to remove the last broker of a zone that the copies need.
- * `RackAwareDistributionGoal` distributes copies evenly. The other goals are Strimzi's defaults.
+ * The goals of Cruise Control if a partition may have more copies than there are zones with brokers. Strimzi's default
+ * hard goal `RackAwareGoal` requires a zone for each copy. With it every rebalance would fail, new brokers would stay
+ * empty, and removed brokers would keep their data. Otherwise that goal stays, because it refuses to remove the last
+ * broker of a zone that the copies need. `RackAwareDistributionGoal` distributes copies evenly. The other goals are
+ * Strimzi's defaults.
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/model/cruisecontrol/CruiseControlConfiguration.java
  */
 function goalsForFewZones(
@@ -59,8 +60,8 @@ function goalsForFewZones(
 }
 
 /**
- * Resources of the entity operator. Its JVMs use half of the memory. Strimzi sets no resources by default, and pods without requests are evicted
- * first.
+ * Resources of the entity operator. Its JVMs use half of the memory. Strimzi sets no resources by default, and pods
+ * without requests are evicted first.
  */
 const ENTITY_OPERATOR_RESOURCES = { cpuMillis: 100, memoryBytes: 512 * 1024 * 1024 };
 /** Resources of Cruise Control, which keeps the load of all partitions for one hour in memory. */
@@ -70,9 +71,9 @@ const CRUISE_CONTROL_RESOURCES = { cpuMillis: 100, memoryBytes: 1024 * 1024 * 10
 export const POOLS_ANNOTATION = 'cdk8s-data/pools';
 
 /**
- * Renders the Kafka resource, with all settings that don't belong to a pool. Strimzi reports a changed pool as observed before it restarts the pool's
- * nodes. The hash of the pools in the Kafka resource makes it change too, so that its status shows when all restarts are complete. GitOps tools wait
- * for that.
+ * Renders the Kafka resource, with all settings that don't belong to a pool. Strimzi reports a changed pool as observed
+ * before it restarts the pool's nodes. The hash of the pools in the Kafka resource makes it change too, so that its
+ * status shows when all restarts are complete. GitOps tools wait for that.
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/cluster-operator/src/main/java/io/strimzi/operator/cluster/operator/assembly/KafkaReconciler.java
  */
 export function kafkaResource(

@@ -24,7 +24,8 @@ export function strimziListeners(path: string, plan: WorkloadPlan): any[] {
       authentication: AUTHENTICATION[endpoint.credentials],
       configuration: exposed.length > 0 ? externalConfiguration(path, plan, exposed) : internalConfiguration(plan),
       name: port.name,
-      // Strimzi's own policy would allow all clients. This limits it to the cluster's pods, and each client gets a separate policy.
+      // Strimzi's own policy would allow all clients. This limits it to the cluster's pods, and each client gets a
+      // separate policy.
       networkPolicyPeers:
         exposed.length > 0
           ? undefined

@@ -81,7 +81,10 @@ export function checkUserName(path: string, plan: WorkloadPlan, user: string): v
   }
 }
 
-/** Checks the longest names that Strimzi derives: host names, labels, Services, and the common name of the topic operator's certificate. */
+/**
+ * Checks the longest names that Strimzi derives: host names, labels, Services, and the common name of the topic
+ * operator's certificate.
+ */
 export function checkStrimziNames(path: string, plan: WorkloadPlan): void {
   checkWorkloadName(path, plan);
   const certificate = `${plan.name}-entity-topic-operator`;

@@ -11,15 +11,18 @@ import { byteQuantity } from '../../../../render/builtin/quantity';
 export const API_VERSION = 'kafka.strimzi.io/v1';
 
 /**
- * The node IDs of the pools. Brokers start at 0, as with built-in objects, and controllers at an ID that no broker reaches. According to Strimzi's
- * documentation, IDs above 999 need further settings.
+ * The node IDs of the pools. Brokers start at 0, as with built-in objects, and controllers at an ID that no broker
+ * reaches. According to Strimzi's documentation, IDs above 999 need further settings.
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/modules/configuring/proc-managing-node-pools-ids.adoc
  */
 const FIRST_CONTROLLER_ID = 900;
 const CONTROLLER_IDS = `[${FIRST_CONTROLLER_ID}-999]`,
   BROKER_IDS = `[0-${FIRST_CONTROLLER_ID - 1}]`;
 
-/** Returns the roles of a component's nodes: members of the quorum are controllers, and components with partitions are brokers. */
+/**
+ * Returns the roles of a component's nodes: members of the quorum are controllers, and components with partitions are
+ * brokers.
+ */
 export function nodeRoles(plan: WorkloadPlan, component: ComponentPlan): string[] {
   const inGroup = (votes: boolean) =>
     plan.groups.some((group) => (group.votes ?? false) === votes && group.components.includes(component.name));
@@ -70,7 +73,8 @@ function formatHeapSize(heapBytes: number): string {
 }
 
 /**
- * Returns a volume of the pool. By default Strimzi keeps claims when the Kafka resource is deleted; `deleteClaim` changes that if `retain` is false.
+ * Returns a volume of the pool. By default Strimzi keeps claims when the Kafka resource is deleted; `deleteClaim`
+ * changes that if `retain` is false.
  */
 function jbodVolume(volume: VolumePlan, id: number, defaultStorageClass?: string): any {
   const common = { id, kraftMetadata: id === 0 ? 'shared' : undefined };

@@ -32,7 +32,9 @@ type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<
 >;
 type ContainerTemplate = Pick<k8s.Container, 'env' | 'securityContext' | 'volumeMounts'>;
 
-/** The security context for the pod security level `restricted`. Strimzi only sets it if its operator is configured to. */
+/**
+ * The security context for the pod security level `restricted`. Strimzi only sets it if its operator is configured to.
+ */
 const RESTRICTED_SECURITY_CONTEXT: k8s.SecurityContext = {
   allowPrivilegeEscalation: false,
   capabilities: { drop: ['ALL'] },
@@ -50,7 +52,10 @@ const MOUNT_LIMIT: MountLimit = {
 /** The sources in AdditionalVolume.java. The API server would drop others. */
 const VOLUME_TYPES = ['configMap', 'csi', 'emptyDir', 'image', 'persistentVolumeClaim', 'secret'];
 
-/** Checks the user's volumes, init containers, pull policy and ServiceAccount. It may warn, so it is called once for a construct. */
+/**
+ * Checks the user's volumes, init containers, pull policy and ServiceAccount. It may warn, so it is called once for a
+ * construct.
+ */
 export function checkPodOptions(path: string, site: SitePlan, pod: PodPlan | undefined): void {
   checkMountLimit(path, site, pod, MOUNT_LIMIT);
   refusePodFields(path, pod, ['addedInitContainers'], {
@@ -95,8 +100,8 @@ export function containerTemplate(pod: PodPlan | undefined): ContainerTemplate {
 }
 
 /**
- * Returns the pod template of a pool. It contains the placement, which Strimzi does not define itself. `scales`: whether the number of nodes may
- * change.
+ * Returns the pod template of a pool. It contains the placement, which Strimzi does not define itself. `scales`:
+ * whether the number of nodes may change.
  */
 export function nodePoolTemplate(
   path: string,
@@ -147,9 +152,10 @@ export function checkPodAdditions(path: string, component: ComponentPlan): void 
 }
 
 /**
- * A topology constraint over zones that does not depend on the number of brokers. Built-in objects limit the pods in a zone by `maxSkew`, so the
- * limit changes with the number. Strimzi restarts brokers for a changed template before it drains removed brokers. With the new, lower
- * limit, a restarted broker would find no place in its zone, and the drain would never start.
+ * A topology constraint over zones that does not depend on the number of brokers. Built-in objects limit the pods in a
+ * zone by `maxSkew`, so the limit changes with the number. Strimzi restarts brokers for a changed template before it
+ * drains removed brokers. With the new, lower limit, a restarted broker would find no place in its zone, and the drain
+ * would never start.
  */
 function withFixedMaxSkew(
   { site }: WorkloadPlan,
@@ -159,7 +165,9 @@ function withFixedMaxSkew(
   return { ...constraint, maxSkew: 1, minDomains: constraint.minDomains && site.zones.length };
 }
 
-/** Returns the user's additions in the form of Strimzi's templates, merged with the library's affinity and annotations. */
+/**
+ * Returns the user's additions in the form of Strimzi's templates, merged with the library's affinity and annotations.
+ */
 export function podTemplateAdditions(
   pod: PodPlan | undefined,
   libraryAffinity?: k8s.Affinity,

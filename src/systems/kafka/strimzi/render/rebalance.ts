@@ -4,9 +4,10 @@ import { WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
 
 /**
- * The template for automatic rebalances when brokers are added or removed. It is a KafkaRebalance that does nothing itself; Strimzi copies it for
- * each rebalance. Without a declared speed there is no throttle, because Cruise Control sets and removes throttles for each batch, which then takes
- * 10 s or more. https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/modules/cruise-control/proc-automating-rebalances.adoc
+ * The template for automatic rebalances when brokers are added or removed. It is a KafkaRebalance that does nothing
+ * itself; Strimzi copies it for each rebalance. Without a declared speed there is no throttle, because Cruise Control
+ * sets and removes throttles for each batch, which then takes 10 s or more.
+ * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/documentation/modules/cruise-control/proc-automating-rebalances.adoc
  */
 export function rebalanceTemplate(plan: WorkloadPlan): Manifest[] {
   if (!plan.spread) return [];

@@ -1,7 +1,8 @@
 import { refuse } from '../../../../core/guarantees/message';
 
 /**
- * Prefixes of settings that Strimzi sets itself and silently removes from `config`, and the exceptions that users may set.
+ * Prefixes of settings that Strimzi sets itself and silently removes from `config`, and the exceptions that users may
+ * set.
  * https://github.com/strimzi/strimzi-kafka-operator/blob/1.2.0/api/src/main/java/io/strimzi/api/kafka/model/kafka/KafkaClusterSpec.java
  */
 const FORBIDDEN_PREFIXES = [

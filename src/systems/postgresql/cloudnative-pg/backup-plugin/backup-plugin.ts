@@ -11,8 +11,9 @@ import { CloudNativePgProps } from '../props';
 import { resolveChartVersion, sharedPodValues } from '../values';
 
 /**
- * The operator promotes no standby of a cluster with backups while the plugin does not answer (Reconcile in internal/controller/cluster_controller.go).
- * So a pod of the plugin is replaced 5 s after its node is marked as lost, instead of Kubernetes' default of 300 s.
+ * The operator promotes no standby of a cluster with backups while the plugin does not answer (Reconcile in
+ * internal/controller/cluster_controller.go). So a pod of the plugin is replaced 5 s after its node is marked as lost,
+ * instead of Kubernetes' default of 300 s.
  */
 const TOLERATIONS = ['not-ready', 'unreachable'].map((taint): k8s.Toleration => ({
   effect: 'NoExecute',
@@ -22,15 +23,17 @@ const TOLERATIONS = ['not-ready', 'unreachable'].map((taint): k8s.Toleration => 
 }));
 
 /**
- * With an election only the leader listens, and another pod needs half a minute to take over. The plugin has no state, and
- * all its pods write the same Roles (internal/controller/objectstore_controller.go).
+ * With an election only the leader listens, and another pod needs half a minute to take over. The plugin has no state,
+ * and all its pods write the same Roles (internal/controller/objectstore_controller.go).
  */
 const NO_LEADER_ELECTION = ['--leader-elect=false'];
 
 /** A label of the plugin's pods in its chart. */
 const CHART_LABELS = { 'app.kubernetes.io/name': 'plugin-barman-cloud' };
 
-/** Installs the plugin in the same way as its operator: with the same namespace, registry, placement and number of pods. */
+/**
+ * Installs the plugin in the same way as its operator: with the same namespace, registry, placement and number of pods.
+ */
 export function installBackupPlugin(
   operator: Construct,
   version: string,

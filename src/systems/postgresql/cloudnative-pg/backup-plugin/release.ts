@@ -2,8 +2,9 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
 import { CHART_REPOSITORY } from '../release';
 
 /**
- * The Barman Cloud plugin of CloudNativePG, which adds a container to each instance that copies backups and WAL to an object store. It must run in the
- * operator's namespace. Sources: manifest.yaml, Taskfile.yml and web/docs/installation.mdx at the tag v0.15.0 of
+ * The Barman Cloud plugin of CloudNativePG, which adds a container to each instance that copies backups and WAL to an
+ * object store. It must run in the operator's namespace. Sources: manifest.yaml, Taskfile.yml and
+ * web/docs/installation.mdx at the tag v0.15.0 of
  * https://github.com/cloudnative-pg/plugin-barman-cloud, and `kubeVersion` of its chart 0.7.0.
  */
 export const BACKUP_PLUGIN: CatalogueEntry = {

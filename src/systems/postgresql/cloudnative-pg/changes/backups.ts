@@ -63,7 +63,10 @@ const ENCRYPTION_FIELDS = [
   'configuration.wal.archiveAdditionalCommandArgs',
 ];
 
-/** The effect of a new location depends on whether clusters archive to the store, follow it as replicas, or are only restored from it. */
+/**
+ * The effect of a new location depends on whether clusters archive to the store, follow it as replicas, or are only
+ * restored from it.
+ */
 function locationConsequences(change: SpecChange, objects: KubeObject[]): Consequence[] {
   const { name, namespace } = objectNameOf(change.after);
   const refersToStore = (plugin: unknown) => at(plugin, 'parameters', 'barmanObjectName') === name;

@@ -10,8 +10,9 @@ import { isGrantsRole } from '../../identity';
 import { CLOSED_SCHEMA } from '../render/closed-start';
 
 /**
- * The effects of changes to a Cluster. Sources: rolling_update.md, storage.md, bootstrap.md, replication.md and declarative_role_management.md in
- * docs/src; validateClusterChanges in internal/webhook/v1; findDeletableInstance in internal/controller.
+ * The effects of changes to a Cluster. Sources: rolling_update.md, storage.md, bootstrap.md, replication.md and
+ * declarative_role_management.md in docs/src; validateClusterChanges in internal/webhook/v1; findDeletableInstance in
+ * internal/controller.
  */
 export const CLUSTER: KnownKind = {
   describeDataLoss: () => 'its PVCs are deleted with it, because it owns them, and only backups stay: keep it',
@@ -104,7 +105,9 @@ function bootstrapConsequences(change: SpecChange): Consequence[] {
       );
 }
 
-/** Returns `bootstrap` without the statements of closed-start.ts, which are added and removed together with `backup`. */
+/**
+ * Returns `bootstrap` without the statements of closed-start.ts, which are added and removed together with `backup`.
+ */
 function withoutClosedStart(bootstrap: Fields | undefined): Fields | undefined {
   const { postInitSQL: statements, ...initdb } = asMap(bootstrap?.initdb);
   return Array.isArray(statements) &&

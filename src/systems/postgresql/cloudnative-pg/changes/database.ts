@@ -21,7 +21,10 @@ const IMMUTABLE_FIELDS = [
 ];
 const RECLAIM_POLICY_FIELD = 'databaseReclaimPolicy';
 
-/** The effects of changes to a Database. Sources: docs/src/declarative_database_management.md and api/v1/database_types.go. */
+/**
+ * The effects of changes to a Database. Sources: docs/src/declarative_database_management.md and
+ * api/v1/database_types.go.
+ */
 export const DATABASE: KnownKind = {
   describeDataLoss: (database) =>
     isDroppedWithObject(database)
@@ -53,7 +56,10 @@ export const DATABASE: KnownKind = {
   ]),
 };
 
-/** The API server compares a field with its old value only if it had one. A provider that is added for the same locale does not change the sort order. */
+/**
+ * The API server compares a field with its old value only if it had one. A provider that is added for the same locale
+ * does not change the sort order.
+ */
 function immutableFieldConsequences(change: SpecChange): Consequence[] {
   const provider = 'localeProvider';
   const [previous, next] = change.values(provider);

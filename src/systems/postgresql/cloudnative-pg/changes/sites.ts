@@ -6,7 +6,10 @@ import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { parseDemotionToken } from '../../sites/demotion-token';
 import { STATE_ANNOTATION } from '../render/sites';
 
-/* The effects of changes to the role of a Cluster. Sources: docs/src/replica_cluster.md, and verifyPromotionToken in internal/management/controller. */
+/*
+ * The effects of changes to the role of a Cluster. Sources: docs/src/replica_cluster.md, and verifyPromotionToken in
+ * internal/management/controller.
+ */
 
 const TOKEN_FIELD = 'replica.promotionToken';
 const CLONE_AGAIN_REMEDY = 'clone it again, as docs/postgresql/two-sites.md describes';
@@ -82,7 +85,10 @@ function promotionConsequences(change: SpecChange): Consequence[] {
       );
 }
 
-/** A comparison of two commits can't show whether a token was used before, so the message gives the reviewer the time of the token. */
+/**
+ * A comparison of two commits can't show whether a token was used before, so the message gives the reviewer the time of
+ * the token.
+ */
 function describeTokenOrigin(token: unknown): string {
   const time = parseDemotionToken(token)?.timeOfLatestCheckpoint;
   return time
@@ -160,7 +166,10 @@ function failsOverToPrimary({ before, after }: SpecChange): boolean {
   return hadPrimary && findPairState(after) === PairState.FAILOVER;
 }
 
-/** Whether a change of `bootstrap` only results from the role of the site. That is not so for a `restore` that is added to a primary. */
+/**
+ * Whether a change of `bootstrap` only results from the role of the site. That is not so for a `restore` that is added
+ * to a primary.
+ */
 export function isBootstrapSetBySiteRole({ before, after }: SpecChange): boolean {
   return (
     isCloneOfOtherSite(after) ||

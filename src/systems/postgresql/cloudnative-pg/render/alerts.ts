@@ -16,7 +16,10 @@ const PRIMARY_SITE_ALERTS = [
   'PostgresStandbyBehind',
 ];
 
-/** A range that has two samples of a counter at any usual scrape interval, although the instances cache their queries for 30 s. */
+/**
+ * A range that has two samples of a counter at any usual scrape interval, although the instances cache their queries
+ * for 30 s.
+ */
 const MIN_RANGE_SECONDS = 150;
 
 type Alert = Omit<AlertPlan, 'runbook'>;
@@ -39,7 +42,10 @@ export function cloudNativePgAlerts(plan: WorkloadPlan, runbooks = RUNBOOKS): Al
   return siteAlerts.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` }));
 }
 
-/** Returns the expression for the number of connected standbys. The operator's metric also counts the readers of logical slots, such as captures. */
+/**
+ * Returns the expression for the number of connected standbys. The operator's metric also counts the readers of logical
+ * slots, such as captures.
+ */
 export function connectedStandbys(pods: string): string {
   const readers = `cnpg_pg_replication_slots_active${pods.replace('}', ',slot_type="logical"}')} and on (pod) cnpg_pg_replication_in_recovery${pods} == 0`;
   return `max(cnpg_pg_replication_streaming_replicas${pods}) - (sum(${readers}) or vector(0))`;

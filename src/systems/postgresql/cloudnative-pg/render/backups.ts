@@ -67,7 +67,8 @@ export function resolveCloudIdentity(path: string, { backup, restore, pair }: Wo
   }
   const ownSite = backupIdentity ?? restoreIdentity ?? {};
   const otherSite = pair?.otherStore.identity;
-  // A ServiceAccount has one identity of each provider. With the same provider, that of this site reads the other store.
+  // A ServiceAccount has one identity of each provider. With the same provider, that of this site reads the other
+  // store.
   return otherSite
     ? {
         annotations: { ...otherSite.annotations, ...ownSite.annotations },
@@ -148,7 +149,10 @@ function parallelWalFiles({ backup }: WorkloadPlan, part: string): number | unde
   return part === BACKUP_STORE ? backup?.parallelWalUploads : undefined;
 }
 
-/** Returns the fields for uploads of full backups and of the WAL. The plugin has no field for the KMS key, so it is an argument of Barman. */
+/**
+ * Returns the fields for uploads of full backups and of the WAL. The plugin has no field for the KMS key, so it is an
+ * argument of Barman.
+ */
 function uploadFields({ kind, kmsKeyArn }: ObjectStoreRequest): { data: object; wal: object } {
   if (kind === ObjectStoreKind.GCS) {
     return { data: { additionalCommandArgs: [BACKUP_CONNECTION, SMALL_ARCHIVES] }, wal: {} };

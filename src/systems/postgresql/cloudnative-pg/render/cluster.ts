@@ -112,27 +112,35 @@ export function clusterResource(
 }
 
 /**
- * A frozen server ignores SIGTERM, and its sessions hang until it is killed, also after a failover. By default the kubelet waits for the whole `stopDelay`
- * after a failed liveness probe.
+ * A frozen server ignores SIGTERM, and its sessions hang until it is killed, also after a failover. By default the
+ * kubelet waits for the whole `stopDelay` after a failed liveness probe.
  */
 const PROBES = { liveness: { terminationGracePeriodSeconds: 30 } };
 
-/** The operator loads the library only if one of its settings is declared, and otherwise drops the extension. This is the default value. */
+/**
+ * The operator loads the library only if one of its settings is declared, and otherwise drops the extension. This is
+ * the default value.
+ */
 const STAT_STATEMENTS_SETTINGS = { 'pg_stat_statements.track': 'top' };
 
 /**
- * A new primary commits nothing until a standby follows it, and by default a standby tries to connect every 5 s. A site that follows another one keeps that
- * default, because it asks the store for the next file at this interval all the time.
+ * A new primary commits nothing until a standby follows it, and by default a standby tries to connect every 5 s. A site
+ * that follows another one keeps that default, because it asks the store for the next file at this interval all the
+ * time.
  */
 const QUICK_RECONNECTION = { wal_retrieve_retry_interval: '500ms' };
 
-/** With these, standbys keep a copy of each failover slot. The operator's `wal_level` is `logical`. https://cloudnative-pg.io/docs/1.30/replication */
+/**
+ * With these, standbys keep a copy of each failover slot. The operator's `wal_level` is `logical`.
+ * https://cloudnative-pg.io/docs/1.30/replication
+ */
 const FAILOVER_SLOTS = { highAvailability: { enabled: true, synchronizeLogicalDecoding: true } };
 const SLOT_SYNC_SETTINGS = { hot_standby_feedback: 'on', sync_replication_slots: 'on' };
 
 /**
- * A standby is promoted when it finds the lease of the primary released, or unchanged for its duration. By default it looks every 2 s, and waits 15 s.
- * That time lets a primary finish its archive. It is shortened only if a standby has each commit, and no other site depends on the archive.
+ * A standby is promoted when it finds the lease of the primary released, or unchanged for its duration. By default it
+ * looks every 2 s, and waits 15 s. That time lets a primary finish its archive. It is shortened only if a standby has
+ * each commit, and no other site depends on the archive.
  */
 function primaryLease(plan: WorkloadPlan): object {
   if (synchronousReplication(plan) === undefined || plan.pair) {
@@ -157,14 +165,20 @@ function inheritedMetadata(labels: Record<string, string>, annotations?: Record<
   return orNone(labels) || annotations ? { annotations, labels: orNone(labels) } : undefined;
 }
 
-/** With `failoverQuorum` the operator promotes a standby only if it is sure to have all acknowledged commits. https://cloudnative-pg.io/docs/1.30/failover */
+/**
+ * With `failoverQuorum` the operator promotes a standby only if it is sure to have all acknowledged commits.
+ * https://cloudnative-pg.io/docs/1.30/failover
+ */
 function synchronousReplication({ groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan): object | undefined {
   return acknowledgedBy === 1
     ? undefined
     : { dataDurability: 'required', failoverQuorum: true, method: 'any', number: acknowledgedBy - 1 };
 }
 
-/** By default the operator only prefers different nodes, so the primary and its only synchronous standby could share one. */
+/**
+ * By default the operator only prefers different nodes, so the primary and its only synchronous standby could share
+ * one.
+ */
 function placementFields(plan: WorkloadPlan, server: ComponentPlan): object {
   const { nodeSelector, tolerations } = podSpecAdditions(server.pod);
   const requiresSeparateNodes = server.placement?.some((one) => one.over === Domain.HOST && one.hard);

@@ -5,7 +5,10 @@ import { objectMetadata } from '../../../../render/builtin/manifest';
 import { partName } from '../../../../render/builtin/names';
 import { DISK_WRITE_EVENTS } from '../../monitoring/alerts';
 
-/* The metrics that the alerts need, and that the operator's default queries lack. https://cloudnative-pg.io/docs/1.30/monitoring#user-defined-metrics */
+/*
+ * The metrics that the alerts need, and that the operator's default queries lack.
+ * https://cloudnative-pg.io/docs/1.30/monitoring#user-defined-metrics
+ */
 
 const CONFIG_MAP_KEY = 'queries';
 
@@ -29,7 +32,10 @@ function queriesByConfigMap(plan: WorkloadPlan): Record<string, string> {
   };
 }
 
-/** The field `monitoring` of the Cluster. The operator would add its default queries, which GitOps tools report as a difference. */
+/**
+ * The field `monitoring` of the Cluster. The operator would add its default queries, which GitOps tools report as a
+ * difference.
+ */
 export function queryReferences(plan: WorkloadPlan): object | undefined {
   if (!plan.monitoring) return undefined;
   const names = ['cnpg-default-monitoring', ...Object.keys(queriesByConfigMap(plan))];

@@ -5,7 +5,10 @@ import { majorOf } from '../../../../core/props/version';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { hasBuiltinLocale, localeProvider } from '../../setup/locale';
 
-/** Renders a Database. If the object is deleted, the database stays. https://cloudnative-pg.io/docs/1.30/declarative_database_management */
+/**
+ * Renders a Database. If the object is deleted, the database stays.
+ * https://cloudnative-pg.io/docs/1.30/declarative_database_management
+ */
 export function databaseResource(
   plan: WorkloadPlan,
   { name, owner, extensions = [], settings: { locale } = {} }: ContentPlan,

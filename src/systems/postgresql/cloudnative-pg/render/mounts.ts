@@ -3,7 +3,10 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { PodPlan } from '../../../../core/plan';
 import { MountLimit, withSupportedMounts } from '../../../../render/builtin/volumes/pod-mounts';
 
-/** The only folder into which the operator mounts Secrets and ConfigMaps: ProjectedVolumeDirectory in its package postgres. */
+/**
+ * The only folder into which the operator mounts Secrets and ConfigMaps: ProjectedVolumeDirectory in its package
+ * postgres.
+ */
 const PROJECTED_PATH = '/projected';
 
 /** A projected volume has subfolders only for keys that it lists. */

@@ -6,7 +6,9 @@ export const API_VERSION = 'postgresql.cnpg.io/v1';
 /* The operator's labels: https://cloudnative-pg.io/docs/1.30/labels_annotations */
 export const POOLER_LABEL = 'cnpg.io/poolerName';
 
-/** Selects all pods that the operator creates for a cluster: instances, the Jobs that fill their volumes, and poolers. */
+/**
+ * Selects all pods that the operator creates for a cluster: instances, the Jobs that fill their volumes, and poolers.
+ */
 export function clusterLabels({ name }: WorkloadPlan): Record<string, string> {
   return { 'cnpg.io/cluster': name };
 }

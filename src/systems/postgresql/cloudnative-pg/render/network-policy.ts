@@ -10,7 +10,10 @@ import { namespacePeer } from '../../../../render/builtin/networking/network-pol
 import { CAPTURES, HEARTBEAT, IMPORT, PORT, SERVER, SETUP } from '../../identity';
 import { OPERATOR_LABELS } from '../values';
 
-/** The port on which an instance reports its state to the operator and to the other instances. https://cloudnative-pg.io/docs/1.30/networking */
+/**
+ * The port on which an instance reports its state to the operator and to the other instances.
+ * https://cloudnative-pg.io/docs/1.30/networking
+ */
 const STATUS_PORT = 8000;
 
 /** Admits the cluster's own pods, the operator, its Jobs and Prometheus. Grants add policies for clients. */
@@ -58,7 +61,9 @@ export function clusterNetworkPolicy(
   };
 }
 
-/** Returns the destinations of the cluster's pods. Instances and poolers read their configuration from the API server. */
+/**
+ * Returns the destinations of the cluster's pods. Instances and poolers read their configuration from the API server.
+ */
 export function podConnections(plan: WorkloadPlan): EgressSource[] {
   const labels = clusterLabels(plan);
   return [{ name: SERVER, labels, peers: [labels], usesApiServer: true, stores: backupStores(plan) }];

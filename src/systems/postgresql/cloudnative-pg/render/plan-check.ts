@@ -11,7 +11,10 @@ import { SYSTEM } from '../../identity';
 /** validateName in internal/webhook/v1/cluster_webhook.go */
 const MAX_NAME_LENGTH = 50;
 
-/** Settings that the operator's webhook refuses, besides those that the engine refuses: FixedConfigurationParameters in pkg/postgres/configuration.go. */
+/**
+ * Settings that the operator's webhook refuses, besides those that the engine refuses: FixedConfigurationParameters in
+ * pkg/postgres/configuration.go.
+ */
 const FIXED_SETTINGS = new RegExp(
   `^(${[
     'allow_system_table_mods',
@@ -31,7 +34,10 @@ const FIXED_SETTINGS = new RegExp(
   ].join('|')})$`,
 );
 
-/** Rejects parts of a plan that CloudNativePG does not support. `lacksPlugin`: whether the operator is known to have no backup plugin. */
+/**
+ * Rejects parts of a plan that CloudNativePG does not support. `lacksPlugin`: whether the operator is known to have no
+ * backup plugin.
+ */
 export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean): void {
   const reject = (complaint: Omit<InvalidValue, 'path'> | Omit<Problem, 'path'>) => refuse({ path, ...complaint });
   if (plan.system !== SYSTEM) {
@@ -112,7 +118,9 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
   checkRestore(path, plan);
 }
 
-/** The operator does not archive into a folder that contains another cluster's WAL, and then never starts the cluster. */
+/**
+ * The operator does not archive into a folder that contains another cluster's WAL, and then never starts the cluster.
+ */
 function checkRestore(path: string, { name, backup, restore }: WorkloadPlan): void {
   if (!backup || restore?.source !== name) return;
   const [to, from] = [backup.store, restore.store].map(({ kind, endpoint, account, bucket, path: folder }) =>

@@ -20,13 +20,17 @@ import { POOLER } from '../../identity';
 const DEFAULT_PARAMETERS = {
   // By default it waits 15 s after a failed login, which each fail-over causes.
   server_login_retry: '1',
-  // By default the kernel keeps a connection to a lost node for a quarter of an hour or more. These settings end it after 30 s.
+  // By default the kernel keeps a connection to a lost node for a quarter of an hour or more. These settings end it
+  // after 30 s.
   tcp_keepidle: '15',
   tcp_keepintvl: '5',
   tcp_user_timeout: '30000',
 };
 
-/** A frozen PgBouncer passes the operator's readiness probe, which only connects. Its metrics page queries the admin console, which does not depend on PostgreSQL. */
+/**
+ * A frozen PgBouncer passes the operator's readiness probe, which only connects. Its metrics page queries the admin
+ * console, which does not depend on PostgreSQL.
+ */
 const LIVENESS_PROBE: k8s.Probe = {
   failureThreshold: 4,
   httpGet: { path: '/metrics', port: 9127 },
@@ -36,7 +40,10 @@ const LIVENESS_PROBE: k8s.Probe = {
   timeoutSeconds: 5,
 };
 
-/** Renders the Pooler, and the PDB that the operator does not create for it. https://cloudnative-pg.io/docs/1.30/connection_pooling */
+/**
+ * Renders the Pooler, and the PDB that the operator does not create for it.
+ * https://cloudnative-pg.io/docs/1.30/connection_pooling
+ */
 export function poolerObjects(path: string, plan: WorkloadPlan, principals: () => PrincipalPlan[]): Manifest[] {
   const pooler = plan.components.find(({ name }) => name === POOLER);
   if (!pooler) return [];

@@ -5,7 +5,10 @@ import { CREATORS, DECLARED_USERS, SETUP_ROLE } from '../../identity';
 const canLogIn = ({ credentials }: PrincipalPlan) => credentials !== Credentials.NONE;
 const createsDatabases = ({ memberOf = [] }: PrincipalPlan) => memberOf.includes(CREATORS);
 
-/** Renders the managed roles, each after the roles that it is a member of. The defaults are written too, because Argo CD otherwise reports a difference. */
+/**
+ * Renders the managed roles, each after the roles that it is a member of. The defaults are written too, because Argo CD
+ * otherwise reports a difference.
+ */
 export function managedRoles(principals: PrincipalPlan[]): { readonly name: string }[] {
   return [...principals]
     .sort((a, b) => creationOrder(a) - creationOrder(b))
@@ -30,8 +33,9 @@ function creationOrder(principal: PrincipalPlan): number {
 }
 
 /**
- * Renders the lines of pg_hba.conf, which come before the operator's last line that accepts any password. The operator ignores a role that was removed from
- * the list, so the role would keep its login. It also keeps its group, by which it is rejected.
+ * Renders the lines of pg_hba.conf, which come before the operator's last line that accepts any password. The operator
+ * ignores a role that was removed from the list, so the role would keep its login. It also keeps its group, by which it
+ * is rejected.
  */
 export function hostRules(principals: PrincipalPlan[], { encrypted }: EndpointPlan): string[] {
   const users = userLoginNames(principals);
@@ -57,8 +61,8 @@ export function hostRules(principals: PrincipalPlan[], { encrypted }: EndpointPl
 }
 
 /**
- * Renders the lines of PgBouncer's file of the same format. It would give a removed user one of its open connections to the server. It can't match groups,
- * so it accepts only the declared users.
+ * Renders the lines of PgBouncer's file of the same format. It would give a removed user one of its open connections to
+ * the server. It can't match groups, so it accepts only the declared users.
  */
 export function poolerHostRules(principals: PrincipalPlan[], { encrypted }: EndpointPlan): string[] {
   const users = userLoginNames(principals);

@@ -2,9 +2,15 @@ import { BACKUP_STORE, externalCluster, OTHER_SITE_STORE } from './backups';
 import { PairState, SitePairPlan, WorkloadPlan } from '../../../../core/plan';
 import { SETUP_ROLE } from '../../identity';
 
-/* The distributed topology, through the stores alone: https://cloudnative-pg.io/docs/1.30/replica_cluster#distributed-topology */
+/*
+ * The distributed topology, through the stores alone:
+ * https://cloudnative-pg.io/docs/1.30/replica_cluster#distributed-topology
+ */
 
-/** The annotation of the Cluster with the `PairState`. `check` needs it, because the fields of one site don't show the role of the other. */
+/**
+ * The annotation of the Cluster with the `PairState`. `check` needs it, because the fields of one site don't show the
+ * role of the other.
+ */
 export const STATE_ANNOTATION = 'cdk8s-data/sites';
 
 export function siteAnnotations({ pair }: WorkloadPlan): Record<string, string> {
@@ -17,7 +23,11 @@ interface BootstrapFields {
   readonly externalClusters?: object[];
 }
 
-/** Adds the role of the site to the bootstrap fields of a single cluster. A site that was cloned from the other keeps that bootstrap after its promotion, so it is never initialized empty: if it is lost and applied again, the plugin refuses the clone, because the site's folder already contains WAL. */
+/**
+ * Adds the role of the site to the bootstrap fields of a single cluster. A site that was cloned from the other keeps
+ * that bootstrap after its promotion, so it is never initialized empty: if it is lost and applied again, the plugin
+ * refuses the clone, because the site's folder already contains WAL.
+ */
 export function withSiteRole(plan: WorkloadPlan, origin: BootstrapFields): object {
   const { pair } = plan;
   if (!pair) return origin;
@@ -44,14 +54,16 @@ export function withSiteRole(plan: WorkloadPlan, origin: BootstrapFields): objec
 function replicationSource({ ownName, otherName, isPrimary, state, isOtherStoreLost }: SitePairPlan): string {
   // A promotion asks the source for several files, and waits for each answer.
   if (isOtherStoreLost) return ownName;
-  // PostgreSQL refuses to start if it finds a timeline from which it has diverged, so the rows that only the lost site has could not be read.
+  // PostgreSQL refuses to start if it finds a timeline from which it has diverged, so the rows that only the lost site
+  // has could not be read.
   if (state === PairState.FAILOVER && !isPrimary) return ownName;
   return otherName;
 }
 
 /**
- * Each site has another password for the setup Job. The operator sets that of the Secret `<cluster>-app` only when the Secret changes or the instance
- * starts. It sets that of a managed role whenever the role has changed, as it has after a move to the other site and back.
+ * Each site has another password for the setup Job. The operator sets that of the Secret `<cluster>-app` only when the
+ * Secret changes or the instance starts. It sets that of a managed role whenever the role has changed, as it has after
+ * a move to the other site and back.
  */
 export function withSetupPassword({ pair, name }: WorkloadPlan, roles: { readonly name: string }[]): object[] {
   return roles.map((role) =>

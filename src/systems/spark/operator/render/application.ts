@@ -11,8 +11,9 @@ import { cpuQuantity } from '../../../../render/builtin/quantity';
 import { cleanupAndStartCommand, EARLIER_EXECUTORS, SCRIPT_VARIABLES } from '../../start';
 
 /*
- * The spec of a SparkApplication: api/v1beta2/sparkapplication_types.go and internal/controller/sparkapplication/submission.go at the tag v2.5.2.
- * The pods are described by templates, which Spark reads, and not by the fields that the operator's webhook applies.
+ * The spec of a SparkApplication: api/v1beta2/sparkapplication_types.go and
+ * internal/controller/sparkapplication/submission.go at the tag v2.5.2. The pods are described by templates, which
+ * Spark reads, and not by the fields that the operator's webhook applies.
  */
 
 type Fields = Record<string, unknown>;
@@ -31,7 +32,10 @@ const SETTINGS_WITH_FIELDS =
 const RUN_FIELD = "metadata.labels['sparkoperator.k8s.io/app-name']";
 /** The pause before the first new submission. The operator multiplies it by the number of submissions. */
 const RETRY_SECONDS = 10;
-/** The pause for a stream. It is short, because a stream is submitted again without a limit, and only a change resets the number of submissions. */
+/**
+ * The pause for a stream. It is short, because a stream is submitted again without a limit, and only a change resets
+ * the number of submissions.
+ */
 const STREAM_RETRY_SECONDS = 1;
 
 /** Returns the spec of a SparkApplication, or the template of a scheduled one. */
@@ -98,7 +102,8 @@ function sparkPodSpec(
     coreLimit: cpuLimitMillis === undefined ? undefined : cpuQuantity(cpuLimitMillis),
     coreRequest: cpuQuantity(cpuMillis),
     cores,
-    // The operator copies the labels of the resource to the pods, and GitOps tools may change those. These replace them, so network policies still match.
+    // The operator copies the labels of the resource to the pods, and GitOps tools may change those. These replace
+    // them, so network policies still match.
     labels: selectorLabels(plan, name),
     memory: settings[`spark.${name}.memory`],
     memoryOverhead: settings[`spark.${name}.memoryOverhead`],
@@ -108,8 +113,9 @@ function sparkPodSpec(
 }
 
 /**
- * Returns the pod template. The operator finds Spark's container by its name. Of the library's scripts, the driver only keeps the clean-up: the operator
- * makes the SparkApplication a second owner of the executors, so Kubernetes does not delete them with their driver.
+ * Returns the pod template. The operator finds Spark's container by its name. Of the library's scripts, the driver only
+ * keeps the clean-up: the operator makes the SparkApplication a second owner of the executors, so Kubernetes does not
+ * delete them with their driver.
  */
 function sparkPodTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): k8s.PodTemplateSpec {
   const environment = Object.fromEntries(

@@ -16,7 +16,9 @@ const API_VERSION = 'sparkoperator.k8s.io/v1beta2';
 /** The name of a scheduled run has at most 63 characters, and ends with a hyphen and the time in nanoseconds. */
 const MAX_SCHEDULED_NAME_LENGTH = 63 - 20;
 
-/** Renders a SparkApplication or a ScheduledSparkApplication with its ServiceAccounts, permissions and network policies. */
+/**
+ * Renders a SparkApplication or a ScheduledSparkApplication with its ServiceAccounts, permissions and network policies.
+ */
 export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean): Manifest[] {
   const driver = plan.components.find(({ program }) => program);
   const executor = plan.components.find(({ launchedBy }) => launchedBy);

@@ -41,8 +41,8 @@ export function queueAnnotations(
 }
 
 /**
- * The resources of the PodGroup are written out, because the operator reads Spark's `512m` as thousandths of a byte when it adds them up
- * (GetDriverRequestResource in pkg/util/sparkapplication.go).
+ * The resources of the PodGroup are written out, because the operator reads Spark's `512m` as thousandths of a byte
+ * when it adds them up (GetDriverRequestResource in pkg/util/sparkapplication.go).
  */
 function withVolcanoQueue(
   path: string,
@@ -71,7 +71,10 @@ function withVolcanoQueue(
   };
 }
 
-/** Kueue chooses a flavor by these fields, and ignores the templates: pkg/controller/jobs/sparkapplication at the tag v0.19.2. */
+/**
+ * Kueue chooses a flavor by these fields, and ignores the templates: pkg/controller/jobs/sparkapplication at the tag
+ * v0.19.2.
+ */
 function withKueuePlacement(
   path: string,
   plan: WorkloadPlan,
@@ -88,7 +91,8 @@ function withKueuePlacement(
   }
   const placementFields = ({ pod }: ComponentPlan) => {
     const { nodeSelector, tolerations } = podSpecAdditions(pod);
-    // this node selector is merged by key, so the labels of a flavor cause no conflict; a schedule is never admitted itself
+    // this node selector is merged by key, so the labels of a flavor cause no conflict; a schedule is never admitted
+    // itself
     if (driver.finish?.schedule) return { nodeSelector, tolerations };
     return { nodeSelector, tolerations: placementForFlavors(path, plan, { nodeSelector, tolerations }).tolerations };
   };

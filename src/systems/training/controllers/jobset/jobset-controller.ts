@@ -14,12 +14,14 @@ import { ITrainingController } from '../../../../render/operator/training-contro
 import { Renderer } from '../../../../render/renderer';
 
 /**
- * The controller for JobSets, groups of Jobs that start, fail and end together: https://jobset.sigs.k8s.io. Version 0.12.0 or later, on Kubernetes
- * 1.32 or later. A Kubernetes cluster can have only one, because it watches all namespaces. Its webhooks only handle JobSets and their pods.
+ * The controller for JobSets, groups of Jobs that start, fail and end together: https://jobset.sigs.k8s.io. Version
+ * 0.12.0 or later, on Kubernetes 1.32 or later. A Kubernetes cluster can have only one, because it watches all
+ * namespaces. Its webhooks only handle JobSets and their pods.
  */
 export class JobSetController extends InstalledOperator implements ITrainingController {
   /**
-   * Refers to an existing controller, by default in the namespace `jobset-system`. Nothing is rendered and no files are read.
+   * Refers to an existing controller, by default in the namespace `jobset-system`. Nothing is rendered and no files are
+   * read.
    *
    * @throws if the version is not supported
    */
@@ -36,8 +38,8 @@ export class JobSetController extends InstalledOperator implements ITrainingCont
   }
 
   /**
-   * @throws if the release is missing in the repository or was changed, if the Kubernetes version is not supported, or if the app has another
-   * controller
+   * @throws if the release is missing in the repository or was changed, if the Kubernetes version is not supported, or
+   * if the app has another controller
    */
   constructor(scope: Construct, id: string, props: JobSetControllerProps) {
     super(scope, id);

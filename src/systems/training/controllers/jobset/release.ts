@@ -2,8 +2,9 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
 
 /**
  * The JobSet controller 0.12.0 and later.
- * Sources: charts/jobset, config, Makefile (artifacts) and README.md at the tag v0.12.0 of https://github.com/kubernetes-sigs/jobset (it supports the
- * last three minor versions of Kubernetes, and tests 1.32 to 1.34).
+ * Sources: charts/jobset, config, Makefile (artifacts) and README.md at the tag v0.12.0 of
+ * https://github.com/kubernetes-sigs/jobset (it supports the last three minor versions of Kubernetes, and tests 1.32 to
+ * 1.34).
  */
 export const JOBSET: CatalogueEntry = {
   name: 'jobset',

@@ -9,7 +9,10 @@ import { JOB_SET } from '../abilities';
 import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnvironment } from '../pods';
 import { Training, resolveTraining } from '../resolve-training';
 
-/** The host name of the pod with an index: https://github.com/kubernetes-sigs/jobset/blob/v0.12.0/pkg/util/placement/placement.go */
+/**
+ * The host name of the pod with an index:
+ * https://github.com/kubernetes-sigs/jobset/blob/v0.12.0/pkg/util/placement/placement.go
+ */
 function podHostName(plan: WorkloadPlan, { name }: RolePlan, index: number): string {
   return `${plan.name}-${name}-0-${index}.${plan.name}`;
 }

@@ -14,9 +14,9 @@ import { ITrainingController } from '../../../../render/operator/training-contro
 import { Renderer } from '../../../../render/renderer';
 
 /**
- * Kubeflow's trainer, version 2, which runs TrainJobs: https://trainer.kubeflow.org. Version 2.3.0 or later, on Kubernetes 1.31 or later, installed
- * with Argo CD or Flux. A Kubernetes cluster can have only one, because it watches all namespaces. No training runtimes are installed, because each
- * `TrainingJob` renders its own.
+ * Kubeflow's trainer, version 2, which runs TrainJobs: https://trainer.kubeflow.org. Version 2.3.0 or later, on
+ * Kubernetes 1.31 or later, installed with Argo CD or Flux. A Kubernetes cluster can have only one, because it watches
+ * all namespaces. No training runtimes are installed, because each `TrainingJob` renders its own.
  */
 export class KubeflowTrainer extends InstalledOperator implements ITrainingController {
   /**

@@ -6,7 +6,8 @@ import { IInstalledOperator } from '../../../../render/operator/installed-operat
  */
 export interface KubeflowTrainerProps extends InstalledOperatorProps {
   /**
-   * The JobSet controller that it uses. Required with `imageRegistry`, which does not apply to the JobSet controller in the trainer's chart.
+   * The JobSet controller that it uses. Required with `imageRegistry`, which does not apply to the JobSet controller in
+   * the trainer's chart.
    * @default - the JobSet controller in the trainer's chart
    */
   readonly jobSet?: IInstalledOperator;

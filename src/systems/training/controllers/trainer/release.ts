@@ -1,8 +1,10 @@
 import { CatalogueEntry } from '../../../../operators/vendor/entry';
 
 /**
- * Kubeflow's trainer 2.3.0 and later. It runs each TrainJob as a JobSet, and its chart includes the JobSet controller by default.
- * Sources: charts/kubeflow-trainer (Kubernetes 1.31) and docs/operator-guides at the tag v2.3.0 of https://github.com/kubeflow/trainer.
+ * Kubeflow's trainer 2.3.0 and later. It runs each TrainJob as a JobSet, and its chart includes the JobSet controller
+ * by default.
+ * Sources: charts/kubeflow-trainer (Kubernetes 1.31) and docs/operator-guides at the tag v2.3.0 of
+ * https://github.com/kubeflow/trainer.
  */
 export const TRAINER: CatalogueEntry = {
   name: 'trainer',

@@ -10,16 +10,16 @@ import { resolveTraining } from '../resolve-training';
 
 const API_VERSION = 'trainer.kubeflow.org/v1alpha1';
 /**
- * Variables that the trainer sets itself: pkg/runtime/framework/plugins/torch/torch.go at the tag v2.3.0. It does not set how long the nodes wait for
- * each other.
+ * Variables that the trainer sets itself: pkg/runtime/framework/plugins/torch/torch.go at the tag v2.3.0. It does not
+ * set how long the nodes wait for each other.
  */
 const SET_BY_CONTROLLER = /^PET_(?!RDZV_CONF$)/;
 const HASH_LENGTH = 10;
 
 /**
- * Renders a TrainJob and the runtime that it refers to, at the tag v2.3.0 of https://github.com/kubeflow/trainer. Each job has a separate runtime, so
- * the manifests contain all settings. The runtime's name ends with a hash of its settings. The API server rejects a changed reference to a runtime,
- * so it also rejects a changed run.
+ * Renders a TrainJob and the runtime that it refers to, at the tag v2.3.0 of https://github.com/kubeflow/trainer. Each
+ * job has a separate runtime, so the manifests contain all settings. The runtime's name ends with a hash of its
+ * settings. The API server rejects a changed reference to a runtime, so it also rejects a changed run.
  */
 export function trainJob(path: string, plan: WorkloadPlan, operatorName: string): Manifest[] {
   const training = resolveTraining(path, TRAIN_JOB, operatorName, plan);

@@ -1,8 +1,9 @@
 import { CatalogueEntry } from '../../../../operators/vendor/entry';
 
 /**
- * Kubeflow's training-operator 1.9.0 and later. Version 2 of the project is called trainer. It has no chart, so GitOps tools build its folder with
- * Kustomize. Sources: manifests, cmd/training-operator.v1/main.go and CHANGELOG.md (Kubernetes 1.27) at the tag v1.9.4 of
+ * Kubeflow's training-operator 1.9.0 and later. Version 2 of the project is called trainer. It has no chart, so GitOps
+ * tools build its folder with Kustomize. Sources: manifests, cmd/training-operator.v1/main.go and CHANGELOG.md
+ * (Kubernetes 1.27) at the tag v1.9.4 of
  * https://github.com/kubeflow/trainer.
  */
 export const TRAINING_OPERATOR: CatalogueEntry = {

@@ -20,8 +20,8 @@ import { PYTORCH_JOB } from '../abilities';
  */
 export interface TrainingOperatorProps extends InstalledOperatorProps {
   /**
-   * Whether Volcano schedules the jobs, so that all pods of a job start together or none. Volcano must be installed. The operator creates a PodGroup
-   * for each job.
+   * Whether Volcano schedules the jobs, so that all pods of a job start together or none. Volcano must be installed.
+   * The operator creates a PodGroup for each job.
    * @default false
    */
   readonly volcano?: boolean;
@@ -44,9 +44,9 @@ export interface ExistingTrainingOperatorOptions extends ExistingOperatorOptions
 }
 
 /**
- * Kubeflow's training-operator, which runs TFJobs and PyTorchJobs: https://www.kubeflow.org/docs/components/trainer/legacy-v1/. Version 1.9.0 or
- * later, installed with Argo CD or Flux. They build the project's folder with Kustomize, because there is no chart. A Kubernetes cluster can have
- * only one.
+ * Kubeflow's training-operator, which runs TFJobs and PyTorchJobs:
+ * https://www.kubeflow.org/docs/components/trainer/legacy-v1/. Version 1.9.0 or later, installed with Argo CD or Flux.
+ * They build the project's folder with Kustomize, because there is no chart. A Kubernetes cluster can have only one.
  */
 export class TrainingOperator extends InstalledOperator implements ITrainingController {
   /**
@@ -72,8 +72,8 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
   private readonly gangScheduling: boolean;
 
   /**
-   * @throws without Argo CD or Flux, for props that the project's folder does not support, if the Kubernetes version is not supported, or if the app
-   * has another training-operator
+   * @throws without Argo CD or Flux, for props that the project's folder does not support, if the Kubernetes version is
+   * not supported, or if the app has another training-operator
    */
   constructor(scope: Construct, id: string, props: TrainingOperatorProps) {
     super(scope, id);

@@ -22,16 +22,17 @@ export interface VolcanoWatchOptions {
  */
 export interface VolcanoJobOptions {
   /**
-   * Whether a job restarts as often as its `attempts` say. Otherwise it restarts once less, because Volcano counts the first start too. Write `true`
-   * in new programs. Volcano rejects this change for a job that exists, so change it together with the `run` of each job.
+   * Whether a job restarts as often as its `attempts` say. Otherwise it restarts once less, because Volcano counts the
+   * first start too. Write `true` in new programs. Volcano rejects this change for a job that exists, so change it
+   * together with the `run` of each job.
    * @default - false, with a warning
    */
   readonly exactAttempts?: boolean;
 }
 
 /**
- * Properties of a `Volcano`. Annotations, environment variables and priority classes of its pods are not supported; the pods use
- * `system-cluster-critical`.
+ * Properties of a `Volcano`. Annotations, environment variables and priority classes of its pods are not supported; the
+ * pods use `system-cluster-critical`.
  */
 export interface VolcanoProps extends InstalledOperatorProps, VolcanoWatchOptions, VolcanoJobOptions {
   /**

@@ -1,8 +1,10 @@
 import { CatalogueEntry } from '../../../../operators/vendor/entry';
 
 /**
- * Volcano, a scheduler for gangs with its own kind of job. It is only installed with its chart, because its manifest file contains Helm hooks.
- * Sources: installer/helm/chart/volcano, installer/volcano-development.yaml and README.md at the tag v1.15.1 of https://github.com/volcano-sh/volcano
+ * Volcano, a scheduler for gangs with its own kind of job. It is only installed with its chart, because its manifest
+ * file contains Helm hooks.
+ * Sources: installer/helm/chart/volcano, installer/volcano-development.yaml and README.md at the tag v1.15.1 of
+ * https://github.com/volcano-sh/volcano
  * (it supports Kubernetes 1.24 and later, and also older versions).
  */
 export const VOLCANO: CatalogueEntry = {

@@ -9,7 +9,10 @@ import { VOLCANO_JOB } from '../abilities';
 import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnvironment } from '../pods';
 import { Training, resolveTraining } from '../resolve-training';
 
-/** The annotation with the pod's index, which the controller sets: pkg/controllers/job/job_controller_util.go at the tag v1.15.1. */
+/**
+ * The annotation with the pod's index, which the controller sets: pkg/controllers/job/job_controller_util.go at the tag
+ * v1.15.1.
+ */
 const INDEX_FIELD_PATH = "metadata.annotations['volcano.sh/task-index']";
 
 /** The webhook's default for `maxRetry` of a task. It has no effect here, because no policy restarts a single task. */
@@ -61,8 +64,9 @@ export function volcanoJob(
 }
 
 /**
- * Volcano counts a restart first, and then fails the job if the count has reached `maxRetry`: running.go and restarting.go in pkg/controllers/job/state.
- * The field is immutable, so jobs of released programs keep the lower number.
+ * Volcano counts a restart first, and then fails the job if the count has reached `maxRetry`: running.go and
+ * restarting.go in pkg/controllers/job/state. The field is immutable, so jobs of released programs keep the lower
+ * number.
  */
 function maxRetry(path: string, { maxRestarts }: Training, { exactAttempts, warn }: RetryOptions): number {
   if (exactAttempts || maxRestarts === 0) return maxRestarts + 1;
@@ -80,7 +84,9 @@ function maxRetry(path: string, { maxRestarts }: Training, { exactAttempts, warn
   return maxRestarts;
 }
 
-/** The first matching policy applies. If a pod is lost, all pods restart, because the others would wait for it forever. */
+/**
+ * The first matching policy applies. If a pod is lost, all pods restart, because the others would wait for it forever.
+ */
 function failurePolicies({ component: { finish }, maxRestarts }: Training): object[] {
   const codes = [...new Set(finish?.fatalExitCodes ?? [])].sort((a, b) => a - b);
   return [
@@ -90,8 +96,8 @@ function failurePolicies({ component: { finish }, maxRestarts }: Training): obje
 }
 
 /**
- * A task contains the defaults that the webhook adds on creation. An apply replaces the whole list of tasks, and Volcano would reject their removal:
- * mutateSpec and validateJobUpdate in pkg/webhooks/admission/jobs.
+ * A task contains the defaults that the webhook adds on creation. An apply replaces the whole list of tasks, and
+ * Volcano would reject their removal: mutateSpec and validateJobUpdate in pkg/webhooks/admission/jobs.
  */
 function taskSpec(path: string, plan: WorkloadPlan, training: Training, role: RolePlan, roleIndex: number): object {
   const environment = roleEnvironment(training, role, (hostRole, index) => podHostName(plan, hostRole, index));

@@ -19,24 +19,27 @@ import { IWorkQueue } from '../../../../render/operator/work-queue';
 import { Renderer } from '../../../../render/renderer';
 
 /**
- * A Volcano in a Kubernetes cluster, whether this app installs it or not. It runs training jobs and manages queues for them.
+ * A Volcano in a Kubernetes cluster, whether this app installs it or not. It runs training jobs and manages queues for
+ * them.
  */
 export interface IVolcano extends ITrainingController {
   /**
-   * Refers to an existing queue, for Volcano jobs and for jobs of a training-operator that uses Volcano as its gang scheduler.
+   * Refers to an existing queue, for Volcano jobs and for jobs of a training-operator that uses Volcano as its gang
+   * scheduler.
    * @throws if the name is not valid
    */
   queue(name: string): IWorkQueue;
 }
 
 /**
- * Volcano, a scheduler that starts all pods of a job together or none, with its own kind of job: https://volcano.sh. Version 1.15.1 or later,
- * installed with Argo CD or Flux. A Kubernetes cluster can have only one. You must declare which namespaces its webhooks handle, because no jobs can
- * be created there while the webhooks are down.
+ * Volcano, a scheduler that starts all pods of a job together or none, with its own kind of job: https://volcano.sh.
+ * Version 1.15.1 or later, installed with Argo CD or Flux. A Kubernetes cluster can have only one. You must declare
+ * which namespaces its webhooks handle, because no jobs can be created there while the webhooks are down.
  */
 export class Volcano extends InstalledOperator implements IVolcano {
   /**
-   * Refers to an existing Volcano, by default in the namespace `volcano-system` and for all namespaces. Nothing is rendered.
+   * Refers to an existing Volcano, by default in the namespace `volcano-system` and for all namespaces. Nothing is
+   * rendered.
    *
    * @throws if the version is not supported
    */
@@ -58,7 +61,8 @@ export class Volcano extends InstalledOperator implements IVolcano {
   private readonly exactAttempts?: boolean;
 
   /**
-   * @throws without Argo CD or Flux, without namespaces to manage, if the Kubernetes version is not supported, or if the app has another Volcano
+   * @throws without Argo CD or Flux, without namespaces to manage, if the Kubernetes version is not supported, or if
+   * the app has another Volcano
    */
   constructor(scope: Construct, id: string, props: VolcanoProps) {
     super(scope, id);

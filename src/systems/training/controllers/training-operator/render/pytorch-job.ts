@@ -9,14 +9,15 @@ import { supportingObjects, checkDerivedNameLength, rolePodTemplate, roleEnviron
 import { resolveTraining } from '../../resolve-training';
 
 /**
- * Variables that the operator sets itself: pkg/controller.v1/pytorch/envvar.go and other files in that folder. It does not set how long the nodes
- * wait for each other.
+ * Variables that the operator sets itself: pkg/controller.v1/pytorch/envvar.go and other files in that folder. It does
+ * not set how long the nodes wait for each other.
  */
 const SET_BY_CONTROLLER = /^(PET_(?!RDZV_CONF$).*|MASTER_ADDR|MASTER_PORT|WORLD_SIZE|RANK)$/;
 
 /**
- * Renders a PyTorchJob: kubeflow.org/v1, at the tag v1.9.4 of https://github.com/kubeflow/trainer. The first node is the Master, and the job succeeds
- * when the Master does. An elastic job has no Master, and succeeds when one of its nodes does.
+ * Renders a PyTorchJob: kubeflow.org/v1, at the tag v1.9.4 of https://github.com/kubeflow/trainer. The first node is
+ * the Master, and the job succeeds when the Master does. An elastic job has no Master, and succeeds when one of its
+ * nodes does.
  */
 export function pyTorchJob(
   path: string,

@@ -5,8 +5,9 @@ import { VOLCANO_SCHEDULER } from '../../../../../operators/queues';
 import { Training } from '../../resolve-training';
 
 /**
- * Returns how a job of the training-operator runs and ends. The operator counts restarts of containers, and the job fails when their number reaches
- * the limit: pkg/core/job.go at the tag v1.9.4. Finished jobs are kept, because a GitOps tool would create them again and repeat the training.
+ * Returns how a job of the training-operator runs and ends. The operator counts restarts of containers, and the job
+ * fails when their number reaches the limit: pkg/core/job.go at the tag v1.9.4. Finished jobs are kept, because a
+ * GitOps tool would create them again and repeat the training.
  */
 export function runPolicy(path: string, plan: WorkloadPlan, training: Training, gangScheduling: boolean): object {
   const {
@@ -30,7 +31,8 @@ export function runPolicy(path: string, plan: WorkloadPlan, training: Training, 
   return {
     activeDeadlineSeconds: finish?.deadlineSeconds,
     backoffLimit: attempts === 0 ? 0 : attempts + 1,
-    // Pods that still run when the job is done or has failed are deleted, because they would keep their devices. The others are kept with their logs.
+    // Pods that still run when the job is done or has failed are deleted, because they would keep their devices. The
+    // others are kept with their logs.
     cleanPodPolicy: 'Running',
     schedulingPolicy: gangScheduling
       ? { minAvailable: minPods, queue: byVolcano ? queue!.name : undefined }
@@ -40,8 +42,9 @@ export function runPolicy(path: string, plan: WorkloadPlan, training: Training, 
 }
 
 /**
- * Adds the deadline of the job to its pods. The operator checks the deadline only when an object changes, because its timer is a FakeWorkQueue:
- * pkg/controller.v1/pytorch/pytorchjob_controller.go at the tag v1.9.4. A job that hangs changes nothing, until the kubelet stops one of its pods.
+ * Adds the deadline of the job to its pods. The operator checks the deadline only when an object changes, because its
+ * timer is a FakeWorkQueue: pkg/controller.v1/pytorch/pytorchjob_controller.go at the tag v1.9.4. A job that hangs
+ * changes nothing, until the kubelet stops one of its pods.
  */
 export function withDeadline({ component: { finish } }: Training, template: k8s.PodTemplateSpec): k8s.PodTemplateSpec {
   return { ...template, spec: { ...template.spec, activeDeadlineSeconds: finish?.deadlineSeconds } };

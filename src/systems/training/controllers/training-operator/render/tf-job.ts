@@ -55,7 +55,10 @@ function replicaType(path: string, { name }: RolePlan): string {
   );
 }
 
-/** Returns the pods of a role. The operator replaces failed pods, including evicted ones: pkg/controller.v1/common/pod.go. */
+/**
+ * Returns the pods of a role. The operator replaces failed pods, including evicted ones:
+ * pkg/controller.v1/common/pod.go.
+ */
 function replicaSpec(path: string, plan: WorkloadPlan, training: Training, role: RolePlan): object {
   return {
     replicas: role.replicas,
