@@ -3,7 +3,7 @@ import { anchor, head, row } from './markdown';
 import { USAGE } from '../src/cli/check/arguments';
 import { ACCEPTED_FILE } from '../src/cli/check/input/accepted';
 import { CLASSES_BY_SEVERITY, ChangeClass, isFailingClass } from '../src/cli/check/risk/change-class';
-import { RULES } from '../src/cli/check/rules';
+import { CHANGE_RULES } from '../src/cli/check/rules';
 
 const MEANING: Record<ChangeClass, string> = {
   [ChangeClass.IN_PLACE]: 'no data is lost, and no pod that is kept restarts',
@@ -167,7 +167,7 @@ export function changesMarkdown(): string {
     '',
     ...head('id', 'class', 'what it checks', 'source'),
     ...worstFirst
-      .flatMap((of) => RULES.filter((rule) => rule.class === of))
+      .flatMap((of) => CHANGE_RULES.filter((rule) => rule.class === of))
       .map((rule) => row(anchor(rule.id), rule.class, rule.proves, rule.source)),
     '',
     '## Annotations that the rules read',

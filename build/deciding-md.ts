@@ -9,37 +9,39 @@ import { decide, describeDecision } from '../src/cli/decide/decision';
 import { maturityGaps, expiryRisk } from '../src/cli/decide/maturity';
 import { CHECKED_ON, COMMITS_UNTIL } from '../src/cli/decide/projects';
 import { decisionReport } from '../src/cli/decide/report';
-import { Mechanism, System } from '../src/cli/decide/system';
-import { findSystemByName, SYSTEMS } from '../src/cli/decide/systems';
+import { Mechanism, SystemProfile } from '../src/cli/decide/system';
+import { findSystemByName, SYSTEM_PROFILES } from '../src/cli/decide/systems';
 import { formatDecisionText } from '../src/cli/decide/text';
 import { OperationPlan } from '../src/core/plan';
 
 const DOCS = join(__dirname, '../docs/commands');
 
 const link = (text: string, source: string) => withProofMarks(`[${text}](${address(source)})`);
-const mechanismsOf = (system: System) => system.mechanisms(withDefaultAnswers(system, {}));
+const mechanismsOf = (system: SystemProfile) => system.mechanisms(withDefaultAnswers(system, {}));
 
 function example(): string[] {
   const report = decisionReport(
-    { system: findSystemByName('postgresql')!, given: {}, name: 'postgresql', file: '', set: [] },
+    { system: findSystemByName('postgresql')!, given: {}, name: 'postgresql', file: '', overriddenQuestions: [] },
     CHECKED_ON,
   );
   return ['```text', '$ npx cdk8s-data decide postgresql', ...formatDecisionText(report), '```'];
 }
 
 function usualAnswers(): string[] {
-  const cell = (system: System, given: GivenAnswers) =>
+  const cell = (system: SystemProfile, given: GivenAnswers) =>
     describeDecision(decide({ system, given }, CHECKED_ON)).replace(', use a managed service', '');
   return [
     ...head('System', 'Operators are not allowed', 'Operators are allowed'),
-    ...SYSTEMS.map((system) => row(system.title, cell(system, {}), cell(system, { mayInstallOperators: true }))),
+    ...SYSTEM_PROFILES.map((system) =>
+      row(system.title, cell(system, {}), cell(system, { mayInstallOperators: true })),
+    ),
   ];
 }
 
 function features(): string[] {
   return [
     ...head('System', 'Values of `needs`'),
-    ...SYSTEMS.filter((system) => system.features).map(({ id, features: all }) =>
+    ...SYSTEM_PROFILES.filter((system) => system.features).map(({ id, features: all }) =>
       row(
         `\`${id}\``,
         Object.keys(all!)
@@ -51,7 +53,7 @@ function features(): string[] {
 }
 
 function maturity(): string[] {
-  const all = SYSTEMS.flatMap(mechanismsOf).flatMap(({ projects }) => projects);
+  const all = SYSTEM_PROFILES.flatMap(mechanismsOf).flatMap(({ projects }) => projects);
   return [
     `The floor is judged as of ${CHECKED_ON}. The repositories were read up to ${COMMITS_UNTIL}, so later releases may exist. Shares count the commits of the twelve`,
     'months before, without merges and bots.',
@@ -62,9 +64,9 @@ function maturity(): string[] {
       .map((project) =>
         row(
           link(`${project.title} ${project.version}`, project.source),
-          project.api,
+          project.apiVersion,
           project.topTwoPercent === undefined ? 'closed source' : `${project.topTwoPercent} %`,
-          project.released,
+          project.latestReleaseDate,
           expiryRisk(project).from,
           maturityGaps(project)
             .map(({ id }) => `\`${id}\``)
@@ -74,7 +76,7 @@ function maturity(): string[] {
   ];
 }
 
-function operations(system: System): string[] {
+function operations(system: SystemProfile): string[] {
   const mechanisms = mechanismsOf(system);
   const cell = (operation?: OperationPlan) =>
     operation ? `${link(operation.automation, operation.source)}: ${operation.how}` : '';
@@ -99,7 +101,7 @@ function whoDoesWhat(): string {
     '`automatic` happens whenever it is needed. `helper` is done by the rendered objects after a commit. `manual` needs a person. `none` is not possible with this',
     'library.',
     '',
-    ...SYSTEMS.filter(({ kind }) => kind !== 'training').flatMap(operations),
+    ...SYSTEM_PROFILES.filter(({ kind }) => kind !== 'training').flatMap(operations),
     '## Training jobs',
     '',
     '[training/controllers.md](../training/controllers.md#compare-the-controllers) has their table.',

@@ -4,18 +4,18 @@ import { head, row } from './markdown';
 import { IMAGES, KnownImage } from '../src/core/props/known-images';
 
 function rowOf(image: KnownImage): string {
-  const { use, build } = image;
+  const { purpose, build } = image;
   const names = namesOf(image)
     .map((name) => `\`${name}\``)
     .join(', ');
-  if (!build) return row(names, use, 'unknown', 'unknown', 'unknown', 'not public');
+  if (!build) return row(names, purpose, 'unknown', 'unknown', 'unknown', 'not public');
   return row(
     names,
-    use,
+    purpose,
     build.base,
     build.libc,
     build.architectures.join(', '),
-    `[${build.read}](https://github.com/${build.project})`,
+    `[${build.reviewedOn}](https://github.com/${build.project})`,
   );
 }
 

@@ -14,8 +14,8 @@ function tables(): string {
     ),
     ...OPERATOR_CATALOGUE.map((entry) =>
       row(
-        `\`${entry.name}\`, \`${entry.construct}\``,
-        `${oldestVersion(entry)} (${entry.proven.join(', ')})`,
+        `\`${entry.name}\`, \`${entry.constructName}\``,
+        `${oldestVersion(entry)} (${entry.testedVersions.join(', ')})`,
         `1.${entry.sources[0].minKubernetesMinor}`,
         watchedNamespaces(entry),
         installedFrom(entry),
@@ -23,13 +23,15 @@ function tables(): string {
     ),
     '',
     ...head('operator', 'effect of deleting', 'ports, by client'),
-    ...OPERATOR_CATALOGUE.map((entry) => row(`\`${entry.name}\``, entry.deleting.join('<br>'), portsByClient(entry))),
+    ...OPERATOR_CATALOGUE.map((entry) =>
+      row(`\`${entry.name}\``, entry.deletionEffects.join('<br>'), portsByClient(entry)),
+    ),
   ].join('\n');
 }
 
 function watchedNamespaces(entry: CatalogueEntry): string {
   if (entry.controllers.length === 0) return 'nothing';
-  return entry.watch || entry.watchedByChart ? 'selectable' : 'all';
+  return entry.watch || entry.hasChartWatchValues ? 'selectable' : 'all';
 }
 
 function portsByClient({ ports }: CatalogueEntry): string {

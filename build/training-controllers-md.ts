@@ -9,14 +9,16 @@ function tables(): string {
     ...head('', ...CONTROLLER_PROFILES.map(({ kind }) => `\`${kind}\``)),
     row(
       'declared by',
-      ...CONTROLLER_PROFILES.map(({ construct }) => (construct.includes(' ') ? construct : `\`${construct}\``)),
+      ...CONTROLLER_PROFILES.map(({ constructName }) =>
+        constructName.includes(' ') ? constructName : `\`${constructName}\``,
+      ),
     ),
-    row('runs', ...CONTROLLER_PROFILES.map(({ systems }) => systems.join(', '))),
+    row('runs', ...CONTROLLER_PROFILES.map(({ frameworks }) => frameworks.join(', '))),
     ...Object.values(Ability).map((ability) =>
       row(
         ability,
         ...CONTROLLER_PROFILES.map(
-          ({ abilities }) => `${abilities[ability].isSupported ? 'yes' : 'no'}: ${abilities[ability].how}`,
+          ({ abilities }) => `${abilities[ability].isSupported ? 'yes' : 'no'}: ${abilities[ability].explanation}`,
         ),
       ),
     ),
@@ -43,9 +45,9 @@ function tables(): string {
 function heldBack(work: string): string {
   const integration = INTEGRATIONS.find(({ name }) => name === work);
   if (!integration) return 'no';
-  return integration.onUntil === undefined
+  return integration.offByDefaultSince === undefined
     ? 'yes'
-    : `yes before ${integration.onUntil}, later only with \`frameworks\`; ${integration.note}`;
+    : `yes before ${integration.offByDefaultSince}, later only with \`frameworks\`; ${integration.note}`;
 }
 
 /** Returns the page with updated tables. */

@@ -39,7 +39,7 @@ function operatorsTable(): string {
   return [
     ...head('Operator', 'Accepted', 'Checked'),
     ...OPERATOR_CATALOGUE.map((entry) =>
-      row(`\`${entry.construct}\``, `${oldestVersion(entry)} or later`, entry.proven.join(', ')),
+      row(`\`${entry.constructName}\``, `${oldestVersion(entry)} or later`, entry.testedVersions.join(', ')),
     ),
   ].join('\n');
 }

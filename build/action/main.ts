@@ -82,8 +82,8 @@ function baseOf({ base, head }: PullRequest): string {
 }
 
 function changes(previous: string[], words: string[]): Omit<Section, 'title'> {
-  const { exitCode, output } = check(checkArguments([...previous, ...words]));
-  return { exitCode, markdown: output('markdown'), annotations: output('github') };
+  const { exitCode, formatReport } = check(checkArguments([...previous, ...words]));
+  return { exitCode, markdown: formatReport('markdown'), annotations: formatReport('github') };
 }
 
 function failures(words: string[]): Omit<Section, 'title'> {

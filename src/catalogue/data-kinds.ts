@@ -88,7 +88,7 @@ const CONTROLLING_GROUPS = groupPattern(
 const EXCEPTIONS_WITH_DATA =
   /^(Prometheus|Alertmanager|ThanosRuler|Grafana|EventBus|Notebook|VolumeGroupSnapshot(Content)?)$/;
 
-/** The policies of Kyverno that create, change or delete other objects. */
+/** Whether the object is a Kyverno policy that creates, changes or deletes other objects. */
 function changesOtherObjects({ apiVersion, kind, spec }: KubeObject): boolean {
   if (!apiVersion.includes('kyverno.io/')) return false;
   return (
@@ -126,7 +126,10 @@ export function runsNoDataSystem(object: KubeObject): boolean {
   return isUnrelatedToData(object) || (OPERATOR_GROUPS.includes(group) && SUBORDINATE_KINDS.test(kind));
 }
 
-/** The subgroups of `cloud.google.com` have the databases and buckets of Config Connector. */
+/**
+ * Whether the object's group is exactly `cloud.google.com`, which has settings of GKE. Its subgroups have the databases
+ * and buckets of Config Connector.
+ */
 function isSettingOfGke({ apiVersion }: KubeObject): boolean {
   return apiVersion.startsWith('cloud.google.com/');
 }

@@ -4,7 +4,7 @@ interface DatabaseField {
   /** The database system, if the field contains a version and not an image. */
   readonly system?: string;
   /** How this operator upgrades to another major version, if it can. It replaces the general advice. */
-  readonly upgrade?: string;
+  readonly upgradeAdvice?: string;
 }
 
 const CLOUD_NATIVE_PG_UPGRADE =
@@ -15,15 +15,15 @@ const CLOUD_NATIVE_PG_UPGRADE =
 export const DATABASE_FIELDS: Readonly<Record<string, readonly DatabaseField[]>> = {
   // https://cloudnative-pg.io/docs/1.30/postgres_upgrades
   'postgresql.cnpg.io/Cluster': [
-    { path: 'spec.imageName', upgrade: CLOUD_NATIVE_PG_UPGRADE },
-    { path: 'spec.imageCatalogRef.major', system: 'postgresql', upgrade: CLOUD_NATIVE_PG_UPGRADE },
+    { path: 'spec.imageName', upgradeAdvice: CLOUD_NATIVE_PG_UPGRADE },
+    { path: 'spec.imageCatalogRef.major', system: 'postgresql', upgradeAdvice: CLOUD_NATIVE_PG_UPGRADE },
   ],
   // https://opensource.zalando.com/postgres-operator/docs/administrator.html
   'acid.zalan.do/postgresql': [
     {
       path: 'spec.postgresql.version',
       system: 'postgresql',
-      upgrade:
+      upgradeAdvice:
         'the operator runs pg_upgrade only if its major_version_upgrade_mode allows it: take a backup, read its documentation on major versions, then let this rule through',
     },
   ],
@@ -32,7 +32,8 @@ export const DATABASE_FIELDS: Readonly<Record<string, readonly DatabaseField[]>>
     {
       path: 'spec.postgresVersion',
       system: 'postgresql',
-      upgrade: 'create a PGUpgrade, shut the cluster down and let the upgrade finish first; then let this rule through',
+      upgradeAdvice:
+        'create a PGUpgrade, shut the cluster down and let the upgrade finish first; then let this rule through',
     },
   ],
   // https://docs.percona.com/percona-operator-for-postgresql/3.0.0/upgrade-options.html
@@ -40,7 +41,8 @@ export const DATABASE_FIELDS: Readonly<Record<string, readonly DatabaseField[]>>
     {
       path: 'spec.postgresVersion',
       system: 'postgresql',
-      upgrade: 'create a PerconaPGUpgrade instead, which upgrades the data and writes the new version into the cluster',
+      upgradeAdvice:
+        'create a PerconaPGUpgrade instead, which upgrades the data and writes the new version into the cluster',
     },
   ],
   'elasticsearch.k8s.elastic.co/Elasticsearch': [{ path: 'spec.version', system: 'elasticsearch' }],

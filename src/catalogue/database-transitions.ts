@@ -1,4 +1,4 @@
-import { UpgradeProblem, Transition } from '../core/changes/transition';
+import { UpgradeProblem, UpgradeValidator } from '../core/changes/transition';
 
 /** The first two numbers of a version; the second is 0 where the version has none. */
 type Series = readonly [number, number];
@@ -15,7 +15,7 @@ function parseSeries(version: string): Series | undefined {
 /** A transition that compares series. A version that is not a number, such as `latest`, is not judged. */
 function seriesTransition(
   findObjection: (from: Series, to: Series, got: string) => UpgradeProblem | undefined,
-): Transition {
+): UpgradeValidator {
   return (from, to) => {
     const [before, after] = [from.version, to.version].map(parseSeries);
     const found =
@@ -103,7 +103,7 @@ const mongodb = seriesTransition((from, to, got) => {
  * Returns a transition in which the next major version can only be reached from the last minor version. `lastMinors`
  * has that for each major version.
  */
-function lastMinorTransition(system: string, lastMinors: Record<number, number>): Transition {
+function lastMinorTransition(system: string, lastMinors: Record<number, number>): UpgradeValidator {
   return seriesTransition((from, to, got) => {
     if (compareSeries(to, from) < 0) return downgradeObjection(got, from);
     if (to[0] === from[0]) return undefined;
@@ -197,7 +197,7 @@ function snapshotObjections(got: string, expected: string): UpgradeProblem[] {
   ];
 }
 
-const redis: Transition = (from, to) => {
+const redis: UpgradeValidator = (from, to) => {
   const [before, after] = [from.version, to.version].map(redisSnapshotFormat);
   return before && after && compareSeries(after, before) < 0
     ? snapshotObjections(
@@ -208,7 +208,7 @@ const redis: Transition = (from, to) => {
 };
 
 /** The steps from one server to another that can read its data. */
-export const SERVER_CONVERSIONS: Record<string, Transition> = {
+export const SERVER_CONVERSIONS: Record<string, UpgradeValidator> = {
   'redis to valkey': (from, to) =>
     compareSeries(redisSnapshotFormat(from.version) ?? REDIS_FORK, REDIS_FORK) > 0
       ? snapshotObjections(
@@ -226,7 +226,7 @@ export const SERVER_CONVERSIONS: Record<string, Transition> = {
 };
 
 /** The steps between versions of databases that this library does not render. */
-export const DATABASE_TRANSITIONS: Record<string, Transition> = {
+export const DATABASE_TRANSITIONS: Record<string, UpgradeValidator> = {
   elasticsearch: lastMinorTransition('Elasticsearch', { 5: 6, 6: 8, 7: 17, 8: 18 }),
   etcd,
   mariadb,

@@ -174,7 +174,7 @@ export class SharedUser extends Construct {
    */
   public asKafka(options: SharedKafkaOptions = {}): IKafkaCluster {
     const { host = this.serviceHost, loginMethod = KafkaLoginMethod.certificate() } = options;
-    const port = loginMethod._certificate ? CLIENTS_LISTENER.number : SCRAM_LISTENER.number;
+    const port = loginMethod._certificateKeys ? CLIENTS_LISTENER.portNumber : SCRAM_LISTENER.portNumber;
     const props = this.existingProps('asKafka', 'kafka', options);
     return new ExistingKafka(this, CLUSTER_CONSTRUCT_ID, {
       ...props,
@@ -231,7 +231,10 @@ export class SharedUser extends Construct {
     return { clusterName, guarantees, ca: ServerCa.fromSecret(secret), login: { secret, username } };
   }
 
-  /** This is no error, because a program may read the mounted files under their wrong path. */
+  /**
+   * Warns that `system` is none of the known ones. This is no error, because a program may read the mounted files under
+   * their wrong path.
+   */
   private warnOfUnknownSystem(): void {
     const { system, clusterName } = this.props;
     const suggestion = Object.hasOwn(SYSTEM_ALIASES, system)

@@ -47,7 +47,7 @@ export interface VendoredOperatorProps {
 export class VendoredOperator extends Construct {
   /** Its CustomResourceDefinitions. GitOps tools neither prune nor delete them. */
   public readonly definitions: ApiObject[];
-  private readonly others: ApiObject[];
+  private readonly nonCrdObjects: ApiObject[];
 
   /**
    * @throws if the release is missing in the repository or was changed, or if the library has a construct for this
@@ -59,13 +59,13 @@ export class VendoredOperator extends Construct {
     const { operatorName, folder = VENDOR_FOLDER, definitionsIn } = props;
     const version = withoutVPrefix(props.version);
     const known = OPERATOR_CATALOGUE.find(({ name }) => name === operatorName);
-    if (known && !known.alsoUnlisted) {
+    if (known && !known.allowsVendoredOperator) {
       refuse({
         path,
         what: 'operatorName',
         got: formatValue(operatorName),
         expected: 'an operator without a separate construct',
-        change: `use ${known.construct}`,
+        change: `use ${known.constructName}`,
       });
     }
     if (!isOperatorName(operatorName)) {
@@ -92,7 +92,9 @@ export class VendoredOperator extends Construct {
     const namespaceName = Chart.of(this).namespace;
     this.definitions = pruneProtectedCrds(release).map((object) => addObject(crdScope, object, undefined));
     const others = RELEASE_PARTS.filter((part) => part !== ReleasePart.CRDS).flatMap((part) => release[part]);
-    this.others = others.map((object) => addObject(this, withPlatformSettings(this, entry, object), namespaceName));
+    this.nonCrdObjects = others.map((object) =>
+      addObject(this, withPlatformSettings(this, entry, object), namespaceName),
+    );
     addUniqueNameValidation(this);
     if (definitionsIn) addUniqueNameValidation(crdScope);
   }
@@ -102,7 +104,12 @@ export class VendoredOperator extends Construct {
    * @throws if the object does not exist; the error lists the existing objects
    */
   public object(kind: string, name: string): ApiObject {
-    return getInstalledObject(this.node.path, [{ definitions: this.definitions, objects: this.others }], kind, name);
+    return getInstalledObject(
+      this.node.path,
+      [{ definitions: this.definitions, objects: this.nonCrdObjects }],
+      kind,
+      name,
+    );
   }
 }
 

@@ -10,7 +10,7 @@ export interface DeployedChart {
   readonly stage: Stage;
   readonly files: ChartFiles;
   /** The names for the charts of the previous stage, if there is one. */
-  readonly after: string[];
+  readonly previousStageNames: string[];
   /** Returns its objects. Called at synthesis. */
   readonly objects: () => ApiObject[];
   /** Returns the health checks of its kinds. Called at synthesis. */

@@ -96,7 +96,7 @@ export function argoCdAdapter(options: ArgoCdOptions): GitOpsAdapter {
 }
 
 /**
- * Argo CD reads only this ConfigMap:
+ * Returns `argocd-cm` with the health checks of the charts. Argo CD reads them only from this ConfigMap:
  * https://argo-cd.readthedocs.io/en/stable/operator-manual/health/#custom-health-checks
  */
 function healthChecksConfigMap(namespaceName: string, charts: DeployedChart[]): k8s.ConfigMap {

@@ -57,7 +57,10 @@ export function validateLayout(layout: Chart, stagedCharts: StagedChart[], exist
   ];
 }
 
-/** Git does not store empty folders, and the tools report an error for a missing folder. */
+/**
+ * Reports a chart without objects. Git does not store its empty folder, and the tools report an error for a missing
+ * folder.
+ */
 function validateNotEmpty(path: string, { chart, stage }: StagedChart): string[] {
   if (chartApiObjects(chart).length > 0) return [];
   return [
@@ -153,7 +156,7 @@ function validateUniqueFileNames(path: string, chart: Chart): string[] {
     const description = `${object.kind} ${object.metadata.namespace ?? '(no namespace)'}/${object.name}`;
     const other = files.get(file);
     files.set(file, description);
-    if (other === undefined || other === description) return []; // watchNames() reports duplicate objects
+    if (other === undefined || other === description) return []; // addUniqueNameValidation() reports duplicates
     return [
       formatMessage({
         path,

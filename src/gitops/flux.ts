@@ -69,8 +69,12 @@ export function fluxAdapter(options: FluxOptions): GitOpsAdapter {
       ...spec,
     },
   });
-  const dependencies = ({ stage, after }: DeployedChart, ...more: string[]) =>
-    orNone([...after, ...(stage === 'definitions' ? [] : externalDependencies), ...more].map((name) => ({ name })));
+  const dependencies = ({ stage, previousStageNames }: DeployedChart, ...more: string[]) =>
+    orNone(
+      [...previousStageNames, ...(stage === 'definitions' ? [] : externalDependencies), ...more].map((name) => ({
+        name,
+      })),
+    );
   const chartKustomization = (chart: DeployedChart): ApiObjectProps =>
     kustomization({ name: chart.name }, chart, {
       dependsOn: Lazy.any({
@@ -123,9 +127,9 @@ function disableUnlessSet(object: ApiObject, key: string): void {
 }
 
 /**
- * https://fluxcd.io/flux/components/kustomize/kustomizations/#health-check-expressions. If an object has no status, the
- * expressions fail and Flux waits. Flux also waits if `status.observedGeneration` is outdated. Of the API version only
- * the group is compared.
+ * Returns the `healthCheckExprs` of a Kustomization. If an object has no status, the expressions fail and Flux waits.
+ * Flux also waits if `status.observedGeneration` is outdated. Of the API version only the group is compared.
+ * Source: https://fluxcd.io/flux/components/kustomize/kustomizations/#health-check-expressions
  */
 function healthCheckExpressions(health: ResourceHealth[]): any[] | undefined {
   if (health.length === 0) return undefined;

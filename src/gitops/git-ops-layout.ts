@@ -71,7 +71,7 @@ export class GitOpsLayout extends Chart {
   private readonly adapter: GitOpsAdapter;
   private readonly deployedCharts: DeployedChart[];
   private readonly existingNamespaces: string[];
-  private lastValidation?: { readonly objects: number; readonly errors: string[] };
+  private lastValidation?: { readonly constructCount: number; readonly errors: string[] };
 
   constructor(scope: Construct, id: string, props: GitOpsLayoutProps) {
     const path = [scope.node.path, id].filter((part) => part !== '').join('/');
@@ -98,7 +98,7 @@ export class GitOpsLayout extends Chart {
       name,
       stage,
       files: chartFiles(chart, folder),
-      after: this.namesOfPreviousStage(stage),
+      previousStageNames: this.namesOfPreviousStage(stage),
       objects: () => chartApiObjects(chart),
       health: () => healthChecksFor(chartApiObjects(chart), health),
     }));
@@ -168,18 +168,22 @@ export class GitOpsLayout extends Chart {
   }
 
   /**
-   * cdk8s validates once for each chart before it renders. The result is reused until objects are added.
-   * The annotations and late objects are added here, because objects can be created after the layout.
+   * Adds the tool's annotations and late objects, and returns the errors of the layout. This happens at validation,
+   * because objects can be created after the layout. cdk8s validates once for each chart, so the result is reused until
+   * constructs are added.
    */
   private finalizeAndValidate(): string[] {
-    const objects = this.node.root.node.findAll().length;
-    if (this.lastValidation?.objects !== objects) {
+    const constructCount = this.node.root.node.findAll().length;
+    if (this.lastValidation?.constructCount !== constructCount) {
       for (const { chart } of this.stagedCharts) {
         chartApiObjects(chart).forEach((object) => this.adapter.annotate(object));
       }
       this.addMissingObjects(this.adapter.lateObjects?.(this.deployedCharts) ?? {});
       warnOfUndeployedCharts(this.node.root);
-      this.lastValidation = { objects, errors: validateLayout(this, this.stagedCharts, this.existingNamespaces) };
+      this.lastValidation = {
+        constructCount,
+        errors: validateLayout(this, this.stagedCharts, this.existingNamespaces),
+      };
     }
     // cdk8s adds the path
     return this.lastValidation.errors.map((error) => error.replace(`${this.node.path}: `, ''));

@@ -33,7 +33,7 @@ import { withResolvedTokens } from '../core/props/tokens';
  * A plan and its rendered objects. Adds later declarations to both, and checks both against the rules.
  */
 export class PlannedWorkload {
-  private readonly base: WorkloadPlan;
+  private readonly basePlan: WorkloadPlan;
   private readonly rendering: Rendering;
   private readonly tasks = new Map<string, () => TaskPlan>();
   private readonly lateSecrets = new Map<string, SecretMountPlan[]>();
@@ -58,7 +58,7 @@ export class PlannedWorkload {
     naming: Naming,
     private readonly pods?: PodPlan,
   ) {
-    const base = (this.base = withPlatformMinCpu(
+    const base = (this.basePlan = withPlatformMinCpu(
       withSteadyNodes(scope.node.path, withPodOptions(scope.node.path, withResolvedTokens(scope, declared))),
       renderer !== BUILTIN_RENDERER,
     ));
@@ -71,35 +71,38 @@ export class PlannedWorkload {
 
   /** The components, including later mounts and variables. */
   public get components(): ComponentPlan[] {
-    return this.base.components.map((component) =>
+    return this.basePlan.components.map((component) =>
       this.withLateSecrets(this.changedComponents.get(component.name) ?? component),
     );
   }
 
   /** The platform. */
   public get site(): SitePlan {
-    return this.base.site;
+    return this.basePlan.site;
   }
 
   /** The plan, including later declarations. */
   public get plan(): WorkloadPlan {
     return {
-      ...this.base,
+      ...this.basePlan,
       components: this.components,
-      tasks: [...this.base.tasks, ...[...this.tasks.values()].map((produce) => produce())],
+      tasks: [...this.basePlan.tasks, ...[...this.tasks.values()].map((produce) => produce())],
       ...(this.contents.length > 0 && { contents: this.contents.map((produce) => produce()) }),
       ...(this.principals.length > 0 && { principals: this.principals.map((produce) => produce()) }),
-      conflicts: [...this.base.conflicts, ...this.conflicts],
+      conflicts: [...this.basePlan.conflicts, ...this.conflicts],
     };
   }
 
   /** The renderer's name and its supported operations. */
   public get mechanism(): MechanismPlan {
     const { name, operations, operationsOf } = this.renderer;
-    return { name, operations: operationsOf?.(this.base) ?? operations ?? this.base.operations ?? [] };
+    return { name, operations: operationsOf?.(this.basePlan) ?? operations ?? this.basePlan.operations ?? [] };
   }
 
-  /** Returns an object. @throws if it does not exist; the error lists the existing objects */
+  /**
+   * Returns the rendered object of that kind and name.
+   * @throws if it does not exist; the error lists the existing objects
+   */
   public object(kind: string, name: string): ApiObject {
     return this.rendering.object(kind, name);
   }
@@ -127,7 +130,8 @@ export class PlannedWorkload {
     this.changedComponents.set(
       componentName,
       change(
-        this.changedComponents.get(componentName) ?? this.base.components.find(({ name }) => name === componentName)!,
+        this.changedComponents.get(componentName) ??
+          this.basePlan.components.find(({ name }) => name === componentName)!,
       ),
     );
     this.renderPods();
@@ -146,7 +150,7 @@ export class PlannedWorkload {
 
   private renderPods(): void {
     if (this.collectsChanges) return;
-    this.rendering.replacePods({ ...this.base, components: this.components });
+    this.rendering.replacePods({ ...this.basePlan, components: this.components });
   }
 
   /** Adds a resource inside the system. */
@@ -184,16 +188,27 @@ export class PlannedWorkload {
     return [...sources].map(([name, source]) => ({ origin: 'generated', owner, source, namespaceName, name }));
   }
 
-  /** cdk8s validates the whole app several times, so the result is cached until something changes. */
+  /**
+   * Returns the errors of `validate()`. cdk8s validates the whole app several times, so they are cached until something
+   * changes.
+   */
   private validateCached(): string[] {
-    const deletionRisk = findPodDeletionRisk(this.scope, this.base);
+    const deletionRisk = findPodDeletionRisk(this.scope, this.basePlan);
     if (deletionRisk) this.warnOnce(formatMessage(deletionRisk));
-    const state = [this.conflicts.length, this.contents.length, this.principals.length, this.rendering.patches].join();
+    const state = [
+      this.conflicts.length,
+      this.contents.length,
+      this.principals.length,
+      this.rendering.patchCount,
+    ].join();
     if (this.cachedValidation?.state !== state) this.cachedValidation = { state, errors: this.validate() };
     return this.cachedValidation.errors;
   }
 
-  /** The objects are only read back after a patch. Without patches they match the plan, as a test checks. */
+  /**
+   * Returns the plan that the patched objects implement. It is only needed after a patch: otherwise the objects match
+   * the plan, as a test checks.
+   */
   private readBack(): WorkloadPlan {
     const patchedPlan = this.rendering.readBack();
     return { ...patchedPlan, conflicts: [...patchedPlan.conflicts, ...this.conflicts] };
@@ -203,14 +218,14 @@ export class PlannedWorkload {
   private validate(): string[] {
     const { path } = this.scope.node;
     const { plan } = this;
-    const patchedPlan = this.rendering.patches === 0 ? plan : this.readBack();
+    const patchedPlan = this.rendering.patchCount === 0 ? plan : this.readBack();
     const planVerdict = verifyPlan(plan, path);
     const patchedVerdict = patchedPlan === plan ? planVerdict : verifyPlan(patchedPlan, path);
     const unproven =
-      this.base.unproven === undefined
+      this.basePlan.unproven === undefined
         ? []
         : [
-            `${path}: version: ${this.base.unproven} is not covered by this library's tests. Test it before you use it in production.`,
+            `${path}: version: ${this.basePlan.unproven} is not covered by this library's tests. Test it before you use it in production.`,
           ];
     const ruleWarnings = planVerdict.warnings.filter((warning) => patchedVerdict.warnings.includes(warning));
     const platformWarnings = [...admissionWarnings(plan), ...volumeOwnerWarnings(plan)].map((problem) =>
@@ -219,7 +234,7 @@ export class PlannedWorkload {
     const unlimitedRisks = unlimitedRiskWarnings(patchedPlan, path);
     const sizes = validateObjectSizes(this.scope);
     // a patch may mount a volume
-    const unpatchedPods = this.rendering.patches === 0 ? plan.components.flatMap(({ pod }) => pod ?? []) : [];
+    const unpatchedPods = this.rendering.patchCount === 0 ? plan.components.flatMap(({ pod }) => pod ?? []) : [];
     const unmounted = unmountedVolumeWarnings(path, unpatchedPods);
     const warnings = [
       ...unmounted,

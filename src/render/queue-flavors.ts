@@ -1,8 +1,8 @@
 /*
  * A queue that admits work merges the node labels and tolerations of a flavor into its pod templates. An apply replaces
  * each of these two fields as a whole, so a manifest must contain the merged value or omit the field. Otherwise a
- * second apply conflicts with the queue, and a forced one changes an immutable template. Source: pkg/podset/podset.go
- * at the tag v0.19.2 of https://github.com/kubernetes-sigs/kueue.
+ * second apply conflicts with the queue, and a forced one changes an immutable template.
+ * Source: pkg/podset/podset.go at the tag v0.19.2 of https://github.com/kubernetes-sigs/kueue.
  */
 import { sortedJson } from './builtin/content-hash';
 import { toleration } from './builtin/pods/pod-additions';
@@ -88,7 +88,10 @@ function nodeSelectionForFlavors(
   return { nodeSelector: undefined, affinity: withRequiredNodeLabels(affinity, selector) };
 }
 
-/** A node must match one of the terms, so each term gets the labels. */
+/**
+ * Returns the affinity with the node labels as a further requirement. A node must match only one of the terms, so each
+ * term gets the labels.
+ */
 function withRequiredNodeLabels(affinity: k8s.Affinity | undefined, labels: Labels): k8s.Affinity {
   const required = Object.keys(labels)
     .sort()

@@ -35,7 +35,7 @@ export interface Renderer {
    */
   readonly operations?: OperationPlan[];
   /**
-   * Returns the operations instead, if it runs several kinds of work.
+   * Returns the operations for a plan. It replaces `operations` in a renderer that runs several kinds of work.
    * @default - `operations`
    */
   readonly operationsOf?: (plan: WorkloadPlan) => OperationPlan[];
@@ -51,7 +51,10 @@ export interface Renderer {
   readonly createdSecrets?: (plan: WorkloadPlan) => string[];
   /** Whether it issues the workload's certificates. */
   readonly issuesCertificates: boolean;
-  /** @throws if it can't render the plan */
+  /**
+   * Creates the objects of the plan in the scope.
+   * @throws if it can't render the plan
+   */
   render(scope: Construct, plan: WorkloadPlan): Rendering;
 }
 
@@ -62,14 +65,17 @@ export interface Rendering {
   /** The objects that were patched. */
   readonly patchedObjects: readonly ApiObject[];
   /** The number of patches, over all objects. */
-  readonly patches: number;
-  /** Returns an object. @throws if there is no object with that name */
+  readonly patchCount: number;
+  /**
+   * Returns the rendered object of that kind and name.
+   * @throws if there is no object with that name
+   */
   object(kind: string, name: string): ApiObject;
   /** Returns the plan that the objects implement, including patches. */
   readBack(): WorkloadPlan;
   /** Adds a one-shot task. */
   addTask(name: string, produce: () => TaskPlan): void;
-  /** Adds a resource inside the system. */
+  /** Adds a resource inside the system, such as a topic or a database. */
   addContent(produce: () => ContentPlan): void;
   /** Adds a user of the system. */
   addPrincipal(produce: () => PrincipalPlan): void;

@@ -2,7 +2,7 @@ import { Lazy } from 'cdk8s';
 import { IConstruct } from 'constructs';
 import { unescapeDollars } from './builtin/pods/variable-expansion';
 import { formatMessage } from '../core/guarantees/message';
-import { Verdict } from '../core/guarantees/verify';
+import { PlanVerification } from '../core/guarantees/verify';
 import { annotationOf, KubeObject } from '../core/manifests/kube-object';
 import {
   annotationBytes,
@@ -56,12 +56,12 @@ interface Measurement {
 }
 
 /** Compares the objects of a workload with the limits of Linux and Kubernetes. */
-export function validateObjectSizes(workload: IConstruct): Verdict {
-  const verdict: Verdict = { errors: [], warnings: [] };
+export function validateObjectSizes(workload: IConstruct): PlanVerification {
+  const verdict: PlanVerification = { errors: [], warnings: [] };
   for (const object of workload.node.findAll()) {
     if (!isPlannedObject(object) || textLength(object.content()) < SAFE_LENGTH) continue;
     const manifest: KubeObject = object.toJson();
-    const location = { path: workload.node.path, what: `${object.kind} ${object.plainName}` };
+    const location = { path: workload.node.path, what: `${object.kind} ${object.nameWithoutHash}` };
     const exceeded = measureManifest(manifest).filter(({ bytes, limit }) => bytes > limit.bytes);
     for (const { part, bytes, limit } of exceeded) {
       const problem = `the size of ${part} is ${formatByteCount(bytes)}, and ${limit.effect} above ${formatByteCount(limit.bytes)}`;
@@ -79,7 +79,9 @@ export function validateObjectSizes(workload: IConstruct): Verdict {
   return verdict;
 }
 
-/** cdk8s makes instanceof true for every ApiObject. */
+/**
+ * Whether a construct is a `PlannedObject`. `instanceof` can't tell, because cdk8s makes it true for every ApiObject.
+ */
 function isPlannedObject(construct: IConstruct): construct is PlannedObject {
   return PlannedObject.prototype.isPrototypeOf(construct);
 }
@@ -140,12 +142,12 @@ function measureEnvAndArgs({ name, env, envVars, command = [], args = [] }: Fiel
   return [...strings, { part: "a container's variables and arguments", bytes, limit: EXEC_TOTAL_LIMIT }];
 }
 
-function serverSideApplyRemedy({ kind, plainName }: PlannedObject, manifest: KubeObject): string {
+function serverSideApplyRemedy({ kind, nameWithoutHash }: PlannedObject, manifest: KubeObject): string {
   if (hasServerSideApplyOption(manifest)) return 'use kubectl apply --server-side, as Argo CD and Flux do for it';
   const options = [annotationOf(manifest, SYNC_OPTIONS), 'ServerSideApply=true'].filter(Boolean).join(',');
   return (
     'use kubectl apply --server-side. For Argo CD, and to end this warning, write ' +
-    `object('${kind}', '${plainName}').metadata.addAnnotation('${SYNC_OPTIONS}', '${options}')`
+    `object('${kind}', '${nameWithoutHash}').metadata.addAnnotation('${SYNC_OPTIONS}', '${options}')`
   );
 }
 

@@ -24,8 +24,8 @@ export function withSteadyNodes(path: string, plan: WorkloadPlan): WorkloadPlan 
 }
 
 /**
- * A cache without a volume and without guarantees may be lost at any time. Workers of streams and jobs have their state
- * elsewhere.
+ * Whether a component holds data that spot nodes would put at risk. A cache without a volume and without guarantees may
+ * be lost at any time. Workers of streams and jobs have their state elsewhere.
  */
 function needsSteadyNodes({ groups, promise }: WorkloadPlan, { name, volumes = [] }: ComponentPlan): boolean {
   const hasGuarantees =

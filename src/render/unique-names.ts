@@ -25,11 +25,11 @@ export interface Naming {
 /** Objects that several runs share: claims and ServiceAccounts. */
 interface SharedNaming {
   /** The name of the work. */
-  readonly work: string;
+  readonly workName: string;
   /** How a run refers to a claim that another run creates: `Checkpoints.claim('mnist-checkpoints', { ... })`. */
-  readonly claim: (name: string) => string;
+  readonly existingClaimCode: (name: string) => string;
   /** A hint how two runs get different identities. */
-  readonly identity: string;
+  readonly identityRemedy: string;
 }
 
 /** Two objects with the same name. */
@@ -44,8 +44,8 @@ type ErrorsByConstruct = Map<IConstruct, string[]>;
 
 const validatedApps = new WeakSet<IConstruct>();
 const namings = new WeakMap<IConstruct, Naming>();
-/** The errors of an app, and its number of objects when they were found. */
-const errorCache = new WeakMap<IConstruct, { readonly objects: number; readonly found: ErrorsByConstruct }>();
+/** The errors of an app, and its number of top-level constructs when they were found. */
+const errorCache = new WeakMap<IConstruct, { readonly constructCount: number; readonly errors: ErrorsByConstruct }>();
 
 /**
  * Finds objects with the same kind, namespace and name. They would overwrite each other when they are applied, and
@@ -60,7 +60,7 @@ export function addUniqueNameValidation(scope: IConstruct, naming?: Naming): voi
     errorCache.delete(root);
     // cdk8s validates the app before its workloads, so they need not count its objects again
     scope.node.addValidation({
-      validate: () => (errorCache.get(root)?.found ?? cachedCollisionErrors(root)).get(scope) ?? [],
+      validate: () => (errorCache.get(root)?.errors ?? cachedCollisionErrors(root)).get(scope) ?? [],
     });
   }
   if (validatedApps.has(root)) return;
@@ -68,15 +68,18 @@ export function addUniqueNameValidation(scope: IConstruct, naming?: Naming): voi
   root.node.addValidation({ validate: () => cachedCollisionErrors(root).get(root) ?? [] });
 }
 
-/** cdk8s validates the app several times. The result is reused until constructs are added to a chart. */
+/**
+ * Returns the collision errors of an app. cdk8s validates it several times, so they are reused until constructs are
+ * added to a chart.
+ */
 function cachedCollisionErrors(root: IConstruct): ErrorsByConstruct {
-  const objects = countTopLevelConstructs(root);
+  const constructCount = countTopLevelConstructs(root);
   let cached = errorCache.get(root);
-  if (cached?.objects !== objects) {
-    cached = { objects, found: findCollisionErrors(root) };
+  if (cached?.constructCount !== constructCount) {
+    cached = { constructCount, errors: findCollisionErrors(root) };
     errorCache.set(root, cached);
   }
-  return cached!.found;
+  return cached!.errors;
 }
 
 /** Counts the charts and the constructs directly below them. Each declaration adds some. */
@@ -98,7 +101,7 @@ function findCollisionErrors(root: IConstruct): ErrorsByConstruct {
     if (!ApiObject.isApiObject(node)) continue;
     if (node.kind === 'Service' && node.apiGroup === 'core') ports.add(node);
     // a late name ends with a hash, which is slow to calculate and not needed to compare objects
-    const name = (node as Partial<PlannedObject>).plainName ?? node.metadata.name ?? node.name;
+    const name = (node as Partial<PlannedObject>).nameWithoutHash ?? node.metadata.name ?? node.name;
     const key = `${node.apiGroup}/${node.kind} ${node.metadata.namespace ?? ''}/${name}`;
     const first = seen.get(key);
     if (first) {
@@ -239,7 +242,7 @@ function describeWorkloadCollision(owner: IConstruct, collision: NameCollision):
     });
   }
   // names that consist of several parts can be equal by coincidence
-  if (shared === undefined || shared.work !== otherShared?.work) {
+  if (shared === undefined || shared.workName !== otherShared?.workName) {
     return messageWithoutPath({ ...duplicateNameComplaint(collision), change });
   }
   if (kind === 'PersistentVolumeClaim') {
@@ -247,14 +250,14 @@ function describeWorkloadCollision(owner: IConstruct, collision: NameCollision):
       what: `PVC ${name}`,
       got: `different properties than in ${other.node.path}`,
       expected: 'the same size and class, or a PVC that is created only once',
-      change: `use the same values here, or ${shared.claim(name)}`,
+      change: `use the same values here, or ${shared.existingClaimCode(name)}`,
     });
   }
   return messageWithoutPath({
     what: `${kind} ${name}`,
     got: `a different cloud identity than in ${other.node.path}`,
     expected: 'the same identity, because the pods of both use the same ServiceAccount',
-    change: shared.identity,
+    change: shared.identityRemedy,
   });
 }
 

@@ -27,11 +27,13 @@ describe.each(OPERATOR_CATALOGUE.map((entry) => [entry.name, entry] as const))('
     expect(name).toMatch(/^[a-z0-9-]+$/);
     expect([...entry.sources].sort((a, b) => compareVersions(b.since, a.since))).toEqual(entry.sources);
     expect(
-      entry.sources.every(({ manifests }) => manifests === undefined || /^https:\/\/.*\{version\}/.test(manifests)),
+      entry.sources.every(
+        ({ manifestsUrl }) => manifestsUrl === undefined || /^https:\/\/.*\{version\}/.test(manifestsUrl),
+      ),
     ).toBe(true);
-    expect([...entry.definitions].sort()).toEqual(entry.definitions);
-    expect(entry.proven.length).toBeGreaterThan(0);
-    for (const version of entry.proven) {
+    expect([...entry.crdNames].sort()).toEqual(entry.crdNames);
+    expect(entry.testedVersions.length).toBeGreaterThan(0);
+    for (const version of entry.testedVersions) {
       expect([version, isVersion(version), findReleaseSource(entry, version)]).toEqual([
         version,
         true,

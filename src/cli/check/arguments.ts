@@ -8,14 +8,16 @@ export interface Arguments {
   /** Whether changes that were not judged make the command fail. */
   readonly strict: boolean;
   /** Whether to name all changes, also those without a sign of data. */
-  readonly all: boolean;
-  /** A folder, or a commit of git. */
+  readonly listsAll: boolean;
+  /** The previous manifests: a folder, a file or a git commit. */
   readonly previous: string;
+  /** Whether `previous` is a git commit. */
   readonly isCommit: boolean;
+  /** The folder or file with the new manifests. */
   readonly next: string;
-  readonly allowed: string[];
+  readonly allowedRules: string[];
   /** The file with the accepted findings, if it is not the default one. */
-  readonly accepted?: string;
+  readonly acceptedFile?: string;
   /** The folder with pulled charts. */
   readonly charts?: string;
 }
@@ -74,16 +76,20 @@ export function parseArguments(args: string[]): Arguments {
     refuse(`${folders.length} folders with new manifests: ${folders.join(', ')}`, 'one', 'remove the others');
   }
   const next = folders[0] ?? (isCommit && !existsSync(DEFAULT_FOLDER) ? '.' : DEFAULT_FOLDER);
-  const [strict, allowed, accepted] = [options.strict !== undefined, options.allow ?? [], options.accepted?.[0]];
+  const [strict, allowedRules, acceptedFile] = [
+    options.strict !== undefined,
+    options.allow ?? [],
+    options.accepted?.[0],
+  ];
   return {
     format: resolveOutputFormat(options),
     strict,
-    all: options.all !== undefined,
+    listsAll: options.all !== undefined,
     previous,
     isCommit,
     next,
-    allowed,
-    accepted,
+    allowedRules,
+    acceptedFile,
     charts: options.charts?.[0],
   };
 }

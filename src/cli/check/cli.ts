@@ -24,18 +24,18 @@ export const usage = USAGE;
 export function run(args: string[]): CommandResult {
   if (args.some(isHelp)) return { exitCode: 0, out: USAGE, err: '' };
   const options = parseArguments(args);
-  const { exitCode, output } = check(options);
-  return { exitCode, out: output(options.format), err: '' };
+  const { exitCode, formatReport } = check(options);
+  return { exitCode, out: formatReport(options.format), err: '' };
 }
 
-/** Compares the manifests, and returns the result in any format. */
-export function check(options: Arguments): { exitCode: number; output(format: OutputFormat): string } {
-  const { previous, next, allowed, accepted, strict, all } = options;
+/** Compares the manifests, and returns the exit code and a function that formats the report. */
+export function check(options: Arguments): { exitCode: number; formatReport(format: OutputFormat): string } {
+  const { previous, next, allowedRules, acceptedFile, strict, listsAll } = options;
   const { before, after } = readSides(options);
   checkHasManifests(after, next);
-  const verdict = decideVerdict(compareSides({ before, after }), allowed, {
+  const verdict = decideVerdict(compareSides({ before, after }), allowedRules, {
     strict,
-    accepted: readAcceptedFindings(next, accepted),
+    accepted: readAcceptedFindings(next, acceptedFile),
   });
   const collectNotes = (select: (side: Side) => Note[]) => {
     const notes = [before, after].flatMap((side) =>
@@ -43,7 +43,7 @@ export function check(options: Arguments): { exitCode: number; output(format: Ou
     );
     return [...new Map(notes.map((note) => [stringifyJson(note), note])).values()];
   };
-  const unlisted = new Set(all || strict ? [] : verdict.findings.filter(isUnlisted));
+  const unlisted = new Set(listsAll || strict ? [] : verdict.findings.filter(isUnlisted));
   const formats = {
     text: () =>
       formatTextReport(
@@ -60,7 +60,7 @@ export function check(options: Arguments): { exitCode: number; output(format: Ou
         collectNotes(({ notes }) => notes),
       ),
     markdown: () =>
-      needsNoComment(verdict) && !all
+      needsNoComment(verdict) && !listsAll
         ? ''
         : formatMarkdownReport(
             verdict,
@@ -70,7 +70,7 @@ export function check(options: Arguments): { exitCode: number; output(format: Ou
           ),
     github: () => formatGithubReport(verdict, strict, unlisted),
   };
-  return { exitCode: verdict.exitCode, output: (format) => formats[format]() };
+  return { exitCode: verdict.exitCode, formatReport: (format) => formats[format]() };
 }
 
 /**
@@ -80,7 +80,7 @@ export function check(options: Arguments): { exitCode: number; output(format: Ou
 export function checkHasManifests({ environments, skipped, notes, isRepository }: Side, folder: string): void {
   if (
     environments.some(({ objects }) => objects.length > 0) ||
-    (isRepository && skipped.some(({ next }) => next !== undefined))
+    (isRepository && skipped.some(({ nextStep }) => nextStep !== undefined))
   ) {
     return;
   }

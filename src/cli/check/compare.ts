@@ -5,9 +5,9 @@ import { groupByKeys } from './diff/memoize';
 import { pathPrefixKeys, Path, pathKey, formatFieldPath } from './diff/path';
 import { classSeverity, ChangeClass, isFailingClass } from './risk/change-class';
 import { dataSignOfChange } from './risk/touched-data';
-import { RULES, TASK_RULES } from './rules';
+import { CHANGE_RULES, TASK_RULES } from './rules';
 import { ADDED } from './rules/added';
-import { Judgement, RuleDefinition } from './rules/rule-definition';
+import { ChangeJudgement, ChangeRule } from './rules/rule-definition';
 import { isReplacedTask } from './workloads/tasks';
 import { KubeObject, formatObjectName, ObjectName } from '../../core/manifests/kube-object';
 import { reportProgress } from '../command/progress';
@@ -15,7 +15,7 @@ import { compareSigns, DataSign, strongestSign } from '../model/signs/sign';
 import { SourceLocation } from '../repository/source-locations';
 
 /** A change and its effect. */
-export interface Finding {
+export interface ChangeFinding {
   readonly object: ObjectName;
   /** The path of the field. Empty for an object that was added or removed. */
   readonly path: string;
@@ -29,7 +29,7 @@ export interface Finding {
   readonly remedy?: string;
   /** False if the effect of the change is not known. */
   readonly judged: boolean;
-  /** Whether the change touches data. */
+  /** How likely it is that the change touches data. */
   readonly data: DataSign;
   readonly place?: SourceLocation;
   /** The environments with this finding, if the manifests have several. */
@@ -40,7 +40,7 @@ export interface Finding {
  * Compares two sets of manifests. Objects that fail come first, then those with data. In both groups the worst object
  * is first, and stream processors precede their objects. Within an object, the worst finding is first.
  */
-export function compareManifests(previous: KubeObject[], next: KubeObject[]): Finding[] {
+export function compareManifests(previous: KubeObject[], next: KubeObject[]): ChangeFinding[] {
   const diff = diffManifests(previous, next);
   return sortFindings(
     diff.changes.flatMap((change, i) => {
@@ -51,12 +51,12 @@ export function compareManifests(previous: KubeObject[], next: KubeObject[]): Fi
 }
 
 /** Judges the differences of an object. The first rule that recognizes a difference judges it. */
-export function judgeChange(change: Change, diff: ManifestDiff, rules = rulesFor(change)): Finding[] {
+export function judgeChange(change: Change, diff: ManifestDiff, rules = rulesFor(change)): ChangeFinding[] {
   let remaining = change.differences;
   return rules.flatMap((rule) => {
     const { used, unmatched } = matchJudgements(rule.judge(change, remaining, diff), remaining);
     remaining = unmatched;
-    return used.map(({ path, was, is, remedy, judged = true }): Finding => ({
+    return used.map(({ path, was, is, remedy, judged = true }): ChangeFinding => ({
       object: change.name,
       path: formatFieldPath(path),
       class: rule.class,
@@ -73,15 +73,15 @@ export function judgeChange(change: Change, diff: ManifestDiff, rules = rulesFor
  * Returns whether a finding touches data. A rule that reports lost or moved data, or that leaves the change not judged,
  * overrides the heuristic for the object. An added object of a known kind affects no other object.
  */
-function dataSignOfFinding(rule: RuleDefinition, judged: boolean, change: Change, diff: ManifestDiff): DataSign {
+function dataSignOfFinding(rule: ChangeRule, judged: boolean, change: Change, diff: ManifestDiff): DataSign {
   if ([ChangeClass.DESTROYS_DATA, ChangeClass.DATA_MOVEMENT].includes(rule.class)) return 'likely';
   const sign = dataSignOfChange(change, diff);
   if (sign === 'none' && !judged) return 'unknown';
   return sign === 'unknown' && rule === ADDED ? 'none' : sign;
 }
 
-function rulesFor({ before, after }: Change): RuleDefinition[] {
-  return before && after && isReplacedTask(before, after) ? TASK_RULES : RULES;
+function rulesFor({ before, after }: Change): ChangeRule[] {
+  return before && after && isReplacedTask(before, after) ? TASK_RULES : CHANGE_RULES;
 }
 
 const HIDDEN = '(hidden)';
@@ -97,14 +97,14 @@ function withoutSecretValues(
   return { was: hide(was), is: hide(is) };
 }
 
-export function sortFindings(findings: Finding[]): Finding[] {
+export function sortFindings(findings: ChangeFinding[]): ChangeFinding[] {
   const ranks = new Map(
     [...groupByKeys(findings, ({ object }) => [objectSortKey(object)])].map(([key, objectFindings]) => [
       key,
       objectRank(objectFindings),
     ]),
   );
-  const ruleOrder = RULES.map(({ id: rule }) => rule);
+  const ruleOrder = CHANGE_RULES.map(({ id: rule }) => rule);
   return findings.sort(
     (a, b) =>
       compareRanks(ranks.get(objectSortKey(a.object))!, ranks.get(objectSortKey(b.object))!) ||
@@ -118,29 +118,32 @@ export function sortFindings(findings: Finding[]): Finding[] {
 /** The facts about an object that decide its place in the output. */
 interface ObjectRank {
   /** The severity of the object's worst class if that makes the command fail, otherwise 0. */
-  readonly failing: number;
-  readonly data: DataSign;
-  readonly worst: number;
+  readonly failingSeverity: number;
+  readonly dataSign: DataSign;
+  readonly worstSeverity: number;
   /** Whether it describes the state of a stream processor, which the findings of its objects don't show. */
   readonly isProcessor: boolean;
 }
 
-function objectRank(findings: Finding[]): ObjectRank {
-  const worst = findings.reduce((most, { class: changeClass }) => Math.max(most, classSeverity(changeClass)), 0);
+function objectRank(findings: ChangeFinding[]): ObjectRank {
+  const worstSeverity = findings.reduce(
+    (most, { class: changeClass }) => Math.max(most, classSeverity(changeClass)),
+    0,
+  );
   const fails = findings.some(({ class: changeClass }) => isFailingClass(changeClass));
   return {
-    failing: fails ? worst : 0,
-    data: strongestSign(findings.map(({ data }) => data)),
-    worst,
+    failingSeverity: fails ? worstSeverity : 0,
+    dataSign: strongestSign(findings.map(({ data }) => data)),
+    worstSeverity,
     isProcessor: findings[0].object.kind === 'StreamProcessor',
   };
 }
 
 function compareRanks(a: ObjectRank, b: ObjectRank): number {
   return (
-    b.failing - a.failing ||
-    compareSigns(a.data, b.data) ||
-    b.worst - a.worst ||
+    b.failingSeverity - a.failingSeverity ||
+    compareSigns(a.dataSign, b.dataSign) ||
+    b.worstSeverity - a.worstSeverity ||
     Number(b.isProcessor) - Number(a.isProcessor)
   );
 }
@@ -156,7 +159,7 @@ function compareText(a: string, b: string): number {
 
 /** The judgements of one rule that match a difference, and the remaining differences for other rules. */
 interface MatchedJudgements {
-  readonly used: Judgement[];
+  readonly used: ChangeJudgement[];
   readonly unmatched: Difference[];
 }
 
@@ -164,7 +167,7 @@ interface MatchedJudgements {
  * Assigns each difference to the first judgement at its path or above. It uses an index, because a CRD may have
  * thousands of both.
  */
-function matchJudgements(judgements: Judgement[], remaining: Difference[]): MatchedJudgements {
+function matchJudgements(judgements: ChangeJudgement[], remaining: Difference[]): MatchedJudgements {
   if (judgements.length === 0) return { used: [], unmatched: remaining };
   const indexByPath = new Map<string, number>();
   judgements.forEach(({ path }, i) => {

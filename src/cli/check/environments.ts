@@ -2,7 +2,7 @@
  * Compares each environment with its previous state, and the skipped files with theirs.
  */
 
-import { compareManifests, Finding, sortFindings } from './compare';
+import { compareManifests, ChangeFinding, sortFindings } from './compare';
 import { sameClusterTest, relativeSourceFile, linkOwners } from './delivery/owners';
 import { groupByKeys } from './diff/memoize';
 import { Side, Sides } from './input/sides';
@@ -18,7 +18,7 @@ import { originsOf, SourceLocation, locateField } from '../repository/source-loc
 /** The objects of each environment by their keys. */
 type Environments = Map<string, Map<string, KubeObject>>;
 
-export function compareSides(sides: Sides): Finding[] {
+export function compareSides(sides: Sides): ChangeFinding[] {
   const [before, after] = [
     comparableEnvironments(sides.before, sides.after),
     comparableEnvironments(sides.after, sides.before),
@@ -50,8 +50,8 @@ function comparableEnvironments(side: Side, other: Side): Environments {
   );
   const unreadFiles = new Set(
     other.skipped
-      .filter(({ next }) => next !== undefined)
-      .map(({ file }) => other.relative(file))
+      .filter(({ nextStep }) => nextStep !== undefined)
+      .map(({ file }) => other.relativePath(file))
       .filter((file) => !readFiles.has(file)),
   );
   return new Map(
@@ -60,7 +60,7 @@ function comparableEnvironments(side: Side, other: Side): Environments {
         renderedFrom === undefined && unreadFiles.size > 0
           ? objects.filter((object) => !unreadFiles.has(relativeSourceFile(object, side)))
           : objects;
-      return [side.relative(name), new Map(compared.map((object) => [objectKeyOf(object), object]))];
+      return [side.relativePath(name), new Map(compared.map((object) => [objectKeyOf(object), object]))];
     }),
   );
 }
@@ -85,19 +85,19 @@ function omitUndeployed(before: Environments, after: Environments, sides: Sides)
  * to an owner or to a kustomization that exists on both sides.
  */
 function undeployedManifestTest(side: Side, other: Side): (object: KubeObject) => boolean {
-  const names = new Set(side.environments.map(({ name }) => side.relative(name)));
+  const names = new Set(side.environments.map(({ name }) => side.relativePath(name)));
   const sharedKustomizations = other.environments.filter(
-    ({ name, renderedFrom }) => renderedFrom && names.has(other.relative(name)),
+    ({ name, renderedFrom }) => renderedFrom && names.has(other.relativePath(name)),
   );
   const files = new Set([
-    ...other.deployedFiles.map((file) => other.relative(file)),
+    ...other.deployedFiles.map((file) => other.relativePath(file)),
     ...sharedKustomizations.flatMap(({ objects }) =>
       objects.filter((one) => !ownerOf(one)).map((one) => relativeSourceFile(one, other)),
     ),
   ]);
   if (files.size === 0) return () => false;
   const plain = new Set(side.environments.flatMap(({ objects, renderedFrom }) => (renderedFrom ? [] : objects)));
-  const deployed = new Set(side.deployedFiles.map((file) => side.relative(file)));
+  const deployed = new Set(side.deployedFiles.map((file) => side.relativePath(file)));
   return (object) =>
     plain.has(object) && files.has(relativeSourceFile(object, side)) && !deployed.has(relativeSourceFile(object, side));
 }
@@ -109,8 +109,8 @@ function removeObjects(environments: Environments, test: (object: KubeObject) =>
 }
 
 /**
- * An object that leaves one environment and enters another, as when a folder is renamed, is the same object, unless it
- * changes the cluster.
+ * Treats an object that leaves one environment and enters another, as when a folder is renamed, as one object, unless
+ * it changes the cluster. Its entry in `before` is moved to the new environment.
  */
 function pairMovedObjects(before: Environments, after: Environments, sides: Sides): void {
   const { before: previousSide, after: nextSide } = sides;
@@ -154,7 +154,7 @@ function changedSourceFiles({ before: previousSide, after: nextSide }: Sides): S
       side.environments
         .filter(({ renderedFrom }) => renderedFrom !== undefined)
         .flatMap(({ objects }) => objects.flatMap(originsOf))
-        .map(({ file }) => [side.relative(file.name), file.text]),
+        .map(({ file }) => [side.relativePath(file.name), file.text]),
     );
   const previous = textsByFile(previousSide);
   return new Set(
@@ -171,7 +171,7 @@ function findingLocator(
   next: KubeObject[],
   { before: previousSide, after: nextSide }: Sides,
   changedFiles: ReadonlySet<string>,
-): (finding: Finding) => SourceLocation | undefined {
+): (finding: ChangeFinding) => SourceLocation | undefined {
   const keysOf = ({ kind, namespace, name }: ObjectName) => [`${kind} ${namespace} ${name}`, `${kind} ${name}`];
   const [before, after] = [previous, next].map((objects) =>
     groupByKeys(objects, (object) => [
@@ -185,7 +185,7 @@ function findingLocator(
       const [object] = after.get(key) ?? before.get(key) ?? [];
       if (!object) continue;
       const side = after.has(key) ? nextSide : previousSide;
-      const changed = originsOf(object).filter(({ file }) => changedFiles.has(side.relative(file.name)));
+      const changed = originsOf(object).filter(({ file }) => changedFiles.has(side.relativePath(file.name)));
       const place = locateField(object, path, changed.length > 0 ? changed : originsOf(object));
       return place && { ...place, file: side.displayPath(place.file) };
     }
@@ -193,13 +193,16 @@ function findingLocator(
   };
 }
 
-function compareSkippedFiles({ before: previousSide, after: nextSide }: Sides): Finding[] {
+/**
+ * Returns the findings for skipped files whose content changed. Throws if a file that was readable before is invalid.
+ */
+function compareSkippedFiles({ before: previousSide, after: nextSide }: Sides): ChangeFinding[] {
   const [before, after] = [previousSide, nextSide].map(
     (side) =>
       new Map(
         side.skipped
           .filter(({ isUnused }) => !isUnused)
-          .map((skipped) => [side.relative(skipped.file), { ...skipped, file: side.displayPath(skipped.file) }]),
+          .map((skipped) => [side.relativePath(skipped.file), { ...skipped, file: side.displayPath(skipped.file) }]),
       ),
   );
   const readBefore = new Set(
@@ -214,7 +217,7 @@ function compareSkippedFiles({ before: previousSide, after: nextSide }: Sides): 
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((name) => {
     const [previous, next] = [before.get(name), after.get(name)];
     const { file, line } = (next ?? previous)!;
-    if (previous?.content === next?.content) return [];
+    if (previous?.contentHash === next?.contentHash) return [];
     const sign = fileDataSign(name, file);
     const [previousObjects, nextObjects] = [previous, next].map((skipped) =>
       skipped ? [skippedFileObject(file, skipped, sign)] : [],

@@ -164,7 +164,7 @@ function isReplaceAnnotation(key: string, value: unknown): boolean {
 }
 
 /**
- * A property of a schema. A new property that is not required leaves stored objects valid:
+ * Whether the path is that of a property of a schema. A new property that is not required leaves stored objects valid:
  * https://github.com/kubernetes/community/blob/master/contributors/devel/sig-architecture/api_changes.md
  */
 function isSchemaProperty(path: Path): boolean {

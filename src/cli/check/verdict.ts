@@ -1,13 +1,13 @@
-import { Finding } from './compare';
+import { ChangeFinding } from './compare';
 import { groupByKeys } from './diff/memoize';
 import { Acceptance, acceptsFinding } from './input/accepted';
 import { classSeverity, ChangeClass, isFailingClass } from './risk/change-class';
-import { RULES } from './rules';
+import { CHANGE_RULES } from './rules';
 import { stringifyJson } from '../../core/manifests/json-text';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 
 /** A finding, and whether it was let through. */
-export interface ReportedFinding extends Finding {
+export interface ReportedFinding extends ChangeFinding {
   /** Whether it was let through by `--allow` or by an accepted finding. */
   readonly allowed: boolean;
   /** The reason of the accepted finding. */
@@ -15,12 +15,12 @@ export interface ReportedFinding extends Finding {
 }
 
 /** The result of the command. */
-export interface Verdict {
+export interface CheckVerdict {
   readonly findings: ReportedFinding[];
   /** The worst class among the findings that were not let through. Undefined if there are none. */
   readonly worst?: ChangeClass;
   /** Number of findings that were neither judged nor let through. */
-  readonly notJudged: number;
+  readonly notJudgedCount: number;
   /** 0 or 1. */
   readonly exitCode: number;
   /** A warning for each allowed rule and each accepted finding that matches no change. */
@@ -33,19 +33,22 @@ interface Policy {
   readonly accepted?: Acceptance[];
 }
 
-/** `allowed`: ids of rules that are let through. */
+/**
+ * Marks the findings that are accepted or let through, and derives the exit code from the others. `allowed`: the IDs of
+ * the rules that are let through.
+ */
 export function decideVerdict(
-  rawFindings: Finding[],
+  rawFindings: ChangeFinding[],
   allowed: string[],
   { strict = false, accepted = [] }: Policy = {},
-): Verdict {
-  const unknown = allowed.find((id) => !RULES.some((rule) => rule.id === id));
+): CheckVerdict {
+  const unknown = allowed.find((id) => !CHANGE_RULES.some((rule) => rule.id === id));
   if (unknown !== undefined) {
     throwUsageError(
       '--allow',
       'rule',
       `'${unknown}'`,
-      `the id of a rule: ${RULES.map(({ id }) => id)
+      `the id of a rule: ${CHANGE_RULES.map(({ id }) => id)
         .sort()
         .join(', ')}`,
       'copy the id from the finding',
@@ -65,12 +68,12 @@ export function decideVerdict(
     (most, one) => (most === undefined || classSeverity(one) > classSeverity(most) ? one : most),
     undefined,
   );
-  const notJudged = unaccepted.filter((finding) => !finding.judged).length;
+  const notJudgedCount = unaccepted.filter((finding) => !finding.judged).length;
   return {
     findings,
     worst,
-    notJudged,
-    exitCode: (worst !== undefined && isFailingClass(worst)) || (strict && notJudged > 0) ? 1 : 0,
+    notJudgedCount,
+    exitCode: (worst !== undefined && isFailingClass(worst)) || (strict && notJudgedCount > 0) ? 1 : 0,
     warnings: [
       ...[...new Set(allowed)]
         .filter((id) => !rawFindings.some((finding) => finding.rule === id))

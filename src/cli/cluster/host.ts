@@ -9,11 +9,11 @@ export interface Host {
   now(): number;
   sleep(milliseconds: number): Promise<unknown>;
   /** Shows progress before the command ends. */
-  report(text: string): void;
+  showProgress(text: string): void;
 }
 
 export function processHost(env: NodeJS.ProcessEnv = process.env): Host {
-  return { kubectl: kubectlRunner(env), now: Date.now, sleep, report: (text) => process.stderr.write(text) };
+  return { kubectl: kubectlRunner(env), now: Date.now, sleep, showProgress: (text) => process.stderr.write(text) };
 }
 
 /** The options of all commands that read a cluster. They have kubectl's names. */

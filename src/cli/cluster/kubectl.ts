@@ -21,7 +21,7 @@ export type KubectlResult<Value> = { readonly value: Value } | { readonly failur
 
 export interface KubectlCall {
   readonly args: readonly string[];
-  readonly seconds: number;
+  readonly timeoutSeconds: number;
   readonly input?: string;
 }
 
@@ -36,17 +36,21 @@ export interface ClusterTarget {
 
 /** Returns a runner for the kubectl on the PATH of an environment. */
 export function kubectlRunner(env: NodeJS.ProcessEnv): KubectlRunner {
-  return ({ args, seconds, input }) => {
+  return ({ args, timeoutSeconds, input }) => {
     const program =
       findExecutable('kubectl', env) ??
       throwUsageError('kubectl', 'it is not on the PATH', 'install it: https://kubernetes.io/docs/tasks/tools/');
-    const limits = { timeout: seconds * 1000, killSignal: 'SIGKILL', maxBuffer: MAX_OUTPUT_MEGABYTES * 1e6 } as const;
+    const limits = {
+      timeout: timeoutSeconds * 1000,
+      killSignal: 'SIGKILL',
+      maxBuffer: MAX_OUTPUT_MEGABYTES * 1e6,
+    } as const;
     return new Promise((resolve) => {
       const child = execFile(program, args, { env, ...limits }, (error, value, stderr) => {
         if (!error) return resolve({ value });
         if (error.code === 'ERR_CHILD_PROCESS_STDIO_MAXBUFFER') return resolve({ failure: TOO_LARGE });
         return resolve({
-          failure: error.killed ? `no answer within ${seconds} s` : extractCause(stderr || error.message),
+          failure: error.killed ? `no answer within ${timeoutSeconds} s` : extractCause(stderr || error.message),
         });
       });
       // kubectl may end before it has read its input
@@ -58,7 +62,7 @@ export function kubectlRunner(env: NodeJS.ProcessEnv): KubectlRunner {
 const TOO_LARGE = `the answer has more than ${MAX_OUTPUT_MEGABYTES} MB`;
 export const FORBIDDEN = 'forbidden';
 
-/** kubectl logs its retries, and ends with the cause. */
+/** Returns the cause of a failed call, which is the last line of kubectl's error output apart from logged retries. */
 function extractCause(stderr: string): string {
   if (/^Error from server \(Forbidden\)|is forbidden: User /m.test(stderr)) return FORBIDDEN;
   const lines = stderr.split('\n').filter((line) => !/^([EWI]\d{4} |command terminated|\s*$)/.test(line));
@@ -79,11 +83,11 @@ export class Kubectl {
    */
   public static async open(runner: KubectlRunner, { kubeconfig, context }: ClusterTarget): Promise<Kubectl> {
     const kubeconfigArgs = kubeconfig === undefined ? [] : [`--kubeconfig=${kubeconfig}`];
-    const contextArgs = context === undefined ? [] : [`--context=${context}`];
+    const requestedContextArgs = context === undefined ? [] : [`--context=${context}`];
     const output = `--output=jsonpath=${CONTEXT_FIELDS.map((field) => `{${field}}`).join('{"\\n"}')}`;
     const view = await runner({
-      args: [...kubeconfigArgs, ...contextArgs, 'config', 'view', '--minify', output],
-      seconds: STARTUP_SECONDS,
+      args: [...kubeconfigArgs, ...requestedContextArgs, 'config', 'view', '--minify', output],
+      timeoutSeconds: STARTUP_SECONDS,
     });
     const [name, namespace, server] = 'value' in view ? view.value.split('\n') : [];
     if (!name || !server) {
@@ -105,10 +109,10 @@ export class Kubectl {
   private constructor(
     private readonly runner: KubectlRunner,
     /** The options of each call. */
-    public readonly options: readonly string[],
+    public readonly contextArgs: readonly string[],
     public readonly context: string,
     /** The default namespace of the context. */
-    public readonly namespace: string,
+    public readonly defaultNamespace: string,
     private readonly server: string,
   ) {}
 
@@ -141,15 +145,15 @@ export class Kubectl {
   }
 
   public request(args: readonly string[], input?: string): Promise<KubectlResult<string>> {
-    const seconds = REQUEST_TIMEOUT_SECONDS + STARTUP_SECONDS;
-    return this.run({ args: [`--request-timeout=${REQUEST_TIMEOUT_SECONDS}s`, ...args], seconds, input });
+    const timeoutSeconds = REQUEST_TIMEOUT_SECONDS + STARTUP_SECONDS;
+    return this.run({ args: [`--request-timeout=${REQUEST_TIMEOUT_SECONDS}s`, ...args], timeoutSeconds, input });
   }
 
   public async run(call: KubectlCall): Promise<KubectlResult<string>> {
     while (this.running >= MAX_CONCURRENT_CALLS) await new Promise<void>((resume) => this.waiting.push(resume));
     this.running++;
     try {
-      return await this.runner({ ...call, args: [...this.options, ...call.args] });
+      return await this.runner({ ...call, args: [...this.contextArgs, ...call.args] });
     } finally {
       this.running--;
       this.waiting.shift()?.();

@@ -27,7 +27,10 @@ export function amountDifference(before: number | undefined, after: number | und
   return sumOfKnown([after, before === undefined ? undefined : -before]);
 }
 
-/** Amounts can be compared if both lack the same quantities. Otherwise a missing rate would look like a saving. */
+/**
+ * Whether both sides have the same quantities without a rate, so that their amounts can be compared. Otherwise a
+ * missing rate would look like a saving.
+ */
 export function areComparable(
   before: readonly Estimate[],
   after: readonly Estimate[],

@@ -11,7 +11,7 @@ export interface Charge {
   readonly kind: CostKind;
   readonly quantity: number;
   /** The keys of the rates that fit, the best first. Empty if the rate can't be chosen. */
-  readonly rates: readonly string[];
+  readonly rateKeys: readonly string[];
 }
 
 export interface PricedCharges {
@@ -26,8 +26,8 @@ export interface PricedCharges {
 const HOURLY_KINDS: readonly CostKind[] = ['cores', 'memory', 'accelerators'];
 
 /** Returns a charge, or none if the quantity is not known. */
-export function chargeIfKnown(kind: CostKind, quantity: number | undefined, ...rates: string[]): Charge[] {
-  return quantity === undefined ? [] : [{ kind, quantity, rates }];
+export function chargeIfKnown(kind: CostKind, quantity: number | undefined, ...rateKeys: string[]): Charge[] {
+  return quantity === undefined ? [] : [{ kind, quantity, rateKeys }];
 }
 
 export function chargesOfPods({ replicas, cores, memory, accelerators, model, isArm, volumes }: PodUsage): Charge[] {
@@ -37,10 +37,10 @@ export function chargesOfPods({ replicas, cores, memory, accelerators, model, is
     ...machineCharge('cores', cores, 'core'),
     ...machineCharge('memory', memory, 'memory'),
     ...chargeIfKnown('accelerators', accelerators * replicas || undefined, ...(model ? [`accelerator/${model}`] : [])),
-    ...volumes.flatMap(({ size, storageClass, isShared }) =>
+    ...volumes.flatMap(({ sizeGib, storageClass, isShared }) =>
       chargeIfKnown(
         'volumes',
-        size,
+        sizeGib,
         ...(storageClass ? [`volume/${storageClass}`] : []),
         isShared ? 'shared-volume' : 'volume',
       ),
@@ -58,7 +58,7 @@ export function sumByKind(charges: readonly Charge[], numberOf: (charge: Charge)
 }
 
 export function priceCharges(charges: readonly Charge[], rates: Rates, period: Period): PricedCharges {
-  const rateOf = (charge: Charge) => charge.rates.flatMap((key) => rates.get(key) ?? [])[0] as Rate | undefined;
+  const rateOf = (charge: Charge) => charge.rateKeys.flatMap((key) => rates.get(key) ?? [])[0] as Rate | undefined;
   const amounts = sumByKind(charges, (charge) => {
     const rate = rateOf(charge);
     const units =

@@ -36,7 +36,7 @@ export function run(args: string[]): CommandResult {
 
 function runEstimate(options: Arguments): string {
   const used = readRepositoryUsage(readInputs(options.inputs, 'cost', options.charts), relativeToInput(options.inputs));
-  if (used.items.length + used.unknown.length === 0) {
+  if (used.items.length + used.uncounted.length === 0) {
     throwUsageError(
       formatInputNames(options.inputs),
       'manifests',
@@ -56,21 +56,21 @@ function runComparison(options: Arguments, previous: string): string {
   const sides = readSides({ previous, next, isCommit: options.isCommit, charts: options.charts });
   checkHasManifests(sides.after, next);
   const [before, after] = costReports(
-    [sides.before, sides.after].map((side) => readRepositoryUsage(side, side.relative)),
+    [sides.before, sides.after].map((side) => readRepositoryUsage(side, side.relativePath)),
     options,
   );
   const changes = costChanges(before, after);
   if (options.format === 'json') return formatCostJson(after, { previous: before, changes });
   const format = options.format === 'markdown' ? formatCostMarkdown : formatCostText;
   if (changes.length === 0) {
-    const isQuiet = options.format === 'markdown' && after.unknown.length === before.unknown.length;
+    const isQuiet = options.format === 'markdown' && after.uncounted.length === before.uncounted.length;
     return isQuiet
       ? ''
       : format([], [{ title: 'Nothing that is counted changes', lines: [] }, ...nonEmptySections(after, gapsSection)]);
   }
   const changed = reportFromEstimates(
     changes.map((change) => change.estimate),
-    after.unknown,
+    after.uncounted,
     options,
   );
   const sections = [

@@ -28,7 +28,7 @@ export interface Estimate {
 export interface CostReport {
   readonly prices: Prices;
   readonly estimates: readonly Estimate[];
-  readonly unknown: readonly UncountedObject[];
+  readonly uncounted: readonly UncountedObject[];
   /** The rates that were used, and those of them that are older than a year. */
   readonly rates: readonly Rate[];
   readonly outdatedRates: readonly Rate[];
@@ -40,12 +40,12 @@ export function costReports(states: readonly Usage[], options: CostOptions): Cos
   const [nameOf, facts] = [shortNameLookup(allItems), factsByKey(options.facts, allItems)];
   const estimateWithFacts = (item: CostItem) =>
     estimateItem(item, nameOf(item), facts.get(costItemKey(item)) ?? {}, options);
-  return states.map(({ items, unknown }) => reportFromEstimates(items.map(estimateWithFacts), unknown, options));
+  return states.map(({ items, uncounted }) => reportFromEstimates(items.map(estimateWithFacts), uncounted, options));
 }
 
 export function reportFromEstimates(
   estimates: readonly Estimate[],
-  unknown: readonly UncountedObject[],
+  uncounted: readonly UncountedObject[],
   { prices, today }: CostOptions,
 ): CostReport {
   const rates = [
@@ -53,7 +53,7 @@ export function reportFromEstimates(
       estimates.flatMap(({ bills }) => bills).flatMap((bill) => [...bill.rates, ...(bill.managed?.rates ?? [])]),
     ),
   ];
-  return { prices, estimates, unknown, rates, outdatedRates: ratesOlderThanAYear(rates, today) };
+  return { prices, estimates, uncounted, rates, outdatedRates: ratesOlderThanAYear(rates, today) };
 }
 
 function estimateItem(item: CostItem, name: string, facts: UsageFacts, { prices, zones }: CostOptions): Estimate {
@@ -63,7 +63,11 @@ function estimateItem(item: CostItem, name: string, facts: UsageFacts, { prices,
   const charges = [
     ...pods.flatMap(chargesOfPods),
     ...backups,
-    ...chargeIfKnown('traffic', sumOfKnown([traffic?.writers, traffic?.copies, traffic?.readers]), 'traffic'),
+    ...chargeIfKnown(
+      'traffic',
+      sumOfKnown([traffic?.writeGigabytes, traffic?.replicationGigabytes, traffic?.readGigabytes]),
+      'traffic',
+    ),
   ];
   const billOf = (cloud: Cloud): Bill => {
     const selfHosted = priceCharges(charges, cloud.rates, item.period);
@@ -130,9 +134,9 @@ export function isFullyCounted({ gaps, bills }: Estimate, cloud: number): boolea
   return gaps.length === 0 && bills[cloud].unpriced.length === 0;
 }
 
-export function isMonthFullyCounted({ estimates, unknown }: CostReport, cloud: number): boolean {
+export function isMonthFullyCounted({ estimates, uncounted }: CostReport, cloud: number): boolean {
   return (
-    unknown.length === 0 &&
+    uncounted.length === 0 &&
     estimates.every((estimate) => estimate.item.period === 'hour' || isFullyCounted(estimate, cloud))
   );
 }

@@ -5,7 +5,7 @@
 import { chargeIfKnown, Charge, chargesOfPods, priceCharges, PricedCharges } from './charges';
 import { DataFacts, CostItem, sum, sumOfKnown } from './model';
 import { SECONDS_PER_MONTH } from './options';
-import { Cloud, Rate, Service } from './prices/prices';
+import { Cloud, Rate, ManagedService } from './prices/prices';
 import { crossZoneCopies, Traffic } from './traffic';
 
 export interface ManagedCost {
@@ -14,7 +14,7 @@ export interface ManagedCost {
   /** It includes the costs that remain with the service, so it compares with the total of the item. */
   readonly total: number;
   /** The writes in MB/s above which the service is cheaper, if the writes are not known. */
-  readonly cheaperAbove?: number;
+  readonly breakEvenWriteRate?: number;
   readonly rates: readonly Rate[];
 }
 
@@ -56,12 +56,12 @@ export function estimateManagedCost(
   const paidCopies = service.freeReplication
     ? 0
     : crossZoneCopies({ ...data, copies: Math.min(data.copies, instances) }, zones);
-  const copies = traffic.copies && (traffic.copies * paidCopies) / crossZone;
+  const copies = traffic.replicationGigabytes && (traffic.replicationGigabytes * paidCopies) / crossZone;
   const remaining = priceCharges(
     [
       ...pods.filter(({ role }) => role === 'proxy').flatMap(chargesOfPods),
       ...backups,
-      ...chargeIfKnown('traffic', sumOfKnown([traffic.writers, copies, traffic.readers]), 'traffic'),
+      ...chargeIfKnown('traffic', sumOfKnown([traffic.writeGigabytes, copies, traffic.readGigabytes]), 'traffic'),
     ],
     cloud.rates,
     'month',
@@ -70,9 +70,9 @@ export function estimateManagedCost(
   const total = (serviceCost.total ?? 0) + (remaining.total ?? 0);
   const savedPerMegabyte =
     (((crossZone - paidCopies) * SECONDS_PER_MONTH) / 1000) * (cloud.rates.get('traffic')?.price ?? 0);
-  const hasBreakEven = traffic.copies === undefined && savedPerMegabyte > 0 && total > selfHosted.total;
-  const cheaperAbove = hasBreakEven ? (total - selfHosted.total) / savedPerMegabyte : undefined;
-  return { service: service.name, instances, total, cheaperAbove, rates: serviceCost.rates };
+  const hasBreakEven = traffic.replicationGigabytes === undefined && savedPerMegabyte > 0 && total > selfHosted.total;
+  const breakEvenWriteRate = hasBreakEven ? (total - selfHosted.total) / savedPerMegabyte : undefined;
+  return { service: service.name, instances, total, breakEvenWriteRate, rates: serviceCost.rates };
 }
 
 function hasAllRequests({ members }: DataFacts): boolean {
@@ -81,12 +81,17 @@ function hasAllRequests({ members }: DataFacts): boolean {
 }
 
 /**
- * An instance has at least the cores and the memory of a member. `share` is the number of instances for each member.
+ * Returns the charges for the instances of a managed service, each with at least the cores and the memory of a member.
+ * `share` is the number of instances for each member.
  */
-function chargesOfService({ members }: DataFacts, { memoryPerCore = Infinity }: Service, share: number): Charge[] {
+function chargesOfService(
+  { members }: DataFacts,
+  { memoryPerCore = Infinity }: ManagedService,
+  share: number,
+): Charge[] {
   return members.flatMap(({ replicas, cores = 0, memory = 0, volumes }) => [
     ...chargeIfKnown('cores', share * replicas * Math.max(cores, memory / memoryPerCore), 'core'),
     ...chargeIfKnown('memory', share * replicas * memory, 'memory'),
-    ...chargeIfKnown('volumes', share * sum(volumes.map(({ size }) => size)), 'volume'),
+    ...chargeIfKnown('volumes', share * sum(volumes.map(({ sizeGib }) => sizeGib)), 'volume'),
   ]);
 }

@@ -25,8 +25,8 @@ export interface CostGap {
   readonly next: string;
 }
 
-export interface Volume {
-  readonly size: number;
+export interface VolumeUsage {
+  readonly sizeGib: number;
   readonly storageClass?: string;
   /** Whether it is a file system that several nodes mount. */
   readonly isShared: boolean;
@@ -46,7 +46,7 @@ export interface PodUsage {
   readonly isArm: boolean;
   readonly isSpot: boolean;
   /** The volumes of all these pods together. */
-  readonly volumes: readonly Volume[];
+  readonly volumes: readonly VolumeUsage[];
   readonly gaps: readonly CostGap[];
 }
 
@@ -82,14 +82,14 @@ export interface UncountedObject {
 
 export interface Usage {
   readonly items: readonly CostItem[];
-  readonly unknown: readonly UncountedObject[];
+  readonly uncounted: readonly UncountedObject[];
 }
 
 export function sum(numbers: readonly number[]): number {
   return numbers.reduce((total, one) => total + one, 0);
 }
 
-/** Returns undefined if no number is known, so that it is not shown as zero. */
+/** Sums the numbers that are known. Returns undefined if none is, so that the sum is not shown as zero. */
 export function sumOfKnown(numbers: readonly (number | undefined)[]): number | undefined {
   const known = numbers.filter((one) => one !== undefined);
   return known.length > 0 ? sum(known) : undefined;

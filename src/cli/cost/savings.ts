@@ -29,7 +29,8 @@ export function suggestSavings(
   };
   // a reader can only stay in its zone if that zone has a copy
   const zonesWithCopy = Math.min(data.copies, data.zones ?? zones, zones);
-  const savedReads = isEventLog(data) && traffic?.readers ? (traffic.readers * (zonesWithCopy - 1)) / (zones - 1) : 0;
+  const savedReads =
+    isEventLog(data) && traffic?.readGigabytes ? (traffic.readGigabytes * (zonesWithCopy - 1)) / (zones - 1) : 0;
   return [
     {
       change:

@@ -7,14 +7,15 @@ import { DataFacts, CostGap } from './model';
 import { UsageFacts } from './options';
 
 export interface Traffic {
-  readonly writers?: number;
-  readonly copies?: number;
-  readonly readers?: number;
+  readonly writeGigabytes?: number;
+  readonly replicationGigabytes?: number;
+  readonly readGigabytes?: number;
   readonly gaps: readonly CostGap[];
 }
 
 /**
- * Logs are read once by each group of consumers, and have at least one. Nothing is known about the reads of a database.
+ * Whether the system is an event log, whose writes at least one consumer group reads once. Nothing is known about the
+ * reads of a database.
  */
 export function isEventLog({ engine }: DataFacts): boolean {
   return engine === 'kafka' || engine === 'redpanda';
@@ -30,13 +31,13 @@ export function estimateTraffic(
   { writes, reads = isEventLog(data) ? writes : undefined }: UsageFacts,
   zones: number,
 ): Traffic {
-  if (zones === 1) return { writers: 0, copies: 0, readers: 0, gaps: [] };
+  if (zones === 1) return { writeGigabytes: 0, replicationGigabytes: 0, readGigabytes: 0, gaps: [] };
   const crossZoneShare = (gigabytes?: number) =>
     gigabytes === undefined ? undefined : (gigabytes * (zones - 1)) / zones;
   return {
-    writers: crossZoneShare(writes),
-    copies: writes === undefined ? undefined : writes * crossZoneCopies(data, zones),
-    readers: crossZoneShare(reads),
+    writeGigabytes: crossZoneShare(writes),
+    replicationGigabytes: writes === undefined ? undefined : writes * crossZoneCopies(data, zones),
+    readGigabytes: crossZoneShare(reads),
     gaps: trafficGaps(writes, reads),
   };
 }

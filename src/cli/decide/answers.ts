@@ -9,7 +9,7 @@ import {
   RISK_IDS,
   SKILLS,
 } from './questions';
-import { isService, System } from './system';
+import { isService, SystemProfile } from './system';
 import { formatMessage } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { UsageError, throwUsageError } from '../../core/manifests/read/usage-error';
@@ -24,9 +24,9 @@ const DEFAULT_TRAINING_PODS = 4;
 const DEFAULT_ZONES = 3;
 
 /** Fills in the defaults. A default never contradicts a given answer: one replica, for example, survives no failure. */
-export function withDefaultAnswers(system: System, given: GivenAnswers): Answers {
+export function withDefaultAnswers(system: SystemProfile, given: GivenAnswers): Answers {
   const { kind } = system;
-  const data = given.data ?? system.data ?? DataRole.REBUILDABLE;
+  const data = given.data ?? system.defaultDataRole ?? DataRole.REBUILDABLE;
   const survives = given.survives ?? defaultSurvives(system, given);
   const servesDuringMaintenance = given.servesDuringMaintenance ?? (kind === 'cluster' && survives !== Failure.NONE);
   const replicated = survives !== Failure.NONE || servesDuringMaintenance;
@@ -41,7 +41,8 @@ export function withDefaultAnswers(system: System, given: GivenAnswers): Answers
     grows: false,
     survives,
     keepsAcknowledgedWrites:
-      kind === 'cluster' && (data === DataRole.RECORD || (data === DataRole.REBUILDABLE && !system.asynchronous)),
+      kind === 'cluster' &&
+      (data === DataRole.RECORD || (data === DataRole.REBUILDABLE && !system.replicatesAsynchronously)),
     servesDuringMaintenance,
     recoveryPoint: Infinity,
     recoveryTime: Infinity,
@@ -53,13 +54,13 @@ export function withDefaultAnswers(system: System, given: GivenAnswers): Answers
   };
 }
 
-function defaultSurvives(system: System, given: GivenAnswers): Failure {
+function defaultSurvives(system: SystemProfile, given: GivenAnswers): Failure {
   const single = given.replicas === 1 || !isService(system);
   if (single) return Failure.NONE;
   return given.zones === 1 ? Failure.NODE : Failure.ZONE;
 }
 
-function defaultReplicas({ kind }: System, replicated: boolean): number {
+function defaultReplicas({ kind }: SystemProfile, replicated: boolean): number {
   if (kind === 'training') return DEFAULT_TRAINING_PODS;
   return replicated ? DEFAULT_REPLICAS : 1;
 }
@@ -67,15 +68,15 @@ function defaultReplicas({ kind }: System, replicated: boolean): number {
 /** Parses one answer. `where`: its origin, for errors. */
 export function parseAnswer<Name extends QuestionName>(
   where: string,
-  system: System,
+  system: SystemProfile,
   name: Name,
   text: string,
 ): Answers[Name] {
-  const { parse, expected, print, nearestTo } = QUESTIONS[name];
+  const { parse, expected, format, nearestTo } = QUESTIONS[name];
   const value = parse(text.trim().toLowerCase());
   if (value === undefined) {
     const suggestion = parse(nearestTo?.(text.trim().toLowerCase()) ?? '') ?? withDefaultAnswers(system, {})[name];
-    throwUsageError(where, name, `'${text}'`, expected, `write ${name}=${print(suggestion)}`);
+    throwUsageError(where, name, `'${text}'`, expected, `write ${name}=${format(suggestion)}`);
   }
   if (isListQuestion(name)) checkItems(where, system, name, value as readonly string[]);
   return value;
@@ -85,17 +86,21 @@ export function parseAnswer<Name extends QuestionName>(
  * Parses the answers of a program or a record. It ignores those that don't affect the system, because one object can
  * describe a team for all workloads.
  */
-export function parseAnswers(where: string, system: System, texts: Readonly<Record<string, string>>): GivenAnswers {
+export function parseAnswers(
+  where: string,
+  system: SystemProfile,
+  texts: Readonly<Record<string, string>>,
+): GivenAnswers {
   const given = questionsOf(system).filter((name) => Object.hasOwn(texts, name));
   return Object.fromEntries(given.map((name) => [name, parseAnswer(where, system, name, texts[name])]));
 }
 
 /** The valid items of a list. */
-export function validListItems(system: System, name: ListName): readonly string[] {
+export function validListItems(system: SystemProfile, name: ListName): readonly string[] {
   return { knows: SKILLS, accept: RISK_IDS, needs: Object.keys(system.features ?? {}) }[name];
 }
 
-function checkItems(where: string, system: System, name: ListName, items: readonly string[]): void {
+function checkItems(where: string, system: SystemProfile, name: ListName, items: readonly string[]): void {
   const known = validListItems(system, name);
   for (const item of items.filter((one) => !known.includes(one))) {
     const expected = name === 'accept' ? 'the id of a risk' : joinWithConjunction([...known, 'none']);
@@ -144,7 +149,7 @@ export function checkConsistent(where: string, given: GivenAnswers): void {
   const found = findContradiction(given);
   if (found === undefined) return;
   const [one, other] = found.names.map(
-    <Name extends QuestionName>(name: Name) => `${name}=${QUESTIONS[name].print(given[name]!)}`,
+    <Name extends QuestionName>(name: Name) => `${name}=${QUESTIONS[name].format(given[name]!)}`,
   );
   throw new UsageError(
     formatMessage({

@@ -1,6 +1,6 @@
 import { QUESTION_NAMES, QuestionName } from './questions';
 import { isService } from './system';
-import { SYSTEMS } from './systems';
+import { SYSTEM_PROFILES } from './systems';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { RECORD_NAME } from '../../core/props/decision-object';
 import { parseCommandLine, refuse } from '../command/arguments';
@@ -19,8 +19,8 @@ export interface Arguments {
   readonly subject?: string;
   readonly settings: readonly Setting[];
   readonly mode: 'print' | 'write' | 'check';
-  readonly records: string;
-  readonly name?: string;
+  readonly recordsFolder: string;
+  readonly recordName?: string;
   readonly today: string;
   readonly costOptions: Partial<Record<'on' | 'writes' | 'prices', string[]>>;
   readonly json: boolean;
@@ -35,10 +35,10 @@ export const USAGE = `cdk8s-data decide [<system> | <folder>]
 Answers whether a system should run on Kubernetes and who should operate it, with the reasons, the risks
 that remain, and the changes that would lead to another answer.
 
-  <system>             ${SYSTEMS.filter(isService)
+  <system>             ${SYSTEM_PROFILES.filter(isService)
     .map(({ id }) => id)
     .join(', ')};
-                       jobs: ${SYSTEMS.filter((system) => !isService(system))
+                       jobs: ${SYSTEM_PROFILES.filter((system) => !isService(system))
                          .map(({ id }) => id)
                          .join(', ')}
   <folder>             the manifests of a program with the prop decision: a folder, a file, or - for standard input
@@ -94,8 +94,8 @@ export function parseArguments(args: string[]): Arguments {
     subject: positionals[0],
     settings: parseSettings(options.set ?? []),
     mode: selectMode(options),
-    records: options.records?.[0] ?? DEFAULT_RECORDS_FOLDER,
-    name: name?.replace(/\.md$/i, ''),
+    recordsFolder: options.records?.[0] ?? DEFAULT_RECORDS_FOLDER,
+    recordName: name?.replace(/\.md$/i, ''),
     today: resolveToday(options.today?.[0]),
     costOptions: { on: options.on, writes: options.writes, prices: options.prices },
     json: options.json !== undefined,

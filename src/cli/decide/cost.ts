@@ -19,7 +19,7 @@ export interface Cost {
   /** Whether the sizes are an example, because the decision has no manifests. */
   readonly isExample: boolean;
   /** The options with which it was calculated, as they were written. */
-  readonly options: string;
+  readonly optionsText: string;
 }
 
 const EXAMPLE_SIZE = { cores: 2, memory: 8, disk: 100 };
@@ -37,7 +37,7 @@ export function estimateCosts(
     .join(' ');
   const items = subjects.map((subject) => subject.items ?? exampleItems(subject));
   const zones = subjects.map(({ system, given }) => withDefaultAnswers(system, given).zones);
-  const usage = { items: items.flat(), unknown: [] };
+  const usage = { items: items.flat(), uncounted: [] };
   const byZones = new Map(
     [...new Set(zones)].map((number) => [number, costReports([usage], { ...options, zones: number })[0]]),
   );
@@ -47,7 +47,7 @@ export function estimateCosts(
     return {
       report: reportFromEstimates(estimates, [], options),
       isExample: subject.items === undefined,
-      options: optionsText,
+      optionsText,
     };
   });
 }
@@ -57,7 +57,7 @@ function exampleItems({ name, system, given }: DecisionSubject): CostItem[] {
   const { replicas } = withDefaultAnswers(system, given);
   const { cores, memory, disk } = EXAMPLE_SIZE;
   const members = [
-    { ...uncountedPods(), replicas, cores, memory, volumes: [{ size: replicas * disk, isShared: false }] },
+    { ...uncountedPods(), replicas, cores, memory, volumes: [{ sizeGib: replicas * disk, isShared: false }] },
   ];
   const copies = ['kafka', 'cassandra'].includes(system.id) ? Math.min(replicas, DEFAULT_COPIES) : replicas;
   const summary = `${formatCount(replicas, 'instance')} with ${cores} cores, ${memory} GiB of memory and a disk of ${disk} GiB${replicas > 1 ? ' each' : ''}`;
@@ -80,7 +80,7 @@ export function describeCost(cost: Cost | undefined): { heading: string; lines: 
   const {
     report: { estimates, prices, rates },
     isExample,
-    options,
+    optionsText,
   } = cost;
   const dates = rates.map(({ date }) => date.slice(0, 7)).sort();
   const unpriced = estimates
@@ -100,7 +100,7 @@ export function describeCost(cost: Cost | undefined): { heading: string; lines: 
       `not counted: ${joinWithConjunction([...missing, 'the hours of people'], 'and')}`,
       ...(dates.length > 0
         ? [
-            `${prices.file ? 'your own prices' : 'list prices'} of ${[...new Set([dates[0], dates.at(-1)])].join(' to ')}${options && `, with ${options}`}`,
+            `${prices.file ? 'your own prices' : 'list prices'} of ${[...new Set([dates[0], dates.at(-1)])].join(' to ')}${optionsText && `, with ${optionsText}`}`,
           ]
         : []),
     ],

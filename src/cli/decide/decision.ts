@@ -2,14 +2,14 @@ import { GivenAnswers, withDefaultAnswers } from './answers';
 import { assessMechanism, MechanismAssessment } from './judge';
 import { Answers } from './questions';
 import { commonGaps, commonRisks } from './requirements';
-import { BUILT_IN_MECHANISM, Finding, Gap, Mechanism, System, itemsIf } from './system';
+import { BUILT_IN_MECHANISM, DecisionRisk, Gap, Mechanism, SystemProfile, itemsIf } from './system';
 import { DECISION_RISKS } from '../../core/guarantees/decision-risks';
 import { formatCount } from '../../core/guarantees/words';
 import { Declaration } from '../../core/props/decision-object';
 
 /** A system and the facts about it. */
 export interface DecisionInput {
-  readonly system: System;
+  readonly system: SystemProfile;
   readonly given: GivenAnswers;
   /** The program's declaration, if there is one. */
   readonly declaration?: Declaration;
@@ -19,7 +19,7 @@ export interface DecisionInput {
 export type Fallback = 'managed-service' | 'other-system' | 'virtual-machines' | 'elsewhere' | 'nowhere';
 
 export interface Decision {
-  readonly system: System;
+  readonly system: SystemProfile;
   readonly answers: Answers;
   /** The gaps that all mechanisms have. */
   readonly gaps: readonly Gap[];
@@ -28,10 +28,10 @@ export interface Decision {
   /** With YES, the mechanism that runs the system. */
   readonly chosen?: MechanismAssessment;
   /** With NO, the place to use. */
-  readonly instead?: Fallback;
+  readonly fallback?: Fallback;
   /** The gaps of the chosen mechanism that accepted risks close. */
-  readonly accepted: readonly Gap[];
-  readonly risks: readonly Finding[];
+  readonly acceptedGaps: readonly Gap[];
+  readonly risks: readonly DecisionRisk[];
 }
 
 /**
@@ -54,7 +54,8 @@ export function decide({ system, given, declaration }: DecisionInput, today: str
   // A change of the mechanism creates a new, empty workload, so the declared one wins unless another saves recurring
   // work.
   const declared = declaration && (declaration.operator?.name ?? declaration.queue ?? BUILT_IN_MECHANISM.id);
-  const rank = ({ chores, mechanism }: MechanismAssessment) => 2 * chores + (mechanism.id === declared ? 0 : 1);
+  const rank = ({ manualGrowthCount, mechanism }: MechanismAssessment) =>
+    2 * manualGrowthCount + (mechanism.id === declared ? 0 : 1);
   const [chosen]: (MechanismAssessment | undefined)[] = candidates
     .filter((one) => gaps.length + one.gaps.length === 0)
     .sort((a, b) => rank(a) - rank(b));
@@ -68,8 +69,8 @@ export function decide({ system, given, declaration }: DecisionInput, today: str
       answers,
       gaps,
       candidates,
-      instead: chooseFallback(system, answers, gaps, candidates),
-      accepted: [],
+      fallback: chooseFallback(system, answers, gaps, candidates),
+      acceptedGaps: [],
       risks: mismatchRisks,
     };
   }
@@ -81,7 +82,7 @@ export function decide({ system, given, declaration }: DecisionInput, today: str
     gaps,
     candidates,
     chosen,
-    accepted: acceptedGaps,
+    acceptedGaps,
     risks: mergeRisksById([
       ...mismatchRisks,
       ...acceptedGaps.map(({ id, text, source, acceptedBy }) => ({
@@ -98,26 +99,26 @@ export function decide({ system, given, declaration }: DecisionInput, today: str
 }
 
 /** Returns the verdict in words: `YES, Strimzi 1.2` or `NO, use a managed service`. */
-export function describeDecision({ system, chosen, instead }: Decision): string {
+export function describeDecision({ system, chosen, fallback }: Decision): string {
   if (chosen) return `YES, ${chosen.mechanism.title}`;
   return `NO, ${
     {
       'managed-service': 'use a managed service',
       'other-system': 'use another system, or a managed service that closes this gap',
       'virtual-machines': 'use virtual machines',
-      'elsewhere': system.elsewhere,
+      'elsewhere': system.fallbackAdvice,
       'nowhere': 'and virtual machines would have the same gaps',
-    }[instead!]
+    }[fallback!]
   }`;
 }
 
 /** The verdict for a heading, which must not hide that gaps were accepted. */
 export function decisionHeadline(decision: Decision): string {
-  const { length } = decision.accepted;
+  const { length } = decision.acceptedGaps;
   return `${describeDecision(decision)}${length === 0 ? '' : `, with ${formatCount(length, 'accepted gap')}`}`;
 }
 
-/** Names the version that the program declares. */
+/** Returns the mechanism with the operator version that the program declares in its title. */
 function withDeclaredVersion(mechanism: Mechanism, declaration?: Declaration): Mechanism {
   const {
     id,
@@ -130,17 +131,17 @@ function withDeclaredVersion(mechanism: Mechanism, declaration?: Declaration): M
 }
 
 function chooseFallback(
-  system: System,
+  system: SystemProfile,
   { mayBeManaged }: Answers,
   gaps: readonly Gap[],
   candidates: readonly MechanismAssessment[],
 ): Fallback {
-  if (mayBeManaged && system.elsewhere === undefined) {
+  if (mayBeManaged && system.fallbackAdvice === undefined) {
     return gaps.some(({ inherent }) => inherent) ? 'other-system' : 'managed-service';
   }
   // Virtual machines have no operator, so they share the gaps of the team with built-in objects.
-  if ([...gaps, ...candidates[0].gaps].some(({ anywhere }) => anywhere)) return 'nowhere';
-  return system.elsewhere === undefined ? 'virtual-machines' : 'elsewhere';
+  if ([...gaps, ...candidates[0].gaps].some(({ alsoOnVms }) => alsoOnVms)) return 'nowhere';
+  return system.fallbackAdvice === undefined ? 'virtual-machines' : 'elsewhere';
 }
 
 function acceptanceReasonSuffix(ids: readonly string[] = [], declaration?: Declaration): string {
@@ -149,7 +150,11 @@ function acceptanceReasonSuffix(ids: readonly string[] = [], declaration?: Decla
 }
 
 /** The rules of synthesis that the program violates, unless a gap already names them. */
-function acceptedRuleRisks(acceptedGaps: readonly Gap[], { accept }: Answers, declaration?: Declaration): Finding[] {
+function acceptedRuleRisks(
+  acceptedGaps: readonly Gap[],
+  { accept }: Answers,
+  declaration?: Declaration,
+): DecisionRisk[] {
   const others: readonly string[] = [...DECISION_RISKS, ...acceptedGaps.map(({ id }) => id)];
   return (declaration?.acceptedRisks ?? [])
     .filter(({ rule }) => accept.includes(rule) && !others.includes(rule))
@@ -161,8 +166,8 @@ function acceptedRuleRisks(acceptedGaps: readonly Gap[], { accept }: Answers, de
 }
 
 /** Joins the risks with the same id, such as those of two operators. */
-function mergeRisksById(risks: readonly Finding[]): Finding[] {
-  const byId = new Map<string, Finding>();
+function mergeRisksById(risks: readonly DecisionRisk[]): DecisionRisk[] {
+  const byId = new Map<string, DecisionRisk>();
   for (const risk of risks) {
     const earlier = byId.get(risk.id);
     byId.set(risk.id, earlier ? { ...earlier, text: `${earlier.text}; ${risk.text}` } : risk);

@@ -1,6 +1,6 @@
 import { parseAnswers } from './answers';
 import { DecisionInput } from './decision';
-import { refuseSystem, SYSTEMS } from './systems';
+import { refuseSystem, SYSTEM_PROFILES } from './systems';
 import { tryParseJson } from '../../core/manifests/json-text';
 import { objectKeyOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { readInput } from '../../core/manifests/read/folder';
@@ -46,7 +46,7 @@ export function readDeclarations(input: string): DeclaredInput[] {
       );
     }
     const system =
-      SYSTEMS.find(
+      SYSTEM_PROFILES.find(
         ({ id, nameInPlans = id, kind }) => nameInPlans === declaration.system && kind === declaration.kind,
       ) ?? refuseSystem(where, declaration.system);
     const workloadItems = usage.items.filter(

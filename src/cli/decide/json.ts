@@ -2,7 +2,7 @@ import { Decision, describeDecision } from './decision';
 import { existingSystemSnippet } from './options';
 import { RecordState } from './record/states';
 import { DecisionReport } from './report';
-import { Finding, Gap } from './system';
+import { DecisionRisk, Gap } from './system';
 import { itemJson } from '../cost/output/json';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
@@ -50,12 +50,12 @@ function outcomeJson(decision: Decision) {
   return {
     answer: decision.chosen ? 'yes' : 'no',
     operator: decision.chosen?.mechanism.id ?? null,
-    instead: decision.instead ?? null,
+    instead: decision.fallback ?? null,
     verdict: describeDecision(decision),
   };
 }
 
-function findingJson({ id, text, source }: Finding) {
+function findingJson({ id, text, source }: DecisionRisk) {
   return { id, text, source: source ?? null };
 }
 

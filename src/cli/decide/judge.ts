@@ -2,7 +2,7 @@ import { maturityGaps, DatedRisk, expiryRisk, maturityRisks, unconfirmedLosses }
 import { Need, requiredOperations, Purpose } from './needs';
 import { Project } from './projects';
 import { Answers } from './questions';
-import { Finding, Gap, isService, Mechanism, System, itemsIf } from './system';
+import { DecisionRisk, Gap, isService, Mechanism, SystemProfile, itemsIf } from './system';
 import { describeOperation, describeAnswer, describeSeconds } from './words';
 import { Automation, OperationPlan } from '../../core/plan';
 import { Skill } from '../../core/props/decision';
@@ -17,21 +17,21 @@ export interface MechanismAssessment {
    * Whether it supports all operations that are needed. Its gaps then come from its maturity, the team or the
    * permissions.
    */
-  readonly capable: boolean;
-  readonly risks: readonly Finding[];
+  readonly hasNeededFeatures: boolean;
+  readonly risks: readonly DecisionRisk[];
   readonly expiries: readonly DatedRisk[];
   /** The needed operations that take no person, and those that do. */
   readonly automated: readonly OperationPlan[];
   readonly manual: readonly OperationPlan[];
   /** The names of the automated operations that keep the service up. */
-  readonly handled: readonly string[];
+  readonly automatedServiceOperations: readonly string[];
   /** The number of operations that recur in a growing system and are not automated. */
-  readonly chores: number;
+  readonly manualGrowthCount: number;
 }
 
 /** Compares one mechanism with the answers. Gaps in the maturity of its operators are listed first. */
 export function assessMechanism(
-  system: System,
+  system: SystemProfile,
   mechanism: Mechanism,
   answers: Answers,
   declaration?: Declaration,
@@ -44,7 +44,7 @@ export function assessMechanism(
   const unmet = notAutomated.filter(({ need, operation }) => !isTolerable(need, operation));
   const technicalGaps = [
     ...unmet
-      .filter(({ need }) => !unmet.some((other) => other.need.id === need.follows))
+      .filter(({ need }) => !unmet.some((other) => other.need.id === need.coveredBy))
       .map(({ need, operation }) => operationGap(need, operation)),
     ...recoveryPointGaps(system, mechanism, answers),
     ...(mechanism.gaps ?? []),
@@ -54,11 +54,11 @@ export function assessMechanism(
   const skillFinding = { id: 'skill/system', text: `the team does not know ${system.title}` };
   return {
     mechanism,
-    capable: technicalGaps.length === 0,
+    hasNeededFeatures: technicalGaps.length === 0,
     gaps: [
       ...projects.flatMap(maturityGaps),
       ...technicalGaps,
-      ...itemsIf(!knowsSystem && !operatesSystem(system, mechanism), { ...skillFinding, anywhere: true }),
+      ...itemsIf(!knowsSystem && !operatesSystem(system, mechanism), { ...skillFinding, alsoOnVms: true }),
       ...operatorGaps(projects, answers, declaration),
     ],
     risks: [
@@ -74,10 +74,10 @@ export function assessMechanism(
     expiries: projects.filter((project) => !declaresNewerVersion(project, declaration)).map(expiryRisk),
     automated: needed.map(({ operation }) => operation).filter(isAutomated),
     manual: tolerated.map(({ operation }) => operation).filter(({ automation }) => automation === Automation.MANUAL),
-    handled: needed
+    automatedServiceOperations: needed
       .filter(({ need, operation }) => need.purpose === Purpose.SERVICE && isAutomated(operation))
       .map(({ operation }) => operation.name),
-    chores: tolerated.filter(({ need }) => need.purpose !== Purpose.UPKEEP).length,
+    manualGrowthCount: tolerated.filter(({ need }) => need.purpose !== Purpose.UPKEEP).length,
   };
 }
 
@@ -94,22 +94,23 @@ function isTolerable({ purpose }: Need, { automation }: OperationPlan): boolean 
 }
 
 /**
- * The operator of a service performs the routine operations of its system. The controller of a job only starts pods.
+ * Whether the mechanism has an operator that performs the system's routine operations. The controller of a job does not
+ * count, because it only starts pods.
  */
-function operatesSystem(system: System, { projects }: Mechanism): boolean {
+function operatesSystem(system: SystemProfile, { projects }: Mechanism): boolean {
   return projects.length > 0 && isService(system);
 }
 
-function operationGap({ id, otherwise, acceptedBy }: Need, { automation, how, source }: OperationPlan): Gap {
+function operationGap({ id, effectIfMissing, acceptedBy }: Need, { automation, how, source }: OperationPlan): Gap {
   return {
     id,
-    text: `${otherwise} (${automation === Automation.MANUAL ? 'by hand: ' : ''}${how})`,
+    text: `${effectIfMissing} (${automation === Automation.MANUAL ? 'by hand: ' : ''}${how})`,
     source,
     acceptedBy,
   };
 }
 
-function operationRisk({ id }: Need, { name, automation, how, source }: OperationPlan): Finding {
+function operationRisk({ id }: Need, { name, automation, how, source }: OperationPlan): DecisionRisk {
   return {
     id,
     text: `${describeOperation(name)} ${automation === Automation.MANUAL ? 'takes a person' : 'is not supported'} (${how})`,
@@ -118,7 +119,7 @@ function operationRisk({ id }: Need, { name, automation, how, source }: Operatio
 }
 
 function recoveryPointGaps(
-  system: System,
+  system: SystemProfile,
   { minLossSeconds = 0, operations }: Mechanism,
   { recoveryPoint }: Answers,
 ): Gap[] {
@@ -137,7 +138,10 @@ function recoveryPointGaps(
   });
 }
 
-/** A program that declares a commercial operator has settled the licence; synthesis warns if it declares none. */
+/**
+ * Returns the gaps that come from needing operators: their licence, the permission to install them, and the team's
+ * skill. A program that declares a commercial operator has settled the licence; synthesis warns if it declares none.
+ */
 function operatorGaps(
   projects: readonly Project[],
   { mayInstallOperators, knows }: Answers,
@@ -161,7 +165,9 @@ function operatorGaps(
   ];
 }
 
-/** The dates of a version don't apply to a later one. */
+/**
+ * Whether the program declares a later minor version of the operator, to which the project's known dates don't apply.
+ */
 function declaresNewerVersion({ id, version }: Project, declaration?: Declaration): boolean {
   return declaration?.operator?.name === id && compareMinors(declaration.operator.version, version) > 0;
 }

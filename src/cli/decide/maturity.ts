@@ -1,5 +1,5 @@
 import { CHECKED_ON, Project } from './projects';
-import { Finding, Gap, itemsIf } from './system';
+import { DecisionRisk, Gap, itemsIf } from './system';
 
 /**
  * The minimum maturity (the floor) of an operator's project. These limits are this library's judgement, not
@@ -9,13 +9,21 @@ const TOP_TWO_LIMIT_PERCENT = 80;
 const MAX_MONTHS_WITHOUT_RELEASE = 9;
 
 /** A risk that begins on a known day. */
-export interface DatedRisk extends Finding {
+export interface DatedRisk extends DecisionRisk {
   readonly from: string;
 }
 
 /** Returns the ways in which a project is below the floor of maturity. Each is a risk that can be accepted. */
 export function maturityGaps(project: Project): Gap[] {
-  const { title, api, deprecationPolicy, topTwoPercent = 0, released, lossReports = [], source } = project;
+  const {
+    title,
+    apiVersion,
+    deprecationPolicy,
+    topTwoPercent = 0,
+    latestReleaseDate,
+    lossReports = [],
+    source,
+  } = project;
   const gap = (id: string, text: string, gapSource = source): Gap => ({
     id,
     text,
@@ -24,8 +32,8 @@ export function maturityGaps(project: Project): Gap[] {
   });
   return [
     ...itemsIf(
-      api.includes('alpha') && !deprecationPolicy,
-      gap('operator/alpha-api', `${title} may change without notice (its API is ${api})`),
+      apiVersion.includes('alpha') && !deprecationPolicy,
+      gap('operator/alpha-api', `${title} may change without notice (its API is ${apiVersion})`),
     ),
     ...itemsIf(
       topTwoPercent >= TOP_TWO_LIMIT_PERCENT,
@@ -36,7 +44,7 @@ export function maturityGaps(project: Project): Gap[] {
     ),
     ...itemsIf(
       releaseOverdueDate(project) <= CHECKED_ON,
-      gap('operator/no-recent-release', `${title} has had no release since ${released}`),
+      gap('operator/no-recent-release', `${title} has had no release since ${latestReleaseDate}`),
     ),
     ...lossReports
       .filter(({ confirmed }) => confirmed)
@@ -47,14 +55,20 @@ export function maturityGaps(project: Project): Gap[] {
 }
 
 /** Returns the risks of a project that is above the floor. */
-export function maturityRisks({ title, api, deprecationPolicy, notRun = false, source }: Project): Finding[] {
+export function maturityRisks({
+  title,
+  apiVersion,
+  deprecationPolicy,
+  isUntested = false,
+  source,
+}: Project): DecisionRisk[] {
   return [
-    ...itemsIf(api.includes('alpha') && deprecationPolicy === true, {
+    ...itemsIf(apiVersion.includes('alpha') && deprecationPolicy === true, {
       id: 'operator/alpha-api',
-      text: `a later release of ${title} may require changes to the program (its API is ${api})`,
+      text: `a later release of ${title} may require changes to the program (its API is ${apiVersion})`,
       source,
     }),
-    ...itemsIf(notRun, {
+    ...itemsIf(isUntested, {
       id: 'operator/not-run',
       text: `no test of this library ran ${title}`,
       source: 'docs/reference/versions.md',
@@ -66,7 +80,7 @@ export function maturityRisks({ title, api, deprecationPolicy, notRun = false, s
  * Returns the open reports of lost data that the maintainers have not confirmed. They are risks, but don't put a
  * project below the floor.
  */
-export function unconfirmedLosses({ title, lossReports = [] }: Project): Finding[] {
+export function unconfirmedLosses({ title, lossReports = [] }: Project): DecisionRisk[] {
   return lossReports
     .filter(({ confirmed }) => !confirmed)
     .map(({ text, source }) => ({
@@ -77,16 +91,16 @@ export function unconfirmedLosses({ title, lossReports = [] }: Project): Finding
 }
 
 /**
- * Returns the day on which the facts about a project expire. They can't change the answer, because a newer release may
- * exist.
+ * Returns the risk that begins when the support of a version ends, or else when the next release is overdue. It can't
+ * change the answer, because a newer release may exist.
  */
 export function expiryRisk(project: Project): DatedRisk {
-  const { title, version, supportEnds, released, source } = project;
+  const { title, version, supportEnds, latestReleaseDate, source } = project;
   return supportEnds === undefined
     ? {
         id: 'operator/old-facts',
         from: releaseOverdueDate(project),
-        text: `the latest known release of ${title} is from ${released}: check that it is still maintained`,
+        text: `the latest known release of ${title} is from ${latestReleaseDate}: check that it is still maintained`,
         source,
       }
     : {
@@ -97,8 +111,8 @@ export function expiryRisk(project: Project): DatedRisk {
       };
 }
 
-function releaseOverdueDate({ released }: Project): string {
-  const day = new Date(released);
+function releaseOverdueDate({ latestReleaseDate }: Project): string {
+  const day = new Date(latestReleaseDate);
   day.setUTCMonth(day.getUTCMonth() + MAX_MONTHS_WITHOUT_RELEASE);
   return day.toISOString().slice(0, 10);
 }

@@ -1,5 +1,5 @@
 import { Answers } from './questions';
-import { System, itemsIf } from './system';
+import { SystemProfile, itemsIf } from './system';
 import { describeFailureDomain, describeOperation } from './words';
 import { Failure } from '../../core/plan';
 import { DataRole } from '../../core/props/decision';
@@ -24,29 +24,29 @@ export interface Need {
   readonly operations: readonly string[];
   readonly purpose: Purpose;
   /** The effect of a missing operation. */
-  readonly otherwise: string;
+  readonly effectIfMissing: string;
   readonly acceptedBy?: readonly string[];
   /** The id of another need. If both are unmet, only that one is reported. */
-  readonly follows?: string;
+  readonly coveredBy?: string;
 }
 
 const FAILOVER = 'operation/failover';
 
 /** Returns the operations that the answers require. */
-export function requiredOperations(system: System, answers: Answers): Need[] {
+export function requiredOperations(system: SystemProfile, answers: Answers): Need[] {
   const { survives, servesDuringMaintenance, grows } = answers;
-  const serviceNeed = (id: string, operation: string, otherwise: string): Need => ({
+  const serviceNeed = (id: string, operation: string, effectIfMissing: string): Need => ({
     id,
     operations: [operation],
     purpose: Purpose.SERVICE,
-    otherwise,
+    effectIfMissing,
   });
   const describeMissing = (operation: string) => `it does not offer ${describeOperation(operation)}`;
   const maintenanceNeed = (purpose: Purpose, id: string, ...operations: string[]): Need => ({
     id: `operation/${id}`,
     operations,
     purpose,
-    otherwise: describeMissing(operations[0]),
+    effectIfMissing: describeMissing(operations[0]),
   });
   const effectWithoutFailover =
     survives === Failure.NONE
@@ -64,7 +64,7 @@ export function requiredOperations(system: System, answers: Answers): Need[] {
     ),
     ...itemsIf(survives === Failure.ZONE, {
       ...serviceNeed('operation/zone-awareness', 'zone awareness', 'a lost zone can take all copies'),
-      follows: FAILOVER,
+      coveredBy: FAILOVER,
     }),
     ...itemsIf(
       servesDuringMaintenance,
@@ -108,11 +108,14 @@ export function needsGangScheduling({ replicas, needs }: Answers): boolean {
 }
 
 /** Whether the answers require backups. Other workloads than clusters keep their data in other systems. */
-export function needsBackups({ kind }: System, { data, recoveryPoint, recoveryTime }: Answers): boolean {
+export function needsBackups({ kind }: SystemProfile, { data, recoveryPoint, recoveryTime }: Answers): boolean {
   return kind === 'cluster' && (data === DataRole.RECORD || Math.min(recoveryPoint, recoveryTime) < Infinity);
 }
 
-/** Synthesis refuses recovery guarantees without backups, so for them the risk of its rule must be accepted. */
+/**
+ * Returns the need for backups. Synthesis refuses an RPO or RTO without backups, so with either only the risk
+ * `recovery/provided` closes the gap.
+ */
 function backupNeed({ recoveryPoint, recoveryTime }: Answers): Need {
   const id = Math.min(recoveryPoint, recoveryTime) < Infinity ? 'recovery/provided' : 'backup/none';
   const acceptedBy = [...new Set([id, 'recovery/provided'])];
@@ -120,7 +123,7 @@ function backupNeed({ recoveryPoint, recoveryTime }: Answers): Need {
     id,
     operations: ['backup'],
     purpose: Purpose.SERVICE,
-    otherwise: 'it makes no backups, so a disaster can lose all data',
+    effectIfMissing: 'it makes no backups, so a disaster can lose all data',
     acceptedBy,
   };
 }

@@ -1,7 +1,7 @@
 import { Decision, Fallback } from './decision';
 import { MechanismAssessment } from './judge';
 import { joinWithConjunction } from './questions';
-import { Finding, itemsIf } from './system';
+import { DecisionRisk, itemsIf } from './system';
 import { describeOperation } from './words';
 
 /** A way to run the system, with the reasons for or against it. */
@@ -10,7 +10,7 @@ interface Option {
   readonly chosen: boolean;
   /** Whether it is chosen, possible or ruled out. */
   readonly standing: string;
-  readonly reasons: readonly Omit<Finding, 'id'>[];
+  readonly reasons: readonly Omit<DecisionRisk, 'id'>[];
 }
 
 const NOT_JUDGED = 'this library does not judge it';
@@ -37,9 +37,9 @@ const FALLBACK_OPTIONS: Readonly<Record<Fallback, { readonly title: string; read
 };
 
 /** Returns the decision as advice in one sentence. */
-export function describeAdvice({ chosen, instead }: Decision): string {
+export function describeAdvice({ chosen, fallback }: Decision): string {
   if (chosen === undefined) {
-    return instead === 'nowhere'
+    return fallback === 'nowhere'
       ? 'Close the gaps first: at least one comes from the team, the site or the system, and not from Kubernetes.'
       : 'Do not run it on Kubernetes: each way that this library offers has a gap.';
   }
@@ -49,8 +49,8 @@ export function describeAdvice({ chosen, instead }: Decision): string {
 }
 
 /** Returns the line with which a program uses the system outside of Kubernetes, if that is the answer. */
-export function existingSystemSnippet({ system, instead }: Decision): string | undefined {
-  return instead === undefined || instead === 'nowhere' ? undefined : system.existing;
+export function existingSystemSnippet({ system, fallback }: Decision): string | undefined {
+  return fallback === undefined || fallback === 'nowhere' ? undefined : system.existingSnippet;
 }
 
 /**
@@ -58,15 +58,15 @@ export function existingSystemSnippet({ system, instead }: Decision): string | u
  * are ruled out.
  */
 export function rankedOptions(decision: Decision): Option[] {
-  const { candidates, chosen, gaps, instead } = decision;
-  const fallback = instead && FALLBACK_OPTIONS[instead];
+  const { candidates, chosen, gaps, fallback } = decision;
+  const fallbackOption = fallback && FALLBACK_OPTIONS[fallback];
   const rank = (candidate: MechanismAssessment) => {
     if (candidate === chosen) return 0;
     return candidate.gaps.length === 0 ? 1 : 2;
   };
   return [
-    ...(fallback
-      ? [{ title: fallback.title, chosen: true, standing: 'chosen', reasons: [{ text: fallback.text }] }]
+    ...(fallbackOption
+      ? [{ title: fallbackOption.title, chosen: true, standing: 'chosen', reasons: [{ text: fallbackOption.text }] }]
       : []),
     ...itemsIf(gaps.length > 0, {
       title: 'every way on Kubernetes',
@@ -81,9 +81,9 @@ export function rankedOptions(decision: Decision): Option[] {
 function candidateOption(candidate: MechanismAssessment, chosen?: MechanismAssessment): Option {
   const {
     mechanism: { title },
-    capable,
+    hasNeededFeatures,
     gaps,
-    handled,
+    automatedServiceOperations,
   } = candidate;
   const option = (standing: string, reasons: Option['reasons']): Option => ({
     title,
@@ -91,19 +91,20 @@ function candidateOption(candidate: MechanismAssessment, chosen?: MechanismAsses
     standing,
     reasons,
   });
-  if (gaps.length > 0) return option(capable ? 'ruled out, although it has the needed features' : 'ruled out', gaps);
+  if (gaps.length > 0)
+    return option(hasNeededFeatures ? 'ruled out, although it has the needed features' : 'ruled out', gaps);
   if (chosen === undefined) return option('ruled out', [{ text: 'it has no gap apart from those above' }]);
   if (candidate !== chosen) return option('possible', [{ text: describeDrawback(candidate, chosen) }]);
   const text =
-    handled.length === 0
+    automatedServiceOperations.length === 0
       ? 'it has no open gap'
-      : `no person is needed for ${joinWithConjunction(handled.map(describeOperation), 'and')}`;
+      : `no person is needed for ${joinWithConjunction(automatedServiceOperations.map(describeOperation), 'and')}`;
   return option('chosen', [{ text }]);
 }
 
 /** Returns why a way without gaps was not chosen. */
 function describeDrawback(candidate: MechanismAssessment, chosen: MechanismAssessment): string {
-  if (candidate.chores > chosen.chores) return 'growth takes more work by hand';
+  if (candidate.manualGrowthCount > chosen.manualGrowthCount) return 'growth takes more work by hand';
   const moreOperators = candidate.mechanism.projects.length - chosen.mechanism.projects.length;
   if (moreOperators > 0) return 'the team would have more operators to run';
   return moreOperators < 0 ? `the program already declares ${chosen.mechanism.title}` : 'it has no advantage here';

@@ -27,13 +27,13 @@ export interface Project {
   /** The minor version that the facts describe. */
   readonly version: string;
   /** The API version of its main resource. */
-  readonly api: string;
+  readonly apiVersion: string;
   /** Whether an alpha API follows Kubernetes' deprecation policy, so that no field disappears within a version. */
   readonly deprecationPolicy?: boolean;
   /** The share of the two most active authors in the commits. Unknown for closed source. */
   readonly topTwoPercent?: number;
   /** The date of the latest known release. */
-  readonly released: string;
+  readonly latestReleaseDate: string;
   /** The month in which the project expects to end the support of this version. */
   readonly supportEnds?: string;
   /** The operator that installs it, if the catalogue doesn't list it. */
@@ -41,41 +41,41 @@ export interface Project {
   /** Its terms, if it is not open source. */
   readonly licence?: string;
   /** Whether no test of this library ran it. */
-  readonly notRun?: boolean;
+  readonly isUntested?: boolean;
   readonly lossReports?: readonly LossReport[];
   readonly source: string;
 }
 
 const GITHUB = 'https://github.com';
 
-export const STRIMZI: Project = {
+export const STRIMZI_PROJECT: Project = {
   id: 'strimzi',
   title: 'Strimzi',
   version: '1.2',
-  api: 'v1',
+  apiVersion: 'v1',
   topTwoPercent: 48,
-  released: '2026-08-18',
+  latestReleaseDate: '2026-08-18',
   source: `${GITHUB}/strimzi/strimzi-kafka-operator/tree/1.2.0`,
 };
 
-export const CONFLUENT: Project = {
+export const CONFLUENT_PROJECT: Project = {
   id: 'confluent',
   title: 'Confluent',
   version: '3.4',
-  api: 'v1beta1',
-  released: '2026-10-28',
-  notRun: true,
+  apiVersion: 'v1beta1',
+  latestReleaseDate: '2026-10-28',
+  isUntested: true,
   licence: 'a commercial licence after 30 days',
   source: 'https://docs.confluent.io/operator/3.4/release-notes.html',
 };
 
-export const CLOUD_NATIVE_PG: Project = {
+export const CLOUD_NATIVE_PG_PROJECT: Project = {
   id: 'cloudnative-pg',
   title: 'CloudNativePG',
   version: '1.30',
-  api: 'v1',
+  apiVersion: 'v1',
   topTwoPercent: 43,
-  released: '2026-11-17',
+  latestReleaseDate: '2026-11-17',
   supportEnds: '2027-03',
   // 11114 is about restarts, and 11293 about node drains. Both have the label triage and an open pull request.
   lossReports: [
@@ -88,99 +88,99 @@ export const CLOUD_NATIVE_PG: Project = {
   source: `${GITHUB}/cloudnative-pg/cloudnative-pg/blob/v1.30.2/docs/src/supported_releases.md`,
 };
 
-export const K8SSANDRA: Project = {
+export const K8SSANDRA_PROJECT: Project = {
   id: 'k8ssandra-operator',
   title: 'k8ssandra-operator',
   version: '1.32',
-  api: 'v1alpha1',
+  apiVersion: 'v1alpha1',
   topTwoPercent: 71,
-  released: '2026-07-08',
+  latestReleaseDate: '2026-07-08',
   source: `${GITHUB}/k8ssandra/k8ssandra-operator/tree/v1.32.5`,
 };
 
-export const CASS_OPERATOR: Project = {
+export const CASS_OPERATOR_PROJECT: Project = {
   id: 'cass-operator',
-  partOf: K8SSANDRA.id,
+  partOf: K8SSANDRA_PROJECT.id,
   title: 'cass-operator',
   version: '1.30',
-  api: 'v1beta1',
+  apiVersion: 'v1beta1',
   topTwoPercent: 99,
-  released: '2026-08-21',
+  latestReleaseDate: '2026-08-21',
   source: `${GITHUB}/k8ssandra/cass-operator/tree/v1.30.3`,
 };
 
-export const FLINK_OPERATOR: Project = {
+export const FLINK_OPERATOR_PROJECT: Project = {
   id: 'flink-operator',
   title: 'Flink operator',
   version: '1.15',
-  api: 'v1beta1',
+  apiVersion: 'v1beta1',
   topTwoPercent: 41,
-  released: '2026-05-26',
+  latestReleaseDate: '2026-05-26',
   source: `${GITHUB}/apache/flink-kubernetes-operator/tree/release-1.15.0`,
 };
 
-export const SPARK_OPERATOR: Project = {
+export const SPARK_OPERATOR_PROJECT: Project = {
   id: 'spark-operator',
   title: 'spark-operator',
   version: '2.5',
-  api: 'v1beta2',
+  apiVersion: 'v1beta2',
   topTwoPercent: 30,
-  released: '2026-07-31',
+  latestReleaseDate: '2026-07-31',
   source: `${GITHUB}/kubeflow/spark-operator/blob/v2.5.2/README.md`,
 };
 
-/** The share is that of the branch release-1.9, which had six commits. */
-export const TRAINING_OPERATOR: Project = {
+/** `topTwoPercent` is that of the branch release-1.9, which had six commits. */
+export const TRAINING_OPERATOR_PROJECT: Project = {
   id: 'training-operator',
   title: 'training-operator',
   version: '1.9',
-  api: 'v1',
+  apiVersion: 'v1',
   topTwoPercent: 50,
-  released: '2026-08-18',
+  latestReleaseDate: '2026-08-18',
   source: `${GITHUB}/kubeflow/trainer/tree/v1.9.4`,
 };
 
-export const TRAINER: Project = {
+export const TRAINER_PROJECT: Project = {
   id: 'trainer',
   title: 'Kubeflow Trainer',
   version: '2.3',
-  api: 'v1alpha1',
+  apiVersion: 'v1alpha1',
   topTwoPercent: 35,
-  released: '2026-08-06',
+  latestReleaseDate: '2026-08-06',
   source: `${GITHUB}/kubeflow/trainer/blob/v2.3.0/README.md`,
 };
 
-export const JOBSET: Project = {
+export const JOBSET_PROJECT: Project = {
   id: 'jobset',
   title: 'JobSet',
   version: '0.12',
-  api: 'v1alpha2',
+  apiVersion: 'v1alpha2',
   deprecationPolicy: true,
   topTwoPercent: 59,
-  released: '2026-05-08',
+  latestReleaseDate: '2026-05-08',
   source: `${GITHUB}/kubernetes-sigs/jobset/blob/v0.12.0/README.md`,
 };
 
-export const KUEUE: Project = {
+export const KUEUE_PROJECT: Project = {
   id: 'kueue',
   title: 'Kueue',
   version: '0.19',
-  api: 'v1beta2',
+  apiVersion: 'v1beta2',
   topTwoPercent: 23,
-  released: '2026-08-20',
+  latestReleaseDate: '2026-08-20',
   source: `${GITHUB}/kubernetes-sigs/kueue/blob/v0.19.2/README.md`,
 };
 
-export const VOLCANO: Project = {
+export const VOLCANO_PROJECT: Project = {
   id: 'volcano',
   title: 'Volcano',
   version: '1.15',
-  api: 'v1alpha1',
+  apiVersion: 'v1alpha1',
   topTwoPercent: 18,
-  released: '2026-07-30',
-  notRun: true,
+  latestReleaseDate: '2026-07-30',
+  isUntested: true,
   source: `${GITHUB}/volcano-sh/volcano/tree/v1.15.1`,
 };
 
 /** As a scheduler for other controllers, Volcano only needs PodGroups, and not its own kind of job. */
-export const VOLCANO_SCHEDULER: Project = { ...VOLCANO, api: 'v1beta1' };
+export const VOLCANO_SCHEDULER_PROJECT: Project = { ...VOLCANO_PROJECT, apiVersion: 'v1beta1' };

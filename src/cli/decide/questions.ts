@@ -33,7 +33,7 @@ interface AnswerFormat<T> {
   readonly expected: string;
   /** Returns undefined for a text that is no answer. */
   parse(text: string): T | undefined;
-  print(value: T): string;
+  format(value: T): string;
   /** Returns the valid text that is nearest to another, for hints. */
   nearestTo?(text: string): string;
 }
@@ -55,14 +55,14 @@ const YES_OR_NO: AnswerFormat<boolean> = {
   expected: 'yes or no',
   nearestTo: (text) => nearestWord(text, [...BOOLEANS.keys()]).word,
   parse: (text) => BOOLEANS.get(text),
-  print: (value) => (value ? 'yes' : 'no'),
+  format: (value) => (value ? 'yes' : 'no'),
 };
 
 const COUNT: AnswerFormat<number> = {
   expected: 'a whole number of 1 or more',
   nearestTo: (text) => String(Math.ceil(parseFloat(text))),
   parse: (text) => (/^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined),
-  print: String,
+  format: String,
 };
 
 const DURATION: AnswerFormat<number> = {
@@ -73,7 +73,7 @@ const DURATION: AnswerFormat<number> = {
     const seconds = (parseDurationMillis(text) ?? NaN) / 1000;
     return Number.isSafeInteger(seconds) ? seconds : undefined;
   },
-  print: (seconds) => {
+  format: (seconds) => {
     if (seconds === Infinity) return 'unlimited';
     const [unit, size] = Object.entries(SECONDS_PER_UNIT).find(([, one]) => seconds >= one && seconds % one === 0) ?? [
       's',
@@ -97,7 +97,7 @@ const LIST: AnswerFormat<readonly string[]> = {
               .filter((item) => item !== ''),
           ),
         ].sort(),
-  print: (items) => items.join(',') || 'none',
+  format: (items) => items.join(',') || 'none',
 };
 
 function oneOf<T extends string>(values: T[]): AnswerFormat<T> {
@@ -105,7 +105,7 @@ function oneOf<T extends string>(values: T[]): AnswerFormat<T> {
     expected: joinWithConjunction(values),
     nearestTo: (text) => nearestWord(text, values).word,
     parse: (text) => values.find((value) => value === text),
-    print: String,
+    format: String,
   };
 }
 
@@ -170,5 +170,5 @@ export function isListQuestion(name: QuestionName): name is ListName {
 
 /** Returns an answer as `--set` takes it. */
 export function formatAnswer<Name extends QuestionName>(name: Name, value: Answers[Name]): string {
-  return QUESTIONS[name].print(value);
+  return QUESTIONS[name].format(value);
 }

@@ -26,11 +26,11 @@ export interface DecisionReport {
 }
 
 export function decisionReport(subject: DecisionSubject, today: string): DecisionReport {
-  const { system, given, declaration, set } = subject;
+  const { system, given, declaration, overriddenQuestions } = subject;
   const decision = decide(subject, today);
   const originOf = (name: QuestionName): AnswerOrigin => {
     if (given[name] === undefined) return 'assumed';
-    if (set.includes(name)) return 'set';
+    if (overriddenQuestions.includes(name)) return 'set';
     return declaration ? 'declared' : 'recorded';
   };
   const answers = questionsOf(system).map((name) => {

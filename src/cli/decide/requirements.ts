@@ -1,7 +1,7 @@
 import { GivenAnswers, parseAnswers } from './answers';
 import { needsBackups } from './needs';
 import { Answers } from './questions';
-import { Finding, Gap, isService, System, itemsIf } from './system';
+import { DecisionRisk, Gap, isService, SystemProfile, itemsIf } from './system';
 import { describeAnswer, describeSeconds } from './words';
 import { formatCount } from '../../core/guarantees/words';
 import { Failure } from '../../core/plan';
@@ -26,7 +26,7 @@ const SIZE_RULES = [
 const SIZE_ANSWERS = ['replicas', 'zones', 'survives', 'servesDuringMaintenance', 'keepsAcknowledgedWrites'] as const;
 
 /** Returns the gaps that no mechanism closes: those of the system, the site and the team. */
-export function commonGaps(system: System, answers: Answers, declaration?: Declaration): Gap[] {
+export function commonGaps(system: SystemProfile, answers: Answers, declaration?: Declaration): Gap[] {
   return [
     ...(system.gaps?.(answers) ?? []),
     ...sizeGaps(system, answers, declaration),
@@ -36,7 +36,7 @@ export function commonGaps(system: System, answers: Answers, declaration?: Decla
 }
 
 /** Returns the risks that remain with every mechanism. */
-export function commonRisks(system: System, answers: Answers, declaration?: Declaration): Finding[] {
+export function commonRisks(system: SystemProfile, answers: Answers, declaration?: Declaration): DecisionRisk[] {
   const { data, onCall, survives, keepsAcknowledgedWrites, replicas } = answers;
   const isRecord = system.kind === 'cluster' && data === DataRole.RECORD;
   return [
@@ -64,10 +64,10 @@ export function commonRisks(system: System, answers: Answers, declaration?: Decl
 }
 
 /**
- * Only synthesis knows which rules a size violates. So accepted risks close these gaps only for the size and the
- * guarantees that it has checked.
+ * Returns the gaps for too few replicas or zones. Accepted risks close them only for the size and the guarantees that
+ * the program declares, because only synthesis checks which rules a size violates.
  */
-function sizeGaps(system: System, answers: Answers, declaration?: Declaration): Gap[] {
+function sizeGaps(system: SystemProfile, answers: Answers, declaration?: Declaration): Gap[] {
   const { survives, servesDuringMaintenance, replicas, zones } = answers;
   const { replicas: minReplicas = 1, zones: minZones = 1 } = system.minimumSize?.(answers) ?? {};
   const declared: GivenAnswers = declaration ? parseAnswers(declaration.name, system, declaration.answers) : {};
@@ -79,7 +79,7 @@ function sizeGaps(system: System, answers: Answers, declaration?: Declaration): 
     text,
     source: 'docs/reference/rules.md#the-arithmetic',
     acceptedBy: isCheckedBySynthesis ? SIZE_RULES : [],
-    anywhere: true,
+    alsoOnVms: true,
   });
   return [
     ...itemsIf(
@@ -93,14 +93,14 @@ function sizeGaps(system: System, answers: Answers, declaration?: Declaration): 
   ];
 }
 
-function teamGaps(system: System, answers: Answers, declaration?: Declaration): Gap[] {
+function teamGaps(system: SystemProfile, answers: Answers, declaration?: Declaration): Gap[] {
   const { data, onCall, knows } = answers;
   const needsOwner = system.kind === 'stream' || (system.kind === 'cluster' && data !== DataRole.CACHE);
   return [
     ...itemsIf(needsOwner && onCall === OnCall.NONE, {
       id: 'people/no-owner',
       text: 'no team responds when it fails',
-      anywhere: true,
+      alsoOnVms: true,
     }),
     ...itemsIf(!knows.includes(Skill.KUBERNETES.id), {
       id: 'skill/kubernetes',
@@ -110,16 +110,16 @@ function teamGaps(system: System, answers: Answers, declaration?: Declaration): 
       id: 'backup/untested',
       text: 'the team does not rehearse restores',
       acceptedBy: ['backup/untested'],
-      anywhere: true,
+      alsoOnVms: true,
     }),
   ];
 }
 
 /**
- * A person starts each restore, so the reaction counts towards `recoveryTime`. Synthesis only counts the restore
- * itself.
+ * Returns a gap if the team's reaction time plus the restore exceeds `recoveryTime`. A person starts each restore;
+ * synthesis only counts the restore itself.
  */
-function recoveryTimeGaps(system: System, { onCall, recoveryTime }: Answers, declaration?: Declaration): Gap[] {
+function recoveryTimeGaps(system: SystemProfile, { onCall, recoveryTime }: Answers, declaration?: Declaration): Gap[] {
   const [reaction, restore] = [REACTION_SECONDS[onCall], declaration?.restoreSeconds ?? system.minRestoreSeconds ?? 0];
   if (reaction + restore <= recoveryTime) return [];
   const waitClause =
@@ -134,7 +134,7 @@ function recoveryTimeGaps(system: System, { onCall, recoveryTime }: Answers, dec
     {
       id: 'people/reaction',
       text: `${describeAnswer(system, 'recoveryTime', recoveryTime)}, but ${waitClause}${durationClause}`,
-      anywhere: true,
+      alsoOnVms: true,
     },
   ];
 }

@@ -5,8 +5,8 @@ import { DecisionInput } from './decision';
 import { DeclaredInput, readDeclarations } from './declarations';
 import { joinWithConjunction, isListQuestion, QuestionName, questionsOf } from './questions';
 import { recordPath, readRecord, readRecords, StoredRecord } from './record/store';
-import { System } from './system';
-import { refuseSystem, findSystemByName, SYSTEMS } from './systems';
+import { SystemProfile } from './system';
+import { refuseSystem, findSystemByName, SYSTEM_PROFILES } from './systems';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { refuse } from '../command/arguments';
 import { CostItem } from '../cost/model';
@@ -18,7 +18,7 @@ export interface DecisionSubject extends DecisionInput {
   /** The existing record. It is not read if a program's decision is only printed. */
   readonly record?: StoredRecord;
   /** The answers that `--set` changed. */
-  readonly set: readonly QuestionName[];
+  readonly overriddenQuestions: readonly QuestionName[];
   /** The workloads in the manifests that have this decision. */
   readonly items?: readonly CostItem[];
 }
@@ -42,14 +42,19 @@ export function loadSubjects(options: Arguments): Subjects {
   return { subjects: subjects.map((subject) => withSettings(subject, options.settings)), warnings };
 }
 
-/** The record keeps the answers of a system without a program. */
-function subjectForSystem(system: System, { name = system.id, records, mode }: Arguments): DecisionSubject {
-  const file = recordPath(records, name);
+/**
+ * Returns the subject for a system that is named on the command line, with the answers from its record if it has one.
+ */
+function subjectForSystem(
+  system: SystemProfile,
+  { recordName = system.id, recordsFolder, mode }: Arguments,
+): DecisionSubject {
+  const file = recordPath(recordsFolder, recordName);
   const record = readRecord(file);
-  if (record === undefined) return { system, given: {}, name, file, set: [] };
+  if (record === undefined) return { system, given: {}, name: recordName, file, overriddenQuestions: [] };
   const { result } = record;
   if (result.system === system.id && result.from === 'answers') return subjectFromRecord(record);
-  if (mode === 'print') return { system, given: {}, name, file, set: [] };
+  if (mode === 'print') return { system, given: {}, name: recordName, file, overriddenQuestions: [] };
   return throwUsageError(
     file,
     'record',
@@ -62,15 +67,15 @@ function subjectForSystem(system: System, { name = system.id, records, mode }: A
 function subjectFromRecord(record: StoredRecord): DecisionSubject {
   const { name, file, result } = record;
   const system = findSystemByName(result.system) ?? refuseSystem(file, result.system);
-  return { system, given: parseAnswers(file, system, result.answers), name, file, record, set: [] };
+  return { system, given: parseAnswers(file, system, result.answers), name, file, record, overriddenQuestions: [] };
 }
 
-function subjectFromProgram(declared: DeclaredInput, { records, mode }: Arguments): DecisionSubject {
+function subjectFromProgram(declared: DeclaredInput, { recordsFolder, mode }: Arguments): DecisionSubject {
   const {
     system,
     declaration: { name },
   } = declared;
-  const file = recordPath(records, name);
+  const file = recordPath(recordsFolder, name);
   const record = mode === 'print' ? undefined : readRecord(file);
   if (record && record.result.system !== system.id) {
     throwUsageError(
@@ -81,11 +86,11 @@ function subjectFromProgram(declared: DeclaredInput, { records, mode }: Argument
       `rename the file, or write decision: { name: '${name}-${system.id}' }`,
     );
   }
-  return { ...declared, name, file, record, set: [] };
+  return { ...declared, name, file, record, overriddenQuestions: [] };
 }
 
 function subjectsFromFolder(options: Arguments): Subjects {
-  const { subject, mode, records: folder } = options;
+  const { subject, mode, recordsFolder: folder } = options;
   if (
     subject !== undefined &&
     subject !== '-' &&
@@ -95,7 +100,7 @@ function subjectsFromFolder(options: Arguments): Subjects {
   ) {
     refuseSystem('cdk8s-data', subject);
   }
-  if (options.name !== undefined) {
+  if (options.recordName !== undefined) {
     refuse(
       '--name without a system',
       'a system, because a program names its own records',
@@ -132,7 +137,7 @@ function subjectsFromFolder(options: Arguments): Subjects {
       'decisions',
       existsSync(input) || input === '-' ? 'no workload with the prop decision' : 'no such folder',
       'manifests with one, or a system',
-      `add decision: {} to a workload and run cdk8s synth, or name a system: ${SYSTEMS.map(({ id }) => id).join(', ')}`,
+      `add decision: {} to a workload and run cdk8s synth, or name a system: ${SYSTEM_PROFILES.map(({ id }) => id).join(', ')}`,
     );
   }
   return {
@@ -148,10 +153,10 @@ function withSettings(subject: DecisionSubject, settings: readonly Setting[]): D
   const relevant = settings.filter(({ name }) => questionsOf(system).includes(name));
   const given = relevant.reduce((before, setting) => withSetting(system, before, setting), subject.given);
   checkConsistent(subject.name, given);
-  return { ...subject, given, set: relevant.map(({ name }) => name) };
+  return { ...subject, given, overriddenQuestions: relevant.map(({ name }) => name) };
 }
 
-function withSetting(system: System, given: GivenAnswers, { name, operator, text }: Setting): GivenAnswers {
+function withSetting(system: SystemProfile, given: GivenAnswers, { name, operator, text }: Setting): GivenAnswers {
   if (operator === '=') {
     const { [name]: _, ...others } = given;
     return text.toLowerCase() === 'default' ? others : { ...others, [name]: parseAnswer('--set', system, name, text) };

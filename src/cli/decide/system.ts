@@ -8,7 +8,7 @@ import { Declaration, WorkloadKind } from '../../core/props/decision-object';
  * A risk that remains after the decision. Records compare risks by their ids, so an id must not change between
  * releases.
  */
-export interface Finding {
+export interface DecisionRisk {
   readonly id: string;
   readonly text: string;
   /** A page of this library, or a URL. */
@@ -16,11 +16,11 @@ export interface Finding {
 }
 
 /** A reason why a mechanism can't run the system. */
-export interface Gap extends Finding {
+export interface Gap extends DecisionRisk {
   /** The ids of accepted risks that close the gap. */
   readonly acceptedBy?: readonly string[];
   /** Whether virtual machines have the gap too, because it comes from the team, the site or the system itself. */
-  readonly anywhere?: boolean;
+  readonly alsoOnVms?: boolean;
   /** Whether it comes from the system itself, so that most managed services have it too. */
   readonly inherent?: boolean;
 }
@@ -38,11 +38,11 @@ export interface Mechanism {
   readonly minLossSeconds?: number;
   /** Gaps and risks that don't follow from the operations. */
   readonly gaps?: readonly Gap[];
-  readonly risks?: readonly Finding[];
+  readonly risks?: readonly DecisionRisk[];
 }
 
 /** The facts about a system that a decision needs. */
-export interface System {
+export interface SystemProfile {
   /** Its name on the command line, and other names that are accepted. */
   readonly id: string;
   readonly aliases?: readonly string[];
@@ -52,15 +52,15 @@ export interface System {
   readonly nameInPlans?: string;
   readonly skill: Skill;
   /** The usual role of its data. */
-  readonly data?: DataRole;
+  readonly defaultDataRole?: DataRole;
   /** Whether it acknowledges writes before they are copied, whatever the settings are. */
-  readonly asynchronous?: boolean;
+  readonly replicatesAsynchronously?: boolean;
   /** The shortest time that a restore takes. */
   readonly minRestoreSeconds?: number;
   /** The answer in place of a managed service, if there is none for this system. */
-  readonly elsewhere?: string;
+  readonly fallbackAdvice?: string;
   /** The line of a program that uses a server elsewhere, if the library has one. */
-  readonly existing?: string;
+  readonly existingSnippet?: string;
   /** The values of `needs`, each with the name of its operation. */
   readonly features?: Readonly<Record<string, string>>;
   /** The fewest members that survive a failure or a restart, and the fewest zones that survive the loss of one. */
@@ -71,8 +71,8 @@ export interface System {
   mechanisms(answers: Answers, declaration?: Declaration): Mechanism[];
 }
 
-/** Whether it runs continuously, unlike a job. */
-export function isService({ kind }: System): boolean {
+/** Whether the system runs continuously, unlike a job. */
+export function isService({ kind }: SystemProfile): boolean {
   return kind === 'cluster' || kind === 'stream';
 }
 

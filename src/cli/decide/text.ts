@@ -64,7 +64,10 @@ function flipsSection({ flips }: DecisionReport): string[] {
   );
 }
 
-/** A NO leaves no risks on Kubernetes, so those of the first flip are shown. */
+/**
+ * Returns the lines about the remaining risks. A NO leaves none on Kubernetes, so those after the first change that
+ * flips the answer are shown.
+ */
 function risksSection({ decision, flips: [first] }: DecisionReport): string[] {
   const riskList = ({ risks: found }: Decision) =>
     bulletList(found.length > 0 ? found : [{ text: 'none that this library knows' }]);

@@ -3,7 +3,7 @@
  * names the effect first, and has the details for engineers in parentheses.
  */
 import { Answers, joinWithConjunction, ListName, QuestionName } from './questions';
-import { System } from './system';
+import { SystemProfile } from './system';
 import { formatCount } from '../../core/guarantees/words';
 import { Failure } from '../../core/plan';
 import { Skill } from '../../core/props/decision';
@@ -86,7 +86,7 @@ const SKILL_PHRASES: Readonly<Record<string, readonly [has: string, lacks: strin
   [Skill.RESTORES.id]: ['rehearses restores', 'does not rehearse restores'],
 };
 
-const STATEMENTS: { readonly [Name in QuestionName]: (value: Answers[Name], system: System) => string } = {
+const STATEMENTS: { readonly [Name in QuestionName]: (value: Answers[Name], system: SystemProfile) => string } = {
   data: (role) =>
     ({
       cache: 'the data is only a cache',
@@ -133,12 +133,16 @@ const STATEMENTS: { readonly [Name in QuestionName]: (value: Answers[Name], syst
 };
 
 /** Returns an answer as a sentence, such as `the data exists nowhere else`. */
-export function describeAnswer<Name extends QuestionName>(system: System, name: Name, value: Answers[Name]): string {
+export function describeAnswer<Name extends QuestionName>(
+  system: SystemProfile,
+  name: Name,
+  value: Answers[Name],
+): string {
   return STATEMENTS[name](value, system);
 }
 
 /** Returns the sentence that says whether a list has an item. */
-export function describeListItem(system: System, name: ListName, item: string, has: boolean): string {
+export function describeListItem(system: SystemProfile, name: ListName, item: string, has: boolean): string {
   switch (name) {
     case 'knows':
       return `the team ${(SKILL_PHRASES[item] ?? [`knows ${system.title}`, `does not know ${system.title}`])[has ? 0 : 1]}`;
@@ -171,17 +175,17 @@ export function capitalize(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-function describeFeature({ features = {} }: System, feature: string): string {
+function describeFeature({ features = {} }: SystemProfile, feature: string): string {
   return describeOperation(features[feature]);
 }
 
-/** Ids without a phrase are rules of synthesis, which the reference describes. */
+/** Returns the phrase for an accepted risk. IDs without one are rules of synthesis, which the reference describes. */
 function describeRisk(id: string): string {
   return RISK_PHRASES[id] ?? `a violation of the rule ${id}`;
 }
 
-/** Skills in other systems don't matter for this one. */
-function describeSkills(skills: readonly string[], { skill, title }: System): string {
+/** Returns a sentence that lists the team's skills. Skills in other systems are omitted. */
+function describeSkills(skills: readonly string[], { skill, title }: SystemProfile): string {
   const names = {
     [Skill.KUBERNETES.id]: 'Kubernetes',
     [skill.id]: title,

@@ -39,7 +39,7 @@ export function run(args: string[]): CommandResult {
     );
   }
   const images = listImages(objects);
-  const unlisted = [...unlistedImages(objects.filter((object) => !asOwner(object)?.isFollowed)), ...skipped];
+  const unlisted = [...unlistedImages(objects.filter((object) => !asOwner(object)?.isFullyRendered)), ...skipped];
   if (options.json) return { exitCode: 0, out: `${JSON.stringify({ images, unlisted }, undefined, 2)}\n`, err: '' };
   return {
     exitCode: 0,

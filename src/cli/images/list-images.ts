@@ -100,9 +100,9 @@ function describeUnrenderedSource(object: KubeObject): string | undefined {
 
 function describeOperatorImages(object: KubeObject, missingOperators: CatalogueEntry[]): string | undefined {
   const kind = groupKindOf(object);
-  const operator = missingOperators.find(({ choosesImages }) => choosesImages?.[kind] !== undefined);
+  const operator = missingOperators.find(({ chosenImagesByKind }) => chosenImagesByKind?.[kind] !== undefined);
   return (
     operator &&
-    `${operator.name} chooses the images of ${operator.choosesImages![kind]}, and its Deployment is not in these manifests`
+    `${operator.name} chooses the images of ${operator.chosenImagesByKind![kind]}, and its Deployment is not in these manifests`
   );
 }

@@ -65,15 +65,15 @@ export interface DataDefinition {
   /** Undefined if a server uses its folder under any name. */
   readonly identity?: IdentityDefinition;
   /** The variables that a server reads only while its folder is empty, or that must keep the value of that start. */
-  readonly firstStart?: RegExp;
-  /** Whether a server in a second pod starts on a folder that is in use. Other systems lock it. */
-  readonly unlocked?: boolean;
+  readonly firstStartVariables?: RegExp;
+  /** Whether a server in a second pod starts on a folder that is in use. Other systems lock their folder. */
+  readonly lacksFolderLock?: boolean;
   /** Whether a server without a volume is usually a cache. */
-  readonly cache?: boolean;
+  readonly mayBeCache?: boolean;
   /** Whether the order of its indexes depends on the C library. */
-  readonly sortsByLibrary?: boolean;
+  readonly sortsByLibc?: boolean;
   /** The names of files that have the same settings for another program. */
-  readonly otherFiles?: RegExp;
+  readonly ignoredFiles?: RegExp;
 }
 
 export const OFFICIAL_IMAGE = 'the official image';
@@ -84,8 +84,8 @@ export function officialFamily(repositories: readonly string[], folder: string, 
   return { name: OFFICIAL_IMAGE, repositories, software, layout: { folders: [folder], volumes: [folder] } };
 }
 
-/** An image with one folder, and without a `VOLUME` that could hide a mount. */
-export function imageFamily(
+/** Returns the family of an image with one data folder, and without a `VOLUME` that could hide a mount. */
+export function singleFolderFamily(
   name: string,
   repositories: readonly string[],
   folder?: string,
@@ -94,9 +94,12 @@ export function imageFamily(
   return { name, repositories, software, layout: { folders: folder === undefined ? [] : [folder] } };
 }
 
-/** Source: the README of each image in https://github.com/bitnami/containers */
+/**
+ * Returns the family of Bitnami's images for a system.
+ * Source: the README of each image in https://github.com/bitnami/containers
+ */
 export function bitnamiFamily(images: readonly string[], folder: string, software?: string): ImageFamily {
-  return imageFamily(
+  return singleFolderFamily(
     BITNAMI_IMAGE,
     images.map((image) => `bitnami/${image}`),
     folder,

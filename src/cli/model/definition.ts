@@ -8,7 +8,7 @@ import { KubeObject } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 
 /** The container of a workload that runs a system. */
-export interface Server {
+export interface ServerContainer {
   /** The last part of the image's repository: `redis`. */
   readonly image: string;
   /** The version in the image's tag: `7.4`. */
@@ -25,7 +25,7 @@ export interface Server {
 }
 
 /** The pods of a workload, with the container that runs the server in them. */
-export type ServerPool = Pool & Server;
+export type ServerPool = Pool & ServerContainer;
 
 /** A data system: how to recognize its servers, and what they need to serve. */
 export interface SystemDefinition {
@@ -48,20 +48,20 @@ export interface SystemDefinition {
   /**
    * The images of proxies that clients pass through. Their pools get the role `proxy`, and are not passed to `design`.
    */
-  readonly proxies?: RegExp;
+  readonly proxyImages?: RegExp;
   readonly data: DataDefinition;
   /** The settings with the addresses of other members, by which workloads are joined into one system. */
-  readonly peers?: readonly string[];
+  readonly peerSettings?: readonly string[];
   /** The roles without data. */
-  readonly stateless?: readonly string[];
+  readonly statelessRoles?: readonly string[];
   /** The reason and the suggested change that are reported for a server that keeps its data only in memory. */
   readonly inMemoryProblem?: Pool['misplaced'];
   /** What `status` uses if this library runs the system on built-in objects. */
   readonly live?: LiveDefinition;
   /** Returns the role, or undefined if the container is no member. */
-  roleOf(server: Server): string | undefined;
+  roleOf(server: ServerContainer): string | undefined;
   /** Returns the setting by which the server keeps its data only in memory. */
-  findInMemorySetting?(server: Server): DecidingField | undefined;
+  findInMemorySetting?(server: ServerContainer): DecidingField | undefined;
   /** Returns the structure of the system that these workloads form. */
   design(servers: readonly ServerPool[], inventory: Inventory): SystemDesign;
 }
@@ -74,7 +74,7 @@ export interface ManagedSystem extends SystemDesign {
   readonly name?: string;
   readonly version?: unknown;
   /** Other resources that add pods. */
-  readonly others?: readonly KubeObject[];
+  readonly otherResources?: readonly KubeObject[];
 }
 
 /** An operator with its default configuration. It is assumed to run outside of the failed node or zone. */
@@ -82,10 +82,11 @@ export interface OperatorDefinition {
   /** The kinds of its custom resources, with their groups. */
   readonly kinds: readonly string[];
   /** The other kinds that `read` looks up. `status` reads only the declared kinds from the cluster. */
-  readonly related?: readonly string[];
+  readonly relatedKinds?: readonly string[];
   readonly sources: readonly string[];
   /** What `status` uses if this library has written the resource. */
   readonly live?: LiveDefinition;
+  /** Returns the systems that the operator runs for a custom resource. */
   read(resource: KubeObject, inventory: Inventory): ManagedSystem[];
 }
 
@@ -100,7 +101,7 @@ export function splitBy<P>(pools: readonly P[], keyOf: (pool: P) => string): P[]
 }
 
 /** Whether a label or the end of a name marks the servers as replicas. */
-export function isNamedReplica({ names }: Pick<Server, 'names'>): boolean {
+export function isNamedReplica({ names }: Pick<ServerContainer, 'names'>): boolean {
   return /(^|[ -])(replicas?|standby|secondary|slaves?|followers?|read)( |$)/.test(names);
 }
 

@@ -21,7 +21,7 @@ const EXPORT_HINT =
 /** Reads the manifests. If there are none, the error names the kind of input. */
 export function readInputs(inputs: readonly string[], command: string = 'survives', charts?: string): Repository {
   const repository = readRepository(inputs, { use: 'manifests', charts });
-  const mayHaveObjects = repository.isRepository && repository.skipped.some(({ next }) => next !== undefined);
+  const mayHaveObjects = repository.isRepository && repository.skipped.some(({ nextStep }) => nextStep !== undefined);
   if (allObjects(repository).length > 0 || mayHaveObjects) return repository;
   const [problem, change] = diagnoseEmptyInput(repository);
   return refuseInput(inputs, problem, change.replace('cdk8s-data survives', `cdk8s-data ${command}`));
@@ -32,8 +32,8 @@ function allObjects({ environments }: Repository): KubeObject[] {
 }
 
 /** Returns why the input has no objects, and how to correct that. */
-function diagnoseEmptyInput({ files, notes }: Repository): [string, string] {
-  if (files.length === 0) {
+function diagnoseEmptyInput({ plainFiles, notes }: Repository): [string, string] {
+  if (plainFiles.length === 0) {
     return [
       'the folder has no .yaml, .yml or .json file',
       'run cdk8s synth first, or name the folder with the rendered manifests',
@@ -41,7 +41,7 @@ function diagnoseEmptyInput({ files, notes }: Repository): [string, string] {
   }
   const template = findTemplateNote(notes);
   if (template) return [`${template.file} is a template with {{ }}, not a manifest`, RENDER_HINT];
-  const documents = files
+  const documents = plainFiles
     .flatMap(({ name, text }) => readYaml(text).map(({ value }) => ({ name, value })))
     .filter(({ value }) => value !== undefined && value !== null);
   if (documents.length === 0) {
@@ -94,8 +94,8 @@ export function refuseWithoutSystem(inputs: readonly string[], repository: Repos
 }
 
 /**
- * A template may contain a data system, so a requirement must not pass without it. A repository lists it as not judged
- * instead.
+ * Throws if the input has an unrendered template. It may contain a data system, so `--require` must not pass without
+ * it. In a repository, templates are listed as not judged instead.
  */
 export function refuseTemplates(inputs: readonly string[], { notes, isRepository }: Repository): void {
   const template = isRepository ? undefined : findTemplateNote(notes);

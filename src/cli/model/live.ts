@@ -5,12 +5,12 @@
 
 import { join } from 'path';
 import type { Inventory } from './read/inventory';
-import type { Pod, System } from './system';
+import type { MemberPod, System } from './system';
 import { KubeObject } from '../../core/manifests/kube-object';
 import { scriptReader } from '../../core/script/script-folder';
 
 /** A member in a cluster. */
-export interface RunningPod extends Pod {
+export interface RunningPod extends MemberPod {
   /** Undefined if its controller has not created it. */
   readonly object?: KubeObject;
   readonly node?: string;
@@ -21,12 +21,12 @@ export interface RunningPod extends Pod {
 
 /** A read-only script that runs in a member. It prints facts, each as a line with a key, a space and a value. */
 export interface HealthCheck {
-  /** The members to run it in. The next one is tried if it fails. */
-  readonly members: readonly RunningPod[];
+  /** The members in which the script is tried in turn, until it succeeds in one. */
+  readonly candidates: readonly RunningPod[];
   readonly script: string;
   readonly args?: readonly string[];
   /** The timeout. It must exceed the sum of the time limits in the script. */
-  readonly seconds: number;
+  readonly timeoutSeconds: number;
 }
 
 /** The facts that a health check has printed in one member. */
@@ -44,7 +44,7 @@ export interface Fault {
   /** With a member, it continues the sentence that begins with its name. */
   readonly text: string;
   /** The runbook, as a path in the package. */
-  readonly page: string;
+  readonly runbook: string;
 }
 
 /** The results of the health checks in a system's Ready members. */
@@ -66,7 +66,7 @@ export interface DeepHealth {
 export interface BackupRun {
   readonly name: string;
   /** When it began, in the format of Kubernetes. */
-  readonly began: string;
+  readonly startedAt: string;
   readonly state: 'complete' | 'failed' | 'running';
   readonly error?: string;
 }
@@ -78,9 +78,10 @@ export interface Backups {
   /** Set if the log is archived between the backups, so that their age does not decide the RPO. */
   readonly archive?: { readonly error?: string };
   /** The arguments of kubectl that start a backup. */
-  readonly start?: readonly string[];
+  readonly startArguments?: readonly string[];
 }
 
+/** The health checks, backups, runbooks and client command that `status` uses for a running system. */
 export interface LiveDefinition {
   readonly deepHealth?: DeepHealth;
   /** The custom resources with the backups of an operator, and a function that reads them. */
@@ -89,9 +90,9 @@ export interface LiveDefinition {
     read(resource: KubeObject, inventory: Inventory): Backups | undefined;
   };
   /** The runbooks for a full volume, a failed setup Job and a missing backup. */
-  readonly pages: { readonly volume: string; readonly job: string; readonly backup?: string };
+  readonly runbooks: { readonly volume: string; readonly job: string; readonly backup?: string };
   /** Returns the arguments of kubectl that open a client in a member, as an administrator. */
-  client(ready: readonly RunningPod[], system: System): string[];
+  clientArguments(ready: readonly RunningPod[], system: System): string[];
 }
 
 const readScript = scriptReader(join(__dirname, 'systems/scripts'));

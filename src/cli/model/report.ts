@@ -86,7 +86,7 @@ export interface SystemReport {
   readonly engine: string;
   /** `Redis 7.4, 1 primary, 3 replicas`. */
   readonly summary: string;
-  readonly groups: readonly MemberGroup[];
+  readonly groups: readonly PoolReport[];
   /**
    * The permitted placement with the most members on one node and in one zone. Each finding has the placement that is
    * worst for its event.
@@ -110,8 +110,8 @@ export interface SystemReport {
   whatIf(incident: Incident, placement?: Placement): IncidentResult;
 }
 
-/** Pods from one template. */
-export interface MemberGroup {
+/** A group of members: the pods from one template. */
+export interface PoolReport {
   readonly name: string;
   /** `StatefulSet/db`. */
   readonly object: string;

@@ -2,7 +2,7 @@ import { judgeEvent, judgeIncident, judgePresent } from './judge/events';
 import { toPlacement, toPositions } from './judge/placement';
 import { readSchedulingRules } from './judge/scheduling-rules';
 import { mostCrowdedPositions } from './judge/search';
-import { healthyState, findReasonNotToJudge, partsToJudge, runningState, Surroundings } from './judge/setup';
+import { healthyState, findReasonNotToJudge, conditionsToJudge, runningState, Surroundings } from './judge/setup';
 import { SystemState } from './judge/system-state';
 import { declaredBudgets } from './read/budgets';
 import { findSystems, FoundSystems } from './read/find';
@@ -54,7 +54,7 @@ export interface PreparedSurvey extends FoundSystems {
 /** Finds the data systems of an inventory, and returns them with a function that judges one of them. */
 export function prepareSurvey(inventory: Inventory, assumesHealthy: boolean = true): PreparedSurvey {
   const found = findSystems(inventory);
-  const select = selectorIndex(found.templates);
+  const select = selectorIndex(found.podSets);
   const budgets = declaredBudgets(inventory, select);
   const surroundingsOf = ({ objects }: System): Surroundings => ({
     select: (selector) => select(objectNameOf(objects[0]).namespace, selector),
@@ -104,23 +104,23 @@ function judgeSystem(
       whatIf: () => ({ ...unknown, placement, members: {} }),
     };
   }
-  const parts = partsToJudge(system);
+  const conditions = conditionsToJudge(system);
   const healthy = healthyState(system, surroundings, members);
   const state = members && !assumesHealthy ? runningState(healthy, members) : healthy;
   const notReady = [...state.unavailable.keys()].map((pod) => pod.name);
-  const isPlaced = members && (state.running || members.every(({ node }) => node !== undefined));
+  const isPlaced = members && (state.runningPlacement || members.every(({ node }) => node !== undefined));
   return {
     ...description,
     placement: toPlacement(mostCrowdedPositions(healthy), healthy.rules.zones),
     ...(isPlaced && { running: toPlacement(runningPositions(members), []) }),
-    ...(state.running && { present: { ...judgePresent(state, parts), notReady } }),
-    events: judgeEvents(state, parts, objects),
+    ...(state.runningPlacement && { present: { ...judgePresent(state, conditions), notReady } }),
+    events: judgeEvents(state, conditions, objects),
     whatIf(incident, placement) {
       if (!placement) {
         const rules = readSchedulingRules(pools, surroundings.select, incident.lostZones);
-        return judgeIncident({ ...state, rules }, parts, incident);
+        return judgeIncident({ ...state, rules }, conditions, incident);
       }
-      return { ...judgeIncident(state, parts, incident, toPositions(placement, state.pods)), placement };
+      return { ...judgeIncident(state, conditions, incident, toPositions(placement, state.pods)), placement };
     },
   };
 }
@@ -143,10 +143,10 @@ function judgeMissingPods({ pools }: System): Judgement | undefined {
  */
 function judgeEvents(
   { ...state }: SystemState,
-  parts: System['parts'],
+  conditions: System['conditions'],
   objects: readonly KubeObject[],
 ): Record<EventName, Finding> {
-  return findingsByEvent((event) => withSourcePlace(judgeEvent(state, parts, event), objects));
+  return findingsByEvent((event) => withSourcePlace(judgeEvent(state, conditions, event), objects));
 }
 
 /** Adds the file and line of the first deciding field in an object's spec, or else those of the first object. */

@@ -1,6 +1,6 @@
 /*
- * The model of a data system. Workloads and custom resources become pools of pods; the parts define which pods the
- * system needs.
+ * The model of a data system. Workloads and custom resources become pools of pods; the serving conditions define which
+ * pods the system needs.
  */
 
 import type { LiveDefinition } from './live';
@@ -24,7 +24,7 @@ export interface SourcedValue<Value> {
 /** A PodDisruptionBudget (PDB). All pools that it covers refer to the same instance. */
 export interface DisruptionBudget {
   /** The number of pods that may be evicted while all are healthy. */
-  readonly allowed: number;
+  readonly allowedEvictions: number;
   readonly field: DecidingField;
   /** The change that allows an eviction, if it is not the usual one. */
   readonly change?: string;
@@ -66,23 +66,25 @@ export interface Pool extends PodSet {
   /** The fields of the pod's spec that restrict its placement, and their path in the source. */
   readonly scheduling: { readonly spec: Fields; readonly path: string; readonly advice?: PlacementAdvice };
   readonly storage: SourcedValue<Storage>;
-  /** The reason why the data is not on the volume that is meant for it, and the change. */
+  /** The reason why the data is not on the volume that is meant for it, and the change that corrects this. */
   readonly misplaced?: { readonly reason: string; readonly change: string };
   /** Whether the pod can only run on the node that has its volume. */
-  readonly bound: boolean;
+  readonly isBoundToNode: boolean;
   readonly readiness: SourcedValue<Readiness>;
   /**
    * The number of pods that a rolling restart stops at once. An `operator` restarts one pod of the system at a time,
    * and waits for it.
    */
-  readonly restart: SourcedValue<number | 'operator'>;
+  readonly restartBatchSize: SourcedValue<number | 'operator'>;
   /** The budgets that an operator creates. */
   readonly budgets: readonly DisruptionBudget[];
-  /** Undefined if the source is a workload, which has its own template. */
+  /**
+   * The requests of a pod that an operator creates. Undefined if the source is a workload, which has its own template.
+   */
   readonly demand?: PodDemand;
 }
 
-export interface Pod {
+export interface MemberPod {
   readonly name: string;
   readonly pool: Pool;
   readonly ordinal: number;
@@ -90,28 +92,28 @@ export interface Pod {
 
 /** A pod that does not run. */
 export interface DownPod {
-  readonly pod: Pod;
+  readonly pod: MemberPod;
   /** Whether its data is gone. */
-  readonly empty: boolean;
+  readonly hasLostData: boolean;
   /** Whether it can't run again until its zone or node is back. */
-  readonly waits: boolean;
+  readonly staysDown: boolean;
   /**
    * Set if it was down before the event: it is `not-ready`, or its system reports it as `impaired` although it is
    * Ready.
    */
-  readonly already?: 'not-ready' | 'impaired';
+  readonly alreadyDown?: 'not-ready' | 'impaired';
 }
 
-/** The pods of a part that are down at the same time. */
+/** The pods that are down at the same time, in the pools of one serving condition. */
 export interface Outage {
   readonly down: readonly DownPod[];
   /** Pods shut down gracefully in an `eviction` and a `restart`, so replicas receive their last writes. */
   readonly cause: 'crash' | 'eviction' | 'restart';
   /** The zone of each pod, if the outage depends on the placement. */
-  readonly zones?: ReadonlyMap<Pod, string>;
+  readonly zones?: ReadonlyMap<MemberPod, string>;
 }
 
-/** The verdict of one part for one outage. */
+/** The verdict of one condition for one outage. */
 export interface Outcome {
   readonly verdict: Verdict;
   readonly reason: string;
@@ -119,34 +121,35 @@ export interface Outcome {
   readonly change?: string;
   /** Whether the change adds copies in another way, and needs that advice too. */
   readonly lacksCopies?: boolean;
-  /** The settings that decide it, if they are not those of the part. */
+  /** The settings that decide it, if they are not those of the condition. */
   readonly fields?: readonly DecidingField[];
 }
 
 /** A condition that the system needs to serve and to keep its data, such as a majority of its voters. */
-export interface Part {
+export interface ServingCondition {
   readonly pools: readonly Pool[];
   /** The settings that define it. */
   readonly fields: readonly DecidingField[];
-  /** The number of members that store each write of a client, if the part defines that. */
+  /** The number of members that store each write of a client, if the condition defines that. */
   readonly copies?: number;
   judge(outage: Outage): Outcome;
 }
 
 /**
- * A part that depends on a setting outside of the manifests. A verdict is known only if it is the same in all cases.
+ * A condition that depends on a setting outside of the manifests. A verdict is known only if it is the same in all
+ * cases.
  */
-export interface UncertainPart {
+export interface UncertainCondition {
   /** A clause that names the setting: `clients set the copies of each keyspace`. */
-  readonly missing: string;
+  readonly missingInformation: string;
   readonly change: string;
   /** The plausible values of the setting, from the least safe to the safest. */
-  readonly cases: readonly { readonly when: string; readonly part: Part }[];
+  readonly cases: readonly { readonly when: string; readonly condition: ServingCondition }[];
 }
 
 /** The structure of one system. */
 export interface SystemDesign {
-  readonly parts: readonly (Part | UncertainPart)[];
+  readonly conditions: readonly (ServingCondition | UncertainCondition)[];
   /** The engine and its name in texts, if they differ from those of the definition. */
   readonly engine?: string;
   readonly title?: string;

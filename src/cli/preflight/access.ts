@@ -8,7 +8,7 @@ import type { PreflightFacts } from './collect';
 import {
   objectReferences,
   PreflightCheck,
-  Finding,
+  PreflightFinding,
   formatDistinctNames,
   findingsOrPassed,
   unreadableFinding,
@@ -101,7 +101,7 @@ export const checkNamespaces: PreflightCheck = ({ namespaces, inventory }, facts
       (one) => namespaceOf(one) === name && findApiResource(one, facts.resources)?.isNamespaced !== false,
     );
   const used = namespaces.filter(isUsed);
-  const findings = used.flatMap((name): Finding[] => {
+  const findings = used.flatMap((name): PreflightFinding[] => {
     const { object } = facts.namespaces.get(name)!;
     if ('failure' in object) return [unreadableFinding(`the namespace ${name}`, object)];
     if (object.value && isBeingDeleted(object.value)) {
@@ -138,13 +138,13 @@ function permissionFix({ namespace }: Permission): string {
     : `ask for these RBAC permissions in ${namespace}`;
 }
 
-export const checkPermissions: PreflightCheck = ({ inventory: { objects } }, { allowed, resources }) => {
-  if ('failure' in allowed) return [unreadableFinding('your permissions', allowed)];
+export const checkPermissions: PreflightCheck = ({ inventory: { objects } }, { grantedPermissions, resources }) => {
+  if ('failure' in grantedPermissions) return [unreadableFinding('your permissions', grantedPermissions)];
   const missingPermissions = (needed: Permission[]) =>
-    needed.filter((access) => !allowed.value.has(permissionKey(access)));
+    needed.filter((access) => !grantedPermissions.value.has(permissionKey(access)));
   const refused = missingPermissions(objects.flatMap((object) => permissionsToApply(object, resources)));
   const applyFindings = [...groupByKeys(refused, ({ namespace }) => [namespace ?? '']).values()].map(
-    (permissions): Finding => ({
+    (permissions): PreflightFinding => ({
       outcome: 'failed',
       text: `you may not ${describePermissions(permissions)}`,
       fix: permissionFix(permissions[0]),
@@ -153,7 +153,7 @@ export const checkPermissions: PreflightCheck = ({ inventory: { objects } }, { a
   const grantFindings = objects
     .filter((role) => isRole(role) && missingPermissions(permissionsToApply(role, resources)).length === 0)
     .filter((role) => missingPermissions(permissionsOn(role, resources, 'escalate')).length > 0)
-    .flatMap((role): Finding[] => {
+    .flatMap((role): PreflightFinding[] => {
       const missing = missingPermissions(permissionsGrantedBy(role));
       if (missing.length === 0) return [];
       const text = `you may not grant what you may not do: ${describePermissions(missing)}`;

@@ -6,7 +6,7 @@ import { findApiResource } from './access';
 import {
   objectReferences,
   PreflightCheck,
-  Finding,
+  PreflightFinding,
   formatDistinctNames,
   findingsOrPassed,
   unreadableFinding,
@@ -81,7 +81,7 @@ export const checkVersion: PreflightCheck = ({ podSets }, { version }) => {
       },
     ];
   }
-  const findings = VERSIONED_FEATURES.flatMap(([name, since, isUsedBy]): Finding[] => {
+  const findings = VERSIONED_FEATURES.flatMap(([name, since, isUsedBy]): PreflightFinding[] => {
     const users = minor < since ? podSets.filter(isUsedBy).map(({ source }) => source) : [];
     const text = `Kubernetes 1.${minor} lacks ${name}, which came with 1.${since}`;
     const fix = `write kubernetesVersion: '1.${minor}' in the platform`;
@@ -91,13 +91,11 @@ export const checkVersion: PreflightCheck = ({ podSets }, { version }) => {
 };
 
 function findOperatorOfGroup(group: string): CatalogueEntry | undefined {
-  return OPERATOR_CATALOGUE.find(({ definitions }) =>
-    definitions.some((name) => name.replace(/^[^.]*\./, '') === group),
-  );
+  return OPERATOR_CATALOGUE.find(({ crdNames }) => crdNames.some((name) => name.replace(/^[^.]*\./, '') === group));
 }
 
 function installHint(operator: CatalogueEntry): string {
-  const step = `install ${operator.name}, or add the construct ${operator.construct} (docs/operators/README.md)`;
+  const step = `install ${operator.name}, or add the construct ${operator.constructName} (docs/operators/README.md)`;
   if (operator === CERT_MANAGER) return `${step}, or bring your own with Certificates.secrets()`;
   return operator === PROMETHEUS_OPERATOR ? `${step}, or choose another scrape in metrics (docs/metrics.md)` : step;
 }
@@ -108,18 +106,18 @@ function hasCrdInManifests({ inventory }: ManifestRequirements, object: KubeObje
     .some(({ spec }) => `${spec?.group}/${at(spec, 'names', 'kind')}` === groupKindOf(object));
 }
 
-export const checkKinds: PreflightCheck = (requirements, { resources, groups }) => {
+export const checkKinds: PreflightCheck = (requirements, { resources, versionsByGroup }) => {
   const { objects } = requirements.inventory;
   const missing = objects.filter(
     (object) => !findApiResource(object, resources) && !hasCrdInManifests(requirements, object),
   );
   const findings = [...groupByKeys(missing, ({ apiVersion }) => [apiVersion])].map(
-    ([apiVersion, unserved]): Finding => {
+    ([apiVersion, unserved]): PreflightFinding => {
       const read = resources.get(apiVersion);
       if (read && 'failure' in read) return unreadableFinding(`the kinds of ${apiVersion}`, read);
       const group = groupOfVersion(apiVersion);
       const operator = findOperatorOfGroup(group);
-      const others = (groups.get(group) ?? []).filter((one) => one !== apiVersion);
+      const others = (versionsByGroup.get(group) ?? []).filter((one) => one !== apiVersion);
       const text = `the cluster has no ${formatDistinctNames(unserved.map(({ kind }) => kind))} in ${apiVersion}${others.length > 0 ? `; it serves ${formatDistinctNames(others)}` : ''}`;
       if (!operator && isStandardKind(groupKindOf(unserved[0]))) {
         return {
@@ -182,7 +180,7 @@ function operatorFindings(
   operator: CatalogueEntry,
   namespaces: readonly string[],
   deployments: readonly KubeObject[],
-): Finding[] {
+): PreflightFinding[] {
   const { name } = operator;
   const controllers = deployments.filter((deployment) => isController(operator, deployment));
   if (controllers.length === 0) {
@@ -198,7 +196,7 @@ function operatorFindings(
   const responsible = controllers.filter((deployment) =>
     namespaces.some((one) => watchesNamespace(operator, deployment, one)),
   );
-  const findings = responsible.flatMap((deployment): Finding[] => {
+  const findings = responsible.flatMap((deployment): PreflightFinding[] => {
     const place = `${namespaceOf(deployment)}/${objectNameOf(deployment).name}`;
     if (!(deployment.status?.availableReplicas > 0)) {
       const fix = `start it; cdk8s-data status -n ${namespaceOf(deployment)} names the cause`;
@@ -208,7 +206,7 @@ function operatorFindings(
     const problem = isVersion(version) ? findVersionProblem(operator, version) : undefined;
     if (!problem) return [];
     const text = `${name} has the version ${version}; expected ${problem.expected}`;
-    return [{ outcome: operator.oldestBecause ? 'failed' : 'warning', text, fix: `upgrade ${name}` }];
+    return [{ outcome: operator.minVersionReason ? 'failed' : 'warning', text, fix: `upgrade ${name}` }];
   });
   if (unwatched.length === 0) return findings;
   const fix = `add the namespace to those of ${name} (docs/operators/README.md)`;
@@ -235,6 +233,8 @@ export const checkOperators: PreflightCheck = (requirements, { deployments, reso
   const findings = needed.flatMap((operator) =>
     operatorFindings(operator, [...new Set(byGroup.get(operator.name)?.map(namespaceOf))], deployments.value),
   );
-  const adjusted = findings.map((one): Finding => (requirements.hasReleases ? { ...one, outcome: 'warning' } : one));
+  const adjusted = findings.map((one): PreflightFinding =>
+    requirements.hasReleases ? { ...one, outcome: 'warning' } : one,
+  );
   return findingsOrPassed(adjusted, `running: ${names}`);
 };

@@ -1,7 +1,7 @@
 import { checkNamespaces, checkPermissions } from './access';
 import { checkKinds, checkOperators, checkVersion } from './api';
 import { PreflightFacts } from './collect';
-import { PreflightCheck, Finding } from './finding';
+import { PreflightCheck, PreflightFinding } from './finding';
 import { checkNodes, checkZones } from './nodes';
 import { checkPodSecurity } from './pod-security';
 import { checkQuotas } from './quotas';
@@ -27,7 +27,7 @@ const CHECKS: Readonly<Record<string, PreflightCheck>> = {
   'issuers': checkIssuers,
 };
 
-export interface PreflightResult extends Finding {
+export interface PreflightResult extends PreflightFinding {
   readonly check: string;
 }
 

@@ -1,6 +1,6 @@
 import { PreflightResult, runPreflightChecks, uncheckedAspects } from './checks';
 import { readPreflightFacts, readClusterFacts } from './collect';
-import { Outcome } from './finding';
+import { PreflightOutcome } from './finding';
 import { suggestPlatform } from './platform';
 import { readRequirements } from './requirements';
 import { formatCount } from '../../core/guarantees/words';
@@ -39,7 +39,7 @@ Without manifests, it prints the Platform of the cluster. It only reads, with yo
 Exit code: 0; 1 if a check fails; 2 if the command is wrong, a file cannot be read, or the cluster cannot be reached.
 `;
 
-const OUTCOME_LABELS: Readonly<Record<Outcome, string>> = {
+const OUTCOME_LABELS: Readonly<Record<PreflightOutcome, string>> = {
   passed: 'ok',
   warning: 'warning',
   unknown: 'unknown',
@@ -66,7 +66,7 @@ export async function run(args: string[], host: Host = processHost()): Promise<C
       line,
     ]);
   }
-  const requirements = readRequirements(objects, target.namespace ?? kubectl.namespace);
+  const requirements = readRequirements(objects, target.namespace ?? kubectl.defaultNamespace);
   const results = runPreflightChecks(requirements, await readPreflightFacts(kubectl, cluster, requirements));
   const passed = results.every(({ outcome }) => (options.strict ? outcome === 'passed' : outcome !== 'failed'));
   const notChecked = uncheckedAspects(requirements);
@@ -99,7 +99,7 @@ function resultLines(results: readonly PreflightResult[]): string[] {
 }
 
 function describeConclusion(results: readonly PreflightResult[], passed: boolean): string {
-  const countOutcome = (outcome: Outcome) => results.filter((result) => result.outcome === outcome).length;
+  const countOutcome = (outcome: PreflightOutcome) => results.filter((result) => result.outcome === outcome).length;
   const counts = [
     ...(countOutcome('failed') > 0 ? [formatCount(countOutcome('failed'), 'failure')] : []),
     ...(countOutcome('warning') > 0 ? [formatCount(countOutcome('warning'), 'warning')] : []),

@@ -33,7 +33,7 @@ export interface ClusterFacts {
   /** `v1.34.2-gke.1500`. */
   readonly version: KubectlResult<string>;
   /** The served versions of each API group. */
-  readonly groups: ReadonlyMap<string, readonly string[]>;
+  readonly versionsByGroup: ReadonlyMap<string, readonly string[]>;
   readonly nodes: ObjectsRead;
   readonly storageClasses: ObjectsRead;
 }
@@ -53,25 +53,25 @@ export interface PreflightFacts extends ClusterFacts {
   /** The kinds of each served API version that the manifests use. */
   readonly resources: ReadonlyMap<string, KubectlResult<ApiResource[]>>;
   readonly namespaces: ReadonlyMap<string, NamespaceFacts>;
-  readonly drivers: ObjectsRead;
+  readonly csiDrivers: ObjectsRead;
   /** The Deployments of all namespaces. */
   readonly deployments: ObjectsRead;
   readonly pods: ObjectsRead;
   readonly clusterIssuers: ObjectsRead;
   readonly hasAutoscaler: boolean;
   /** The keys of the permissions that the user has, of those that the manifests need. */
-  readonly allowed: KubectlResult<ReadonlySet<string>>;
+  readonly grantedPermissions: KubectlResult<ReadonlySet<string>>;
 }
 
 export async function readClusterFacts(kubectl: Kubectl): Promise<ClusterFacts> {
-  const groups = await servedVersions(kubectl);
+  const versionsByGroup = await servedVersions(kubectl);
   const [version, nodes, storageClasses] = await Promise.all([
     kubectl.get('/version'),
     listObjects(kubectl, lists.NODES),
     listObjects(kubectl, lists.STORAGE_CLASSES),
   ]);
   return {
-    groups,
+    versionsByGroup,
     nodes,
     storageClasses,
     version: 'value' in version ? { value: String(version.value.gitVersion) } : version,
@@ -84,11 +84,11 @@ export async function readPreflightFacts(
   requirements: ManifestRequirements,
 ): Promise<PreflightFacts> {
   const isServed = (apiVersion: string) =>
-    cluster.groups.get(groupOfVersion(apiVersion))?.includes(apiVersion) === true;
+    cluster.versionsByGroup.get(groupOfVersion(apiVersion))?.includes(apiVersion) === true;
   const listIfServed = (resource: ApiResource, namespace?: string) =>
     isServed(resource.apiVersion) ? listObjects(kubectl, resource, { namespace }) : Promise.resolve({ value: [] });
   const versions = [...new Set(requirements.inventory.objects.map(({ apiVersion }) => apiVersion))].filter(isServed);
-  const [resources, namespaces, drivers, deployments, pods, clusterIssuers, autoscaler] = await Promise.all([
+  const [resources, namespaces, csiDrivers, deployments, pods, clusterIssuers, autoscaler] = await Promise.all([
     readByKey(versions, (apiVersion) => listApiResources(kubectl, apiVersion)),
     readByKey(requirements.namespaces, (name) => readNamespaceFacts(kubectl, name, listIfServed(ISSUERS, name))),
     listObjects(kubectl, lists.CSI_DRIVERS),
@@ -97,9 +97,19 @@ export async function readPreflightFacts(
     listIfServed(CLUSTER_ISSUERS),
     kubectl.get('/api/v1/namespaces/kube-system/configmaps/cluster-autoscaler-status'),
   ]);
-  const hasAutoscaler = 'value' in autoscaler || cluster.groups.has('karpenter.sh');
-  const allowed = await reviewPermissions(kubectl, requiredPermissions(requirements, resources));
-  return { ...cluster, resources, namespaces, drivers, deployments, pods, clusterIssuers, hasAutoscaler, allowed };
+  const hasAutoscaler = 'value' in autoscaler || cluster.versionsByGroup.has('karpenter.sh');
+  const grantedPermissions = await reviewPermissions(kubectl, requiredPermissions(requirements, resources));
+  return {
+    ...cluster,
+    resources,
+    namespaces,
+    csiDrivers,
+    deployments,
+    pods,
+    clusterIssuers,
+    hasAutoscaler,
+    grantedPermissions,
+  };
 }
 
 async function readByKey<Value>(

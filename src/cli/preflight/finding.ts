@@ -4,10 +4,10 @@ import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { formatShortList } from '../command/lines';
 
 /** `warning`: it may work, for example after an autoscaler has added nodes. `unknown`: the facts could not be read. */
-export type Outcome = 'passed' | 'warning' | 'unknown' | 'failed';
+export type PreflightOutcome = 'passed' | 'warning' | 'unknown' | 'failed';
 
-export interface Finding {
-  readonly outcome: Outcome;
+export interface PreflightFinding {
+  readonly outcome: PreflightOutcome;
   readonly text: string;
   /** The objects that it affects: `StatefulSet/db`. */
   readonly objects?: readonly string[];
@@ -16,14 +16,14 @@ export interface Finding {
 }
 
 /** Compares the manifests with the cluster. Returns no finding if the check doesn't apply to the manifests. */
-export type PreflightCheck = (requirements: ManifestRequirements, facts: PreflightFacts) => Finding[];
+export type PreflightCheck = (requirements: ManifestRequirements, facts: PreflightFacts) => PreflightFinding[];
 
-export function unreadableFinding(subject: string, { failure }: { readonly failure: string }): Finding {
+export function unreadableFinding(subject: string, { failure }: { readonly failure: string }): PreflightFinding {
   return { outcome: 'unknown', text: `${subject} can't be read: ${failure}` };
 }
 
 /** Returns the findings, or else one that says what has passed. */
-export function findingsOrPassed(findings: Finding[], text: string): Finding[] {
+export function findingsOrPassed(findings: PreflightFinding[], text: string): PreflightFinding[] {
   return findings.length > 0 ? findings : [{ outcome: 'passed', text }];
 }
 

@@ -7,7 +7,7 @@ import type { PreflightFacts } from './collect';
 import {
   objectReferences,
   PreflightCheck,
-  Finding,
+  PreflightFinding,
   formatDistinctNames,
   findingsOrPassed,
   unreadableFinding,
@@ -177,7 +177,7 @@ function eligibleNodes({ spec }: RequiredPodSet, nodes: readonly KubeObject[]): 
 function findSchedulingProblem(
   pods: RequiredPodSet,
   nodes: readonly KubeObject[],
-): Pick<Finding, 'text' | 'fix'> | undefined {
+): Pick<PreflightFinding, 'text' | 'fix'> | undefined {
   const { spec, replicas } = pods;
   const eligible = eligibleNodes(pods, nodes);
   if (eligible.length === 0) {
@@ -243,7 +243,7 @@ export const checkNodes: PreflightCheck = ({ podSets }, facts) => {
     ({ spec }) => permittedLabelValues(spec, isZoneKey)?.some((zone) => actual.includes(zone)) ?? true,
   );
   const problemsBySet = new Map(inZones.map((pods) => [pods, findSchedulingProblem(pods, nodes)]));
-  const findings = [...problemsBySet].flatMap(([{ source }, problem]): Finding[] => {
+  const findings = [...problemsBySet].flatMap(([{ source }, problem]): PreflightFinding[] => {
     if (!problem) return [];
     const text = facts.hasAutoscaler ? `${problem.text}; an autoscaler may add nodes` : problem.text;
     return [
@@ -251,7 +251,7 @@ export const checkNodes: PreflightCheck = ({ podSets }, facts) => {
     ];
   });
   const withoutCapacity = setsWithoutCapacity(
-    inZones.filter((pods) => pods.startsAtOnce && !problemsBySet.get(pods)),
+    inZones.filter((pods) => pods.startsOnApply && !problemsBySet.get(pods)),
     nodes,
     facts,
   );

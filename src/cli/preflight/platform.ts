@@ -28,12 +28,12 @@ function valuesOfLabel(nodes: readonly KubeObject[], label: string): string[] {
 }
 
 function detectPlatformFactory(
-  { version, groups }: ClusterFacts,
+  { version, versionsByGroup }: ClusterFacts,
   nodes: readonly KubeObject[],
 ): [factory: string, props: Props] {
   const hasNodeLabel = (label: string, value?: string) =>
     valuesOfLabel(nodes, label).some((one) => one === (value ?? one));
-  if (groups.has('config.openshift.io')) return ['openShift', {}];
+  if (versionsByGroup.has('config.openshift.io')) return ['openShift', {}];
   if (valueOrUndefined(version)?.includes('-eks-')) {
     return ['eks', { autoMode: hasNodeLabel('eks.amazonaws.com/compute-type', 'auto') || undefined }];
   }

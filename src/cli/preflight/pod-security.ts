@@ -7,7 +7,7 @@
 import {
   objectReferences,
   PreflightCheck,
-  Finding,
+  PreflightFinding,
   formatDistinctNames,
   findingsOrPassed,
   unreadableFinding,
@@ -93,7 +93,7 @@ function violationsOf(pod: Fields, controls: readonly Control[]): string[] {
 
 export const checkPodSecurity: PreflightCheck = ({ podSets, inventory }, facts) => {
   const enforced: string[] = [];
-  const findings = [...new Set(podSets.map(({ namespace }) => namespace))].flatMap((namespace): Finding[] => {
+  const findings = [...new Set(podSets.map(({ namespace }) => namespace))].flatMap((namespace): PreflightFinding[] => {
     const { object } = facts.namespaces.get(namespace)!;
     if ('failure' in object) return [unreadableFinding(`the labels of the namespace ${namespace}`, object)];
     const declared = inventory.ofKind('Namespace').find((one) => objectNameOf(one).name === namespace);
@@ -102,8 +102,8 @@ export const checkPodSecurity: PreflightCheck = ({ podSets, inventory }, facts) 
     if (!controls) return [];
     enforced.push(`${level} in ${namespace}`);
     return podSets
-      .filter((pods) => pods.namespace === namespace && pods.isComplete)
-      .flatMap(({ source, spec }): Finding[] => {
+      .filter((pods) => pods.namespace === namespace && pods.hasCompleteSpec)
+      .flatMap(({ source, spec }): PreflightFinding[] => {
         const violations = violationsOf(spec, controls);
         if (violations.length === 0) return [];
         const text = `${namespace} enforces the level ${level}, which refuses pods with ${formatDistinctNames(violations)}`;

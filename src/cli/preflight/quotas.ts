@@ -8,7 +8,7 @@ import type { PreflightFacts } from './collect';
 import {
   objectReferences,
   PreflightCheck,
-  Finding,
+  PreflightFinding,
   formatDistinctNames,
   findingsOrPassed,
   unreadableFinding,
@@ -30,13 +30,13 @@ const COMPUTE_QUOTA_KEY = /^(?:(requests|limits)\.(.+)|(cpu|memory|ephemeral-sto
 
 /** The new pods and claims of a namespace. Those of an earlier apply are in the quota's usage already. */
 interface Additions {
-  readonly pods: readonly { readonly spec: Fields; readonly number: number }[];
+  readonly pods: readonly { readonly spec: Fields; readonly newPodCount: number }[];
   readonly claims: readonly Fields[];
 }
 
 export const checkQuotas: PreflightCheck = (requirements, facts) => {
   const names: string[] = [];
-  const findings = [...facts.namespaces].flatMap(([namespace, { quotas, limitRanges }]): Finding[] => {
+  const findings = [...facts.namespaces].flatMap(([namespace, { quotas, limitRanges }]): PreflightFinding[] => {
     if ('failure' in quotas) return [unreadableFinding(`the ResourceQuotas of ${namespace}`, quotas)];
     if ('failure' in limitRanges) return [unreadableFinding(`the LimitRanges of ${namespace}`, limitRanges)];
     const afterApply = (kind: string, existing: readonly KubeObject[]) =>
@@ -80,7 +80,10 @@ function mapContainerResources(spec: Fields, change: (resources: Fields) => Fiel
   return { ...spec, initContainers: changed(spec.initContainers), containers: changed(spec.containers) };
 }
 
-/** A container's own limit is the default of its request, before that of a LimitRange. */
+/**
+ * Returns the pod spec with the default requests and limits of the LimitRanges. A container's own limit is the default
+ * of its request, before that of a LimitRange.
+ */
 function withLimitRangeDefaults(spec: Fields, limits: readonly Fields[]): Fields {
   const [defaults, defaultRequests] = ['default', 'defaultRequest'].map((key) =>
     toLabels(...limits.map((limit) => limit[key])),
@@ -96,19 +99,19 @@ function quotaFindings(
   sets: readonly RequiredPodSet[],
   requirements: ManifestRequirements,
   facts: PreflightFacts,
-): Finding[] {
+): PreflightFinding[] {
   const name = `the ResourceQuota ${objectNameOf(quota).name}`;
   if (quota.spec?.scopes || quota.spec?.scopeSelector) {
     return [{ outcome: 'unknown', text: `${name} has scopes, which are not judged` }];
   }
   const additions = newPodsAndClaims(namespaceOf(quota), sets, requirements, facts);
   const hard = Object.entries(asMap(quota.spec?.hard));
-  const undeclared = hard.flatMap(([key]): Finding[] => {
+  const undeclared = hard.flatMap(([key]): PreflightFinding[] => {
     const [, bound = 'requests', resource] = MANDATORY_QUOTA_KEY.exec(key) ?? [];
     const lacks = ({ spec }: RequiredPodSet) =>
       initAndMainContainers(spec).some(({ resources }) => resources[bound][resource] === undefined);
     const lacking =
-      resource === undefined ? [] : sets.filter((pods) => (pods.isComplete || pods.startsAtOnce) && lacks(pods));
+      resource === undefined ? [] : sets.filter((pods) => (pods.hasCompleteSpec || pods.startsOnApply) && lacks(pods));
     if (lacking.length === 0) return [];
     const objects = objectReferences(...lacking.map(({ source }) => source));
     const fix = 'write containerLimits: {} in the platform, and resources in your own containers';
@@ -127,7 +130,10 @@ function quotaFindings(
       : [];
   });
   const fix = 'raise the quota, or lower replicas, resources or storage';
-  return [...undeclared, ...exceeded.map((lack): Finding => ({ outcome: 'failed', text: `${name} has ${lack}`, fix }))];
+  return [
+    ...undeclared,
+    ...exceeded.map((lack): PreflightFinding => ({ outcome: 'failed', text: `${name} has ${lack}`, fix })),
+  ];
 }
 
 function newPodsAndClaims(
@@ -139,17 +145,17 @@ function newPodsAndClaims(
   const namespaceFacts = facts.namespaces.get(namespace);
   const claimNames = (valueOrUndefined(namespaceFacts?.claims) ?? []).map((claim) => objectNameOf(claim).name);
   const starting = sets
-    .filter(({ startsAtOnce }) => startsAtOnce)
+    .filter(({ startsOnApply }) => startsOnApply)
     .map((pods) => ({
       ...pods,
-      number: Math.max(0, pods.replicas - existingPods(pods, valueOrUndefined(namespaceFacts?.pods) ?? []).length),
+      newPodCount: Math.max(0, pods.replicas - existingPods(pods, valueOrUndefined(namespaceFacts?.pods) ?? []).length),
     }));
   // claims outlive their pods, and are created before them
-  const podClaims = starting.flatMap(({ source, claims, replicas, number }) => {
+  const podClaims = starting.flatMap(({ source, claims, replicas, newPodCount }) => {
     const existingCount = claimNames.filter((name) =>
       name.replace(/-\d+$/, '').endsWith(objectNameOf(source).name),
     ).length;
-    const missing = Math.min(number, Math.max(0, replicas - Math.floor(existingCount / claims.length)));
+    const missing = Math.min(newPodCount, Math.max(0, replicas - Math.floor(existingCount / claims.length)));
     return claims.flatMap((claim) => Array.from({ length: missing }, () => claim));
   });
   const standaloneClaims = inventory
@@ -168,7 +174,7 @@ function addedQuotaUsage(
   { pods, claims }: Additions,
   { storageClasses }: PreflightFacts,
 ): number | undefined {
-  if (key === 'pods' || key === 'count/pods') return total(pods.map(({ number }) => number));
+  if (key === 'pods' || key === 'count/pods') return total(pods.map(({ newPodCount }) => newPodCount));
   const [, storageClass, measure] = STORAGE_QUOTA_KEY.exec(key) ?? [];
   if (measure !== undefined) {
     const defaultClass = findDefaultStorageClass(valueOrUndefined(storageClasses) ?? [])?.metadata.name;
@@ -183,7 +189,9 @@ function addedQuotaUsage(
   if ((prefixed ?? plain) === undefined) return undefined;
   const measured = (spec: Fields) =>
     bound === 'limits' ? mapContainerResources(spec, ({ limits }) => ({ limits })) : spec;
-  return total(pods.map(({ spec, number }) => number * (effectivePodRequest(measured(spec), prefixed ?? plain) ?? 0)));
+  return total(
+    pods.map(({ spec, newPodCount }) => newPodCount * (effectivePodRequest(measured(spec), prefixed ?? plain) ?? 0)),
+  );
 }
 
 function countObjectsForQuota(
@@ -200,12 +208,12 @@ function countObjectsForQuota(
   }).length;
 }
 
-function limitRangeFindings(limits: readonly Fields[], sets: readonly RequiredPodSet[]): Finding[] {
+function limitRangeFindings(limits: readonly Fields[], sets: readonly RequiredPodSet[]): PreflightFinding[] {
   const bounds = limits.flatMap(({ max, min }) => [
     ...Object.entries(asMap(max)).map(([resource, value]) => ({ resource, value, sign: 1, words: 'at most' })),
     ...Object.entries(asMap(min)).map(([resource, value]) => ({ resource, value, sign: -1, words: 'at least' })),
   ]);
-  return bounds.flatMap(({ resource, value, sign, words }): Finding[] => {
+  return bounds.flatMap(({ resource, value, sign, words }): PreflightFinding[] => {
     const isBeyond = (amount: unknown) => sign * (parseQuantity(amount) ?? NaN) > sign * (parseQuantity(value) ?? NaN);
     const refused = sets.filter(({ spec }) =>
       initAndMainContainers(spec).some(

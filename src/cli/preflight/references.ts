@@ -5,7 +5,7 @@
 import {
   objectReferences,
   PreflightCheck,
-  Finding,
+  PreflightFinding,
   formatDistinctNames,
   findingsOrPassed,
   unreadableFinding,
@@ -37,15 +37,15 @@ const IGNORED_KINDS = [
 interface SecretReference {
   readonly name: string;
   readonly isOptional: boolean;
-  /** Whether a pod may start without it, because the image is public. */
-  readonly isForImages?: boolean;
+  /** Whether it is in `imagePullSecrets`. A pod may start without such a Secret, if the image is public. */
+  readonly isPullSecret?: boolean;
 }
 
 function secretReferences(value: unknown): SecretReference[] {
   if (!isMap(value) && !Array.isArray(value)) return [];
   return Object.entries(value).flatMap(([key, inner]): SecretReference[] => {
     if (key === 'imagePullSecrets') {
-      return asMaps(inner).map(({ name }) => ({ name, isOptional: false, isForImages: true }));
+      return asMaps(inner).map(({ name }) => ({ name, isOptional: false, isPullSecret: true }));
     }
     if (['labels', 'annotations', 'privateKeySecretRef'].includes(key)) return [];
     const name = typeof inner === 'string' ? inner : (at(inner, 'secretName') ?? at(inner, 'name'));
@@ -60,8 +60,8 @@ function isOurs(object: KubeObject): boolean {
 }
 
 /**
- * The Jobs of this library mount passwords as optional, so that one missing Secret delays no other user. They fail
- * without it.
+ * Returns the references to Secrets that the manifests need but don't create. Optional ones count in this library's
+ * objects: its Jobs mount passwords as optional so that one missing Secret delays no other user, but fail without it.
  */
 function neededSecrets({ inventory }: ManifestRequirements): (SecretReference & { readonly object: KubeObject })[] {
   return inventory.objects
@@ -87,7 +87,7 @@ function describeSecretProps(users: readonly KubeObject[], { inventory }: Manife
 export const checkSecrets: PreflightCheck = (requirements, facts) => {
   const needed = neededSecrets(requirements);
   const findings = [...groupByKeys(needed, ({ name, object }) => [`${namespaceOf(object)}/${name}`])].flatMap(
-    ([fullName, references]): Finding[] => {
+    ([fullName, references]): PreflightFinding[] => {
       const [{ name, object }] = references;
       const { secretNames } = facts.namespaces.get(namespaceOf(object)) ?? {};
       if (!secretNames) return [];
@@ -97,9 +97,9 @@ export const checkSecrets: PreflightCheck = (requirements, facts) => {
       if (secretNames.value.includes(name)) return [];
       const users = references.map((one) => one.object);
       const isCertain = references.some(
-        (one) => !one.isForImages && (isOurs(one.object) || isStandardKind(groupKindOf(one.object))),
+        (one) => !one.isPullSecret && (isOurs(one.object) || isStandardKind(groupKindOf(one.object))),
       );
-      const fix = `create it, or correct its name in the program (${references[0].isForImages ? 'pods.imagePullSecrets' : describeSecretProps(users, requirements)})`;
+      const fix = `create it, or correct its name in the program (${references[0].isPullSecret ? 'pods.imagePullSecrets' : describeSecretProps(users, requirements)})`;
       return [
         {
           outcome: isCertain ? 'failed' : 'warning',
@@ -120,7 +120,7 @@ export const checkIssuers: PreflightCheck = ({ inventory }, facts) => {
     const isDeclared = declared.some((one) => kind !== 'Issuer' || namespaceOf(one) === namespaceOf(certificate));
     return isDeclared ? [] : [{ certificate, name, kind, group }];
   });
-  const findings = needed.flatMap(({ certificate, name, kind, group }): Finding[] => {
+  const findings = needed.flatMap(({ certificate, name, kind, group }): PreflightFinding[] => {
     const issuerName = `the ${kind} ${name}`;
     if (group !== 'cert-manager.io') return [{ outcome: 'unknown', text: `${issuerName} of ${group} is not judged` }];
     const issuers = kind === 'Issuer' ? facts.namespaces.get(namespaceOf(certificate))!.issuers : facts.clusterIssuers;

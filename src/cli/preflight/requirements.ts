@@ -20,9 +20,9 @@ export interface RequiredPodSet {
   /** The spec of a pod. That of an operator's member has only its requests and its scheduling rules. */
   readonly spec: Fields;
   /** Whether `spec` is the complete spec that the API server will receive. */
-  readonly isComplete: boolean;
+  readonly hasCompleteSpec: boolean;
   /** Whether the pods are created when the manifests are applied, and not on a schedule. */
-  readonly startsAtOnce: boolean;
+  readonly startsOnApply: boolean;
   /** The specs of the claims of each pod. */
   readonly claims: readonly Fields[];
 }
@@ -36,7 +36,10 @@ export interface ManifestRequirements {
   readonly hasReleases: boolean;
 }
 
-/** `namespace`: the one in which kubectl creates the objects that name none. */
+/**
+ * Returns the namespaces and pods that the manifests need. `namespace`: the one in which kubectl creates the objects
+ * that name none.
+ */
 export function readRequirements(manifests: readonly KubeObject[], namespace: string): ManifestRequirements {
   const objects = manifests.map((object) =>
     isClusterScoped(groupKindOf(object)) || objectNameOf(object).namespace !== undefined
@@ -45,11 +48,14 @@ export function readRequirements(manifests: readonly KubeObject[], namespace: st
   );
   const inventory = new Inventory(objects);
   const members = operatorPodSets(inventory);
-  const operated = new Set(members.map(({ source }) => source));
+  const operatorResources = new Set(members.map(({ source }) => source));
   return {
     inventory,
     namespaces: [...new Set(objects.flatMap((object) => objectNameOf(object).namespace ?? []))].sort(),
-    podSets: [...objects.filter((one) => !operated.has(one)).flatMap((one) => readPodSets(one, inventory)), ...members],
+    podSets: [
+      ...objects.filter((one) => !operatorResources.has(one)).flatMap((one) => readPodSets(one, inventory)),
+      ...members,
+    ],
     hasReleases: RELEASE_KINDS.some((kind) => inventory.ofKind(kind).length > 0),
   };
 }
@@ -75,8 +81,8 @@ function operatorPodSets(inventory: Inventory): RequiredPodSet[] {
           replicas: replicas || 0,
           labels,
           spec,
-          isComplete: false,
-          startsAtOnce: true,
+          hasCompleteSpec: false,
+          startsOnApply: true,
           claims: demand.claims,
         },
       ];
@@ -95,18 +101,18 @@ function readPodSets(source: KubeObject, inventory: Inventory): RequiredPodSet[]
       replicas: replicas || 0,
       labels: toLabels(at(template, 'metadata', 'labels')),
       spec,
-      isComplete: true,
-      startsAtOnce: true,
+      hasCompleteSpec: true,
+      startsOnApply: true,
       claims: [...claimTemplatesOf(source).map((claim) => asMap(claim.spec)), ...ephemeral],
       ...overrides,
     };
   };
-  const jobPodSet = (spec: unknown, startsAtOnce: boolean) => {
+  const jobPodSet = (spec: unknown, startsOnApply: boolean) => {
     const parallelPods = Math.min(
       parseCount(at(spec, 'parallelism'), 1),
       parseCount(at(spec, 'completions'), Infinity),
     );
-    return podSet(at(spec, 'template'), parallelPods, { startsAtOnce });
+    return podSet(at(spec, 'template'), parallelPods, { startsOnApply });
   };
   const kind = groupKindOf(source);
   if (WORKLOAD_KINDS.includes(kind)) return [podSet(source.spec?.template, readMinReplicas(source, inventory).value)];
@@ -117,7 +123,7 @@ function readPodSets(source: KubeObject, inventory: Inventory): RequiredPodSet[]
   // the templates in other resources, of which an operator makes an unknown number of pods
   const templates = nestedValuesWhere(source.spec, (_, value) => Array.isArray(at(value, 'spec', 'containers')));
   return templates.map((template) =>
-    podSet(template, 1, { isComplete: kind === 'apps/DaemonSet', startsAtOnce: false }),
+    podSet(template, 1, { hasCompleteSpec: kind === 'apps/DaemonSet', startsOnApply: false }),
   );
 }
 

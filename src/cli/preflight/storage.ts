@@ -7,7 +7,7 @@ import type { PreflightFacts } from './collect';
 import {
   objectReferences,
   PreflightCheck,
-  Finding,
+  PreflightFinding,
   formatDistinctNames,
   findingsOrPassed,
   unreadableFinding,
@@ -38,7 +38,7 @@ export function findDefaultStorageClass(classes: readonly KubeObject[]): KubeObj
   return classes.find((one) => annotationOf(one, 'storageclass.kubernetes.io/is-default-class') === 'true');
 }
 
-/** A claim that names its volume, or the class '', is not provisioned. */
+/** Returns the PVCs that need a StorageClass. One that names its volume, or the class '', is not provisioned. */
 function claimsToProvision({ podSets, inventory }: ManifestRequirements): Claim[] {
   const podClaims = podSets.flatMap(({ source, spec: pod, claims }) =>
     claims.map((spec) => ({ source, spec, isZoned: permittedLabelValues(pod, isZoneKey) !== undefined })),
@@ -61,7 +61,7 @@ export const checkStorage: PreflightCheck = (requirements, facts) => {
   const byClass = groupByKeys(claims, ({ spec }) => [
     String(spec.storageClassName ?? (defaultClass ? objectNameOf(defaultClass).name : '')),
   ]);
-  const findings = [...byClass].flatMap(([name, classClaims]): Finding[] => {
+  const findings = [...byClass].flatMap(([name, classClaims]): PreflightFinding[] => {
     const objects = objectReferences(...classClaims.map(({ source }) => source));
     const storageClass = classes[names.indexOf(name)];
     if (storageClass) {
@@ -77,13 +77,17 @@ export const checkStorage: PreflightCheck = (requirements, facts) => {
   return findingsOrPassed(findings, formatDistinctNames(byClass.keys()));
 };
 
-function classFindings(storageClass: KubeObject, claims: readonly Claim[], { drivers }: PreflightFacts): Finding[] {
+function classFindings(
+  storageClass: KubeObject,
+  claims: readonly Claim[],
+  { csiDrivers }: PreflightFacts,
+): PreflightFinding[] {
   const { name } = objectNameOf(storageClass);
-  const findings: Finding[] = [];
+  const findings: PreflightFinding[] = [];
   const provisioner = String(storageClass.provisioner);
   const driver = Object.hasOwn(CSI_MIGRATION_DRIVERS, provisioner) ? CSI_MIGRATION_DRIVERS[provisioner] : provisioner;
   // other provisioners, such as local-path, register no driver
-  if (/\bcsi\b/.test(driver) && valueOrUndefined(drivers)?.every((one) => objectNameOf(one).name !== driver)) {
+  if (/\bcsi\b/.test(driver) && valueOrUndefined(csiDrivers)?.every((one) => objectNameOf(one).name !== driver)) {
     const text = `the StorageClass ${name} needs the driver ${driver}, for which there is no CSIDriver`;
     findings.push({ outcome: 'warning', text, fix: 'install the driver, or write another storageClass' });
   }

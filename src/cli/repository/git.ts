@@ -16,7 +16,7 @@ interface BaseCopy {
   /** The path of its copy. */
   readonly path: string;
   /** Returns the reason why git has no previous state of a file in the working tree. */
-  untracked(file: string): string | undefined;
+  findUntrackedReason(file: string): string | undefined;
 }
 
 interface TreeEntry {
@@ -72,12 +72,12 @@ export function copyFromCommit(revision: string, input: string, target: string):
       .map((path) => path.replace(/\/$/, '')),
   );
   const submodules = new Set(entries.filter(({ mode }) => mode === SUBMODULE_MODE).map(({ path }) => path));
-  const findUntrackedReason = (path: string) => {
+  const untrackedReasonOf = (path: string) => {
     const folders = ancestorsOf(path).slice(0, -1);
     if (folders.some((one) => ignored.has(one))) return 'git ignores it';
     return folders.some((one) => submodules.has(one)) ? 'it is in a submodule' : undefined;
   };
-  const reason = findUntrackedReason(prefix);
+  const reason = untrackedReasonOf(prefix);
   if (reason) {
     throwUsageError(
       input,
@@ -101,7 +101,7 @@ export function copyFromCommit(revision: string, input: string, target: string):
     mkdirSync(status.isDirectory() ? path : dirname(path), { recursive: true });
     if (!status.isDirectory()) writeFileSync(path, '');
   }
-  return { path, untracked: (file) => findUntrackedReason(pathInRepository(file)) };
+  return { path, findUntrackedReason: (file) => untrackedReasonOf(pathInRepository(file)) };
 }
 
 function runGit(folder: string, args: readonly string[], input?: string): Buffer | undefined {
@@ -172,7 +172,7 @@ function pathsReferencedAbove(entries: readonly TreeEntry[], target: string): Se
   );
 }
 
-/** Links are created last, so that nothing is written through one. */
+/** Writes the entries' files below `target`. Links are created last, so that nothing is written through one. */
 function copyEntries(gitRoot: string, entries: readonly TreeEntry[], target: string, revision: string): void {
   const links = new Map<string, string>();
   for (const batch of splitIntoBatches(entries)) {

@@ -6,7 +6,7 @@
 import { mkdirSync, readFileSync, realpathSync, writeFileSync } from 'fs';
 import { basename, dirname, join, relative, sep } from 'path';
 import type { PulledCharts } from './delivery/pulled-charts';
-import type { ChartSource } from './delivery/source';
+import type { HelmSource } from './delivery/source';
 import { readTextFile } from './kustomization';
 import { RenderFailure, parseToolOutput, RenderResult, RenderCollector, RenderUnit } from './rendering';
 import { setOrigins } from './source-locations';
@@ -32,9 +32,13 @@ const KNOWN_ERRORS = [
   {
     pattern: /missing in charts/,
     reason: 'its dependencies are not in its folder charts/',
-    next: 'run helm dependency build for it',
+    nextStep: 'run helm dependency build for it',
   },
-  { pattern: /unknown flag/, reason: 'this version of Helm may download schemas', next: 'install Helm 3.16 or later' },
+  {
+    pattern: /unknown flag/,
+    reason: 'this version of Helm may download schemas',
+    nextStep: 'install Helm 3.16 or later',
+  },
 ];
 
 /**
@@ -68,7 +72,7 @@ function renderChart(folder: string, allowedRoots: readonly string[], rendering:
     const unit: RenderUnit = {
       name: values ? join(folder, values) : folder,
       file: join(folder, values ?? CHART_FILE_NAME),
-      content: contentHash,
+      contentHash,
     };
     if (at(metadata, 'type') === 'library') return rendering.skip(unit, 'a library chart');
     if (obstacle) {
@@ -90,7 +94,7 @@ function renderChart(folder: string, allowedRoots: readonly string[], rendering:
       rendering.options.withoutRandom ? withoutRandomValues(render(), render) : render(),
     );
     const knownError = 'error' in output ? KNOWN_ERRORS.find(({ pattern }) => pattern.test(output.error)) : undefined;
-    if (knownError) return rendering.skip(unit, `the chart is not rendered: ${knownError.reason}`, knownError.next);
+    if (knownError) return rendering.skip(unit, `the chart is not rendered: ${knownError.reason}`, knownError.nextStep);
     const objects = rendering.add(
       unit,
       output,
@@ -101,7 +105,7 @@ function renderChart(folder: string, allowedRoots: readonly string[], rendering:
     return objects !== false;
   });
   // if the chart was not rendered, its files without template actions are read as plain manifests
-  rendering.claim(
+  rendering.claimFiles(
     results.includes(true)
       ? helmFiles
       : helmFiles.filter((file) => !/templates|crds/.test(relative(folder, file)) || readTextFile(file).includes('{{')),
@@ -151,7 +155,7 @@ function pulledDependencies({ folder, names }: ChartFiles, pulled: PulledCharts)
 /** Renders the folder or archive of a chart as an owner deploys it. */
 export function renderRelease(
   chart: string,
-  { release, valueFiles, skipsDefinitions, folder: localFolder }: ChartSource,
+  { release, valueFiles, skipsCrds, folder: localFolder }: HelmSource,
   inputs: readonly string[],
   pulled: PulledCharts,
   rendering: RenderCollector,
@@ -166,7 +170,7 @@ export function renderRelease(
   if (obstacle) return { error: obstacle };
 
   const values = stringifyJson(release.values);
-  const flags = [`--namespace=${release.namespace ?? 'default'}`, `--include-crds=${!skipsDefinitions}`];
+  const flags = [`--namespace=${release.namespace ?? 'default'}`, `--include-crds=${!skipsCrds}`];
   const prepare = (copy: string) => {
     for (const dependency of dependencies) {
       const isArchive = tryStat(dependency)?.isFile();
@@ -191,6 +195,7 @@ export function renderRelease(
   return { objects: parsed.map(({ object }) => object), files: helmFiles.map((name) => join(folder, name)) };
 }
 
+/** Returns why the chart must not be rendered: it links to a file outside of the input, or is too large. */
 function findObstacle(folder: string, names: readonly string[], allowedRoots: readonly string[]): string | undefined {
   const paths = names.map((name) => realpathSync(join(folder, name)));
   const outside = paths.findIndex(
@@ -210,8 +215,8 @@ function copyFiles({ folder, names }: ChartFiles, target: string): void {
 }
 
 /**
- * Helm gets a copy without hidden files, because a template can print any file of its chart. `prepare` returns the
- * arguments for the copy.
+ * Runs `helm template` on a temporary copy of the chart. The copy lacks hidden files, because a template can print any
+ * file of its chart. `prepare` returns the arguments for the copy.
  */
 function runHelmTemplate(
   helm: string,
@@ -282,7 +287,7 @@ function addOrigins(
     const sourceFiles = [...(templates.get(sources[line - 1]) ?? []), ...values];
     setOrigins(
       object,
-      sourceFiles.map((file, i) => ({ file, line: 1, isWhole: i > 0 })),
+      sourceFiles.map((file, i) => ({ file, line: 1, lacksFieldLines: i > 0 })),
     );
   }
 }

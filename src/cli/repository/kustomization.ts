@@ -15,17 +15,17 @@ import { at, isMap } from '../../core/manifests/value';
 
 export const KUSTOMIZATION_NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
-/** All paths are absolute and without links. */
+/** A kustomization and the files that it names. All paths are absolute and without links. */
 export interface Kustomization {
   readonly folder: string;
   readonly file: string;
   readonly isComponent: boolean;
   /** The folders of other kustomizations. */
-  readonly folders: readonly string[];
+  readonly includedFolders: readonly string[];
   /** The files with objects. */
-  readonly resources: readonly string[];
+  readonly resourceFiles: readonly string[];
   /** Patches, and the files of generators. */
-  readonly others: readonly string[];
+  readonly auxiliaryFiles: readonly string[];
   readonly obstacle?: Obstacle;
   /** Whether it has a mistake, so that it may name further files. */
   readonly hasYamlProblem: boolean;
@@ -60,9 +60,9 @@ export function readKustomization(folder: string): Kustomization | undefined {
 }
 
 class KustomizationReader {
-  private readonly folders: string[] = [];
-  private readonly resources: string[] = [];
-  private readonly others: string[] = [];
+  private readonly includedFolders: string[] = [];
+  private readonly resourceFiles: string[] = [];
+  private readonly auxiliaryFiles: string[] = [];
   private obstacle?: Obstacle;
   private hasYamlProblem = false;
 
@@ -82,25 +82,26 @@ class KustomizationReader {
         this.addFiles(key, value);
       }
     }
-    const { folder, folders, resources, others, obstacle, hasYamlProblem } = this;
+    const { folder, includedFolders, resourceFiles, auxiliaryFiles, obstacle, hasYamlProblem } = this;
     return {
       folder,
       file,
       isComponent: at(documents[0], 'kind') === 'Component',
-      folders,
-      resources,
-      others,
+      includedFolders,
+      resourceFiles,
+      auxiliaryFiles,
       obstacle,
       hasYamlProblem,
     };
   }
 
   private recordObstacle(reason: string, remedy: string = RENDER_MANUALLY): void {
-    this.obstacle ??= { reason, next: remedy };
+    this.obstacle ??= { reason, nextStep: remedy };
   }
 
   /**
-   * Any YAML problem is an obstacle, because kustomize's parser may read such a file differently and find a URL in it.
+   * Parses YAML, and records any problem as an obstacle, because kustomize's parser may read such a file differently
+   * and find a URL in it.
    */
   private parseDocuments(text: string): unknown[] {
     const documents = readYaml(text);
@@ -132,7 +133,7 @@ class KustomizationReader {
     if (path === undefined) {
       this.recordObstacle(`it names ${name}, which does not exist`, 'add it, or correct the name');
     } else {
-      (tryStat(path)?.isDirectory() ? this.folders : this.resources).push(path);
+      (tryStat(path)?.isDirectory() ? this.includedFolders : this.resourceFiles).push(path);
     }
   }
 
@@ -142,17 +143,20 @@ class KustomizationReader {
       for (const [inner, part] of lowerCaseEntries(item)) this.addFiles(inner, part);
       if (typeof item !== 'string' || !FILE_KEYS.includes(key)) continue;
       const path = this.resolveLocalPath(key === 'files' ? item.replace(/^[^=]*=/, '') : item);
-      if (path !== undefined && tryStat(path)?.isFile()) this.others.push(path);
+      if (path !== undefined && tryStat(path)?.isFile()) this.auxiliaryFiles.push(path);
     }
   }
 
-  /** The configuration of a plugin is a file, or is written in place. */
+  /**
+   * Records the files of a built-in plugin, or an obstacle for any other plugin. `name` is the file with its
+   * configuration, or the configuration itself.
+   */
   private addPlugin(name: string): void {
     const path = this.resolveLocalPath(name);
     if (path !== undefined && !tryStat(path)?.isFile()) {
       return this.recordObstacle(`it builds its plugins from ${name}`);
     }
-    if (path !== undefined) this.others.push(path);
+    if (path !== undefined) this.auxiliaryFiles.push(path);
     for (const plugin of this.parseDocuments(path === undefined ? name : readTextFile(path))) {
       const kind = at(plugin, 'kind');
       if (at(plugin, 'apiVersion') !== 'builtin' || typeof kind !== 'string' || /helm/i.test(kind)) {
@@ -163,7 +167,7 @@ class KustomizationReader {
   }
 }
 
-/** kustomize accepts keys in any case. */
+/** Returns the entries of a map with lowercase keys, because kustomize accepts keys in any case. */
 function lowerCaseEntries(value: unknown): [string, unknown][] {
   return isMap(value) ? Object.entries(value).map(([key, inner]) => [key.toUpperCase().toLowerCase(), inner]) : [];
 }

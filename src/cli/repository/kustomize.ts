@@ -29,12 +29,12 @@ export function renderKustomizations(
   ordered.forEach((kustomization, i) => {
     reportProgress('rendering kustomization', i, ordered.length);
     const name = names.get(kustomization.folder) as string;
-    if (included.has(kustomization) && !isStage(kustomization) && !rendering.options.wanted?.has(name)) return;
+    if (included.has(kustomization) && !isStage(kustomization) && !rendering.options.alwaysRendered?.has(name)) return;
     const parts = tree.inInclusionOrder([kustomization.folder]);
-    rendering.claim(parts.flatMap(({ file, others }) => [file, ...others]));
+    rendering.claimFiles(parts.flatMap(({ file, auxiliaryFiles }) => [file, ...auxiliaryFiles]));
     if (renderKustomization(name, parts, tree, rendering)) {
       for (const part of parts) included.add(part);
-      rendering.claim(parts.flatMap(({ resources }) => resources));
+      rendering.claimFiles(parts.flatMap(({ resourceFiles }) => resourceFiles));
     }
   });
 }
@@ -56,15 +56,15 @@ function renderKustomization(
   const [{ folder, file, isComponent }] = parts;
   const displayPath = (path: string) => join(name, relative(folder, path));
   const contentHash = hashKustomizations(parts, tree);
-  const unit = { name, file: displayPath(file), content: contentHash };
+  const unit = { name, file: displayPath(file), contentHash };
   if (isComponent) return rendering.skip(unit, 'a component that no rendered kustomization includes');
   const blocked = parts.find(({ obstacle }) => obstacle);
   if (blocked) {
-    const { reason, next } = blocked.obstacle as Obstacle;
+    const { reason, nextStep } = blocked.obstacle as Obstacle;
     return rendering.skip(
       unit,
       `the kustomization is not rendered: ${blocked === parts[0] ? '' : `in ${relative(folder, blocked.folder)}, `}${reason}`,
-      next,
+      nextStep,
     );
   }
   if (!findExecutable('kustomize') && !findExecutable('kubectl')) {
@@ -85,7 +85,7 @@ function renderKustomization(
 
 /** Returns the hash of all files of a kustomization and of those that it includes. */
 export function hashKustomizations(parts: readonly Kustomization[], tree: KustomizationTree): string {
-  const paths = parts.flatMap((part) => [part.file, ...part.resources, ...part.others]);
+  const paths = parts.flatMap((part) => [part.file, ...part.resourceFiles, ...part.auxiliaryFiles]);
   return hashTexts(...paths.flatMap((path) => [relative(parts[0].folder, path), tree.fileHash(path)]));
 }
 
@@ -109,12 +109,12 @@ export function addKustomizeOrigins(
   displayPath: (path: string) => string,
 ): void {
   // bases come first, so that patches follow their resources
-  const partFiles = [...parts].reverse().flatMap((part) => [...part.resources, ...part.others]);
+  const partFiles = [...parts].reverse().flatMap((part) => [...part.resourceFiles, ...part.auxiliaryFiles]);
   const sources = [...plainFiles, ...partFiles].flatMap((path) => tree.readDocuments(path, displayPath(path)));
   const byKind = groupByKeys(sources, ({ kind }) => [kind]);
   const byName = groupByKeys(sources, ({ kind, name: written }) => [`${kind} ${written}`]);
   const top = parts[0]?.file ?? plainFiles[0];
-  const root = { file: { name: displayPath(top), text: readTextFile(top) }, line: 1, isWhole: true };
+  const root = { file: { name: displayPath(top), text: readTextFile(top) }, line: 1, lacksFieldLines: true };
   for (const object of objects) {
     setOrigins(object, [
       ...(byName.get(`${object.kind} ${objectNameOf(object).name}`) ?? documentsBeforeRename(object, byKind)),
@@ -126,11 +126,15 @@ export function addKustomizeOrigins(
 /** Returns a test for files that no kustomization names, although they lie beside one or beside its resources. */
 export function unreferencedFileTest(files: readonly string[], tree: KustomizationTree): (file: string) => boolean {
   const parts = tree.inInclusionOrder(files.map((file) => realpathSync(dirname(file))));
-  const named = new Set(parts.flatMap(({ file, resources, others }) => [file, ...resources, ...others]));
+  const named = new Set(
+    parts.flatMap(({ file, resourceFiles, auxiliaryFiles }) => [file, ...resourceFiles, ...auxiliaryFiles]),
+  );
   const folders = new Set(
     parts
       .filter(({ hasYamlProblem }) => !hasYamlProblem)
-      .flatMap(({ folder, file, resources }) => [file, ...resources].filter((path) => path.startsWith(folder + sep)))
+      .flatMap(({ folder, file, resourceFiles }) =>
+        [file, ...resourceFiles].filter((path) => path.startsWith(folder + sep)),
+      )
       .map((path) => dirname(path)),
   );
   return (file) => folders.size > 0 && folders.has(realpathSync(dirname(file))) && !named.has(realpathSync(file));
@@ -161,7 +165,7 @@ export class KustomizationTree {
       if (seen.has(folder)) return;
       seen.add(folder);
       const kustomization = getOrCompute(this.kustomizations, folder, readKustomization);
-      kustomization?.folders.forEach(visit);
+      kustomization?.includedFolders.forEach(visit);
       if (kustomization) found.push(kustomization);
     };
     [...folders].reverse().forEach(visit);

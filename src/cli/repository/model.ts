@@ -24,9 +24,9 @@ export interface SkippedFile {
    * The step with which its objects can be judged: a clause that begins with a verb. Undefined if the file does not
    * look like a source of objects.
    */
-  readonly next?: string;
+  readonly nextStep?: string;
   /** A hash that changes with the skipped content. */
-  readonly content: string;
+  readonly contentHash: string;
   /** The error for a file that can't be parsed. */
   readonly error?: Error;
   /** Whether the file is empty or not deployed, so that its changes have no effect. */
@@ -43,20 +43,20 @@ export interface Repository {
    */
   readonly isRepository: boolean;
   /** Whether each kustomization and chart that was tried has been rendered, by the name of its environment. */
-  readonly rendered: ReadonlyMap<string, boolean>;
+  readonly isRenderedByName: ReadonlyMap<string, boolean>;
   readonly owners: readonly Owner[];
   /** The number of sources of each owner that were not rendered. */
-  readonly gaps: ReadonlyMap<string, number>;
+  readonly unrenderedCounts: ReadonlyMap<string, number>;
   /** The plain manifests and the parts of kustomizations that owners deploy. */
   readonly deployedFiles: readonly string[];
   /** The files that were read as they are written. */
-  readonly files: readonly ManifestFile[];
+  readonly plainFiles: readonly ManifestFile[];
 }
 
 /** The reason why a kustomization or a chart is not rendered, and the next step. */
 export interface Obstacle {
   readonly reason: string;
-  readonly next: string;
+  readonly nextStep: string;
 }
 
 /** The names of folders for one stage. */

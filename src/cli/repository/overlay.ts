@@ -35,7 +35,10 @@ function withoutEmptyFields(fields: Fields): Fields {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => [value || []].flat().length > 0));
 }
 
-/** `inputs`: the folders in which a kustomization may read files above its own folder. */
+/**
+ * Runs kustomize on the overlay, and returns its objects and the files that were read. `inputs`: the folders in which a
+ * kustomization may read files above its own folder.
+ */
 export function buildOverlay(
   overlay: Overlay,
   inputs: readonly string[],
@@ -61,12 +64,12 @@ export function buildOverlay(
   const [base] = overlay.resources;
   if (base === undefined) inheritOrigins(objects, overlay.objects ?? []);
   else addKustomizeOrigins(objects, parts, plainFiles, tree, (path) => join(base, relative(realPaths[0], path)));
-  const files = parts.flatMap(({ file, resources, others }) => [file, ...resources, ...others]);
+  const files = parts.flatMap(({ file, resourceFiles, auxiliaryFiles }) => [file, ...resourceFiles, ...auxiliaryFiles]);
   return { objects, files: [...plainFiles, ...files] };
 }
 
-function filesOutsideFolder({ folder, resources, others }: Kustomization): string[] {
-  return [...resources, ...others].filter((file) => !file.startsWith(`${folder}${sep}`));
+function filesOutsideFolder({ folder, resourceFiles, auxiliaryFiles }: Kustomization): string[] {
+  return [...resourceFiles, ...auxiliaryFiles].filter((file) => !file.startsWith(`${folder}${sep}`));
 }
 
 function findObstacle(

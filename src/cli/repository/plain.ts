@@ -18,7 +18,7 @@ import { reportProgress } from '../command/progress';
 /** The objects of a file by their keys, and its path below the root. */
 interface ParsedFile {
   readonly name: string;
-  readonly steps: readonly string[];
+  readonly pathSegments: readonly string[];
   readonly objects: ReadonlyMap<string, KubeObject>;
 }
 
@@ -37,8 +37,8 @@ export class PlainManifests {
   public readonly environments: Environment[];
 
   /**
-   * In a repository, a file that can't be parsed is skipped. Otherwise it is an error. `deployed`: the objects of files
-   * as their owners apply them.
+   * Parses the files and groups their objects into environments. In a repository, a file that can't be parsed is
+   * skipped; otherwise it is an error. `deployed`: the objects of files as their owners apply them.
    */
   public constructor(
     files: readonly ManifestFile[],
@@ -50,7 +50,11 @@ export class PlainManifests {
       reportProgress('reading file', i, files.length);
       const written = this.readObjectsByKey(file);
       const applied = deployed.get(file.name)?.map((object) => [objectKeyOf(object), object] as const);
-      return { name: file.name, steps: relative(root, file.name).split(sep), objects: new Map(applied ?? written) };
+      return {
+        name: file.name,
+        pathSegments: relative(root, file.name).split(sep),
+        objects: new Map(applied ?? written),
+      };
     });
     this.environments = this.splitIntoEnvironments(
       parsed.filter(({ objects }) => objects.size > 0),
@@ -69,12 +73,12 @@ export class PlainManifests {
         file: file.name,
         line: note.line,
         reason: remedy ? 'a template' : note.text,
-        next: remedy,
-        content: hashTexts(stringifyJson(skipped.map(({ value }) => value))),
+        nextStep: remedy,
+        contentHash: hashTexts(stringifyJson(skipped.map(({ value }) => value))),
       });
     }
     const found = new Map<string, KubeObject>();
-    for (const { object, line, isItem } of objects) {
+    for (const { object, line, isListItem } of objects) {
       const duplicate = found.get(objectKeyOf(object));
       if (duplicate && !isDeepEqual(duplicate, object)) {
         this.notes.push({
@@ -83,7 +87,7 @@ export class PlainManifests {
           text: `the file already has ${formatObjectName(objectNameOf(object))}: kubectl apply leaves the last one`,
         });
       }
-      setOrigins(object, [{ file, line, isWhole: isItem }]);
+      setOrigins(object, [{ file, line, lacksFieldLines: isListItem }]);
       found.set(objectKeyOf(object), object);
     }
     return found;
@@ -96,9 +100,9 @@ export class PlainManifests {
         file: file.name,
         line,
         reason,
-        next: remedy,
+        nextStep: remedy,
         error,
-        content: hashTexts(file.text),
+        contentHash: hashTexts(file.text),
         isUnused: !CONTENT_LINE.test(file.text),
       });
       return undefined;
@@ -120,17 +124,22 @@ export class PlainManifests {
     }
   }
 
-  /** A folder is one environment, unless it has two manifests for one object, or folders for several stages. */
+  /**
+   * Groups the files by environment. A folder is one environment, unless it has two manifests for one object, or
+   * folders for several stages.
+   */
   private splitIntoEnvironments(files: readonly ParsedFile[], folder: string, depth: number): Environment[] {
     if (files.length === 0) return [];
     const stages = new Set(
-      files.map(({ steps }) => steps.slice(depth, -1).find((step) => STAGE_FOLDER.test(step))).filter(Boolean),
+      files
+        .map(({ pathSegments }) => pathSegments.slice(depth, -1).find((step) => STAGE_FOLDER.test(step)))
+        .filter(Boolean),
     );
     if (stages.size < 2 && conflictingFiles(files).size === 0) return [environment(join(folder, '*'), files)];
-    const directFiles = files.filter(({ steps }) => steps.length === depth + 1);
+    const directFiles = files.filter(({ pathSegments }) => pathSegments.length === depth + 1);
     const filesBySubfolder = groupByKeys(
-      files.filter(({ steps }) => steps.length > depth + 1),
-      ({ steps }) => [steps[depth]],
+      files.filter(({ pathSegments }) => pathSegments.length > depth + 1),
+      ({ pathSegments }) => [pathSegments[depth]],
     );
     const conflicts = conflictingFiles(directFiles);
     for (const [{ name }, text] of conflicts) this.notes.push({ file: name, line: 1, text });

@@ -7,9 +7,9 @@ import { UsageError } from '../../core/manifests/read/usage-error';
 
 export interface RenderOptions {
   /** Kustomizations to render although another one includes them. */
-  readonly wanted?: ReadonlySet<string>;
+  readonly alwaysRendered?: ReadonlySet<string>;
   /** Environments not to render, because the other side of a comparison can't be rendered. */
-  readonly unwanted?: ReadonlySet<string>;
+  readonly neverRendered?: ReadonlySet<string>;
   /** Whether to hide the values that a chart generates in each rendering. */
   readonly withoutRandom?: boolean;
   readonly outputs?: ToolOutputCache;
@@ -21,7 +21,7 @@ export interface RenderUnit {
   readonly name: string;
   readonly file: string;
   /** The hash of all its files. */
-  readonly content: string;
+  readonly contentHash: string;
 }
 
 /** The objects that a tool has rendered, and the files that it has read. */
@@ -49,7 +49,7 @@ export function parseToolOutput(output: ToolOutput, tool: string): LocatedObject
 export class RenderCollector {
   public environments: Environment[] = [];
   public skipped: SkippedFile[] = [];
-  public readonly rendered = new Map<string, boolean>();
+  public readonly isRenderedByName = new Map<string, boolean>();
   public readonly outputs: ToolOutputCache;
   private readonly units: RenderUnit[] = [];
   private readonly claimed = new Set<string>();
@@ -59,7 +59,7 @@ export class RenderCollector {
   }
 
   /** Marks files that are not to be read as plain manifests. */
-  public claim(files: readonly string[]): void {
+  public claimFiles(files: readonly string[]): void {
     for (const file of files) this.claimed.add(realpathSync(file));
   }
 
@@ -67,10 +67,10 @@ export class RenderCollector {
     return this.claimed.size > 0 && this.claimed.has(realpathSync(file));
   }
 
-  public skip(unit: RenderUnit, reason: string, next?: string): false {
+  public skip(unit: RenderUnit, reason: string, nextStep?: string): false {
     this.units.push(unit);
-    this.skipped.push({ file: unit.file, line: 1, reason, next, content: unit.content });
-    this.rendered.set(unit.name, false);
+    this.skipped.push({ file: unit.file, line: 1, reason, nextStep, contentHash: unit.contentHash });
+    this.isRenderedByName.set(unit.name, false);
     return false;
   }
 
@@ -80,25 +80,28 @@ export class RenderCollector {
    */
   public withdraw(files: ReadonlySet<string>): void {
     const units = this.units.filter(
-      ({ name, file }) => files.has(realpathSync(file)) && !this.options.wanted?.has(name),
+      ({ name, file }) => files.has(realpathSync(file)) && !this.options.alwaysRendered?.has(name),
     );
     const withdrawn = new Set(units.map(({ file }) => file));
     this.environments = this.environments.filter(({ renderedFrom }) => !withdrawn.has(renderedFrom as string));
     this.skipped = this.skipped.filter(({ file }) => !withdrawn.has(file));
-    for (const { name } of units) this.rendered.delete(name);
-    this.claim([...files]);
+    for (const { name } of units) this.isRenderedByName.delete(name);
+    this.claimFiles([...files]);
   }
 
-  /** Adds the output of a tool as an environment, and returns its objects. `next` is the step after an error. */
-  public add(unit: RenderUnit, output: ToolOutput, tool: string, next: string): LocatedObject[] | false {
+  /**
+   * Adds the output of a tool as an environment, and returns its objects, or false if the unit is skipped. `nextStep`
+   * is shown after an error.
+   */
+  public add(unit: RenderUnit, output: ToolOutput, tool: string, nextStep: string): LocatedObject[] | false {
     const parsed = parseToolOutput(output, tool);
-    if ('error' in parsed) return this.skip(unit, parsed.error, next);
-    if (this.options.unwanted?.has(unit.name)) {
+    if ('error' in parsed) return this.skip(unit, parsed.error, nextStep);
+    if (this.options.neverRendered?.has(unit.name)) {
       return this.skip(unit, 'only one of the two versions can be rendered', 'review the change');
     }
     this.units.push(unit);
     this.environments.push({ name: unit.name, objects: parsed.map(({ object }) => object), renderedFrom: unit.file });
-    this.rendered.set(unit.name, true);
+    this.isRenderedByName.set(unit.name, true);
     return parsed;
   }
 }

@@ -1,6 +1,6 @@
 import { existsSync, realpathSync, statSync } from 'fs';
 import { basename, join } from 'path';
-import { Delivery, deploymentEnvironments, isOwner } from './delivery/delivery';
+import { OwnerGraph, deploymentEnvironments, isOwner } from './delivery/delivery';
 import { FolderIndex } from './delivery/folders';
 import { PulledCharts } from './delivery/pulled-charts';
 import { DeployedSource, SourceRenderer } from './delivery/renderer';
@@ -37,7 +37,10 @@ export interface ReadOptions extends RenderOptions {
   readonly charts?: string;
   /** Other paths of the input, by which owners may name it. */
   readonly aliases?: readonly string[];
-  /** Sources not to render, because the other side of a comparison can't render them. They are keys of `gaps`. */
+  /**
+   * Sources not to render, because the other side of a comparison can't render them. They are keys of
+   * `unrenderedCounts`.
+   */
   readonly unfollowed?: ReadonlySet<string>;
   /** Returns the reason why a file must not be read. */
   excluded?(file: string): string | undefined;
@@ -85,7 +88,7 @@ export function readRepository(inputs: readonly string[], options: ReadOptions):
   const readOrSkip = (file: string): ManifestFile[] => {
     const bytes = readFileBytes(file);
     const skip = (reason: string, remedy?: string) => {
-      unread.push({ file, line: 1, reason, next: remedy, content: hashTexts(bytes.toString()) });
+      unread.push({ file, line: 1, reason, nextStep: remedy, contentHash: hashTexts(bytes.toString()) });
       return [];
     };
     const [excluded, { refused }] = [
@@ -114,12 +117,12 @@ export function readRepository(inputs: readonly string[], options: ReadOptions):
     .filter((input) => !folders.includes(input))
     .flatMap((input) => readInput(input, options.use));
   const root = inputs.length === 1 ? inputs[0] : '.';
-  let files = [...unclaimed.filter((file) => !unused.has(file)), ...explicitFiles];
-  let plain = new PlainManifests(files, root, isRepository);
+  let plainFiles = [...unclaimed.filter((file) => !unused.has(file)), ...explicitFiles];
+  let plain = new PlainManifests(plainFiles, root, isRepository);
 
   const environments = [...rendering.environments, ...plain.environments];
   const hasOwners = environments.some(({ objects }) => objects.some(isOwner));
-  const delivery = new Delivery(
+  const delivery = new OwnerGraph(
     hasOwners ? environments : [],
     new FolderIndex(folders, hasOwners ? includedFiles : [], options.aliases),
     new SourceRenderer(folders, rendering, tree, pulled),
@@ -127,15 +130,15 @@ export function readRepository(inputs: readonly string[], options: ReadOptions):
     options.unfollowed,
   );
   delivery.followOwners(root);
-  const isDeployed = (file: string) => delivery.files.size > 0 && delivery.files.has(realpathSync(file));
+  const isDeployed = (file: string) => delivery.filesRead.size > 0 && delivery.filesRead.has(realpathSync(file));
   const { apart, inPlace } = partitionDeployments(delivery.deployments);
-  if (delivery.files.size > 0) {
-    rendering.withdraw(delivery.files);
+  if (delivery.filesRead.size > 0) {
+    rendering.withdraw(delivery.filesRead);
     const known = new Set([...unclaimed.map(({ name }) => name), ...unread.map(({ file }) => file)]);
     const extraFiles = [...inPlace.keys()].filter((file) => !known.has(file)).flatMap(readOrSkip);
     const isPlain = (file: ManifestFile) => inPlace.has(file.name) || !(unused.has(file) || isDeployed(file.name));
-    files = [...unclaimed.filter(isPlain), ...extraFiles, ...explicitFiles];
-    plain = new PlainManifests(files, root, isRepository, inPlace);
+    plainFiles = [...unclaimed.filter(isPlain), ...extraFiles, ...explicitFiles];
+    plain = new PlainManifests(plainFiles, root, isRepository, inPlace);
   }
 
   const notDeployed = [...unused]
@@ -144,7 +147,7 @@ export function readRepository(inputs: readonly string[], options: ReadOptions):
       file: name,
       line: 1,
       reason: UNUSED_REASON,
-      content: hashTexts(text),
+      contentHash: hashTexts(text),
       isUnused: true,
     }));
   const others = [...rendering.skipped, ...unread, ...notDeployed];
@@ -158,17 +161,18 @@ export function readRepository(inputs: readonly string[], options: ReadOptions):
       ...delivery.notes,
     ],
     isRepository,
-    rendered: rendering.rendered,
+    isRenderedByName: rendering.isRenderedByName,
     owners: delivery.owners,
-    gaps: delivery.gaps,
+    unrenderedCounts: delivery.unrenderedCounts,
     deployedFiles: includedFiles.filter(isDeployed),
-    files,
+    plainFiles,
   };
 }
 
 /**
- * Plain manifests with a single owner stay in the environment of their folder, because they may refer to the objects of
- * other owners. `inPlace` has their objects by file. Each deployment in `apart` becomes a separate environment.
+ * Separates the deployments that each become an environment (`apart`) from plain manifests with a single owner
+ * (`inPlace`, by file). The latter stay in the environment of their folder, because they may refer to the objects of
+ * other owners.
  */
 function partitionDeployments(deployments: readonly DeployedSource[]): {
   apart: DeployedSource[];

@@ -18,12 +18,15 @@ export interface Origin {
   /**
    * Whether the fields of the object can't be found in the document, because it is a list, values or a kustomization.
    */
-  readonly isWhole?: boolean;
+  readonly lacksFieldLines?: boolean;
 }
 
 const ORIGINS = new WeakMap<KubeObject, readonly Origin[]>();
 
-/** A rendered object may have several origins: its resource, patches, and the kustomization. */
+/**
+ * Records the documents from which an object comes. A rendered object may have several: its resource, patches, and the
+ * kustomization.
+ */
 export function setOrigins(object: KubeObject, origins: readonly Origin[]): void {
   ORIGINS.set(object, origins);
 }
@@ -58,9 +61,15 @@ interface Line {
 
 const linesOf = memoize(({ text }: ManifestFile) => text.split(/\r\n?|\n/));
 
-/** Follows the indentation, which also works in templates. It stops at braces and brackets on one line. */
-function followPath({ file, line, isWhole }: Origin, steps: readonly string[]): { line: number; steps: number } {
-  let block = isWhole || steps.length === 0 ? [] : documentLines(linesOf(file), line);
+/**
+ * Returns the line of the deepest step of a field path that the document has, and the number of steps found. It follows
+ * the indentation, which also works in templates, and stops at braces and brackets on one line.
+ */
+function followPath(
+  { file, line, lacksFieldLines }: Origin,
+  steps: readonly string[],
+): { line: number; steps: number } {
+  let block = lacksFieldLines || steps.length === 0 ? [] : documentLines(linesOf(file), line);
   let found = { line, steps: 0 };
   for (const step of steps) {
     const isList =

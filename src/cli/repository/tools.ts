@@ -84,7 +84,7 @@ const LIMIT_MESSAGES: Record<string, string> = {
   ENOBUFS: `it wrote more than ${MAX_INPUT_MEGABYTES} MB`,
 };
 
-/** The cause is at the end of a long message. */
+/** Returns a tool's error on one line. Of a long message it keeps the end, which has the cause. */
 function extractErrorMessage(text: string): string {
   const message = text
     .slice(Math.max(0, text.search(/^error:/im)))

@@ -2,7 +2,7 @@ import { runHealthChecks, DeepResult } from './deep';
 import { ObjectGroup, groupObjects } from './groups';
 import { withLogs, withoutCredentials } from './logs';
 import { externalEntry, workEntry } from './others';
-import { StatusEntry, isPassingState, Problem, Status } from './report';
+import { StatusEntry, isPassingState, StatusProblem, Status } from './report';
 import { systemEntry } from './system';
 import { ClusterView } from './view';
 import { objectNameOf } from '../../core/manifests/kube-object';
@@ -41,7 +41,7 @@ export async function assessStatus(kubectl: Kubectl, view: ClusterView, request:
   const sorted = entries
     .flat()
     .sort(compareEntries)
-    .map((entry) => withMergedProblems(entry, ({ log }) => log?.isOurs && log.pod));
+    .map((entry) => withMergedProblems(entry, ({ log }) => log?.isSafeToPrint && log.pod));
   const isPartial = view.unread.some(({ isNeeded }) => isNeeded);
   return {
     context: kubectl.context,
@@ -70,7 +70,7 @@ function judgeGroup(
   deepResult?: DeepResult,
 ): StatusEntry {
   if (group.system) return systemEntry(group, group.system, prepared.surroundingsOf(group.system), view, deepResult);
-  return group.marker ? externalEntry(group, group.marker, view) : workEntry(group, view);
+  return group.externalMarker ? externalEntry(group, group.externalMarker, view) : workEntry(group, view);
 }
 
 function compareEntries(a: StatusEntry, b: StatusEntry): number {
@@ -81,9 +81,9 @@ function compareEntries(a: StatusEntry, b: StatusEntry): number {
 }
 
 /** Joins the problems that differ only in their subjects. `detailOf` returns what else must be equal. */
-function withMergedProblems(entry: StatusEntry, detailOf: (problem: Problem) => unknown): StatusEntry {
+function withMergedProblems(entry: StatusEntry, detailOf: (problem: StatusProblem) => unknown): StatusEntry {
   const problemsByText = groupByKeys(entry.problems, (problem) => [JSON.stringify([problem.text, detailOf(problem)])]);
-  const problems = [...problemsByText.values()].map((same): Problem => ({
+  const problems = [...problemsByText.values()].map((same): StatusProblem => ({
     ...same[0],
     text: withoutCredentials(same[0].text),
     subjects: [...new Set(same.flatMap(({ subjects }) => subjects))],

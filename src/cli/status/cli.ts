@@ -26,7 +26,7 @@ export async function run(args: string[], host: Host = processHost()): Promise<C
   const startedAt = host.now();
   const kubectl = await Kubectl.open(host.kubectl, options);
   const discovery = await discoverCustomResources(kubectl);
-  const namespace = options.allNamespaces ? undefined : (options.namespace ?? kubectl.namespace);
+  const namespace = options.allNamespaces ? undefined : (options.namespace ?? kubectl.defaultNamespace);
   let previousLines: string[] = [];
   for (;;) {
     const status = await assessStatus(kubectl, await readClusterView(kubectl, discovery, namespace, host.now), {
@@ -39,13 +39,13 @@ export async function run(args: string[], host: Host = processHost()): Promise<C
     if (conclusion.isFinal || waited >= (options.waitSeconds ?? 0)) {
       const out = options.json
         ? formatJson(status, conclusion)
-        : formatText(status, conclusion, options, kubectl.options);
+        : formatText(status, conclusion, options, kubectl.contextArgs);
       return { exitCode: conclusion.passed ? 0 : 1, out, err: '' };
     }
     const lines = progressLines(status, conclusion);
     const newLines = lines.filter((line) => !previousLines.includes(line));
     if (newLines.length > 0) {
-      host.report(joinBlocks([newLines.map((line) => `${formatRoundedDuration(waited).padStart(7)}  ${line}`)]));
+      host.showProgress(joinBlocks([newLines.map((line) => `${formatRoundedDuration(waited).padStart(7)}  ${line}`)]));
     }
     previousLines = lines;
     await host.sleep(POLL_INTERVAL_SECONDS * 1000);

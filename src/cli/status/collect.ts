@@ -37,7 +37,11 @@ const OPTIONAL_RESOURCES = [lists.NODES, lists.STORAGE_CLASSES, lists.EVENTS];
 
 /** The custom resources that define systems, their parts and backups, or that have a known health. */
 const CUSTOM_KINDS = new Set([
-  ...OPERATORS.flatMap(({ kinds, related = [], live }) => [...kinds, ...related, ...(live?.backups?.kinds ?? [])]),
+  ...OPERATORS.flatMap(({ kinds, relatedKinds = [], live }) => [
+    ...kinds,
+    ...relatedKinds,
+    ...(live?.backups?.kinds ?? []),
+  ]),
   ...KNOWN_HEALTH.map(({ group, kind }) => `${group}/${kind}`),
 ]);
 

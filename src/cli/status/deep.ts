@@ -1,6 +1,6 @@
 /* Runs health checks in the servers of a system, with `kubectl exec`. */
 
-import { Problem } from './report';
+import { StatusProblem } from './report';
 import { findLiveDefinition, findMembers } from './system';
 import { namespaceOf, ClusterView } from './view';
 import { FORBIDDEN, Kubectl, KubectlResult } from '../cluster/kubectl';
@@ -13,7 +13,7 @@ export interface DeepResult {
   readonly members: readonly RunningPod[];
   /** The names of the Ready members that count as down. */
   readonly impaired: ReadonlySet<string>;
-  readonly problems: readonly Problem[];
+  readonly problems: readonly StatusProblem[];
 }
 
 /** Runs the health checks of a system. Returns undefined if it has none, or no Ready member. */
@@ -43,10 +43,10 @@ export async function runHealthChecks(
 
 async function runHealthCheck(
   kubectl: Kubectl,
-  { members, script, args = [], seconds }: HealthCheck,
+  { candidates, script, args = [], timeoutSeconds }: HealthCheck,
 ): Promise<KubectlResult<CheckOutput>> {
   let failure = 'no member is Ready';
-  for (const member of members) {
+  for (const member of candidates) {
     const targetArgs = [
       `--namespace=${namespaceOf(member.pool.source)}`,
       member.name,
@@ -54,7 +54,7 @@ async function runHealthCheck(
     ];
     const output = await kubectl.run({
       args: ['exec', ...targetArgs, '--', 'bash', '-c', script, 'status', ...args],
-      seconds,
+      timeoutSeconds,
     });
     if ('value' in output) return { value: { member, facts: parseFacts(output.value) } };
     failure = output.failure;
@@ -71,16 +71,21 @@ function parseFacts(output: string): Map<string, string[]> {
   return facts;
 }
 
-function faultProblem({ effect, member, text, page }: Fault): Problem {
+function faultProblem({ effect, member, text, runbook }: Fault): StatusProblem {
   return {
     state: effect === 'blocked' ? 'down' : 'at-risk',
     subjects: member ? [member] : [],
     text,
-    next: `see ${page}`,
+    next: `see ${runbook}`,
   };
 }
 
-function failedCheckProblem({ members }: HealthCheck, failure: string): Problem {
+function failedCheckProblem({ candidates }: HealthCheck, failure: string): StatusProblem {
   const next = failure === FORBIDDEN ? 'see docs/commands/status.md#permissions, or omit --deep' : undefined;
-  return { state: 'unknown', subjects: members.map(({ name }) => name), text: `could not be asked: ${failure}`, next };
+  return {
+    state: 'unknown',
+    subjects: candidates.map(({ name }) => name),
+    text: `could not be asked: ${failure}`,
+    next,
+  };
 }

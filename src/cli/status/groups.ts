@@ -15,7 +15,7 @@ export interface ObjectGroup {
   readonly objects: readonly KubeObject[];
   readonly system?: System;
   /** The ConfigMap that stands for a system outside of the cluster. */
-  readonly marker?: KubeObject;
+  readonly externalMarker?: KubeObject;
 }
 
 const WORKLOADS = ['StatefulSet', 'Deployment', 'Job', 'CronJob'];
@@ -24,7 +24,7 @@ function instanceKey(object: KubeObject, system: unknown, instance: unknown): st
   return `${namespaceOf(object)} ${system} ${instance}`;
 }
 
-/** All objects of one construct of this library share a key. */
+/** Returns the key of an object's group. All objects of one construct of this library share a key. */
 function groupKey(object: KubeObject): string {
   if (labelOf(object, EXISTING_LABEL) === 'true') return instanceKey(object, object.data?.system, object.data?.name);
   const instance = isOurs(object) ? labelOf(object, INSTANCE_LABEL) : undefined;
@@ -67,13 +67,15 @@ export function groupObjects(systems: readonly System[], view: ClusterView): Obj
   });
   const systemKeys = new Set(systems.flatMap(keysOfSystem));
   const others = [...byKey].flatMap(([key, objects]): ObjectGroup[] => {
-    const marker = objects.find((object) => labelOf(object, EXISTING_LABEL) === 'true');
-    const main = marker ?? objects.find(needsOwnEntry);
+    const externalMarker = objects.find((object) => labelOf(object, EXISTING_LABEL) === 'true');
+    const main = externalMarker ?? objects.find(needsOwnEntry);
     if (systemKeys.has(key) || !main) return [];
     const root = rootOwner(main, view);
     const name =
-      marker?.data?.name ?? (isOurs(root) ? labelOf(root, INSTANCE_LABEL) : undefined) ?? objectNameOf(root).name;
-    return [{ name, namespace: namespaceOf(main), marker, objects: [...new Set([root, ...objects])] }];
+      externalMarker?.data?.name ??
+      (isOurs(root) ? labelOf(root, INSTANCE_LABEL) : undefined) ??
+      objectNameOf(root).name;
+    return [{ name, namespace: namespaceOf(main), externalMarker, objects: [...new Set([root, ...objects])] }];
   });
   return [...systemGroups, ...others];
 }

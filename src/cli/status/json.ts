@@ -4,7 +4,7 @@ import { StatusEntry, Status } from './report';
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT_VERSION = 1;
 
-/** docs/commands/status.md describes the format. */
+/** Formats the status as JSON for programs. docs/commands/status.md describes the format. */
 export function formatJson(
   { context, namespace, entries, unread, notJudged }: Status,
   { passed, text }: Conclusion,

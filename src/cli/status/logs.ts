@@ -2,7 +2,7 @@
  * Completes problems with the end of a container's log.
  */
 
-import { StatusEntry, LogSource, Problem } from './report';
+import { StatusEntry, LogSource, StatusProblem } from './report';
 import { formatShellCommand, Kubectl } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
 
@@ -23,31 +23,31 @@ const ERROR_MESSAGE = /\b(ERROR|FATAL|PANIC|CRITICAL)\b|\b[Ee]rror: |Failed to |
 interface KnownError {
   readonly pattern: RegExp;
   readonly text: string;
-  next(entry: StatusEntry): string;
+  nextStep(entry: StatusEntry): string;
 }
 
 const KNOWN_ERRORS: readonly KnownError[] = [
   {
     pattern: /No space left on device|less than \d+ MiB free/,
     text: 'its volume is full',
-    next: ({ volumePage }) => (volumePage ? `see ${volumePage}` : 'enlarge its PVC'),
+    nextStep: ({ volumeRunbook }) => (volumeRunbook ? `see ${volumeRunbook}` : 'enlarge its PVC'),
   },
   {
     pattern: /SignatureDoesNotMatch|InvalidAccessKeyId/,
     text: 'the object store refuses its key',
-    next: () => "correct the keys in the Secret of the store's secretName, and delete the pod",
+    nextStep: () => "correct the keys in the Secret of the store's secretName, and delete the pod",
   },
-  { pattern: /AccessDenied/, text: 'the object store denies access', next: () => 'see docs/buckets.md' },
+  { pattern: /AccessDenied/, text: 'the object store denies access', nextStep: () => 'see docs/buckets.md' },
   {
     pattern: /NoSuchBucket/,
     text: 'the bucket does not exist',
-    next: () => 'create it, or correct the bucket of the store',
+    nextStep: () => 'create it, or correct the bucket of the store',
   },
-  { pattern: /OutOfMemoryError/, text: 'Java runs out of memory', next: () => 'raise resources.memory' },
+  { pattern: /OutOfMemoryError/, text: 'Java runs out of memory', nextStep: () => 'raise resources.memory' },
   {
     pattern: /\.(database|init)\.sql:\d+: ERROR/,
     text: 'the SQL for a database fails',
-    next: () => 'correct its initSql or extensions, and apply',
+    nextStep: () => 'correct its initSql or extensions, and apply',
   },
 ];
 
@@ -61,9 +61,9 @@ export async function withLogs(kubectl: Kubectl, entries: readonly StatusEntry[]
   const limits = [`--tail=${MAX_LOG_LINES}`, `--limit-bytes=${MAX_LOG_BYTES}`];
   const texts = await Promise.all(sources.map((source) => kubectl.request([...logsArguments(source), ...limits])));
   const logs = new Map(sources.map((source, i) => [source, valueOrUndefined(texts[i])]));
-  const explain = (entry: StatusEntry, problem: Problem) => {
+  const explain = (entry: StatusEntry, problem: StatusProblem) => {
     if (!problem.log) return problem;
-    const logsCommand = formatShellCommand(['kubectl', ...kubectl.options, ...logsArguments(problem.log)]);
+    const logsCommand = formatShellCommand(['kubectl', ...kubectl.contextArgs, ...logsArguments(problem.log)]);
     return withLogDiagnosis(
       entry,
       { ...problem, next: problem.next ?? `read its log: ${logsCommand}` },
@@ -73,22 +73,22 @@ export async function withLogs(kubectl: Kubectl, entries: readonly StatusEntry[]
   return entries.map((entry) => ({ ...entry, problems: entry.problems.map((problem) => explain(entry, problem)) }));
 }
 
-function withLogDiagnosis(entry: StatusEntry, problem: Problem, log: string = ''): Problem {
+function withLogDiagnosis(entry: StatusEntry, problem: StatusProblem, log: string = ''): StatusProblem {
   const known = KNOWN_ERRORS.find(({ pattern }) => pattern.test(log));
-  const lastWords = relevantLogLines(log, problem.log?.isOurs === true, known?.pattern ?? ERROR_MESSAGE);
+  const lastWords = relevantLogLines(log, problem.log?.isSafeToPrint === true, known?.pattern ?? ERROR_MESSAGE);
   if (!known) return { ...problem, lastWords };
-  return { ...problem, lastWords, text: `${problem.text}: ${known.text}`, next: known.next(entry) };
+  return { ...problem, lastWords, text: `${problem.text}: ${known.text}`, next: known.nextStep(entry) };
 }
 
 /** Returns the last explanation of a script and the last error, or else the last line. */
-function relevantLogLines(log: string, isOurs: boolean, error: RegExp): string[] {
+function relevantLogLines(log: string, isSafeToPrint: boolean, error: RegExp): string[] {
   // indented lines continue an error, and a wait is over if other lines follow it
   const lines = log.split('\n').filter((line) => /^\S/.test(line));
   const current = lines.filter((line, i) => i === lines.length - 1 || !WAITING_MESSAGE.test(line));
   const lastMatching = (pattern: RegExp) => current.filter((line) => pattern.test(line)).slice(-1);
-  const explanations = new Set([...lastMatching(SCRIPT_MESSAGE), ...(isOurs ? lastMatching(error) : [])]);
+  const explanations = new Set([...lastMatching(SCRIPT_MESSAGE), ...(isSafeToPrint ? lastMatching(error) : [])]);
   const inOrder = [...explanations].sort((a, b) => current.lastIndexOf(a) - current.lastIndexOf(b));
-  const relevant = inOrder.length === 0 && isOurs ? current.slice(-1) : inOrder;
+  const relevant = inOrder.length === 0 && isSafeToPrint ? current.slice(-1) : inOrder;
   return relevant.map((line) => truncateLine(withoutCredentials(line)));
 }
 
@@ -96,7 +96,10 @@ function truncateLine(line: string): string {
   return line.length > MAX_LINE_LENGTH ? `${line.slice(0, MAX_LINE_LENGTH)}...` : line;
 }
 
-/** The scripts log no credentials, but the error of a server or an operator may quote a URL or a statement. */
+/**
+ * Masks passwords, keys and tokens in a text. The scripts log no credentials, but the error of a server or an operator
+ * may quote a URL or a statement.
+ */
 export function withoutCredentials(text: string): string {
   return text
     .replace(/(:\/\/[^\s/:@]*:)\S*@/g, '$1***@')

@@ -4,7 +4,7 @@
 
 import { ObjectGroup } from './groups';
 import { diagnosePod, objectProblem } from './pods';
-import { StatusEntry, Findings, Problem, mergeFindings, worstState } from './report';
+import { StatusEntry, Findings, StatusProblem, mergeFindings, worstState } from './report';
 import { runsToCompletion } from './resources';
 import { commonFindings } from './system';
 import { currentJobs, isSetupJob, scheduleProblems } from './tasks';
@@ -35,7 +35,7 @@ function titleOf(system: string): string {
   return Object.hasOwn(TITLES, system) ? TITLES[system] : system;
 }
 
-/** Only the Jobs that this library runs for such a system are judged. */
+/** Returns the entry for a system outside of the cluster. Only the Jobs that this library runs for it are judged. */
 export function externalEntry(group: ObjectGroup, marker: KubeObject, view: ClusterView): StatusEntry {
   const { system, address, level } = marker.data as ExistingMarker;
   const { problems } = mergeFindings(commonFindings(group, view), podFindings(group, view));
@@ -50,7 +50,7 @@ export function externalEntry(group: ObjectGroup, marker: KubeObject, view: Clus
   };
 }
 
-/** A stream, a batch job or a training of this library, or any other workload. */
+/** Returns the entry for a stream, a batch job or a training job of this library, or for any other workload. */
 export function workEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
   const { name, namespace, objects } = group;
   const [first] = objects;
@@ -76,7 +76,9 @@ export function workEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
   };
 }
 
-/** This library runs the JobManagers of Flink as a Job, which lasts as long as the stream. */
+/**
+ * Whether a Job or pod runs Flink's JobManagers. This library runs them as a Job, which lasts as long as the stream.
+ */
 function isFlinkJobManager(job: KubeObject): boolean {
   return labelOf(job, NAME_LABEL) === 'flink' && labelOf(job, COMPONENT_LABEL) === 'leader';
 }
@@ -133,7 +135,7 @@ function podFindings({ objects }: ObjectGroup, view: ClusterView): Findings {
 }
 
 /** Reports a StatefulSet of this library that is scaled to 0 without being suspended. */
-function findScaledToZeroProblems(workload: KubeObject): Problem[] | undefined {
+function findScaledToZeroProblems(workload: KubeObject): StatusProblem[] | undefined {
   const isScaled = workload.kind === 'StatefulSet' && isOurs(workload) && desiredReplicas(workload) === 0;
   if (!isScaled || annotationOf(workload, SUSPENDED_ANNOTATION) !== undefined) return undefined;
   return [{ ...objectProblem(workload, { text: 'is scaled to 0', next: 'apply the manifests again' }), state: 'down' }];
@@ -143,7 +145,7 @@ function findScaledToZeroProblems(workload: KubeObject): Problem[] | undefined {
  * Returns the problem of a pod that is not Ready. This covers the pods that operators and Spark's driver create, and
  * JobManagers.
  */
-function unreadyPodProblems(pod: KubeObject, view: ClusterView): Problem[] {
+function unreadyPodProblems(pod: KubeObject, view: ClusterView): StatusProblem[] {
   if (hasEnded(pod) || isBeingDeleted(pod) || isPodReady(pod, view.inventory)) return [];
   const cause = diagnosePod(pod, view);
   return cause.isStarting && !isFlinkJobManager(pod) ? [] : [objectProblem(pod, cause)];

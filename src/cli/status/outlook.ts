@@ -6,19 +6,20 @@ import { DrainVerdict, Outlook } from './report';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { judgeEvent, judgeIncident, judgePresent } from '../model/judge/events';
 import { isWorseVerdict } from '../model/judge/explain';
-import { healthyState, partsToJudge, runningState, Surroundings } from '../model/judge/setup';
+import { healthyState, conditionsToJudge, runningState, Surroundings } from '../model/judge/setup';
 import { SystemState } from '../model/judge/system-state';
 import { RunningPod } from '../model/live';
 import { runningPositions } from '../model/read/running';
 import { Judgement } from '../model/report';
-import { SystemDesign, Part, System } from '../model/system';
+import { SystemDesign, ServingCondition, System } from '../model/system';
 
 export type Loss = 'node' | 'zone';
 
+/** Predicts what a running system survives: a lost node, a lost zone or a drain. */
 export class Forecast {
-  /** Whether it serves without a further failure. */
+  /** The verdict for the system's present state, without a further failure. */
   public readonly present: Judgement;
-  private readonly parts: SystemDesign['parts'];
+  private readonly conditions: SystemDesign['conditions'];
   private readonly healthy: SystemState;
   private readonly running: SystemState;
 
@@ -29,10 +30,10 @@ export class Forecast {
     private readonly members: readonly RunningPod[],
     impaired: ReadonlySet<string>,
   ) {
-    this.parts = partsToJudge(system);
+    this.conditions = conditionsToJudge(system);
     this.healthy = healthyState(system, surroundings, members);
     this.running = runningState(this.healthy, members, impaired);
-    this.present = judgePresent(this.running, this.parts);
+    this.present = judgePresent(this.running, this.conditions);
   }
 
   public get allAreAvailable(): boolean {
@@ -41,12 +42,12 @@ export class Forecast {
 
   /** Returns the result of the worst loss of this kind. */
   public afterLoss(loss: Loss): Outlook {
-    return judgeLoss(this.running, this.parts, loss);
+    return judgeLoss(this.running, this.conditions, loss);
   }
 
   /** Returns the result of that loss for a healthy system, in the worst placement that its manifests permit. */
   public afterLossIfHealthy(loss: Loss): Outlook {
-    return judgeLoss(this.healthy, this.parts, loss);
+    return judgeLoss(this.healthy, this.conditions, loss);
   }
 
   /**
@@ -57,7 +58,7 @@ export class Forecast {
     const positions = runningPositions(this.members);
     return [...groupByKeys(this.members, ({ node }) => (node === undefined ? [] : [node]))].map(
       ([node, membersOnNode]) => {
-        const { verdict, reason } = judgeIncident(this.running, this.parts, { drainedNode: node }, positions);
+        const { verdict, reason } = judgeIncident(this.running, this.conditions, { drainedNode: node }, positions);
         if (
           membersOnNode.every((pod) => this.running.unavailable.has(pod)) &&
           !isWorseVerdict(verdict, this.present.verdict)
@@ -76,28 +77,39 @@ export class Forecast {
   }
 }
 
-function judgeLoss(state: SystemState, parts: SystemDesign['parts'], loss: Loss): Outlook {
-  const { verdict, reason } = judgeEvent(state, parts, `${loss}-loss`);
+function judgeLoss(state: SystemState, conditions: SystemDesign['conditions'], loss: Loss): Outlook {
+  const { verdict, reason } = judgeEvent(state, conditions, `${loss}-loss`);
   if (verdict !== 'loses-data' && verdict !== 'unknown') return { verdict, reason, keepsServing: verdict === 'serves' };
-  const availabilityParts = parts.map((part) =>
-    'cases' in part
-      ? { ...part, cases: part.cases.map((one) => ({ ...one, part: withDataLossIgnored(one.part) })) }
-      : withDataLossIgnored(part),
+  const availabilityConditions = conditions.map((condition) =>
+    'cases' in condition
+      ? {
+          ...condition,
+          cases: condition.cases.map((one) => ({ ...one, condition: withDataLossIgnored(one.condition) })),
+        }
+      : withDataLossIgnored(condition),
   );
-  return { verdict, reason, keepsServing: judgeEvent(state, availabilityParts, `${loss}-loss`).verdict === 'serves' };
+  return {
+    verdict,
+    reason,
+    keepsServing: judgeEvent(state, availabilityConditions, `${loss}-loss`).verdict === 'serves',
+  };
 }
 
 /**
- * Returns a part that judges only availability. The verdict `loses-data` hides whether the system keeps serving, as it
- * does after a failover to an asynchronous replica.
+ * Returns a condition that judges only availability. The verdict `loses-data` hides whether the system keeps serving,
+ * as it does after a failover to an asynchronous replica.
  */
-function withDataLossIgnored(part: Part): Part {
+function withDataLossIgnored(condition: ServingCondition): ServingCondition {
   return {
-    ...part,
+    ...condition,
     judge(outage) {
-      const outcome = part.judge(outage);
+      const outcome = condition.judge(outage);
       if (outcome.verdict !== 'loses-data') return outcome;
-      return part.judge({ ...outage, cause: 'eviction', down: outage.down.map((down) => ({ ...down, empty: false })) });
+      return condition.judge({
+        ...outage,
+        cause: 'eviction',
+        down: outage.down.map((down) => ({ ...down, hasLostData: false })),
+      });
     },
   };
 }

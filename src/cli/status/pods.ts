@@ -2,7 +2,7 @@
  * Finds the reason why a pod does not run, from its status and its events.
  */
 
-import { LogSource, Problem } from './report';
+import { LogSource, StatusProblem } from './report';
 import { findCertificateCause } from './resources';
 import { isOurs, MINUTE, namespaceOf, ClusterView } from './view';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
@@ -19,13 +19,13 @@ import { toLabels } from '../model/read/selectors';
 /** The systems whose containers run only servers and scripts that this library has chosen. */
 const SYSTEMS_WITH_SAFE_LOGS = ['postgresql', 'kafka', 'valkey', 'cassandra'];
 
-/** The longest pause of the kubelet between two starts is five minutes. */
+/** The time for which a crash counts as recent. The longest pause of the kubelet between two starts is five minutes. */
 const RECENT_CRASH_SECONDS = 6 * MINUTE;
 
 /** A cause, without its subject. `isStarting`: nothing has gone wrong so far. */
-export type Cause = Pick<Problem, 'text' | 'next' | 'log'> & { readonly isStarting?: boolean };
+export type Cause = Pick<StatusProblem, 'text' | 'next' | 'log'> & { readonly isStarting?: boolean };
 
-export function objectProblem(object: KubeObject, { text, next, log }: Cause): Problem {
+export function objectProblem(object: KubeObject, { text, next, log }: Cause): StatusProblem {
   return { state: 'at-risk', subjects: [objectNameOf(object).name], text, next, log };
 }
 
@@ -56,7 +56,7 @@ export function logSource(pod: KubeObject, container: Fields | undefined, previo
     pod: objectNameOf(pod).name,
     container: String(container?.name),
     previous,
-    isOurs: isOurs(pod) && SYSTEMS_WITH_SAFE_LOGS.includes(labelOf(pod, NAME_LABEL) ?? ''),
+    isSafeToPrint: isOurs(pod) && SYSTEMS_WITH_SAFE_LOGS.includes(labelOf(pod, NAME_LABEL) ?? ''),
   };
 }
 
@@ -144,7 +144,7 @@ function containerCause(pod: KubeObject, container: Fields, view: ClusterView): 
     const log = logSource(pod, container);
     // the output of another program's probe may contain its credentials
     return {
-      text: `runs, but is not Ready${probe && log.isOurs ? `: ${probe.split('\n')[0]}` : ''}`,
+      text: `runs, but is not Ready${probe && log.isSafeToPrint ? `: ${probe.split('\n')[0]}` : ''}`,
       log,
       isStarting: true,
     };

@@ -27,15 +27,15 @@ export interface LogSource {
    * Whether it runs a server or a script of this library. Other programs may log anything, so their lines are not
    * printed.
    */
-  readonly isOurs: boolean;
+  readonly isSafeToPrint: boolean;
 }
 
-export interface Problem {
+export interface StatusProblem {
   /** The state that it causes. A remark has `healthy`. */
   readonly state: State;
   /** The pods or other objects that have it. */
   readonly subjects: readonly string[];
-  /** With subjects, it continues the sentence that begins with the name of one. */
+  /** The description. With subjects, it continues a sentence that begins with a subject's name. */
   readonly text: string;
   /** The next step: a clause that begins with a verb. */
   readonly next?: string;
@@ -49,7 +49,7 @@ export interface Problem {
 /** The problems of one aspect of a system, and its part of the summary. */
 export interface Findings {
   readonly summary: readonly string[];
-  readonly problems: readonly Problem[];
+  readonly problems: readonly StatusProblem[];
 }
 
 export const NO_FINDINGS: Findings = { summary: [], problems: [] };
@@ -103,7 +103,7 @@ export interface StatusEntry extends Findings {
   /** The arguments of kubectl that open a client, and that start a backup. */
   readonly commands?: { readonly client?: readonly string[]; readonly backup?: readonly string[] };
   /** The runbook for a full volume. */
-  readonly volumePage?: string;
+  readonly volumeRunbook?: string;
 }
 
 /** A kind of objects that could not be listed. */

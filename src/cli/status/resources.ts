@@ -2,7 +2,7 @@
  * The state of certificates and of the custom resources of operators.
  */
 
-import { Findings, NO_FINDINGS, Problem } from './report';
+import { Findings, NO_FINDINGS, StatusProblem } from './report';
 import { createdAt, HOUR, MINUTE, ClusterView } from './view';
 import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { at, asMap, asMaps } from '../../core/manifests/value';
@@ -17,7 +17,7 @@ const RENEWAL_PAGE = 'see docs/certificates.md#repair-a-failed-renewal';
 /** A controller that runs writes a first status within seconds. */
 const FIRST_STATUS_SECONDS = MINUTE / 2;
 
-type Cause = Pick<Problem, 'text' | 'next'>;
+type Cause = Pick<StatusProblem, 'text' | 'next'>;
 
 /** Returns why a Certificate is not Ready. */
 export function findCertificateCause(certificate: KubeObject, view: ClusterView): Cause | undefined {
@@ -46,7 +46,7 @@ export function findCertificateCause(certificate: KubeObject, view: ClusterView)
 export function certificateFindings(objects: readonly KubeObject[], view: ClusterView): Findings {
   const certificates = objects.filter((object) => groupKindOf(object) === CERTIFICATE);
   if (certificates.length === 0) return NO_FINDINGS;
-  const problems = certificates.flatMap((certificate): Problem[] => {
+  const problems = certificates.flatMap((certificate): StatusProblem[] => {
     const cause = findCertificateCause(certificate, view) ?? findRenewalCause(certificate, view);
     return cause
       ? [{ state: 'at-risk', subjects: [`the Certificate ${objectNameOf(certificate).name}`], ...cause }]
@@ -77,7 +77,7 @@ export function runsToCompletion({ kind }: KubeObject): boolean {
 }
 
 /** Returns the problem of a custom resource with a known health check. */
-export function resourceProblems(resource: KubeObject, view: ClusterView): Problem[] {
+export function resourceProblems(resource: KubeObject, view: ClusterView): StatusProblem[] {
   const health = resourceHealth(resource);
   // backups and certificates have their own findings
   if (health === undefined || health === 'ready' || ['Backup', 'Certificate'].includes(resource.kind)) return [];

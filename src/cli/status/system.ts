@@ -12,7 +12,7 @@ import {
   Findings,
   NO_FINDINGS,
   Outlook,
-  Problem,
+  StatusProblem,
   mergeFindings,
   worstState,
 } from './report';
@@ -38,12 +38,14 @@ const DECLARED_LOSSES: Readonly<Record<string, readonly Loss[]>> = {
   [Failure.ZONE]: ['zone', 'node'],
 };
 
-/** Returns the commands for a system, if this library runs it with one of its own engines. */
+/**
+ * Returns the health checks, runbooks and commands for a system, if this library runs it with one of its own engines.
+ */
 export function findLiveDefinition({ objects: [first], live }: System): LiveDefinition | undefined {
   return isOurs(first) && readDeclaredGroups(first).length === 0 ? live : undefined;
 }
 
-/** Returns undefined if the members are not known. */
+/** Returns the members of a system with their Pods, or undefined if they are not known. */
 export function findMembers(system: System, view: ClusterView): RunningPod[] | undefined {
   return view.hasRead(PODS) && !findReasonNotToJudge(system) ? runningPods(system, view.inventory, true) : undefined;
 }
@@ -51,7 +53,7 @@ export function findMembers(system: System, view: ClusterView): RunningPod[] | u
 /** Returns the findings that all entries of this library have: their Jobs, custom resources and certificates. */
 export function commonFindings({ objects }: ObjectGroup, view: ClusterView, live?: LiveDefinition): Findings {
   const resources = { summary: [], problems: objects.flatMap((object) => resourceProblems(object, view)) };
-  return mergeFindings(setupFindings(objects, view, live?.pages), resources, certificateFindings(objects, view));
+  return mergeFindings(setupFindings(objects, view, live?.runbooks), resources, certificateFindings(objects, view));
 }
 
 export function systemEntry(
@@ -71,7 +73,7 @@ export function systemEntry(
     : unknownAvailability(system, view);
   const { summary, problems } = mergeFindings(
     availability,
-    scheduleFindings(objects, view, backups, recoveryPointSeconds, live?.pages),
+    scheduleFindings(objects, view, backups, recoveryPointSeconds, live?.runbooks),
     commonFindings(group, view, live),
     isOurs(system.objects[0]) ? unreadCertificateFindings(view) : NO_FINDINGS,
   );
@@ -93,8 +95,11 @@ export function systemEntry(
       isReady: pod.isReady,
     })),
     wasAsked: deepResult !== undefined,
-    commands: { client: ready.length > 0 ? live?.client(ready, system) : undefined, backup: backups?.start },
-    volumePage: live?.pages.volume,
+    commands: {
+      client: ready.length > 0 ? live?.clientArguments(ready, system) : undefined,
+      backup: backups?.startArguments,
+    },
+    volumeRunbook: live?.runbooks.volume,
   };
 }
 
@@ -151,7 +156,7 @@ function describeSurvival(survives: Record<Loss, Outlook>): string {
   return `survives a lost ${loss}${survives[loss].verdict === 'serves' ? '' : ', but may lose the last writes'}`;
 }
 
-function findPresentProblem({ present: { verdict, reason } }: Forecast): Problem | undefined {
+function findPresentProblem({ present: { verdict, reason } }: Forecast): StatusProblem | undefined {
   if (verdict === 'serves') return undefined;
   if (verdict === 'unknown') return { state: 'at-risk', subjects: [], text: `it may not serve; ${reason}` };
   return { state: 'down', subjects: [], text: reason.replace(/; [^;]* down already$/, '') };
@@ -166,7 +171,7 @@ function findGuaranteeProblem(
   forecast: Forecast,
   survives: Record<Loss, Outlook>,
   { unread }: ClusterView,
-): Problem | undefined {
+): StatusProblem | undefined {
   const declared = DECLARED_LOSSES[readDeclaredGuarantees(system.objects).survives ?? ''];
   const failing = (declared ?? DECLARED_LOSSES[Failure.ZONE]).filter((loss) => !survives[loss].keepsServing);
   const loss = failing.find((one) => declared !== undefined || forecast.afterLossIfHealthy(one).keepsServing);
@@ -186,8 +191,8 @@ function workloadsOf({ objects }: ObjectGroup): KubeObject[] {
   return objects.filter(({ apiVersion }) => apiVersion === 'apps/v1');
 }
 
-function memberProblems(group: ObjectGroup, members: readonly RunningPod[], view: ClusterView): Problem[] {
-  const fromWorkloads = workloadsOf(group).flatMap((workload): Problem[] => {
+function memberProblems(group: ObjectGroup, members: readonly RunningPod[], view: ClusterView): StatusProblem[] {
+  const fromWorkloads = workloadsOf(group).flatMap((workload): StatusProblem[] => {
     // the model omits a workload without replicas
     const isStopped = isOurs(workload) && workload.kind === 'StatefulSet' && desiredReplicas(workload) === 0;
     if (!isStopped) return workloadProblems(workload, view);
@@ -197,7 +202,7 @@ function memberProblems(group: ObjectGroup, members: readonly RunningPod[], view
   });
   const fromOperatorPods = members
     .filter(({ pool, isReady }) => pool.demand && !isReady)
-    .map(({ name, object }): Problem =>
+    .map(({ name, object }): StatusProblem =>
       object
         ? objectProblem(object, diagnosePod(object, view))
         : { state: 'at-risk', subjects: [name], text: 'has no pod' },
@@ -209,10 +214,10 @@ function deletedClaimsOf({ object }: RunningPod, view: ClusterView): KubeObject[
   return object && !isBeingDeleted(object) ? claimsOfPod(object, view).filter(isBeingDeleted) : [];
 }
 
-/** Kubernetes keeps a deleted claim only while a pod uses it. */
-function deletedClaimProblems(members: readonly RunningPod[], view: ClusterView): Problem[] {
+/** Returns a problem for each member whose PVC was deleted. Kubernetes keeps such a PVC only while a pod uses it. */
+function deletedClaimProblems(members: readonly RunningPod[], view: ClusterView): StatusProblem[] {
   return members.flatMap((member) =>
-    deletedClaimsOf(member, view).map((claim): Problem => ({
+    deletedClaimsOf(member, view).map((claim): StatusProblem => ({
       state: 'at-risk',
       subjects: [member.name],
       text: `loses its volume when it stops, because the PVC ${objectNameOf(claim).name} was deleted`,
@@ -228,7 +233,7 @@ function drainVerdicts(
   members: readonly RunningPod[],
   forecast: Forecast,
   view: ClusterView,
-  deepProblems: readonly Problem[],
+  deepProblems: readonly StatusProblem[],
 ): DrainVerdict[] {
   const findObstacle = (node: string): string | undefined => {
     const membersOnNode = members.filter((member) => member.node === node);

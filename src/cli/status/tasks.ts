@@ -2,9 +2,9 @@
  * The Jobs and CronJobs that belong to a system: its setup, its backups and its drills.
  */
 
-import { Findings, NO_FINDINGS, Problem, mergeFindings } from './report';
+import { Findings, NO_FINDINGS, StatusProblem, mergeFindings } from './report';
 import { createdAt, formatRoundedDuration, HOUR, isOurs, MINUTE, newestFirst, ClusterView } from './view';
-import { jobState, pendingJobProblems, longRunningJobProblems } from './workloads';
+import { jobState, failedOrPendingJobProblems, longRunningJobProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
@@ -17,7 +17,7 @@ import { formatShortList } from '../command/lines';
 import { BackupRun, Backups, LiveDefinition } from '../model/live';
 import { readJobListVariable } from '../model/read/created-secrets';
 
-type RunbookPages = Partial<LiveDefinition['pages']>;
+type RunbookPages = Partial<LiveDefinition['runbooks']>;
 
 const HASH_SUFFIX = new RegExp(`-[0-9a-f]{${TASK_HASH_LENGTH}}$`);
 
@@ -59,7 +59,7 @@ function isCurrentMarker(object: KubeObject): boolean {
   );
 }
 
-/** A Job of this library that applies a declaration, and then ends. */
+/** Whether a Job is one of this library that applies a declaration, and then ends. */
 export function isSetupJob(job: KubeObject): boolean {
   return isOurs(job) && HASH_SUFFIX.test(objectNameOf(job).name);
 }
@@ -68,12 +68,12 @@ export function setupFindings(objects: readonly KubeObject[], view: ClusterView,
   const pending = currentJobs(objects, view).filter((job) => jobState(job) !== 'complete');
   const problems = pending.flatMap((job) =>
     isSetupJob(job)
-      ? pendingJobProblems(job, view, describePendingEffect(job, view), runbookHint(pages.job))
+      ? failedOrPendingJobProblems(job, view, describePendingEffect(job, view), runbookHint(pages.job))
       : longRunningJobProblems(job, view),
   );
   const deleted = objects
     .filter((object) => isCurrentMarker(object) && !view.inventory.findByName('batch/Job', object.data.name, object))
-    .map((marker): Problem => ({
+    .map((marker): StatusProblem => ({
       state: 'healthy',
       subjects: [`the Job ${marker.data.name}`],
       text: 'does not exist, so nothing shows that it has run',
@@ -94,12 +94,12 @@ function findCronJob(objects: readonly KubeObject[], task: string): KubeObject |
 }
 
 /** Returns the problems of the last run of a CronJob. A failure counts until a later run has succeeded. */
-export function scheduleProblems(cronJob: KubeObject, view: ClusterView, next?: string): Problem[] {
+export function scheduleProblems(cronJob: KubeObject, view: ClusterView, nextStep?: string): StatusProblem[] {
   const jobs = view.ownedBy(cronJob, 'Job');
   const ended = jobs.find((job) => ['complete', 'failed'].includes(jobState(job)));
   const isRepeated = jobs[0] !== ended;
   return [...new Set([jobs[0], ended])]
-    .flatMap((job) => (job ? longRunningJobProblems(job, view, next) : []))
+    .flatMap((job) => (job ? longRunningJobProblems(job, view, nextStep) : []))
     .map((problem) => ({ ...problem, isFinal: problem.isFinal && !isRepeated }));
 }
 
@@ -113,16 +113,16 @@ export function scheduledBackups(objects: readonly KubeObject[], view: ClusterVi
     .filter((job) => ['complete', 'running'].includes(jobState(job)))
     .map((job): BackupRun => ({
       name: objectNameOf(job).name,
-      began: job.status?.startTime ?? createdAt(job),
+      startedAt: job.status?.startTime ?? createdAt(job),
       state: jobState(job) === 'complete' ? 'complete' : 'running',
     }));
   // the CronJob's status has the last success, even if its Job was deleted
-  const began = at(object, 'status', 'lastSuccessfulTime');
-  if (began !== undefined && !runs.some(({ state }) => state === 'complete')) {
-    runs.push({ name, began, state: 'complete' });
+  const startedAt = at(object, 'status', 'lastSuccessfulTime');
+  if (startedAt !== undefined && !runs.some(({ state }) => state === 'complete')) {
+    runs.push({ name, startedAt, state: 'complete' });
   }
-  const start = ['create', 'job', `--from=cronjob/${name}`, `${name}-${Math.floor(view.now / 1000)}`];
-  return { schedule: { object, cron: object.spec.schedule }, runs, start };
+  const startArguments = ['create', 'job', `--from=cronjob/${name}`, `${name}-${Math.floor(view.now / 1000)}`];
+  return { schedule: { object, cron: object.spec.schedule }, runs, startArguments };
 }
 
 function maxIntervalSeconds(cron: string): number {
@@ -134,34 +134,40 @@ function maxIntervalSeconds(cron: string): number {
   }
 }
 
-/** A backup has the data of its start. Before the first one, the time counts from the creation of the schedule. */
+/**
+ * Reports backups that are too old, have failed or are suspended, and a failing WAL archive. The age of a backup counts
+ * from its start, because it has the data of that time. Before the first one, the age counts from the creation of the
+ * schedule.
+ */
 function backupFindings(
   backups: Backups,
-  recoveryPoint: number | undefined,
+  recoveryPointSeconds: number | undefined,
   view: ClusterView,
   page?: string,
 ): Findings {
   const { schedule, archive } = backups;
-  const runs = [...backups.runs].sort((a, b) => Date.parse(b.began) - Date.parse(a.began));
+  const runs = [...backups.runs].sort((a, b) => Date.parse(b.startedAt) - Date.parse(a.startedAt));
   const newest = runs.find(({ state }) => state === 'complete');
-  const age = view.secondsSince(newest?.began ?? createdAt(schedule.object));
-  const problem = (text: string): Problem => ({ state: 'at-risk', subjects: [], text, next: runbookHint(page) });
+  const age = view.secondsSince(newest?.startedAt ?? createdAt(schedule.object));
+  const problem = (text: string): StatusProblem => ({ state: 'at-risk', subjects: [], text, next: runbookHint(page) });
   const lastBackupText = newest
-    ? `the last backup began ${view.formatAgo(newest.began)}`
+    ? `the last backup began ${view.formatAgo(newest.startedAt)}`
     : `no backup has completed in ${formatRoundedDuration(age)}`;
-  const problems: Problem[] = [];
+  const problems: StatusProblem[] = [];
   if (archive?.error !== undefined) {
     problems.push(problem(`the WAL is not archived, so a restore would lose the latest writes: ${archive.error}`));
   }
-  if (recoveryPoint !== undefined && !archive && age > recoveryPoint + START_GRACE_SECONDS) {
-    problems.push(problem(`${lastBackupText}, but the recoveryPoint (RPO) is ${formatRoundedDuration(recoveryPoint)}`));
+  if (recoveryPointSeconds !== undefined && !archive && age > recoveryPointSeconds + START_GRACE_SECONDS) {
+    problems.push(
+      problem(`${lastBackupText}, but the recoveryPoint (RPO) is ${formatRoundedDuration(recoveryPointSeconds)}`),
+    );
   } else if (age > maxIntervalSeconds(schedule.cron) * (runs[0]?.state === 'running' ? 2 : 1) + HOUR) {
     problems.push(problem(`${lastBackupText}, which is longer than its schedule allows`));
   }
   if (schedule.object.spec?.suspend) problems.push(problem('the schedule of the backups is suspended'));
   const ended = runs.find(({ state }) => state !== 'running');
   if (ended?.state === 'failed') problems.push(problem(`the backup ${ended.name} has failed: ${ended.error}`));
-  return { summary: [newest ? `backup ${view.formatAgo(newest.began)}` : 'no backup yet'], problems };
+  return { summary: [newest ? `backup ${view.formatAgo(newest.startedAt)}` : 'no backup yet'], problems };
 }
 
 function drillFindings(drill: KubeObject, view: ClusterView): Findings {
@@ -184,14 +190,14 @@ export function scheduleFindings(
   objects: readonly KubeObject[],
   view: ClusterView,
   backups: Backups | undefined,
-  recoveryPoint: number | undefined,
+  recoveryPointSeconds: number | undefined,
   pages: RunbookPages = {},
 ): Findings {
   const drill = findCronJob(objects, DRILL_TASK);
   const others = objects.filter((object) => object.kind === 'CronJob' && object !== drill);
   const pageOf = (cronJob: KubeObject) => (cronJob === backups?.schedule.object ? pages.backup : undefined);
   const { summary, problems } = mergeFindings(
-    backups ? backupFindings(backups, recoveryPoint, view, pages.backup) : NO_FINDINGS,
+    backups ? backupFindings(backups, recoveryPointSeconds, view, pages.backup) : NO_FINDINGS,
     drill ? drillFindings(drill, view) : NO_FINDINGS,
   );
   // a later run may succeed

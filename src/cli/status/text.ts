@@ -1,6 +1,6 @@
 import { Arguments } from './arguments';
 import { Conclusion, drainVerdict, entryDisplayName, STATE_LABELS } from './conclusion';
-import { StatusEntry, isPassingState, Problem, Status, UnreadResource } from './report';
+import { StatusEntry, isPassingState, StatusProblem, Status, UnreadResource } from './report';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { formatShellCommand } from '../cluster/kubectl';
 import { joinBlocks, formatShortList } from '../command/lines';
@@ -41,7 +41,8 @@ export function progressLines(status: Status, conclusion: Conclusion): string[] 
 }
 
 /**
- * Workloads that this library did not create are listed only if they have a problem, or were named on the command line.
+ * Returns the lines of all entries. Workloads that this library did not create are listed only if they have a problem,
+ * or were named on the command line.
  */
 function entryLines(status: Status, { names, draining }: Arguments): string[] {
   const entries = status.entries.filter(
@@ -57,12 +58,12 @@ function entryLines(status: Status, { names, draining }: Arguments): string[] {
   ]);
 }
 
-function describeProblem({ subjects, text: words }: Problem): string {
+function describeProblem({ subjects, text: words }: StatusProblem): string {
   if (subjects.length === 0) return words;
   return `${subjects[0]}${subjects.length > 1 ? ` (like ${subjects.length - 1} more)` : ''} ${words}`;
 }
 
-function problemLines(problems: readonly Problem[]): string[] {
+function problemLines(problems: readonly StatusProblem[]): string[] {
   const lines = problems
     .slice(0, MAX_LISTED_PROBLEMS)
     .flatMap((problem) => [

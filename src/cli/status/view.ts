@@ -84,6 +84,7 @@ export function newestFirst(objects: readonly KubeObject[]): KubeObject[] {
   return [...objects].sort((a, b) => Date.parse(createdAt(b)) - Date.parse(createdAt(a)));
 }
 
+/** Whether an object has the managed-by label of this library. */
 export function isOurs(object: KubeObject): boolean {
   return labelOf(object, MANAGED_BY_LABEL) === MANAGED_BY_VALUE;
 }

@@ -3,7 +3,7 @@
  */
 
 import { Cause, diagnosePod, logSource, objectProblem } from './pods';
-import { Problem } from './report';
+import { StatusProblem } from './report';
 import { ClusterView } from './view';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
@@ -20,7 +20,7 @@ export function readyPodCount(workload: KubeObject, { inventory }: ClusterView):
 }
 
 /** Returns the problems of a StatefulSet or Deployment. */
-export function workloadProblems(workload: KubeObject, view: ClusterView): Problem[] {
+export function workloadProblems(workload: KubeObject, view: ClusterView): StatusProblem[] {
   const pods = podsOfWorkload(workload, view.inventory);
   const missing = desiredReplicas(workload) - pods.length;
   const lacksReadyPods = readyPodCount(workload, view) < desiredReplicas(workload);
@@ -36,7 +36,10 @@ export function workloadProblems(workload: KubeObject, view: ClusterView): Probl
   return problems;
 }
 
-/** With `OnDelete`, a partition or a pause, old pods stay on purpose. */
+/**
+ * Whether a rolling update is in progress. With `OnDelete`, a partition or a pause, old pods stay on purpose, and don't
+ * count.
+ */
 export function isRollingOut(workload: KubeObject): boolean {
   const { spec, status } = workload;
   if (isStatusOutdated(workload)) return true;
@@ -69,7 +72,7 @@ export function jobState(job: KubeObject): 'complete' | 'failed' | 'suspended' |
  * Returns the problems of the pods of a Job that has not completed: those that can't start, or else the last one that
  * failed.
  */
-export function jobPodProblems(job: KubeObject, view: ClusterView): Problem[] {
+export function jobPodProblems(job: KubeObject, view: ClusterView): StatusProblem[] {
   const pods = view.ownedBy(job, 'Pod');
   const active = pods.filter((pod) => !hasEnded(pod) && !isBeingDeleted(pod));
   const stuck = active
@@ -84,31 +87,42 @@ export function jobPodProblems(job: KubeObject, view: ClusterView): Problem[] {
   return isRefused ? [objectProblem(job, creationCause(job, 'has no pod', view))] : [];
 }
 
-function findLastPodFailure(job: KubeObject, view: ClusterView): Problem | undefined {
+function findLastPodFailure(job: KubeObject, view: ClusterView): StatusProblem | undefined {
   const pod = view.ownedBy(job, 'Pod').find(({ status }) => status?.phase === 'Failed');
   return pod && objectProblem(pod, diagnosePod(pod, view));
 }
 
-/** Returns the problems of a Job that should have completed by now. `effect` says what is missing until then. */
-export function pendingJobProblems(job: KubeObject, view: ClusterView, effect: string = '', next?: string): Problem[] {
+/**
+ * Returns the problems of a Job that has failed, or should have completed by now. `effect` is a clause that says what
+ * is missing until it completes.
+ */
+export function failedOrPendingJobProblems(
+  job: KubeObject,
+  view: ClusterView,
+  effect: string = '',
+  nextStep?: string,
+): StatusProblem[] {
   const baseProblem = { state: 'at-risk', subjects: [`the Job ${objectNameOf(job).name}`] } as const;
   const podProblems = jobPodProblems(job, view);
   const failure = findCondition(job, 'Failed');
   if (failure?.status === 'True') {
-    return [{ ...baseProblem, text: `has failed (${failure.reason})${effect}`, next, isFinal: true }, ...podProblems];
+    return [
+      { ...baseProblem, text: `has failed (${failure.reason})${effect}`, next: nextStep, isFinal: true },
+      ...podProblems,
+    ];
   }
   const pending = { ...baseProblem, text: `has not completed${effect}` };
   const failed = findLastPodFailure(job, view);
   if (podProblems.length > 0 || failed) {
-    return [pending, ...(podProblems.length > 0 ? podProblems : [failed as Problem])];
+    return [pending, ...(podProblems.length > 0 ? podProblems : [failed as StatusProblem])];
   }
   const running = view.ownedBy(job, 'Pod').find(({ status }) => status?.phase === 'Running');
   return [{ ...pending, log: running && logSource(running, asMaps(running.spec.containers)[0]) }];
 }
 
-/** Returns the problems of a Job that may run for long. */
-export function longRunningJobProblems(job: KubeObject, view: ClusterView, next?: string): Problem[] {
+/** Returns the problems of a Job that may run for long: its failure or that of its pods, but not that it still runs. */
+export function longRunningJobProblems(job: KubeObject, view: ClusterView, nextStep?: string): StatusProblem[] {
   const state = jobState(job);
-  if (state === 'failed') return pendingJobProblems(job, view, '', next);
+  if (state === 'failed') return failedOrPendingJobProblems(job, view, '', nextStep);
   return state === 'running' ? jobPodProblems(job, view) : [];
 }

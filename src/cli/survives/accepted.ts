@@ -95,8 +95,8 @@ function parseAcceptedEntry(entry: unknown, place: string): AcceptedEntry {
 }
 
 /**
- * An entry accepts its verdict and better ones. `unknown` may be any verdict, so only an entry for `unknown` or for
- * lost data accepts it.
+ * Whether an entry accepts a finding of the system. It accepts its verdict and better ones. `unknown` may be any
+ * verdict, so only an entry for `unknown` or for lost data accepts it.
  */
 function acceptsFinding({ system, event, verdict }: Acceptance, report: SystemReport): boolean {
   const actual = report.events[event].verdict;

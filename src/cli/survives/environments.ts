@@ -22,7 +22,7 @@ export function surveyRepository(repository: Repository, assumesHealthy: boolean
   const reports = environments.map(({ name, objects }) => {
     const environment = environments.length > 1 ? name : undefined;
     const { systems, notJudged } = surveyManifests({ objects, notes: [] }, shared, assumesHealthy);
-    const followed = new Set(objects.filter((object) => asOwner(object)?.isFollowed).map(kindAndName));
+    const followed = new Set(objects.filter((object) => asOwner(object)?.isFullyRendered).map(kindAndName));
     return {
       systems: systems.map((system) => ({ ...system, environment })),
       external: readExternalSystems(objects).map((system) => ({ ...system, environment })),
@@ -31,10 +31,10 @@ export function surveyRepository(repository: Repository, assumesHealthy: boolean
         .map((one) => ({ ...one, environment })),
     };
   });
-  const skippedFiles = skipped.flatMap(({ file, line, reason, next }): NotJudged[] => {
-    if (next === undefined) return [];
+  const skippedFiles = skipped.flatMap(({ file, line, reason, nextStep }): NotJudged[] => {
+    if (nextStep === undefined) return [];
     const data = fileDataSign(relative(root, file), file) === 'likely' ? 'likely' : 'unknown';
-    return [{ name: file, reason, next, data, place: { file, line } }];
+    return [{ name: file, reason, next: nextStep, data, place: { file, line } }];
   });
   return {
     systems: reports.flatMap(({ systems }) => systems),
@@ -42,7 +42,7 @@ export function surveyRepository(repository: Repository, assumesHealthy: boolean
       compareSigns(a.data, b.data),
     ),
     external: reports.flatMap(({ external }) => external),
-    skipped: skipped.filter(({ next }) => next === undefined).map(({ file }) => file),
+    skipped: skipped.filter(({ nextStep }) => nextStep === undefined).map(({ file }) => file),
     notes,
   };
 }

@@ -19,7 +19,7 @@ export function formatAnnotations(result: SurvivesResult): string {
       (failures.get(keyOf(row.system)) ?? []).map(({ event }) => event),
     ),
   );
-  const notJudged = groupByReason(result.listed.filter(({ accepted }) => accepted === undefined))
+  const notJudged = groupByReason(result.listedNotJudged.filter(({ accepted }) => accepted === undefined))
     .flat()
     .map(({ name, reason, next, place }): GithubAnnotation => ({
       level: result.strict ? 'error' : 'warning',

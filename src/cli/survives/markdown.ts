@@ -82,8 +82,8 @@ function detailsSection(rows: readonly SystemRow[]): string {
   ].join('\n\n');
 }
 
-function notJudgedSection({ listed, unlistedCount }: SurvivesResult): string[] {
-  const items = groupByReason(listed).map(notJudgedItem);
+function notJudgedSection({ listedNotJudged, unlistedCount }: SurvivesResult): string[] {
+  const items = groupByReason(listedNotJudged).map(notJudgedItem);
   const lines = items.length > 0 ? [joinTruncated(items, (more) => `- and ${formatCount(more, 'more reason')}`)] : [];
   if (unlistedCount > 0) lines.push(`- ${describeUnlisted(unlistedCount)}; ${markdownCode('--all')} lists them`);
   return lines.length > 0 ? ['**Not judged**', lines.join('\n')] : [];

@@ -20,10 +20,10 @@ export interface SurvivesResult {
   /** The objects and files that were neither judged nor accepted. */
   readonly unreviewed: readonly NotJudged[];
   /** Whether there are required events, or `--strict`. */
-  readonly isGate: boolean;
+  readonly hasRequirements: boolean;
   readonly strict: boolean;
   /** The entries of `notJudged` that the outputs name. */
-  readonly listed: readonly NotJudged[];
+  readonly listedNotJudged: readonly NotJudged[];
   /** The number of the other entries, which have no sign of data. */
   readonly unlistedCount: number;
   readonly passed: boolean;
@@ -57,17 +57,29 @@ export function judgeInputs({
   const failures = unmetRequirements(report, required);
   const unreviewed = report.notJudged.filter((one) => one.accepted === undefined);
   const passed = failures.length === 0 && !(strict && unreviewed.length > 0);
-  const isGate = strict || required.size > 0;
+  const hasRequirements = strict || required.size > 0;
   const isListed = (one: NotJudged) => all || strict || one.data === 'likely' || one.accepted !== undefined;
-  const listed = report.notJudged.filter(isListed);
+  const listedNotJudged = report.notJudged.filter(isListed);
   const unlistedCount = new Set(report.notJudged.filter((one) => !isListed(one)).map(({ name }) => name)).size;
   const remarks = notesOfReadFiles(repository);
-  return { repository, report, failures, unreviewed, listed, unlistedCount, strict, isGate, passed, remarks, warnings };
+  return {
+    repository,
+    report,
+    failures,
+    unreviewed,
+    listedNotJudged,
+    unlistedCount,
+    strict,
+    hasRequirements,
+    passed,
+    remarks,
+    warnings,
+  };
 }
 
 /**
- * A repository may have only releases and other custom resources, and a program of this library only jobs. Other input
- * is a mistake.
+ * Whether an input without a data system still gets a report. A repository may have only releases and other custom
+ * resources, and a program of this library only jobs. Other input is a mistake.
  */
 function isWorthReporting({ environments, isRepository }: Repository, { notJudged }: Report): boolean {
   const objects = environments.flatMap((environment) => environment.objects);
@@ -76,13 +88,20 @@ function isWorthReporting({ environments, isRepository }: Repository, { notJudge
 }
 
 /** Returns the result in one line. */
-export function describeConclusion({ report, failures, unreviewed, isGate, strict, passed }: SurvivesResult): string {
+export function describeConclusion({
+  report,
+  failures,
+  unreviewed,
+  hasRequirements,
+  strict,
+  passed,
+}: SurvivesResult): string {
   const unreviewedCount = new Set(unreviewed.map(({ name }) => name)).size;
   const notJudgedText = `${unreviewedCount === 1 ? '1 object or file' : `${unreviewedCount} objects or files`} that may hold data ${unreviewedCount === 1 ? 'was' : 'were'} not judged`;
   const external = report.external?.length
     ? `; ${formatCount(report.external.length, 'external system')} not judged`
     : '';
-  if (!isGate) {
+  if (!hasRequirements) {
     return `${formatCount(report.systems.length, 'data system')}${external}${unreviewedCount > 0 ? `; ${notJudgedText}` : ''}`;
   }
   if (passed) {

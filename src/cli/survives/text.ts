@@ -45,13 +45,15 @@ export function formatText(
   const rows = systemRows(result.report.systems);
   return joinBlocks(
     [
-      result.report.systems.length + result.listed.length === 0 && !result.isGate ? [describeConclusion(result)] : [],
+      result.report.systems.length + result.listedNotJudged.length === 0 && !result.hasRequirements
+        ? [describeConclusion(result)]
+        : [],
       ...(whatIfs ? whatIfParagraphs(whatIfs) : [overviewLines(rows), ...groupByFindings(rows).map(detailLines)]),
       externalLines(result.report.external),
-      ...groupByReason(result.listed).map(notJudgedLines),
+      ...groupByReason(result.listedNotJudged).map(notJudgedLines),
       result.unlistedCount > 0 ? [`not judged: ${describeUnlisted(result.unlistedCount)}; --all lists them`] : [],
       ...remarkParagraphs(result),
-      result.isGate ? conclusionLines(result, acceptedFile) : [],
+      result.hasRequirements ? conclusionLines(result, acceptedFile) : [],
     ].filter((lines) => lines.length > 0),
   );
 }

@@ -38,11 +38,11 @@ export class Certificates {
   public static selfSigned(told: CertificateLifetime = {}): Certificates {
     const path = 'Certificates.selfSigned';
     const checked = resolveLifetime(told, path);
-    if (checked.valid >= CA_VALIDITY_MINUTES) {
+    if (checked.validMinutes >= CA_VALIDITY_MINUTES) {
       refuse({
         path,
         what: 'validFor',
-        got: `${checked.valid} minutes`,
+        got: `${checked.validMinutes} minutes`,
         expected: `less than the ${CA_VALIDITY_MINUTES} minutes (10 years) of the root`,
         change: 'write validFor: Duration.days(730)',
       });

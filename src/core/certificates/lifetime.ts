@@ -29,7 +29,7 @@ export interface CertificateLifetime {
 
 /** A lifetime that cert-manager accepts, in minutes. */
 export interface Lifetime {
-  readonly valid: number;
+  readonly validMinutes: number;
   readonly renewBefore: number;
 }
 
@@ -39,7 +39,7 @@ const MINUTES_PER_HOUR = 60;
 export const CA_VALIDITY_MINUTES = 10 * 365 * 24 * MINUTES_PER_HOUR;
 
 const DEFAULT_LIFETIME: Lifetime = {
-  valid: 2 * 365 * 24 * MINUTES_PER_HOUR,
+  validMinutes: 2 * 365 * 24 * MINUTES_PER_HOUR,
   // 12 months of support and two of maintenance: https://kubernetes.io/releases/patch-releases/#support-period
   renewBefore: 425 * 24 * MINUTES_PER_HOUR,
 };
@@ -47,21 +47,21 @@ const DEFAULT_LIFETIME: Lifetime = {
 /** Fills in defaults, and rejects values that cert-manager's webhook would reject. */
 export function resolveLifetime(options: CertificateLifetime, path: string): Lifetime {
   // The limits: https://cert-manager.io/docs/reference/api-docs/#cert-manager.io/v1.CertificateSpec
-  const valid =
+  const validMinutes =
     options.validFor === undefined
-      ? DEFAULT_LIFETIME.valid
+      ? DEFAULT_LIFETIME.validMinutes
       : checkWholeMinutes('validFor', options.validFor, MINUTES_PER_HOUR, path);
-  const renewBefore = renewBeforeMinutes(options, valid, path);
-  if (renewBefore >= valid) {
+  const renewBefore = renewBeforeMinutes(options, validMinutes, path);
+  if (renewBefore >= validMinutes) {
     refuse({
       path,
       what: 'renewBefore',
       got: `${renewBefore} minutes`,
-      expected: `less than the ${valid} minutes of validFor`,
+      expected: `less than the ${validMinutes} minutes of validFor`,
       change: 'shorten renewBefore, or lengthen validFor',
     });
   }
-  return { valid, renewBefore };
+  return { validMinutes, renewBefore };
 }
 
 function renewBeforeMinutes(options: CertificateLifetime, valid: number, path: string): number {

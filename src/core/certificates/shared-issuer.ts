@@ -23,7 +23,10 @@ export function warnOfSharedIssuer(path: string, { _issuer: issuer }: Certificat
   });
 }
 
-/** Synthesis can't read the scope from the CRD, but kinds name it: `AWSPCAClusterIssuer`, `ClusterOriginIssuer`. */
+/**
+ * Whether all namespaces can use an issuer of this kind. Synthesis can't read the scope from the CRD, but kinds name
+ * it: `AWSPCAClusterIssuer`, `ClusterOriginIssuer`.
+ */
 function isClusterIssuerKind(kind: string): boolean {
   return /cluster/i.test(kind);
 }

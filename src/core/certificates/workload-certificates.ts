@@ -25,7 +25,7 @@ const PRIVATE_KEY = { algorithm: 'ECDSA', encoding: 'PKCS8', size: 256 };
 
 interface WorkloadCertificatesProps {
   /** The workload's name: the first part of all object names. */
-  readonly workload: string;
+  readonly workloadName: string;
   readonly namespaceName: string;
   readonly certificates: Certificates;
   /** The certificates that are known when the workload is created. */
@@ -55,7 +55,10 @@ export class WorkloadCertificates extends Construct {
     this.node.addValidation({ validate: () => [...this.missingSecretErrors(), ...this.unusedSecretErrors()] });
   }
 
-  /** Adds a certificate. Users are declared after the workload. */
+  /**
+   * Adds a certificate, such as that of a user who is declared after the workload. With `forTls: false`, TLS rejects
+   * the certificate, so it can't be used to log in.
+   */
   public add(plan: CertificatePlan, { forTls } = { forTls: true }): void {
     const { certificates } = this.props;
     // a workload without certificates needs no root
@@ -63,11 +66,11 @@ export class WorkloadCertificates extends Construct {
     this.checkCertificate(plan);
     this.declared.push(plan);
     if (this.issuer) {
-      this.renderCertificate(plan.name, `${this.props.workload}-${plan.name}`, {
+      this.renderCertificate(plan.name, `${this.props.workloadName}-${plan.name}`, {
         ...(plan.combined && { additionalOutputFormats: [{ type: 'CombinedPEM' }] }),
         commonName: plan.commonName,
         ...(plan.dnsNames.length > 0 && { dnsNames: plan.dnsNames }),
-        duration: formatMinutes(this.props.certificates._lifetime.valid),
+        duration: formatMinutes(this.props.certificates._lifetime.validMinutes),
         issuerRef: this.issuer,
         ...(plan.keystorePassword !== undefined && {
           keystores: { jks: { create: true, password: plan.keystorePassword } },
@@ -88,11 +91,11 @@ export class WorkloadCertificates extends Construct {
 
   /** Renders a self-signed root, and the issuer that signs with it. */
   private renderRoot() {
-    const { workload, namespaceName, certificates } = this.props;
-    const name = `${workload}-ca`;
+    const { workloadName, namespaceName, certificates } = this.props;
+    const name = `${workloadName}-ca`;
     const secretName = `${name}-tls`;
     checkSubjectLength('common name of the root', name, this.node.scope!.node.path);
-    const selfSigned = this.renderIssuer('self-signed', `${workload}-self-signed`, { selfSigned: {} });
+    const selfSigned = this.renderIssuer('self-signed', `${workloadName}-self-signed`, { selfSigned: {} });
     this.renderCertificate('root', name, {
       commonName: name,
       duration: formatMinutes(CA_VALIDITY_MINUTES),
@@ -101,7 +104,7 @@ export class WorkloadCertificates extends Construct {
       // The key never changes: members that trust a root with a new key would reject those that still use the old one.
       privateKey: { ...PRIVATE_KEY, rotationPolicy: 'Never' },
       // A certificate that is signed just before the root is renewed expires before the root does.
-      renewBefore: formatMinutes(certificates._lifetime.valid),
+      renewBefore: formatMinutes(certificates._lifetime.validMinutes),
       secretName,
       subject: { organizations: [namespaceName] },
       usages: ['cert sign', 'crl sign'],
@@ -199,9 +202,10 @@ export class WorkloadCertificates extends Construct {
 }
 
 /**
- * Each part of a subject has at most 64 characters; cert-manager's webhook counts bytes.
- * https://www.rfc-editor.org/rfc/rfc5280#appendix-A.1 (ub-common-name, ub-organization-name,
- * ub-organizational-unit-name)
+ * Checks that a part of a subject has 1 to 64 bytes. The RFC limits characters, but cert-manager's webhook counts
+ * bytes.
+ * Source: ub-common-name, ub-organization-name and ub-organizational-unit-name in
+ * https://www.rfc-editor.org/rfc/rfc5280#appendix-A.1
  */
 function checkSubjectLength(what: string, value: string, path: string) {
   const bytes = Buffer.byteLength(value);
@@ -216,7 +220,10 @@ function checkSubjectLength(what: string, value: string, path: string) {
   }
 }
 
-/** Members connect to each other, so they are both servers and clients. */
+/**
+ * Returns the extended key usages of a certificate. One with DNS names belongs to members, which connect to each other
+ * and so are both servers and clients.
+ */
 function tlsUsages({ dnsNames }: CertificatePlan): string[] {
   return [...(dnsNames.length > 0 ? ['server auth'] : []), 'client auth'];
 }

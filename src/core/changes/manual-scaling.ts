@@ -4,13 +4,13 @@
  */
 export interface ManualScaling {
   /** The steps after new members have started. The text continues a sentence. */
-  readonly afterGrowth: string;
+  readonly stepsAfterScaleOut: string;
   /** The steps before members are removed. `ordinals` is a text such as `[3, 4]`. */
-  beforeRemoval(ordinals: string): string;
+  stepsBeforeScaleIn(ordinals: string): string;
   /** The condition for declaring members as empty. */
-  declared(members: string): string;
+  describeDeclaredEmpty(members: string): string;
   /** The effect of removing that declaration while the pods stay. */
-  undeclared(members: string): string;
+  describeDeclarationRemoved(members: string): string;
   /** The effect of removing members that were declared as empty. */
-  removed(members: string): string;
+  describeMembersRemoved(members: string): string;
 }

@@ -35,7 +35,7 @@ export interface DeclaredSystem {
    * The files of all ConfigMaps in the manifests that its pods mount, also of those that another system wrote for its
    * clients.
    */
-  readonly mounted?: Record<string, string>[];
+  readonly mountedFiles?: Record<string, string>[];
   /** The specs of custom resources, such as those of an operator that runs the system, by their kind. */
   readonly resources: Record<string, Fields>;
   /** The kind and the name of the issuer that signs its certificates. Undefined if cert-manager issues none. */

@@ -1,5 +1,5 @@
 /** The versions that a system's members run, from their manifests. */
-export interface Software {
+export interface SoftwareVersions {
   /** The version of the binaries. */
   readonly version: string;
   /** The version of the stored data and the protocol, if it is raised separately from the binaries. */
@@ -14,5 +14,7 @@ export interface UpgradeProblem {
   readonly change: string;
 }
 
-/** Checks an upgrade step between two versions of a system. */
-export type Transition = (from: Software, to: Software) => UpgradeProblem[];
+/**
+ * Returns the problems of an upgrade step between two versions of a system. The list is empty if the step is supported.
+ */
+export type UpgradeValidator = (from: SoftwareVersions, to: SoftwareVersions) => UpgradeProblem[];

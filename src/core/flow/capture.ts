@@ -25,7 +25,10 @@ export interface CaptureReader {
   readonly what: string;
   /** The name of its user. */
   readonly name: string;
-  /** Another value gives it a new position in the log, and drops the earlier one. */
+  /**
+   * A token that identifies the reader's position in the log. Another value creates a new position, and drops the
+   * earlier one.
+   */
   readonly run?: string;
   /** Names with their schema: `public.orders`. */
   readonly tables: string[];
@@ -52,14 +55,14 @@ export interface CaptureConnection {
   /** The name of the replication slot, and of the publication with the tables. */
   readonly slot: string;
   /** Whether standbys keep a copy of the slot. */
-  readonly followsPrimary: boolean;
+  readonly hasFailoverSlot: boolean;
   /** Whether the database is a replica of another site, which has no log to read until it is promoted. */
   readonly isReplica: boolean;
   /** The maximum size of the write-ahead log (WAL) that the server retains for the reader, in bytes. */
-  readonly keptBytes: number;
+  readonly maxRetainedWalBytes: number;
   /**
    * Returns a hint how to make the server retain this many bytes. Undefined if the limit depends on the size of its
    * volume.
    */
-  readonly keepMore?: (bytes: number) => string;
+  readonly suggestMoreRetention?: (bytes: number) => string;
 }

@@ -31,14 +31,18 @@ export function connectFlows(client: FlowClient, reads: ISource[] = [], writes: 
 }
 
 /** Returns the code for a source or sink that is written as an address, such as `s3://shop-lake/clicks`. */
-function suggestCodeForUrl({ stores }: FlowClient, given: unknown, type: 'Source' | 'Sink'): string | undefined {
+function suggestCodeForUrl(
+  { supportsStores }: FlowClient,
+  given: unknown,
+  type: 'Source' | 'Sink',
+): string | undefined {
   const [, scheme, bucket, account, folder] =
     /^(\w+):\/\/([\w.-]+)(?:@(\w+))?[^/]*\/*(.*?)\/*$/.exec(typeof given === 'string' ? given : '') ?? [];
   if (scheme === undefined) return undefined;
   const path = folder === '' ? '' : `, path: '${folder}'`;
-  if (stores && /^s3[an]?$/.test(scheme)) return `ObjectStore.s3({ bucket: '${bucket}'${path} })`;
-  if (stores && scheme === 'gs') return `ObjectStore.gcs({ bucket: '${bucket}'${path} })`;
-  if (stores && /^abfss?$/.test(scheme)) {
+  if (supportsStores && /^s3[an]?$/.test(scheme)) return `ObjectStore.s3({ bucket: '${bucket}'${path} })`;
+  if (supportsStores && scheme === 'gs') return `ObjectStore.gcs({ bucket: '${bucket}'${path} })`;
+  if (supportsStores && /^abfss?$/.test(scheme)) {
     return `ObjectStore.abfs({ account: '${account ?? '<account>'}', container: '${bucket}'${path}, clientId: '<client id>' })`;
   }
   return `${type}.external('${bucket}')`;

@@ -7,7 +7,7 @@ import { FlowClient, FlowConnection, SinkUse } from './flow-client';
 export interface ISource {
   /** A readable name. */
   readonly flowName: string;
-  /** @internal */
+  /** Gives a client read access, and returns the flow with the files that its pods mount. @internal */
   _connectSource(client: FlowClient): FlowConnection;
 }
 
@@ -18,6 +18,10 @@ export interface ISource {
 export interface ISink {
   /** A readable name. */
   readonly flowName: string;
-  /** `use`: the declared delivery capability. By default it follows from the client's delivery guarantee. @internal */
+  /**
+   * Gives a client write access, and returns the flow with the files that its pods mount.
+   * @param use the declared delivery capability. By default it follows from the client's delivery guarantee.
+   * @internal
+   */
   _connectSink(client: FlowClient, use?: SinkUse): FlowConnection;
 }

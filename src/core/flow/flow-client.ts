@@ -6,24 +6,24 @@ import type { StoreRequest } from '../store/store';
 /** How a system uses its sources and sinks, if that differs from the defaults. */
 export interface FlowOptions {
   /** The consumer group, which is also the prefix of transactional IDs. By default it is the client's name. */
-  readonly group?: string;
+  readonly consumerGroup?: string;
   /** Whether it creates topics whose names begin with the group and a hyphen. */
-  readonly internalTopics?: boolean;
+  readonly createsInternalTopics?: boolean;
   /**
    * The transaction timeout in seconds for sinks that declare none. By default it is the longest that the other system
    * allows.
    */
   readonly transactionSeconds?: number;
   /** Whether it can use object stores and shared volumes as sources and sinks. */
-  readonly stores?: boolean;
+  readonly supportsStores?: boolean;
   /**
    * The delivery capability with which it writes to a store, unless the sink declares one. By default, repeated records
    * appear more than once.
    */
-  readonly storeEnd?: FlowEnd;
+  readonly storeSinkCapability?: FlowEnd;
   /**
-   * The package below which a variant of its connector has the classes of the other system's client. It gets client
-   * properties for both variants.
+   * The Java package into which a shaded build of the system's connector relocates the client's classes. The workload
+   * gets client properties for both the plain and the shaded build.
    */
   readonly shadedPackage?: string;
 }
@@ -66,7 +66,7 @@ export interface SinkUse {
 export interface FlowConnection {
   readonly flow: FlowPlan;
   /** How many readers can share the work, such as the partitions of a topic; undefined if unknown. */
-  readonly pieces?: number;
+  readonly partitionCount?: number;
   /**
    * The cluster; undefined for an external source or sink. All connections of a client to one cluster have the same
    * object.

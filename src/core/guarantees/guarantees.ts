@@ -92,7 +92,7 @@ export function resolveGuarantees(guarantees: Guarantees = {}, path = 'guarantee
   };
 }
 
-/** Rounds down, so that the guarantee never becomes weaker. */
+/** Checks a duration, and returns its whole seconds. It rounds down, so that the guarantee never becomes weaker. */
 function floorToSeconds(path: string, what: string, duration: Duration): number {
   if (typeof duration.toSeconds !== 'function') {
     refuse({

@@ -1,15 +1,15 @@
 import { formatMessage } from './message';
 import { AcceptedRiskPlan, WorkloadPlan } from '../plan';
 import { GUARANTEES_CONTRADICTION } from './rules/guarantees-contradiction';
-import { Finding } from './rules/rule-definition';
+import { RuleViolation } from './rules/rule-definition';
 
 /** Whether a risk accepts a finding of its rule. */
-export function riskCoversFinding({ settings }: AcceptedRiskPlan, finding: Finding): boolean {
+export function riskCoversFinding({ settings }: AcceptedRiskPlan, finding: RuleViolation): boolean {
   return settings === undefined || settings.some((limit) => isAboutSetting(finding, limit));
 }
 
 /** Whether a finding is about a setting, or about a field below it. */
-export function isAboutSetting({ setting }: Finding, limit: string): boolean {
+export function isAboutSetting({ setting }: RuleViolation, limit: string): boolean {
   return setting === limit || ['.', '[', ':'].some((separator) => setting?.startsWith(limit + separator));
 }
 

@@ -5,11 +5,11 @@ import { riskCoversFinding, isAboutSetting, formatLimitedToCall } from './risk-l
 import { RULES } from './rules';
 import { AcceptedRiskPlan, Failure, WorkloadPlan } from '../plan';
 import { PLACEMENT_DOMAINS } from './rules/placement-domains';
-import { Finding, RuleDefinition } from './rules/rule-definition';
+import { RuleViolation, RuleDefinition } from './rules/rule-definition';
 import { formatEnumConstant } from './words';
 
 /** The result of the rules for a plan, as messages. */
-export interface Verdict {
+export interface PlanVerification {
   /** Violated rules without an accepted risk, and accepted risks for rules that don't exist. */
   readonly errors: string[];
   /** Accepted risks for rules that are not violated. */
@@ -23,7 +23,7 @@ export interface Verdict {
  * @param path the construct's path, for messages
  * @param rules the rules to check
  */
-export function verifyPlan(plan: WorkloadPlan, path: string, rules: RuleDefinition[] = RULES): Verdict {
+export function verifyPlan(plan: WorkloadPlan, path: string, rules: RuleDefinition[] = RULES): PlanVerification {
   const dangling = validateComponentReferences(plan, path);
   // The rules count the pods of the components that groups and budgets name, so these names must be correct.
   if (dangling.length > 0) {
@@ -50,7 +50,7 @@ export function verifyPlan(plan: WorkloadPlan, path: string, rules: RuleDefiniti
 }
 
 /** Returns a warning if a risk accepts no finding, or one for each of its limits that accepts none. */
-function unusedRiskWarnings(path: string, { rule, settings }: AcceptedRiskPlan, findings: Finding[]): string[] {
+function unusedRiskWarnings(path: string, { rule, settings }: AcceptedRiskPlan, findings: RuleViolation[]): string[] {
   const warning = (where: string) =>
     formatMessage({
       path,
@@ -75,7 +75,7 @@ function planForRule(rule: RuleDefinition, plan: WorkloadPlan, accepted: Readonl
     : { ...plan, promise: { ...plan.promise, survives: Failure.NODE } };
 }
 
-function formatViolation(path: string, id: string, { problem, setting }: Finding, change: string): string {
+function formatViolation(path: string, id: string, { problem, setting }: RuleViolation, change: string): string {
   const limit = setting === undefined ? '' : formatLimitedToCall([setting]);
   return formatMessage({
     path,

@@ -6,7 +6,7 @@ import { checkImage } from '../props/image';
 import { imageName, IMAGES } from '../props/known-images';
 
 /** The port in the exporter's examples, which is commonly used. */
-export const METRICS_PORT: PortPlan = { name: 'metrics', number: 9404, audience: Audience.MONITORING };
+export const JMX_EXPORTER_PORT: PortPlan = { name: 'metrics', number: 9404, audience: Audience.MONITORING };
 /** The path of the copied agent. Its folder is a separate volume. */
 export const AGENT_PATH = '/opt/jmx-exporter/agent.jar';
 
@@ -35,7 +35,10 @@ export const gauge = (name: string, bean: string, help: string, attribute = 'Val
   attribute,
   help,
 });
-/** The attribute Count of a meter only grows. Prometheus calculates rates from it. */
+/**
+ * Describes a counter. By default it reads the attribute Count of a meter, which only grows. Prometheus calculates
+ * rates from it.
+ */
 export const counter = (name: string, bean: string, help: string, attribute = 'Count'): ExportedMetric => ({
   name,
   type: 'COUNTER',
@@ -90,7 +93,7 @@ export function withJmxExporter(
   return {
     ...component,
     ...withoutUndefined({ command: setup.command }),
-    ports: [...ports, METRICS_PORT],
+    ports: [...ports, JMX_EXPORTER_PORT],
     environment: { ...environment, ...setup.environment },
     files: [...files, ...setup.files],
     borrowed: [jmxExporterAgent(workload, metrics)],
@@ -99,7 +102,7 @@ export function withJmxExporter(
 
 /** Returns the option of the JVM that starts the agent with a configuration file. */
 export function javaAgentOption(configurationPath: string): string {
-  return `-javaagent:${AGENT_PATH}=${METRICS_PORT.number}:${configurationPath}`;
+  return `-javaagent:${AGENT_PATH}=${JMX_EXPORTER_PORT.number}:${configurationPath}`;
 }
 
 /** Returns the exporter's agent, which an init container copies. */

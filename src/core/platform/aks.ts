@@ -58,8 +58,8 @@ export interface AksProps extends PlatformOptions {
 const SPOT_TAINT = { key: 'kubernetes.azure.com/scalesetpriority', value: 'spot', effect: 'NoSchedule' };
 
 /**
- * The safeguards reject Services with equal selectors. They give a container without a CPU limit 500 millicores, and a
- * pod that requests more is then invalid.
+ * The differences of AKS Automatic. Its Deployment Safeguards reject Services with equal selectors. They give a
+ * container without a CPU limit 500 millicores, and a pod that requests more is then invalid.
  * https://learn.microsoft.com/azure/aks/deployment-safeguards
  */
 const AUTOMATIC: Partial<PlatformFacts> = {
@@ -85,9 +85,9 @@ export function aksSite(props: AksProps): SitePlan {
     {
       path,
       platform: 'aks',
-      // The label's value is `<region>-<zone>`. For a node that is in no zone, it is the fault domain, `0`.
-      // https://learn.microsoft.com/azure/aks/reliability-zone-resiliency-recommendations (eastus2-1, eastus2-2,
-      // eastus2-3)
+      // The label's value is `<region>-<zone>`, such as `eastus2-1`. For a node that is in no zone, it is the fault
+      // domain, `0`.
+      // https://learn.microsoft.com/azure/aks/reliability-zone-resiliency-recommendations
       // https://cloud-provider-azure.sigs.k8s.io/topics/availability-zones/
       zones: zones.map((zone) => resolveZoneLabel(zone, region, path)),
       storageClass: props.storageClass ?? 'managed-csi-premium',
@@ -147,6 +147,7 @@ export function aksSite(props: AksProps): SitePlan {
   );
 }
 
+/** Returns the value of the zone label for a zone's number or full name: `eastus-1`. */
 function resolveZoneLabel(zone: string, region: string, path: string): string {
   if (registerIfToken(zone) || (registerIfToken(region) && !/^[1-9]$/.test(zone))) return zone;
   const number = zone.startsWith(`${region}-`) ? zone.slice(region.length + 1) : zone;

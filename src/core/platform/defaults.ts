@@ -44,8 +44,8 @@ export function resolvePlatformDefaults(
 }
 
 /**
- * Returns the props of a construct with the defaults of its platform. @throws if its variables from Secrets or its
- * mounts are not valid
+ * Returns the props of a construct with the defaults of its platform.
+ * @throws if the construct's variables from Secrets or its mounts are not valid
  */
 export function withPlatformDefaults<Props extends InheritedProps>(path: string, site: SitePlan, props: Props): Props {
   checkPodReferences(path, props.pods);

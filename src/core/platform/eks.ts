@@ -88,10 +88,11 @@ export function eksSite(props: EksProps): SitePlan {
       },
       // https://docs.aws.amazon.com/eks/latest/userguide/associate-service-account-role.html
       identityAnnotations: ['eks.amazonaws.com/role-arn'],
-      // Cluster autoscaler: 600 s by default. Managed node groups: 15 minutes for each node
-      // (https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html,
-      // .../managed-node-groups.html). Karpenter: the terminationGracePeriod of the NodePool, if set
-      // (https://karpenter.sh/docs/concepts/disruption/#terminationgraceperiod).
+      // Cluster autoscaler: 600 s by default. Managed node groups: 15 minutes for each node.
+      // https://docs.aws.amazon.com/eks/latest/userguide/managed-node-update-behavior.html
+      // https://docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html
+      // Karpenter: the terminationGracePeriod of the NodePool, if set.
+      // https://karpenter.sh/docs/concepts/disruption/#terminationgraceperiod
       drainSeconds: AUTOSCALER_DRAIN_SECONDS,
       // The label of managed node groups. They have no taint:
       // https://docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html#managed-node-group-capacity-types
@@ -130,6 +131,7 @@ function loadBalancerAnnotations(scheme: string): Record<string, string> {
   };
 }
 
+/** Returns the value of the zone label for a zone's letter or full name: `us-east-1a`. */
 function resolveZoneLabel(zone: string, region: string, path: string): string {
   const name = /^[a-z]$/.test(zone) ? `${region}${zone}` : zone;
   if (registerIfToken(zone) || registerIfToken(region)) return name;

@@ -93,8 +93,6 @@ export function gkeSite(props: GkeProps): SitePlan {
       // Scale-down: 10 minutes. Node upgrade: one hour.
       // https://cloud.google.com/kubernetes-engine/docs/how-to/extended-duration-pods (about GKE-initiated eviction)
       drainSeconds: AUTOSCALER_DRAIN_SECONDS,
-      // Load balancers are public by default.
-      // https://cloud.google.com/kubernetes-engine/docs/concepts/service-load-balancer-parameters
       // All spot nodes have the label. The taint is used by pools that keep other pods away:
       // https://cloud.google.com/kubernetes-engine/docs/how-to/spot-vms
       // Of the 30 seconds notice, the last 15 are reserved for system pods:
@@ -120,6 +118,8 @@ export function gkeSite(props: GkeProps): SitePlan {
           topologyLabel: 'cloud.google.com/gke-tpu-topology',
         },
       ],
+      // Load balancers are public by default.
+      // https://cloud.google.com/kubernetes-engine/docs/concepts/service-load-balancer-parameters
       loadBalancers: { internalAnnotations: { 'networking.gke.io/load-balancer-type': 'Internal' } },
       ...(autopilot && AUTOPILOT),
     },
@@ -127,6 +127,7 @@ export function gkeSite(props: GkeProps): SitePlan {
   );
 }
 
+/** Returns the value of the zone label for a zone's letter or full name: `us-central1-a`. */
 function resolveZoneLabel(zone: string, region: string, path: string): string {
   const name = /^[a-z]$/.test(zone) ? `${region}-${zone}` : zone;
   if (registerIfToken(zone) || registerIfToken(region)) return name;

@@ -27,8 +27,8 @@ const MESH_OPT_OUT: Record<ServiceMesh, PodPlan> = {
 };
 
 /**
- * Validates the options. With a mesh, the result has the platform's additions to all pods together with those for the
- * mesh.
+ * Checks the network options of a platform, and returns them for its plan. With a mesh, `pods` has the platform's
+ * additions to all pods together with those that leave the mesh.
  */
 export function resolveNetworkOptions(
   path: string,

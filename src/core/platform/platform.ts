@@ -97,9 +97,9 @@ export class Platform {
     return owner && platformByScope.get(owner);
   }
 
-  private readonly apps = new WeakSet<IConstruct>();
+  private readonly appliedApps = new WeakSet<IConstruct>();
 
-  private constructor(private readonly plan: SitePlan) {}
+  private constructor(private readonly site: SitePlan) {}
 
   /**
    * Sets the platform of a construct and of all constructs that are created below it later.
@@ -113,8 +113,8 @@ export class Platform {
       refuse({
         path: scope.node.path || 'app',
         what: 'platform',
-        got: `a second platform, ${this.plan.platform}`,
-        expected: `only one for each construct, which already has ${other.plan.platform}`,
+        got: `a second platform, ${this.site.platform}`,
+        expected: `only one for each construct, which already has ${other.site.platform}`,
         change: 'apply each platform to a separate chart',
       });
     }
@@ -130,13 +130,13 @@ export class Platform {
     }
     platformByScope.set(scope, this);
     const { root } = scope.node;
-    if (this.plan.images && !this.apps.has(root)) warnOfUnusedReplacements(root, 'Platform', this.plan.images);
-    this.apps.add(root);
+    if (this.site.images && !this.appliedApps.has(root)) warnOfUnusedReplacements(root, 'Platform', this.site.images);
+    this.appliedApps.add(root);
   }
 
   /** Returns the platform as plain data, for plans. */
   public toSite(): SitePlan {
-    return { ...this.plan, zones: [...this.plan.zones] };
+    return { ...this.site, zones: [...this.site.zones] };
   }
 }
 

@@ -116,9 +116,9 @@ export class CheckedCalls {
     } catch (error) {
       throw errorWithAllMistakes(this.library, call, [], error);
     }
-    for (const { got, expected, change, ignored, ...wrong } of validateArgumentTypes(this.library, call)) {
+    for (const { got, expected, change, isIgnored, ...wrong } of validateArgumentTypes(this.library, call)) {
       // the construct that gets an application refuses its version
-      if (!ignored || (wrong.what === 'version' && DECLARATION_EXAMPLES[call.type])) continue;
+      if (!isIgnored || (wrong.what === 'version' && DECLARATION_EXAMPLES[call.type])) continue;
       const what = prefixWithMethod(call, wrong.what);
       const problem = `${got} has no effect here, because the library reads ${expected}`;
       this.warnOnce({ path: call.path, what, problem, change }, `${call.type}: ${what}: ${got}`);
@@ -172,12 +172,16 @@ export class CheckedCalls {
   }
 }
 
-function describeMisnamedProp(library: Library, { at, value, type }: UnknownName, intendedPath: readonly string[]) {
+function describeMisnamedProp(
+  library: Library,
+  { at, value, intendedType }: UnknownName,
+  intendedPath: readonly string[],
+) {
   const [name] = intendedPath.slice(-1);
   const code =
     typeof value === 'object'
       ? formatAbbreviated(value)
-      : (coerceToCode(library, type!, value) ?? formatAbbreviated(value));
+      : (coerceToCode(library, intendedType!, value) ?? formatAbbreviated(value));
   const misspelled =
     intendedPath.length === at.length && at.slice(0, -1).every((level, i) => level === intendedPath[i]);
   return misspelled

@@ -17,7 +17,7 @@ interface DeclarationExample {
   /** Examples for the required props of the class's constructor and factories. */
   readonly examples: PropsCode;
   /** The construct that takes the result of the class's factories, and its prop. */
-  readonly usedBy?: { readonly construct: string; readonly prop: string };
+  readonly passedTo?: { readonly construct: string; readonly prop: string };
   /** Returns the optional props without which the rules or the engine would refuse the user's props. */
   extraProps?(props: Props, findFactory: (prop: string) => FactoryResult | undefined): PropsCode;
   /** Returns the props whose values the system refuses, with the nearest valid ones. */
@@ -44,7 +44,9 @@ export function existingClusterExtraProps({ plaintext, admin }: Props): PropsCod
   };
 }
 
-/** Fewer than three members have no majority after a failure. */
+/**
+ * Returns the lower guarantees that a small cluster needs. Fewer than three members have no majority after a failure.
+ */
 function clusterExtraProps({ replicas = 3 }: Props): PropsCode {
   if (Number(replicas) === 1) return NO_FAILURE;
   return Number(replicas) === 2 ? { ...NO_FAILURE, 'guarantees.servesDuringMaintenance': 'false' } : {};
@@ -137,9 +139,9 @@ export const DECLARATION_EXAMPLES: Readonly<Record<string, DeclarationExample>> 
       script: "'/opt/flink/usrlib/job.py'",
       statements: "'INSERT INTO totals SELECT * FROM orders'",
     },
-    usedBy: APPLICATION,
+    passedTo: APPLICATION,
   },
-  KafkaStreamsApplication: { examples: { image: IMAGE }, usedBy: APPLICATION },
+  KafkaStreamsApplication: { examples: { image: IMAGE }, passedTo: APPLICATION },
   SparkApplication: {
     examples: {
       image: IMAGE,
@@ -147,9 +149,9 @@ export const DECLARATION_EXAMPLES: Readonly<Record<string, DeclarationExample>> 
       entryClass: "'com.example.Job'",
       file: "'local:///app/main.py'",
     },
-    usedBy: APPLICATION,
+    passedTo: APPLICATION,
   },
-  Jax: { examples: { nodes: '1' }, usedBy: FRAMEWORK },
-  PyTorch: { examples: { nodes: '1' }, usedBy: FRAMEWORK },
-  TensorFlow: { examples: { workers: '1', parameterServers: '1' }, usedBy: FRAMEWORK },
+  Jax: { examples: { nodes: '1' }, passedTo: FRAMEWORK },
+  PyTorch: { examples: { nodes: '1' }, passedTo: FRAMEWORK },
+  TensorFlow: { examples: { workers: '1', parameterServers: '1' }, passedTo: FRAMEWORK },
 };

@@ -25,7 +25,7 @@ const PACKAGE_BY_IMPORT: Readonly<Record<string, string>> = {
 export function suggestDeclaration(library: Library, call: Invocation): string | undefined {
   const example = DECLARATION_EXAMPLES[call.type];
   if (example === undefined) return undefined;
-  if (example.usedBy !== undefined) return suggestDeclaration(library, enclosingConstructCall(library, call));
+  if (example.passedTo !== undefined) return suggestDeclaration(library, enclosingConstructCall(library, call));
   const [scope, id] = call.args;
   const chart = findChartOfScope(scope);
   const lines = propCodeLines(library, call).map((line) => `  ${line}${line.startsWith('/*') ? '' : ','}`);
@@ -45,7 +45,7 @@ export function enclosingConstructCall(
   factory: Invocation,
   [scope, id, props]: unknown[] = [],
 ): Invocation {
-  const { construct, prop } = DECLARATION_EXAMPLES[factory.type].usedBy!;
+  const { construct, prop } = DECLARATION_EXAMPLES[factory.type].passedTo!;
   const result = new (class Result {})();
   library.origins.set(result, factory);
   return {

@@ -31,7 +31,8 @@ export function errorWithAllMistakes(library: Library, call: Call, misnamed: Pro
   const hinted = withHintedValue(library, call, thrown);
   const count = misnamed.length + wrong.length + namespace.length;
   const needsMore =
-    isDeclaration && (DECLARATION_EXAMPLES[call.type].usedBy !== undefined || neededProps(library, hinted).length > 0);
+    isDeclaration &&
+    (DECLARATION_EXAMPLES[call.type].passedTo !== undefined || neededProps(library, hinted).length > 0);
   if (count === 0 && !(needsMore && hinted !== call)) return thrown;
 
   const isSingle = count === 1 && missing.length + namespace.length === 0 && !needsMore;

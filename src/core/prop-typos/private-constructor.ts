@@ -9,7 +9,7 @@ import { formatMessage } from '../guarantees/message';
 /** Returns the message for a call of a private constructor, which only programs without type checks can make. */
 export function privateConstructorMessage(library: Library, call: Call): string {
   const { path, type, args } = call;
-  const usedBy = DECLARATION_EXAMPLES[type]?.usedBy;
+  const usedBy = DECLARATION_EXAMPLES[type]?.passedTo;
   const problem = Construct.isConstruct(args[0])
     ? `${type} is not a construct and its constructor is private, so this call creates no Kubernetes objects`
     : 'this constructor is private, and a later release may change it';

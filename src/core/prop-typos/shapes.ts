@@ -17,6 +17,7 @@ export interface Shapes {
 }
 
 interface TypeShape {
+  /** The signature of the constructor. Undefined if programs can't call one. */
   readonly constructs?: CallShape;
   readonly statics: Record<string, CallShape>;
   readonly methods: Record<string, CallShape>;

@@ -15,7 +15,7 @@ export interface UnknownName {
   /** The prop that was meant, if there is no doubt. */
   readonly intendedPath?: readonly string[];
   /** The type of that prop. */
-  readonly type?: string;
+  readonly intendedType?: string;
   /** Other possible corrections in the form of code, the likeliest first: `addTopic(..., { partitions })`. */
   readonly suggestions: (library: Library) => readonly string[];
 }
@@ -46,7 +46,7 @@ export function findUnknownNames(shapes: Shapes, type: string, struct: string, d
       at: [...level.at, name],
       value,
       intendedPath: intended?.at,
-      type: intended?.type,
+      intendedType: intended?.type,
       suggestions: (library) => {
         const familiar = findFamiliarName(level.struct, name, value);
         if (familiar) {

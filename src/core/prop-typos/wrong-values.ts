@@ -13,7 +13,7 @@ export interface WrongValue {
   readonly expected: string;
   readonly change: string;
   /** Whether the library reads the members of an object there, so that it ignores the value if nothing fails. */
-  readonly ignored: boolean;
+  readonly isIgnored: boolean;
   /** Whether it is a required prop without a value. */
   readonly isMissing: boolean;
   /** Whether the fix has the user's value, or says why that is not possible. */
@@ -48,7 +48,7 @@ export function validateArgumentTypes(library: Library, { shape, args, callee }:
         what: isArgument ? parameter : mismatch.at.join('.'),
         got: formatWithType(mismatch.value),
         ...suggestFix(library, mismatch, formatHint),
-        ignored: isGiven && !isPrimitive(shapes, mismatch.type) && !mismatch.type.endsWith('[]'),
+        isIgnored: isGiven && !isPrimitive(shapes, mismatch.type) && !mismatch.type.endsWith('[]'),
         isMissing: mismatch.value === undefined && !isArgument,
       };
     });

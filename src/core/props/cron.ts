@@ -15,7 +15,7 @@ export interface CalendarCron {
   /**
    * Whether a date needs to match only its day of the month or its day of the week, which is so if both are restricted.
    */
-  readonly eitherDay: boolean;
+  readonly matchesEitherDay: boolean;
 }
 
 /** A schedule such as `@every 90m`, which counts from the previous start. */
@@ -73,7 +73,7 @@ export function parseCron(schedule: string): CalendarCron | IntervalCron | undef
   if (fields.length !== FIELDS.length) return undefined;
   const [minutes, hours, days, months, weekdays] = fields.map((field, index) => parseField(field, FIELDS[index]));
   if (!minutes || !hours || !days || !months || !weekdays) return undefined;
-  return { minutes, hours, days, months, weekdays, eitherDay: restrictsBothDays(fields) };
+  return { minutes, hours, days, months, weekdays, matchesEitherDay: restrictsBothDays(fields) };
 }
 
 /** Whether a schedule counts from the previous start. */
@@ -127,7 +127,7 @@ function parseField(text: string, field: Field): number[] | undefined {
   return values.size === 0 ? undefined : [...values].sort((a, b) => a - b);
 }
 
-/** Returns NaN for a text that is neither a number nor a name. */
+/** Parses a number or a name such as `mon` in a field. Returns NaN for other texts. */
 function parseValue(text: string, { lowest, names = [] }: Field): number {
   if (/^\+?\d+$/.test(text)) return Number(text);
   const index = names.indexOf(text.toLowerCase());

@@ -55,8 +55,8 @@ interface DecidedWorkload {
 }
 
 /**
- * Adds the ConfigMap for `cdk8s-data decide` to a workload. @throws if the options are not valid, or contradict the
- * declaration
+ * Adds the ConfigMap for `cdk8s-data decide` to a workload.
+ * @throws if the options are not valid, or contradict the declaration
  */
 export function declareDecision(scope: Construct, options: DecisionOptions, workload: DecidedWorkload): void {
   const { path } = scope.node;
@@ -138,7 +138,7 @@ function decisionAnswers(options: DecisionOptions, { plan, replicas, needs }: De
   return Object.fromEntries(Object.entries(withoutUndefined(answers)).map(([name, value]) => [name, String(value)]));
 }
 
-/** Programs without type checks can pass any value. */
+/** Checks the type of each option in `decision`, because programs without type checks can pass any value. */
 function checkOptions(path: string, options: DecisionOptions): void {
   const check = (what: string, value: unknown, valid: boolean, expected: string, example: string) => {
     if (value !== undefined && !valid) {

@@ -139,7 +139,7 @@ function cpuCode(text: string): string | undefined {
   return `Cpu.millis(${Math.round(Number(amount) * (unit === 'm' ? 1 : 1000))})`;
 }
 
-/** Takes the name of a bucket, or an address such as `s3://shop/backups`. */
+/** Returns the code of an `ObjectStore` for the name of a bucket, or for an address such as `s3://shop/backups`. */
 function bucketCode(text: string): string | undefined {
   const [, scheme, bucket, path] = /^(?:(s3[ap]?|gs):\/\/)?([a-z0-9][a-z0-9.-]+)(?:\/+(.*?)\/*)?$/.exec(text) ?? [];
   if (bucket === undefined) return undefined;

@@ -15,12 +15,12 @@ import { PodPlan } from '../plan';
 interface ListFormat {
   readonly field: 'addedInitContainers' | 'addedVolumes' | 'addedVolumeMounts';
   /** The field that must be unique in the list. */
-  readonly key: string;
+  readonly uniqueKey: string;
   readonly isValid: (item: Fields) => boolean;
   readonly expected: string;
   readonly example: string;
   /** Another field that the example needs. */
-  readonly needs?: string;
+  readonly exampleAlsoNeeds?: string;
 }
 
 const NAME_REQUIREMENT = 'a name of up to 63 lower case letters, digits and hyphens';
@@ -32,14 +32,14 @@ const isText = (text: unknown) => typeof text === 'string' && text !== '';
 const LIST_FORMATS: ListFormat[] = [
   {
     field: 'addedInitContainers',
-    key: 'name',
+    uniqueKey: 'name',
     isValid: ({ name, image }) => isName(name) && isText(image),
     expected: `a list of containers, each with ${NAME_REQUIREMENT}, and an image`,
     example: "{ name: 'sql-proxy', image: 'registry.example.com/sql-proxy:2', restartPolicy: 'Always' }",
   },
   {
     field: 'addedVolumes',
-    key: 'name',
+    uniqueKey: 'name',
     isValid: (volume) =>
       isName(volume.name) && volumeTypes(volume).length === 1 && isMap(volume[volumeTypes(volume)[0]]),
     expected: `a list of volumes, each with ${NAME_REQUIREMENT}, and one source`,
@@ -47,11 +47,11 @@ const LIST_FORMATS: ListFormat[] = [
   },
   {
     field: 'addedVolumeMounts',
-    key: 'mountPath',
+    uniqueKey: 'mountPath',
     isValid: ({ name, mountPath }) => isName(name) && isText(mountPath) && mountPath.startsWith('/'),
     expected: 'a list of mounts, each with the name of a volume and an absolute mountPath',
     example: "{ name: 'scratch', mountPath: '/mnt/scratch' }",
-    needs: "addedVolumes: [{ name: 'scratch', emptyDir: {} }]",
+    exampleAlsoNeeds: "addedVolumes: [{ name: 'scratch', emptyDir: {} }]",
   },
 ];
 
@@ -70,17 +70,17 @@ export function checkPodSpecFields(path: string, pods: PodPlan): void {
 }
 
 function checkList(path: string, list: Fields[], format: ListFormat): void {
-  const { field, key, isValid, expected, example, needs } = format;
+  const { field, uniqueKey, isValid, expected, example, exampleAlsoNeeds } = format;
   const what = `pods.${field}`;
-  const change = `write ${field}: [${example}]${needs ? `, ${needs}` : ''}`;
+  const change = `write ${field}: [${example}]${exampleAlsoNeeds ? `, ${exampleAlsoNeeds}` : ''}`;
   if (!Array.isArray(list)) refuse({ path, what, got: formatValue(list), expected, change });
   const keys = new Set<string>();
   for (const item of list) {
     if (!isMap(item) || !isValid(item)) refuse({ path, what, got: formatValue(item), expected, change });
-    if (keys.has(item[key])) {
-      refuse({ path, what, problem: `pods declares ${item[key]} twice`, change: 'remove one of them' });
+    if (keys.has(item[uniqueKey])) {
+      refuse({ path, what, problem: `pods declares ${item[uniqueKey]} twice`, change: 'remove one of them' });
     }
-    keys.add(item[key]);
+    keys.add(item[uniqueKey]);
   }
 }
 

@@ -14,6 +14,7 @@ const LABEL_KEY =
 const LABEL_VALUE = /^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$/;
 const TAINT_EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
+/** Returns a function that throws the error for an invalid value of a construct's prop. */
 function checker(path: string) {
   return (what: string, got: unknown, isValid: boolean, expected: string): void => {
     if (!isValid) refuse({ path, what, got: `'${got}'`, expected, change: 'use a valid value' });

@@ -31,7 +31,7 @@ function resolveStartTimes(path: string, what: string, schedule: string): Calend
   }
   if ('everySeconds' in cron) return cron;
   const times = cron.hours.flatMap((hour) => cron.minutes.map((minute) => hour * 3600 + minute * 60));
-  const key = [cron.days, cron.months, cron.weekdays, cron.eitherDay].join(' ');
+  const key = [cron.days, cron.months, cron.weekdays, cron.matchesEitherDay].join(' ');
   const dates = datesCache.get(key) ?? matchingDates(cron);
   datesCache.set(key, dates);
   if (dates.length === 0) {
@@ -58,17 +58,20 @@ function suggestCronSyntax(what: string, input: string): string {
   return what === 'schedule' ? `${change}, timeZone: '${timeZone}'` : `${change}, with its hours converted to UTC`;
 }
 
-/** Other crons take a 7 for Sunday, also at the end of a range. */
+/** Rewrites Sunday in the weekday field as 0. Other cron dialects take a 7 for it, also at the end of a range. */
 function withSundayAsZero(weekdays: string): string {
   return weekdays.replace(/-(7|sun)(?=,|$)/i, '-6,0').replace(/(?<=[ ,])7(?=,|$)/, '0');
 }
 
-function matchingDates({ days, months, weekdays, eitherDay }: CalendarCron): number[] {
+function matchingDates({ days, months, weekdays, matchesEitherDay }: CalendarCron): number[] {
   const dates: number[] = [];
   for (let day = 0; day < DAYS_OF_CYCLE + 366; day++) {
     const date = new Date(day * SECONDS_PER_DAY * 1000);
     const matches = [days.includes(date.getUTCDate()), weekdays.includes(date.getUTCDay())];
-    if (months.includes(date.getUTCMonth() + 1) && (eitherDay ? matches.includes(true) : !matches.includes(false))) {
+    if (
+      months.includes(date.getUTCMonth() + 1) &&
+      (matchesEitherDay ? matches.includes(true) : !matches.includes(false))
+    ) {
       dates.push(day);
     }
   }
@@ -160,7 +163,10 @@ const ZONES_WITHOUT_AREA = `
   .trim()
   .split(/\s+/);
 
-/** JavaScript also accepts offsets, abbreviations such as PST, and names in lower case. Kubernetes does not. */
+/**
+ * Whether Kubernetes accepts the name of a time zone. JavaScript also accepts offsets, abbreviations such as PST, and
+ * names in lower case.
+ */
 function isTimeZone(name: string): boolean {
   if (ZONES_WITHOUT_AREA.includes(name)) return true;
   const canonical = /^[A-Z][A-Za-z]+(\/[A-Z][\w+-]*)+$/.test(name) ? canonicalZone(name) : undefined;

@@ -73,7 +73,10 @@ function resolveTokensInData(scope: Construct, data: any): any {
   );
 }
 
-/** Tries the declared values in the text, then its single tokens, and then the whole text. */
+/**
+ * Returns a text with the values of its tokens. It passes the resolvers the declared values in the text, then the
+ * single tokens, and then the whole text.
+ */
 function resolveTokensInText(scope: Construct, original: string): string {
   const failures = new Map<string, unknown>();
   const tryResolve = (part: string) => {
@@ -95,7 +98,10 @@ function resolveTokensInText(scope: Construct, original: string): string {
   return text;
 }
 
-/** @throws the error of a resolver that has no output for the value */
+/**
+ * Returns the result of the app's resolvers for a value, and caches it. Warns if the value is not deployed yet.
+ * @throws the error of a resolver that has no output for the value
+ */
 function resolveCached(scope: Construct, value: string): string {
   const cache = resolverCacheOf(scope.node.root);
   if (!cache.has(value)) {

@@ -9,13 +9,13 @@ export interface SupportedVersions {
    * Releases with which hints complete a version such as `4.3`. The last one is suggested if the user has typed no
    * number.
    */
-  readonly suggested: readonly string[];
+  readonly suggestedReleases: readonly string[];
   /** The oldest accepted version. Each version must have as many numbers. */
   readonly oldest: string;
   /** The numbers of a version in words. By default they are `major.minor.patch`. */
   readonly form?: string;
   /** The reason why older versions are refused, and the fix. */
-  readonly older: { readonly because: string; readonly change: string };
+  readonly tooOldError: { readonly because: string; readonly change: string };
 }
 
 /** Returns the numbers of a version: [4, 3, 1] for `4.3.1`. */
@@ -70,8 +70,8 @@ export function completeVersion(input: unknown, known: readonly string[], length
  * @throws if that version is too old
  */
 export function versionCode(input: unknown, supported: SupportedVersions): string {
-  const { factory, suggested, oldest } = supported;
-  const version = completeVersion(input, suggested, versionNumbers(oldest).length) ?? suggested.at(-1)!;
+  const { factory, suggestedReleases, oldest } = supported;
+  const version = completeVersion(input, suggestedReleases, versionNumbers(oldest).length) ?? suggestedReleases.at(-1)!;
   checkMinVersion(version, input, supported);
   return `${factory}('${version}')`;
 }
@@ -100,9 +100,13 @@ export function resolveVersion(input: string, supported: SupportedVersions): str
   return version;
 }
 
-function checkMinVersion(version: string, input: unknown, { factory: path, oldest, older }: SupportedVersions): void {
+function checkMinVersion(
+  version: string,
+  input: unknown,
+  { factory: path, oldest, tooOldError }: SupportedVersions,
+): void {
   // the patch is missing in versions with two numbers
   if (!(compareVersions(version, oldest) < 0)) return;
-  const expected = `${oldest} or later, because ${older.because}`;
-  refuse({ path, what: 'version', got: formatValue(input), expected, change: older.change });
+  const expected = `${oldest} or later, because ${tooOldError.because}`;
+  refuse({ path, what: 'version', got: formatValue(input), expected, change: tooOldError.change });
 }

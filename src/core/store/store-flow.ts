@@ -12,6 +12,6 @@ export function storeSource(name: string, store: StoreRequest): FlowConnection {
  * that it does.
  */
 export function storeSink(name: string, store: StoreRequest, client: FlowClient, declared?: SinkUse): FlowConnection {
-  const use = declared ?? { end: client.storeEnd ?? FlowEnd.PLAIN };
+  const use = declared ?? { end: client.storeSinkCapability ?? FlowEnd.PLAIN };
   return { flow: { name, direction: FlowDirection.OUT, ...use }, store, secrets: [], configs: [] };
 }

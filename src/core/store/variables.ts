@@ -28,8 +28,8 @@ export function sdkVariables({ kind, region, endpoint, account }: ObjectStoreReq
 }
 
 /**
- * The AWS SDKs have no variable for the KMS key, so a program that uses them passes it on. The first two variables are
- * those of Apache Arrow's object_store. The third is for s3fs:
+ * Returns the variables with the KMS key for uploads. The AWS SDKs read no such variable, so a program that uses them
+ * must pass the key on. The first two variables are those of Apache Arrow's object_store. The third is for s3fs:
  * https://filesystem-spec.readthedocs.io/en/latest/features.html#configuration
  */
 export function kmsVariables(key: string | undefined): Record<string, string> {

@@ -65,7 +65,7 @@ export class CertManager extends Construct implements IInstalledOperator {
         'cert-manager-webhook': { replicas: request.replicas, resources: resources.webhook },
         'cert-manager-cainjector': { replicas: request.replicas, resources: resources.cainjector },
       },
-      values: (inherited) => certManagerValues(request, { ...props, ...inherited }, id, resources),
+      chartValues: (inherited) => certManagerValues(request, { ...props, ...inherited }, id, resources),
     }));
     const { instance, definitions } = this.installation;
     this.version = instance.version;

@@ -8,11 +8,11 @@ import { CatalogueEntry } from '../vendor/entry';
  */
 export const CERT_MANAGER: CatalogueEntry = {
   name: 'cert-manager',
-  construct: 'CertManager',
+  constructName: 'CertManager',
   sources: [
     {
       since: '1.20.0',
-      manifests: 'https://github.com/cert-manager/cert-manager/releases/download/v{version}/cert-manager.yaml',
+      manifestsUrl: 'https://github.com/cert-manager/cert-manager/releases/download/v{version}/cert-manager.yaml',
       minKubernetesMinor: 22,
     },
   ],
@@ -20,9 +20,9 @@ export const CERT_MANAGER: CatalogueEntry = {
     repository: 'oci://quay.io/jetstack/charts',
     name: 'cert-manager',
     versionPrefix: 'v',
-    resources: ['resources', 'webhook.resources', 'cainjector.resources', 'startupapicheck.resources'],
+    resourcePaths: ['resources', 'webhook.resources', 'cainjector.resources', 'startupapicheck.resources'],
   },
-  definitions: [
+  crdNames: [
     'certificaterequests.cert-manager.io',
     'certificates.cert-manager.io',
     'challenges.acme.cert-manager.io',
@@ -30,7 +30,7 @@ export const CERT_MANAGER: CatalogueEntry = {
     'issuers.cert-manager.io',
     'orders.acme.cert-manager.io',
   ],
-  writtenAs: { 'certificates.cert-manager.io': 'v1', 'issuers.cert-manager.io': 'v1' },
+  apiVersionByCrd: { 'certificates.cert-manager.io': 'v1', 'issuers.cert-manager.io': 'v1' },
   // by default the leader is elected in kube-system, to which managed clusters may deny access
   namespaces: ['cert-manager', 'kube-system'],
   namespaceArguments: ['--leader-election-namespace'],
@@ -57,9 +57,9 @@ export const CERT_MANAGER: CatalogueEntry = {
       deployments: ['cert-manager', 'cert-manager-cainjector', 'cert-manager-webhook'],
     },
   ],
-  deleting: [
+  deletionEffects: [
     'a CRD: every Certificate and Issuer is deleted; Secrets stay unless cert-manager runs with --enable-certificate-owner-ref',
     'only the webhook server: no resource of cert-manager can be created or changed',
   ],
-  proven: ['1.21.1'],
+  testedVersions: ['1.21.1'],
 };

@@ -23,6 +23,7 @@ import {
 /** An operator: its name for messages, the tasks that it does itself, and how it represents later declarations. */
 export interface OperatorBehavior {
   readonly name: string;
+  /** The duties that the operator performs itself. Tasks with one of them get no Job. */
   readonly duties: readonly Duty[];
   /** Whether tasks with other duties become Jobs beside the custom resources. Otherwise they are refused. */
   readonly allowsJobs?: boolean;
@@ -53,7 +54,7 @@ export class CustomWorkload implements Rendering {
   private readonly rendered: RenderedObjects;
   private readonly jobs: TaskJobs;
   private readonly objects: PlannedObject[];
-  private readonly principalsInOrder: (() => PrincipalPlan)[] = [];
+  private readonly principalProducers: (() => PrincipalPlan)[] = [];
 
   constructor(
     scope: Construct,
@@ -86,7 +87,7 @@ export class CustomWorkload implements Rendering {
 
   /** The users, for operators that list them in the cluster's resource. */
   public get principals(): PrincipalPlan[] {
-    return this.principalsInOrder.map((produce) => produce());
+    return this.principalProducers.map((produce) => produce());
   }
 
   /** The tasks that run as Jobs, including later declarations. */
@@ -94,8 +95,8 @@ export class CustomWorkload implements Rendering {
     return this.jobs.all;
   }
 
-  public get patches(): number {
-    return this.rendered.patches;
+  public get patchCount(): number {
+    return this.rendered.patchCount;
   }
 
   public object(kind: string, name: string): ApiObject {
@@ -133,7 +134,7 @@ export class CustomWorkload implements Rendering {
   }
 
   public addPrincipal(produce: () => PrincipalPlan): void {
-    this.principalsInOrder.push(produce);
+    this.principalProducers.push(produce);
     const { principal } = this.behavior;
     if (principal) this.addWithLazySpec(() => principal(this.plan, produce()));
   }
@@ -143,13 +144,13 @@ export class CustomWorkload implements Rendering {
     return this.objects.flatMap((object) =>
       podSpecsIn(object.toJson().spec).map((spec) => {
         const { containers, volumes } = readContainersAndVolumes(withExtraVolumes(spec));
-        const owner = `${object.kind} ${object.plainName}`;
+        const owner = `${object.kind} ${object.nameWithoutHash}`;
         return { owner, containers, volumes: [...volumes, ...(this.behavior.volumes ?? [])], isComplete: false };
       }),
     );
   }
 
-  /** The object's name is known immediately, but its content only at synthesis. */
+  /** Adds an object whose name is known immediately, and whose `spec` is computed at synthesis. */
   private addWithLazySpec(produce: () => Manifest): void {
     this.rendered.add({ ...produce(), spec: Lazy.any({ produce: () => produce().spec }) });
   }
@@ -166,14 +167,14 @@ export function customJobWorkload(
   return new CustomWorkload(scope, plan, { name: operatorName, duties: [], objects, ...behavior }, objects(plan));
 }
 
-/** Some operators have the volumes of a pod in `extraVolumes`. */
+/** Returns a pod spec with its volumes in `volumes`. Some operators have them in `extraVolumes`. */
 function withExtraVolumes(spec: k8s.PodSpec): k8s.PodSpec {
   return { ...spec, volumes: spec.volumes ?? at(spec, 'extraVolumes', 'volumes') };
 }
 
 /**
- * The rules don't read custom resources, so a patch below `spec` contradicts the guarantees unless it is known to be
- * harmless.
+ * Returns the plan with a conflict for each patched field. The rules don't read custom resources, so a patch below
+ * `spec` contradicts the guarantees unless it is known to be harmless.
  */
 function withPatchConflicts(plan: WorkloadPlan, patched: PlannedObject[], freeFields: FreeFields = {}): WorkloadPlan {
   const settings = patched.flatMap((object) => {
@@ -183,7 +184,7 @@ function withPatchConflicts(plan: WorkloadPlan, patched: PlannedObject[], freeFi
       object.toJson().spec,
       freeFields[object.kind],
     );
-    return fields.map((field) => `${object.kind} ${object.plainName}: ${field}`);
+    return fields.map((field) => `${object.kind} ${object.nameWithoutHash}: ${field}`);
   });
   const conflicts = settings.map((setting) => ({
     setting,

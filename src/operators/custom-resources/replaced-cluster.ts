@@ -6,8 +6,8 @@ import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 const REPLACEMENT_KINDS = ['apps/StatefulSet', 'kafka.strimzi.io/Kafka'];
 
 /**
- * Whether the same cluster is declared with another `operator`, or without one. Its Service has the same name, but its
- * PVCs don't.
+ * Whether `added` declares the same cluster as the removed `object`, with another `operator` or without one. Its
+ * Service has the same name, but its PVCs don't.
  */
 export function isReplacedBy(object: KubeObject, added: KubeObject): boolean {
   const [removedIdentity, addedIdentity] = [object, added].map((manifest) => [

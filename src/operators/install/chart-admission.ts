@@ -2,34 +2,34 @@ import { Fields, asMap } from '../../core/manifests/value';
 import { SitePlan } from '../../core/plan';
 import { withContainerLimits, withDiskLimit } from '../../render/builtin/pods/limits';
 import { cpuQuantity, parseQuantity } from '../../render/builtin/quantity';
-import { ChartSource } from '../vendor/entry';
+import { OperatorChart } from '../vendor/entry';
 
 /* The values with which the pods of a chart meet the demands of a platform. */
 
 /** Returns the values with the platform's limits for each container of the chart. */
 export function withChartLimits(
   site: SitePlan,
-  { resources = [], limitedResources = [] }: ChartSource,
+  { resourcePaths = [], limitedResourcePaths = [] }: OperatorChart,
   values: Fields,
 ): Fields {
   if (!site.admission?.limits) return values;
   const minCpuMillis = JSON.stringify(values).includes('"podAntiAffinity"')
     ? site.admission.leastApartCpuMillis
     : undefined;
-  const withCpuAndDisk = resources.reduce(
+  const withCpuAndDisk = resourcePaths.reduce(
     (all, path) =>
       updateAtPath(all, path, (declared) => withContainerLimits(site, withMinCpuRequest(declared, minCpuMillis))),
     values,
   );
-  return limitedResources.reduce(
+  return limitedResourcePaths.reduce(
     (all, path) => updateAtPath(all, path, (declared) => withDiskLimit(site, declared)),
     withCpuAndDisk,
   );
 }
 
 /** Returns the paths of the chart's defaults that the platform would reject. */
-export function rejectedDefaultPaths({ admission }: SitePlan, { fixedIds = [] }: ChartSource): string[] {
-  return admission?.assignsUsers ? fixedIds : [];
+export function rejectedDefaultPaths({ admission }: SitePlan, { fixedIdPaths = [] }: OperatorChart): string[] {
+  return admission?.assignsUsers ? fixedIdPaths : [];
 }
 
 /**
@@ -40,7 +40,10 @@ export function nullValues(paths: string[]): Fields {
   return paths.reduce((all, path) => updateAtPath(all, path, () => null), {});
 }
 
-/** A declared limit stays, so the request can't be raised above it. */
+/**
+ * Raises the CPU request to `millis`. Resources with a CPU limit stay unchanged, because the request must not exceed
+ * it.
+ */
 function withMinCpuRequest(resources: Fields | undefined, millis: number | undefined): Fields | undefined {
   const requested = 1000 * (parseQuantity(resources?.requests?.cpu) ?? 0);
   if (millis === undefined || requested >= millis || resources?.limits?.cpu !== undefined) return resources;

@@ -7,11 +7,11 @@ import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { refusePodFields } from '../../core/props/pod';
 import { addedSecretVariables } from '../../render/builtin/pods/environment';
 import { podSpecAdditions } from '../../render/builtin/pods/pod-additions';
-import { ChartSource } from '../vendor/entry';
+import { OperatorChart } from '../vendor/entry';
 
 /** A Helm chart that a GitOps tool installs. */
 interface HelmInstallation {
-  readonly chart: ChartSource;
+  readonly chart: OperatorChart;
   readonly version: string;
   /** The name of the Helm release, and of the objects that install it. */
   readonly name: string;
@@ -22,7 +22,7 @@ interface HelmInstallation {
    * The paths of defaults that are removed. They can't be null in `values`, because `kubectl apply` drops null from an
    * object.
    */
-  readonly removed?: string[];
+  readonly removedDefaults?: string[];
 }
 
 const OCI = 'oci://';
@@ -113,13 +113,13 @@ export function softAntiAffinity(
 }
 
 /**
- * Argo CD renders the chart, including its folder `crds/`, and applies the result. The Application neither prunes nor
- * has a finalizer, so no CRD is deleted with the Application, or when the chart removes it. Registry URLs with a scheme
- * need Argo CD 3.1.
+ * Returns the Application that installs a chart. Argo CD renders the chart, including its folder `crds/`, and applies
+ * the result. The Application neither prunes nor has a finalizer, so no CRD is deleted with the Application, or when
+ * the chart removes it. Registry URLs with a scheme need Argo CD 3.1.
  * https://argo-cd.readthedocs.io/en/stable/user-guide/oci/, https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
  */
 export function argoHelmApplication(
-  { chart, version, name, namespaceName, values, removed = [] }: HelmInstallation,
+  { chart, version, name, namespaceName, values, removedDefaults = [] }: HelmInstallation,
   argo: { readonly namespaceName: string; readonly project: string },
 ): ApiObjectProps {
   const repository = chartRepositoryUrl(chart, version);
@@ -127,7 +127,7 @@ export function argoHelmApplication(
     ? { repoURL: `${repository}/${chart.name}`, path: '.' }
     : { repoURL: repository, chart: chart.name };
   const helm = {
-    parameters: orNone(removed.map((path) => ({ name: path, value: 'null' }))),
+    parameters: orNone(removedDefaults.map((path) => ({ name: path, value: 'null' }))),
     releaseName: name,
     valuesObject: values,
   };
@@ -157,17 +157,17 @@ export function nonPruningApplication(
   };
 }
 
-function chartRepositoryUrl({ repository }: ChartSource, version: string): string {
+function chartRepositoryUrl({ repository }: OperatorChart, version: string): string {
   return repository.replaceAll('{version}', version);
 }
 
 /**
- * Flux installs the chart with Helm, which by default creates CRDs in `crds/` but never updates them. CreateReplace
- * changes that.
+ * Returns the HelmRelease that installs a chart, its source, and a ConfigMap if defaults are removed. Flux installs the
+ * chart with Helm, which by default creates CRDs in `crds/` but never updates them. CreateReplace changes that.
  * https://fluxcd.io/flux/components/helm/helmreleases/#controlling-the-lifecycle-of-custom-resource-definitions
  */
 export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiObjectProps[] {
-  const { chart, version, name, namespaceName, values, removed = [] } = helm;
+  const { chart, version, name, namespaceName, values, removedDefaults = [] } = helm;
   const metadata = { name, namespace: namespaceName };
   const interval = `${everySeconds}s`;
   const chartVersion = `${chart.versionPrefix ?? ''}${version}`;
@@ -192,14 +192,14 @@ export function fluxRelease(helm: HelmInstallation, everySeconds: number): ApiOb
         spec: { interval, url: repository },
       };
   const nullValueConfigMaps =
-    removed.length === 0
+    removedDefaults.length === 0
       ? []
       : [
           {
             apiVersion: 'v1',
             kind: 'ConfigMap',
             metadata: { name: `${name}-removed-values`, namespace: namespaceName },
-            data: { 'values.yaml': `${JSON.stringify(nullValues(removed), undefined, 2)}\n` },
+            data: { 'values.yaml': `${JSON.stringify(nullValues(removedDefaults), undefined, 2)}\n` },
           } satisfies k8s.ConfigMap,
         ];
   return [

@@ -53,7 +53,7 @@ export interface InstallSettings {
    * The same settings as values of the project's Helm chart. `inherited`: the props that the platform has defaults for.
    * Not called for operators without a chart.
    */
-  readonly values: (inherited: InheritedProps) => Record<string, any>;
+  readonly chartValues: (inherited: InheritedProps) => Record<string, any>;
 }
 
 /** The input from which an operator's folder derives the settings. */
@@ -62,7 +62,10 @@ export interface InstallRequest {
   readonly namespaceName: string;
   readonly site: SitePlan;
   readonly replicas?: number;
-  readonly byHelm: boolean;
+  /**
+   * Whether Argo CD or Flux installs the operator, from its chart or with Kustomize. Otherwise the release is vendored.
+   */
+  readonly byGitOpsTool: boolean;
   /** The namespace of the GitOps tool, if it is known. Webhooks must not block it. */
   readonly gitOpsNamespace: string;
 }
@@ -73,7 +76,9 @@ const installedByApp = new WeakMap<IConstruct, { readonly path: string; readonly
 /** Installs an operator from a vendored release or with a GitOps tool. */
 export class Installation {
   public readonly instance: OperatorInstance;
+  /** The CRDs. Empty if a GitOps tool installs them. */
   public readonly definitions: ApiObject[];
+  /** All objects except the CRDs. */
   public readonly objects: ApiObject[];
 
   /** `certManager`: an existing cert-manager outside of the app, for operators that need one. */
@@ -97,13 +102,13 @@ export class Installation {
     });
     const replicas = checkReplicas(path, entry, props.replicas);
     const { vendored, argoCd } = (props.install ?? OperatorInstall.vendored())._method;
-    if (vendored && findReleaseSource(entry, version)!.manifests === undefined) refuseVendoredInstall(path, entry);
+    if (vendored && findReleaseSource(entry, version)!.manifestsUrl === undefined) refuseVendoredInstall(path, entry);
     const settings = deriveSettings({
       path,
       namespaceName,
       site,
       replicas,
-      byHelm: !vendored,
+      byGitOpsTool: !vendored,
       gitOpsNamespace: argoCd?.namespaceName ?? 'flux-system',
     });
     this.instance = { entry, version, namespaceName, watched: settings.watched };
@@ -165,14 +170,14 @@ export class Installation {
     const { argoCd, flux } = props.install!._method;
     const { pods, imageRegistry } = props;
     if (chart) {
-      const values = withChartLimits(site, chart, settings.values({ pods, imageRegistry }));
+      const values = withChartLimits(site, chart, settings.chartValues({ pods, imageRegistry }));
       const helm = {
         chart,
         version: settings.chartVersion ?? version,
         name,
         namespaceName,
         values,
-        removed: rejectedDefaultPaths(site, chart),
+        removedDefaults: rejectedDefaultPaths(site, chart),
       };
       checkReleaseName(path, helm.name);
       return argoCd ? [argoHelmApplication(helm, argoCd)] : fluxRelease(helm, flux!.everySeconds);
@@ -283,7 +288,10 @@ function resolveCollectorNamespace(
   return networkPolicies ? checkNamespaceName(path, 'collectorNamespace', collectorNamespace) : undefined;
 }
 
-/** The pods of a chart have other selectors, so the library can't create network policies for them. */
+/**
+ * Refuses `networkPolicies: true` and `collectorNamespace` for an operator that a GitOps tool installs. The pods of a
+ * chart have other selectors, so the library can't create network policies for them.
+ */
 function checkNoPolicies(path: string, { networkPolicies, collectorNamespace }: InstalledOperatorProps): void {
   if (!networkPolicies && collectorNamespace === undefined) return;
   const what = networkPolicies ? 'networkPolicies' : 'collectorNamespace';
@@ -306,12 +314,12 @@ function warnOfEgress(path: string): void {
   });
 }
 
-function refuseVendoredInstall(path: string, { construct }: CatalogueEntry): never {
+function refuseVendoredInstall(path: string, { constructName }: CatalogueEntry): never {
   return refuse({
     path,
     what: 'install',
     got: 'OperatorInstall.vendored()',
-    expected: `OperatorInstall.argoCd() or OperatorInstall.flux(), because the manifests of ${construct} are not published as a file`,
+    expected: `OperatorInstall.argoCd() or OperatorInstall.flux(), because the manifests of ${constructName} are not published as a file`,
     change: 'write install: OperatorInstall.argoCd() or install: OperatorInstall.flux()',
   });
 }
@@ -335,22 +343,28 @@ function checkEnvironment(path: string, entry: CatalogueEntry, pods: PodPlan | u
 const CERT_MANAGER = 'cert-manager';
 
 /**
- * Without cert-manager, its objects are rejected or the webhook gets no certificate. It may be declared later, so this
- * is checked at synthesis.
+ * Requires an existing cert-manager, or one in the app. Without it, the operator's certificates are rejected or its
+ * webhook gets none. It may be declared later, so the app is checked at synthesis.
  */
 function requireCertManager(
   scope: Construct,
   { entry, version, namespaceName }: OperatorInstance,
-  given: IInstalledOperator | undefined,
+  certManager: IInstalledOperator | undefined,
 ): void {
   const { path, root } = scope.node;
   const change =
     'write new CertManager(...), or certManager: CertManager.existing({ version }) if it is installed already';
-  if (given !== undefined && given?.operatorName !== CERT_MANAGER) {
-    refuse({ path, what: 'certManager', got: given?.operatorName ?? String(given), expected: CERT_MANAGER, change });
+  if (certManager !== undefined && certManager?.operatorName !== CERT_MANAGER) {
+    refuse({
+      path,
+      what: 'certManager',
+      got: certManager?.operatorName ?? String(certManager),
+      expected: CERT_MANAGER,
+      change,
+    });
   }
-  given?.checkWatches(path, namespaceName);
-  if (given) return;
+  certManager?.checkWatches(path, namespaceName);
+  if (certManager) return;
   scope.node.addValidation({
     validate: () =>
       (installedByApp.get(root) ?? []).some(({ instance }) => instance.entry.name === CERT_MANAGER)
@@ -368,8 +382,9 @@ function requireCertManager(
 }
 
 /**
- * Two operators that watch the same objects would revert each other's changes forever. Even with different namespaces
- * their CRDs and ClusterRoles have the same names.
+ * Records an installation, and refuses a second one of the same operator in the app. Two operators that watch the same
+ * objects would revert each other's changes forever. Even with different namespaces their CRDs and ClusterRoles have
+ * the same names.
  */
 function registerSoleInstallation(scope: Construct, instance: OperatorInstance): void {
   const { path, root } = scope.node;
@@ -380,7 +395,7 @@ function registerSoleInstallation(scope: Construct, instance: OperatorInstance):
       refuse({
         path,
         what: 'operator',
-        got: `a second ${instance.entry.construct} that watches ${sharedNamespace}`,
+        got: `a second ${instance.entry.constructName} that watches ${sharedNamespace}`,
         expected: `only one, and ${other.path} exists already`,
         change: 'remove one of them',
       });
@@ -393,7 +408,7 @@ function registerSoleInstallation(scope: Construct, instance: OperatorInstance):
     refuse({
       path,
       what: 'operator',
-      got: `a second ${instance.entry.construct}`,
+      got: `a second ${instance.entry.constructName}`,
       expected: `only one in a Kubernetes cluster, because ${other.path} has cluster-scoped CRDs and ClusterRoles with the same names`,
       change: `remove it, and write watches: [${watches}] there`,
     });

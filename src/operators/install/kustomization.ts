@@ -83,7 +83,10 @@ export function deploymentPatches(
   });
 }
 
-/** https://argo-cd.readthedocs.io/en/stable/user-guide/kustomize/#patches */
+/**
+ * Returns the Application of Argo CD that builds and applies the folder:
+ * https://argo-cd.readthedocs.io/en/stable/user-guide/kustomize/#patches
+ */
 export function argoKustomization(
   { source, version, name, patches }: KustomizedInstallation,
   argo: { readonly namespaceName: string; readonly project: string },
@@ -96,7 +99,10 @@ export function argoKustomization(
   });
 }
 
-/** https://fluxcd.io/flux/components/kustomize/kustomizations/ */
+/**
+ * Returns the GitRepository and the Kustomization with which Flux applies the folder:
+ * https://fluxcd.io/flux/components/kustomize/kustomizations/
+ */
 export function fluxKustomization(
   { source, version, name, patches }: KustomizedInstallation,
   everySeconds: number,

@@ -7,7 +7,7 @@ interface OperatorUse {
   readonly path: string;
   readonly operator: IInstalledOperator;
   /** The namespace of the workload. Undefined for an installed operator. */
-  readonly namespaceName?: string;
+  readonly workloadNamespace?: string;
 }
 
 /** The operators of each app, which describes one Kubernetes cluster. */
@@ -22,23 +22,27 @@ export function registerInstalledOperator(scope: Construct, operator: IInstalled
  * Registers the operator that manages the workloads of a namespace. No other operator of the same kind may watch it.
  * The order of the declarations does not matter.
  */
-export function registerManagingOperator(scope: Construct, operator: IInstalledOperator, namespaceName: string): void {
+export function registerManagingOperator(
+  scope: Construct,
+  operator: IInstalledOperator,
+  workloadNamespace: string,
+): void {
   const { path, root } = scope.node;
-  registerUse(scope, { path, operator, namespaceName });
+  registerUse(scope, { path, operator, workloadNamespace });
   scope.node.addValidation({
     validate: () => {
       const other = usesByApp
         .get(root)!
         .find(
           (one) =>
-            one.path !== path && coversNamespace(one, namespaceName) && isOtherInstallation(one.operator, operator),
+            one.path !== path && coversNamespace(one, workloadNamespace) && isOtherInstallation(one.operator, operator),
         );
       return other
         ? [
             formatMessage({
               path,
               what: 'operator',
-              got: `${describeOperator(operator)}, and ${other.path} has ${describeOperator(other.operator)}, which also watches ${namespaceName}`,
+              got: `${describeOperator(operator)}, and ${other.path} has ${describeOperator(other.operator)}, which also watches ${workloadNamespace}`,
               expected: "only one for each namespace, because two would revert each other's changes",
               change: 'give both the same operator, or change the namespaces that one of them watches',
             }).replace(`${path}: `, ''),
@@ -53,13 +57,16 @@ function registerUse(scope: Construct, use: OperatorUse): void {
   usesByApp.set(root, [...(usesByApp.get(root) ?? []), use]);
 }
 
-function coversNamespace({ operator, namespaceName }: OperatorUse, target: string): boolean {
-  return namespaceName === undefined
+function coversNamespace({ operator, workloadNamespace }: OperatorUse, target: string): boolean {
+  return workloadNamespace === undefined
     ? (operator.watchedNamespaces?.includes(target) ?? true)
-    : namespaceName === target;
+    : workloadNamespace === target;
 }
 
-/** An operator that is declared as existing may be the one that the app installs. */
+/**
+ * Whether both are the same kind of operator, but differ in version or namespace. An operator that is declared as
+ * existing may be the one that the app installs.
+ */
 function isOtherInstallation(one: IInstalledOperator, other: IInstalledOperator): boolean {
   return (
     one.operatorName === other.operatorName &&

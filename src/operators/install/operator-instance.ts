@@ -30,10 +30,11 @@ export function resolveOperatorVersion(path: string, entry: CatalogueEntry, inpu
 
 function suggestFixForInstalled(entry: CatalogueEntry, version: string): string {
   return isVersion(version)
-    ? `upgrade the operator first, for example to ${entry.proven.at(-1)}`
+    ? `upgrade the operator first, for example to ${entry.testedVersions.at(-1)}`
     : `write the three numbers of the installed version, which must be ${oldestVersion(entry)} or later`;
 }
 
+/** @throws if the operator does not watch the namespace */
 export function checkWatches(
   path: string,
   namespaceName: string,
@@ -43,7 +44,7 @@ export function checkWatches(
   refuse({
     path,
     what: 'operator',
-    got: `${entry.construct} in ${operatorNamespace}, which watches ${watched.join(', ')}`,
+    got: `${entry.constructName} in ${operatorNamespace}, which watches ${watched.join(', ')}`,
     expected: `an operator that watches ${namespaceName}, because it ignores objects in other namespaces`,
     change: `write watches: [${[...watched, namespaceName]
       .sort()
@@ -52,6 +53,7 @@ export function checkWatches(
   });
 }
 
+/** @throws if this version of the operator needs a newer Kubernetes than `1.<minor>` */
 export function checkKubernetes(
   path: string,
   minor: number,
@@ -63,7 +65,7 @@ export function checkKubernetes(
     path,
     what: 'kubernetesVersion',
     got: `1.${minor}`,
-    expected: `1.${minMinor} or later, which ${entry.construct} ${version} requires`,
+    expected: `1.${minMinor} or later, which ${entry.constructName} ${version} requires`,
     change: suggestDeclaringVersion(minor),
   });
 }
@@ -75,12 +77,14 @@ export function watchedNamespaceNames({ watched }: OperatorInstance): string[] |
 
 /** Returns the annotation for versions that this library's tests don't cover, and prints a warning. */
 export function flagUntestedVersion(path: string, entry: CatalogueEntry, version: string): Record<string, string> {
-  if (entry.proven.some((proven) => minorOf(proven) === minorOf(version) && compareVersions(proven, version) <= 0)) {
+  if (
+    entry.testedVersions.some((proven) => minorOf(proven) === minorOf(version) && compareVersions(proven, version) <= 0)
+  ) {
     return {};
   }
   const text = `${entry.name} ${version}`;
   warn(
-    `${path}: version: ${text} is not covered by this library's tests. The manifests follow ${entry.proven.join(', ')}. Test it before you use it in production.`,
+    `${path}: version: ${text} is not covered by this library's tests. The manifests follow ${entry.testedVersions.join(', ')}. Test it before you use it in production.`,
   );
   return { [UNPROVEN_ANNOTATION]: text };
 }

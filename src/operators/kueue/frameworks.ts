@@ -7,9 +7,9 @@ interface Integration {
   /** Its name in Kueue's configuration. */
   readonly name: string;
   /** The first version of Kueue that does not enable it by default. Undefined if all versions enable it. */
-  readonly onUntil?: string;
+  readonly offByDefaultSince?: string;
   /** The feature gate of an integration in alpha, which no version enables by default. */
-  readonly gate?: string;
+  readonly featureGate?: string;
   /** A note in Markdown for users who enable it. */
   readonly note?: string;
 }
@@ -27,22 +27,23 @@ export const INTEGRATIONS: Integration[] = [
   { name: 'batch/job' },
   { name: 'jobset.x-k8s.io/jobset' },
   { name: 'trainer.kubeflow.org/trainjob' },
-  { name: 'kubeflow.org/tfjob', onUntil: '0.19.0', note: DEPRECATION_NOTE },
-  { name: 'kubeflow.org/pytorchjob', onUntil: '0.19.0', note: DEPRECATION_NOTE },
-  { name: SPARK_QUEUE_KIND, gate: 'SparkApplicationIntegration' },
+  { name: 'kubeflow.org/tfjob', offByDefaultSince: '0.19.0', note: DEPRECATION_NOTE },
+  { name: 'kubeflow.org/pytorchjob', offByDefaultSince: '0.19.0', note: DEPRECATION_NOTE },
+  { name: SPARK_QUEUE_KIND, featureGate: 'SparkApplicationIntegration' },
 ];
 
 /** Returns the kinds that a version of Kueue enables by default. */
 export function defaultFrameworks(version: string): string[] {
   return INTEGRATIONS.filter(
-    ({ gate, onUntil }) => gate === undefined && (onUntil === undefined || compareVersions(version, onUntil) < 0),
+    ({ featureGate, offByDefaultSince }) =>
+      featureGate === undefined && (offByDefaultSince === undefined || compareVersions(version, offByDefaultSince) < 0),
   ).map(({ name }) => name);
 }
 
 /** Returns the feature gates that these kinds need, as the chart expects them. */
 export function requiredFeatureGates(frameworks: string[]): { name: string; enabled: boolean }[] {
-  return INTEGRATIONS.flatMap(({ name, gate }) =>
-    gate !== undefined && frameworks.includes(name) ? [{ name: gate, enabled: true }] : [],
+  return INTEGRATIONS.flatMap(({ name, featureGate }) =>
+    featureGate !== undefined && frameworks.includes(name) ? [{ name: featureGate, enabled: true }] : [],
   );
 }
 

@@ -92,7 +92,7 @@ export class Kueue extends InstalledOperator implements IKueue {
         watched,
         environment: {},
         controllers: {},
-        values: (inherited) =>
+        chartValues: (inherited) =>
           kueueValues(request, { ...props, ...inherited }, id, resources, {
             watched,
             excluded: excluded ?? [request.gitOpsNamespace],

@@ -69,8 +69,8 @@ export class KueueQueue implements IWorkQueue {
   }
 
   /**
-   * Kueue patches a TrainJob with the tolerations of the flavor alone. JobSet keeps the others only until it creates
-   * the Jobs again.
+   * Warns if the pods of a TrainJob would lose tolerations at a restart. Kueue patches a TrainJob with the tolerations
+   * of the flavor alone. JobSet keeps the others only until it creates the Jobs again.
    */
   private warnOfReplacedTolerations(path: string, runtime: PlannedObject): void {
     const lost = lostTolerationKeys(this.options.flavors ?? [], runtime.content());
@@ -96,8 +96,8 @@ export class KueueQueue implements IWorkQueue {
 
 /** Returns, for each framework that is not enabled, the code that enables it beside the current ones. */
 function enableFrameworkHints(frameworks: string[]): Record<string, string> {
-  const others = INTEGRATIONS.map(({ name }) => name).filter((name) => !frameworks.includes(name));
+  const disabled = INTEGRATIONS.map(({ name }) => name).filter((name) => !frameworks.includes(name));
   return Object.fromEntries(
-    others.map((name) => [name, `frameworks: [${[...frameworks, name].map((each) => `'${each}'`).join(', ')}]`]),
+    disabled.map((name) => [name, `frameworks: [${[...frameworks, name].map((each) => `'${each}'`).join(', ')}]`]),
   );
 }

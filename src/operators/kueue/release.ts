@@ -8,14 +8,14 @@ import { CatalogueEntry } from '../vendor/entry';
  */
 export const KUEUE: CatalogueEntry = {
   name: 'kueue',
-  construct: 'Kueue',
+  constructName: 'Kueue',
   sources: [{ since: '0.17.0', minKubernetesMinor: 29 }],
   chart: {
     repository: 'oci://registry.k8s.io/kueue/charts',
     name: 'kueue',
-    limitedResources: ['controllerManager.manager.resources'],
+    limitedResourcePaths: ['controllerManager.manager.resources'],
   },
-  definitions: [
+  crdNames: [
     'admissionchecks.kueue.x-k8s.io',
     'clusterqueues.kueue.x-k8s.io',
     'cohorts.kueue.x-k8s.io',
@@ -29,16 +29,16 @@ export const KUEUE: CatalogueEntry = {
     'workloads.kueue.x-k8s.io',
   ],
   controllers: [{ name: 'kueue-controller-manager', mayHaveReplicas: true }],
-  watchedByChart: true,
+  hasChartWatchValues: true,
   ports: [
     { number: 9443, from: 'API server', to: 'controller: webhooks, including conversion webhooks' },
     { number: 8082, from: 'API server', to: 'controller: API for pending workloads' },
     { number: 8443, from: 'monitoring', to: 'controller: metrics' },
   ],
-  deleting: [
+  deletionEffects: [
     'a CRD: every queue and Workload is deleted; the CRDs are templates of the chart, so uninstalling the chart deletes them too; a ClusterQueue or ResourceFlavor in use waits for its finalizer',
     'the controller: admitted work continues, and suspended work stays suspended',
     'only the webhook server: no object that the webhooks handle can be created in the watched namespaces, whether it is queued or not',
   ],
-  proven: ['0.19.2'],
+  testedVersions: ['0.19.2'],
 };

@@ -37,17 +37,17 @@ interface ResolvedWebhook {
   readonly declared: MutatingWebhook;
   readonly resource: ResolvedResource;
   readonly version: ResourceVersion;
-  readonly path: string;
+  readonly urlPath: string;
 }
 
-interface AdmissionRequest {
+interface AdmissionInputs {
   /** The path of the construct. */
   readonly path: string;
   readonly resources: ResolvedResource[];
   readonly webhook: OperatorWebhook;
   readonly target: WebhookTarget;
   /** The watched namespaces, or undefined for all namespaces. */
-  readonly watched?: string[];
+  readonly watchedNamespaces?: string[];
   /** The name of the configurations. */
   readonly name: string;
   readonly labels: Record<string, string>;
@@ -58,7 +58,7 @@ interface AdmissionRequest {
  * Returns one configuration with all mutating webhooks, and one with all validating webhooks. A configuration without
  * webhooks is omitted.
  */
-export function admissionManifests(request: AdmissionRequest): WebhookConfiguration[] {
+export function admissionManifests(request: AdmissionInputs): WebhookConfiguration[] {
   const {
     webhook: { validating = [], mutating = [] },
     name,
@@ -92,7 +92,7 @@ export function admissionManifests(request: AdmissionRequest): WebhookConfigurat
 }
 
 function resolveWebhook(
-  { path, resources }: AdmissionRequest,
+  { path, resources }: AdmissionInputs,
   action: WebhookAction,
   declared: AdmissionWebhook,
 ): ResolvedWebhook {
@@ -133,7 +133,7 @@ function resolveWebhook(
       change: "write it like '/validate-cache'",
     });
   }
-  return { action, declared, resource, version, path: urlPath };
+  return { action, declared, resource, version, urlPath };
 }
 
 function checkTimeout(path: string, what: string, { timeoutSeconds: seconds }: AdmissionWebhook): void {
@@ -182,9 +182,11 @@ function checkOperations(path: string, what: string, action: WebhookAction, { op
 /**
  * Refuses two mutating or two validating webhooks for the same version of a kind, and two webhooks with the same path.
  */
-function checkUniqueWebhooks({ path, resources }: AdmissionRequest, webhooks: ResolvedWebhook[]): void {
+function checkUniqueWebhooks({ path, resources }: AdmissionInputs, webhooks: ResolvedWebhook[]): void {
   const owners = new Map<string, string>(
-    resources.some(({ converts }) => converts) ? [[CONVERSION_PATH, 'the conversion between versions']] : [],
+    resources.some(({ hasConversionWebhook }) => hasConversionWebhook)
+      ? [[CONVERSION_PATH, 'the conversion between versions']]
+      : [],
   );
   const names = new Set<string>();
   for (const webhook of webhooks) {
@@ -202,34 +204,34 @@ function checkUniqueWebhooks({ path, resources }: AdmissionRequest, webhooks: Re
       });
     }
     names.add(name);
-    const first = owners.get(webhook.path);
+    const first = owners.get(webhook.urlPath);
     if (first !== undefined) {
       refuse({
         path,
         what: `${what}: path`,
-        got: `'${webhook.path}', which ${first} also uses`,
+        got: `'${webhook.urlPath}', which ${first} also uses`,
         expected: 'a unique path, because each webhook answers differently',
         change: 'choose another path for one of them',
       });
     }
-    owners.set(webhook.path, owner);
+    owners.set(webhook.urlPath, owner);
   }
 }
 
 /**
- * The API server requires three or more parts, separated by dots. The name always has them, because a group contains a
- * dot.
+ * Returns the name of a webhook in its configuration. It has the three or more dot-separated parts that the API server
+ * requires, because a group contains a dot.
  */
 function webhookName({ resource: { plural, group }, version }: ResolvedWebhook): string {
   return `${version.name}.${plural}.${group}`;
 }
 
-function webhookManifest(request: AdmissionRequest, webhook: ResolvedWebhook): k8s.ValidatingWebhook {
+function webhookManifest(request: AdmissionInputs, webhook: ResolvedWebhook): k8s.ValidatingWebhook {
   const {
     declared,
     resource: { group, plural, scope },
     version,
-    path,
+    urlPath,
   } = webhook;
   const { service, namespaceName, port, caBundle } = request.target;
   const {
@@ -240,7 +242,7 @@ function webhookManifest(request: AdmissionRequest, webhook: ResolvedWebhook): k
   return {
     name: webhookName(webhook),
     admissionReviewVersions: ['v1'],
-    clientConfig: { service: { name: service, namespace: namespaceName, path, port }, caBundle },
+    clientConfig: { service: { name: service, namespace: namespaceName, path: urlPath, port }, caBundle },
     failurePolicy,
     // the API server also calls the webhook for objects that are written in another version
     matchPolicy: 'Equivalent',
@@ -252,12 +254,12 @@ function webhookManifest(request: AdmissionRequest, webhook: ResolvedWebhook): k
 }
 
 /**
- * By default, excludes the namespaces of the system and of the controller, so that a broken webhook can't block their
- * repair.
+ * Selects the watched namespaces, or else all but `kube-system` and the controller's own, so that a broken webhook
+ * can't block their repair.
  */
-function namespaceSelector({ watched, target: { namespaceName } }: AdmissionRequest): k8s.LabelSelector {
-  const matching = watched
-    ? { operator: 'In', values: [...watched].sort() }
+function namespaceSelector({ watchedNamespaces, target: { namespaceName } }: AdmissionInputs): k8s.LabelSelector {
+  const matching = watchedNamespaces
+    ? { operator: 'In', values: [...watchedNamespaces].sort() }
     : { operator: 'NotIn', values: [SYSTEM_NAMESPACE, namespaceName].sort() };
   return { matchExpressions: [{ key: NAMESPACE_NAME_LABEL, ...matching }] };
 }

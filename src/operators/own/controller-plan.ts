@@ -148,10 +148,10 @@ function controllerComponent(request: ControllerRequest, electsLeader: boolean, 
         resources: request.resources,
         owns: controller.owns ?? [],
         watches: controller.watches ?? [],
-        finalizes: resolveFinalizedKinds(request),
+        finalizedKinds: resolveFinalizedKinds(request),
         emitsEvents: controller.emitsEvents ?? true,
         watchedNamespaces: checkWatchedNamespaces(path, controller.watchedNamespaces),
-        lease: electsLeader ? resolveLeaseName(path, name, controller) : undefined,
+        leaseName: electsLeader ? resolveLeaseName(path, name, controller) : undefined,
         controllerNamespace: request.namespaceName,
       }),
       ...checkPermissions(path, 'permissions', controller.permissions),
@@ -166,8 +166,8 @@ function controllerComponent(request: ControllerRequest, electsLeader: boolean, 
 }
 
 /**
- * Never two pods on one node. Different zones are only preferred, because a standby pod in the same zone is better than
- * one that can't be scheduled.
+ * Returns the placement of the controller's pods, which never share a node. Different zones are only preferred, because
+ * a standby pod in the same zone is better than one that can't be scheduled.
  */
 function placementRules(site: SitePlan): PlacementPlan[] {
   return [
@@ -264,8 +264,8 @@ function checkCollectorNamespace(path: string, name: string): string {
 }
 
 /**
- * The path must be absolute: Kubernetes resolves a relative path from the root, but the program resolves it from its
- * working directory.
+ * Returns the folder in which the webhook's certificate is mounted. It must be absolute: Kubernetes resolves a relative
+ * path from the root, but the program resolves it from its working directory.
  */
 function resolveCertificatePath(
   path: string,
@@ -296,7 +296,10 @@ function checkPermissions(path: string, prop: string, permissions: PermissionPla
   return permissions;
 }
 
-/** By default, granted permissions apply to the watched namespaces, because the controller creates its Roles there. */
+/**
+ * Returns the permissions of `grants`. Those without a scope apply to the watched namespaces, because the controller
+ * creates its Roles there.
+ */
 function resolveGrants(path: string, { grants, watchedNamespaces: namespaces }: OperatorController): PermissionPlan[] {
   const defaultScope = namespaces ? { namespaces } : { clusterWide: true };
   return checkPermissions(path, 'grants', grants).map((permission) =>
@@ -354,7 +357,7 @@ function webhookEndpoint(): EndpointPlan {
 }
 
 /**
- * The API server calls `<service>.<namespace>.svc`:
+ * Returns the webhook's server certificate. The API server calls `<service>.<namespace>.svc`:
  * https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/#service-reference
  */
 function webhookCertificate(name: string, namespaceName: string, secretName: string): CertificatePlan {

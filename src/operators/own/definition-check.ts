@@ -291,7 +291,7 @@ function validateColumn(root: Schema, { name, type, jsonPath }: PrinterColumn, o
     : [
         {
           what,
-          got: `${target.metadata ?? target.schema!._shape.kind} at ${jsonPath}, shown as ${type}`,
+          got: `${target.metadataType ?? target.schema!._shape.kind} at ${jsonPath}, shown as ${type}`,
           expected:
             type === PrinterColumnType.DATE
               ? 'text with the format date-time'
@@ -301,12 +301,12 @@ function validateColumn(root: Schema, { name, type, jsonPath }: PrinterColumn, o
       ];
 }
 
-function matchesColumnType(type: PrinterColumnType, { schema, metadata }: PathTarget): boolean {
-  if (metadata) {
+function matchesColumnType(type: PrinterColumnType, { schema, metadataType }: PathTarget): boolean {
+  if (metadataType) {
     return (
       type === PrinterColumnType.STRING ||
-      type === metadata ||
-      (type === PrinterColumnType.NUMBER && metadata === 'integer')
+      type === metadataType ||
+      (type === PrinterColumnType.NUMBER && metadataType === 'integer')
     );
   }
   const { kind, limits } = schema!._shape;
@@ -317,7 +317,7 @@ function matchesColumnType(type: PrinterColumnType, { schema, metadata }: PathTa
 function validateSelectableField(root: Schema, path: string, ofVersion: string): Finding[] {
   const what = `selectable field ${formatSchemaValue(path)} ${ofVersion}`;
   const target = findPathTarget(root, path);
-  if (target?.metadata || path.startsWith('.metadata')) {
+  if (target?.metadataType || path.startsWith('.metadata')) {
     return [
       {
         what,

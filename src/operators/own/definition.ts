@@ -34,7 +34,7 @@ export interface ResolvedResource {
   readonly categories: string[];
   readonly scope: ResourceScope;
   readonly versions: ResourceVersion[];
-  readonly converts: boolean;
+  readonly hasConversionWebhook: boolean;
   /** The definition, if another program generated it. */
   readonly importedCrd?: KubeObject;
 }
@@ -55,7 +55,7 @@ export function resolveCustomResource(path: string, group: string, declared: Cus
     shortNames: declared.shortNames ?? [],
     categories: declared.categories ?? [],
     scope: declared.scope ?? ResourceScope.NAMESPACED,
-    converts: declared.conversionWebhook ?? false,
+    hasConversionWebhook: declared.conversionWebhook ?? false,
     versions: declared.versions.map((version) => ({
       declared: version,
       name: version.name,
@@ -111,9 +111,20 @@ export function crdManifest(
   annotations: Record<string, string>,
   target: WebhookTarget | undefined,
 ): KubeObject {
-  const { group, kind, listKind, plural, singular, shortNames, categories, scope, versions, converts, importedCrd } =
-    resource;
-  const conversion = converts && target ? webhookConversion(target) : undefined;
+  const {
+    group,
+    kind,
+    listKind,
+    plural,
+    singular,
+    shortNames,
+    categories,
+    scope,
+    versions,
+    hasConversionWebhook,
+    importedCrd,
+  } = resource;
+  const conversion = hasConversionWebhook && target ? webhookConversion(target) : undefined;
   if (importedCrd) {
     const { metadata, spec } = importedCrd;
     return {

@@ -44,14 +44,14 @@ export interface CustomObjectOptions {
  */
 export class OperatorResource {
   /** @internal */
-  public static _of(resource: ResolvedResource, path: string, watched?: string[]): OperatorResource {
-    return new OperatorResource(resource, path, watched);
+  public static _of(resource: ResolvedResource, path: string, watchedNamespaces?: string[]): OperatorResource {
+    return new OperatorResource(resource, path, watchedNamespaces);
   }
 
   private constructor(
     private readonly resource: ResolvedResource,
     private readonly path: string,
-    private readonly watched?: string[],
+    private readonly watchedNamespaces?: string[],
   ) {}
 
   /** The kind. */
@@ -133,12 +133,12 @@ export class OperatorResource {
 
   private resolveNamespace(path: string, scope: Construct): string | undefined {
     const namespace = chartNamespace(Chart.of(scope));
-    if (this.watched && (namespace === undefined || !this.watched.includes(namespace))) {
+    if (this.watchedNamespaces && (namespace === undefined || !this.watchedNamespaces.includes(namespace))) {
       refuse({
         path,
         what: 'namespace',
         got: namespace === undefined ? 'none' : `'${namespace}', which the controller does not watch`,
-        expected: `one of ${this.watched.join(', ')}`,
+        expected: `one of ${this.watchedNamespaces.join(', ')}`,
         change: namespace === undefined ? 'give the chart a namespace' : `add '${namespace}' to watchedNamespaces`,
       });
     }

@@ -86,7 +86,7 @@ export class Operator extends Construct {
       ...(props.definitions === undefined ? [] : readGeneratedCrds(path, props.definitions)),
     ].map((resource) => ({
       ...resource,
-      converts: resource.converts || (webhook?.converting?.includes(resource.kind) ?? false),
+      hasConversionWebhook: resource.hasConversionWebhook || (webhook?.converting?.includes(resource.kind) ?? false),
     }));
     this.watchedNamespaces = controller.watchedNamespaces;
     this.checkResources(props, site.kubernetesMinor);
@@ -123,7 +123,7 @@ export class Operator extends Construct {
       const manifest = crdManifest(
         resource,
         labels,
-        { ...annotations, ...(resource.converts && caAnnotations) },
+        { ...annotations, ...(resource.hasConversionWebhook && caAnnotations) },
         target,
       );
       this.clusterObjects.push(
@@ -132,7 +132,7 @@ export class Operator extends Construct {
     }
     if (certificates) {
       this.certificates = new WorkloadCertificates(this, 'certificates', {
-        workload: this.operatorName,
+        workloadName: this.operatorName,
         namespaceName: this.namespaceName,
         certificates,
         plans: this.workloadPlan.certificates,
@@ -152,7 +152,7 @@ export class Operator extends Construct {
         resources: this.resources,
         webhook,
         target,
-        watched: this.watchedNamespaces,
+        watchedNamespaces: this.watchedNamespaces,
         name,
         labels,
         annotations: caAnnotations,
@@ -222,7 +222,7 @@ export class Operator extends Construct {
     const findings = validateDefinitions(path, group, apiApproval, this.resources, kubernetesMinor);
     if (findings.length > 0) throw new Error(findings.join('\n'));
     registerResourceNames(this, this.resources);
-    const converting = this.resources.find(({ converts }) => converts);
+    const converting = this.resources.find(({ hasConversionWebhook }) => hasConversionWebhook);
     if (converting && !controller.webhook) {
       refuse({
         path,

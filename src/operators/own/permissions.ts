@@ -52,12 +52,12 @@ export interface ControllerAccess {
   readonly resources: ResolvedResource[];
   readonly owns: ApiResource[];
   readonly watches: ApiResource[];
-  readonly finalizes: string[];
+  readonly finalizedKinds: string[];
   readonly emitsEvents: boolean;
   /** The watched namespaces, or undefined for all namespaces. */
   readonly watchedNamespaces?: string[];
   /** The name of the Lease; undefined without leader election. */
-  readonly lease?: string;
+  readonly leaseName?: string;
   /** The namespace of the controller. */
   readonly controllerNamespace: string;
 }
@@ -67,10 +67,10 @@ export function controllerPermissions(access: ControllerAccess): PermissionPlan[
     resources,
     owns,
     watches,
-    finalizes,
+    finalizedKinds,
     emitsEvents,
     watchedNamespaces: namespaces,
-    lease,
+    leaseName,
     controllerNamespace,
   } = access;
   const scopeFor = (isClusterScoped: boolean) =>
@@ -82,7 +82,7 @@ export function controllerPermissions(access: ControllerAccess): PermissionPlan[
         namespaces: [
           ...new Set([
             ...namespaces,
-            ...(lease === undefined ? [] : [controllerNamespace]),
+            ...(leaseName === undefined ? [] : [controllerNamespace]),
             ...(resources.some(({ scope }) => scope === ResourceScope.CLUSTER) ? ['default'] : []),
           ]),
         ],
@@ -94,7 +94,7 @@ export function controllerPermissions(access: ControllerAccess): PermissionPlan[
       {
         apiGroup,
         resource: plural,
-        verbs: finalizes.includes(kind) ? [...READ_VERBS, ...FINALIZER_VERBS].sort() : READ_VERBS,
+        verbs: finalizedKinds.includes(kind) ? [...READ_VERBS, ...FINALIZER_VERBS].sort() : READ_VERBS,
         ...permissionScope,
       },
       { apiGroup, resource: `${plural}/status`, verbs: STATUS_VERBS, ...permissionScope },
@@ -121,11 +121,11 @@ export function controllerPermissions(access: ControllerAccess): PermissionPlan[
     ...(emitsEvents
       ? ['', 'events.k8s.io'].map((apiGroup) => ({ apiGroup, resource: 'events', verbs: EVENT_VERBS, ...eventScope }))
       : []),
-    ...(lease === undefined
+    ...(leaseName === undefined
       ? []
       : [
           { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: ['create'] },
-          { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: LEASE_VERBS, resourceNames: [lease] },
+          { apiGroup: 'coordination.k8s.io', resource: 'leases', verbs: LEASE_VERBS, resourceNames: [leaseName] },
         ]),
   ];
 }

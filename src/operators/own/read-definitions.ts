@@ -46,7 +46,7 @@ function resourceFromCrd(definition: KubeObject): ResolvedResource {
     shortNames,
     categories,
     scope: scope === ResourceScope.CLUSTER ? ResourceScope.CLUSTER : ResourceScope.NAMESPACED,
-    converts: at(definition, 'spec', 'conversion', 'strategy') === 'Webhook',
+    hasConversionWebhook: at(definition, 'spec', 'conversion', 'strategy') === 'Webhook',
     importedCrd: normalizeReleaseObject(definition),
     versions: asMaps(versions).map((version) => {
       const { properties, required = [] } = asMap(at(version, 'schema', 'openAPIV3Schema'));

@@ -5,7 +5,7 @@ export interface PathTarget {
   /** The schema; undefined for fields of `metadata`. */
   readonly schema?: Schema;
   /** The type of a field of `metadata`, as in a printer column. */
-  readonly metadata?: 'string' | 'integer' | 'date';
+  readonly metadataType?: 'string' | 'integer' | 'date';
 }
 
 /** The fields of `metadata` that a column may show. Source: k8s.io/apimachinery, pkg/apis/meta/v1, ObjectMeta. */
@@ -49,7 +49,7 @@ function findMetadataTarget(steps: string[]): PathTarget | undefined {
   const name = steps[1]?.slice(1);
   const hasKeys = ['labels', 'annotations'].includes(name);
   return name in METADATA_FIELD_TYPES && (steps.length === 2 || hasKeys)
-    ? { metadata: METADATA_FIELD_TYPES[name] }
+    ? { metadataType: METADATA_FIELD_TYPES[name] }
     : undefined;
 }
 

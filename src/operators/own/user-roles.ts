@@ -18,6 +18,7 @@ const VERBS_BY_ROLE: Record<string, string[]> = {
 
 const SCALE_VERBS: Record<string, string[]> = { view: ['get'], edit: ['patch', 'update'], admin: [] };
 
+/** Returns the ClusterRoles that extend `view`, `edit` and `admin` to the namespaced custom resources. */
 export function userRoles(
   prefix: string,
   labels: Record<string, string>,

@@ -9,16 +9,16 @@ import { CatalogueEntry } from '../vendor/entry';
  */
 export const PROMETHEUS_OPERATOR: CatalogueEntry = {
   name: 'prometheus-operator',
-  construct: 'PrometheusDefinitions',
+  constructName: 'PrometheusDefinitions',
   sources: [
     {
       since: '0.93.0',
-      manifests:
+      manifestsUrl:
         'https://github.com/prometheus-operator/prometheus-operator/releases/download/v{version}/stripped-down-crds.yaml',
       minKubernetesMinor: 25,
     },
   ],
-  definitions: [
+  crdNames: [
     'alertmanagerconfigs.monitoring.coreos.com',
     'alertmanagers.monitoring.coreos.com',
     'podmonitors.monitoring.coreos.com',
@@ -30,9 +30,9 @@ export const PROMETHEUS_OPERATOR: CatalogueEntry = {
     'servicemonitors.monitoring.coreos.com',
     'thanosrulers.monitoring.coreos.com',
   ],
-  writtenAs: { 'podmonitors.monitoring.coreos.com': 'v1', 'prometheusrules.monitoring.coreos.com': 'v1' },
+  apiVersionByCrd: { 'podmonitors.monitoring.coreos.com': 'v1', 'prometheusrules.monitoring.coreos.com': 'v1' },
   controllers: [],
   ports: [],
-  deleting: ['a CRD: every Prometheus, alert rule and monitor of its kind is deleted'],
-  proven: ['0.93.0'],
+  deletionEffects: ['a CRD: every Prometheus, alert rule and monitor of its kind is deleted'],
+  testedVersions: ['0.93.0'],
 };

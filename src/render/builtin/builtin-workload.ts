@@ -114,21 +114,21 @@ export class BuiltinWorkload implements Rendering {
     this.lastRead = undefined;
   }
 
-  /** A task creates the resources inside the system. */
+  /** Does nothing, because a task creates the resources inside the system. */
   public addContent(): void {}
 
-  /** A task creates the users. */
+  /** Does nothing, because a task creates the users. */
   public addPrincipal(): void {}
 
   /** The number of patches, over all objects. */
-  public get patches(): number {
-    return this.rendered.patches;
+  public get patchCount(): number {
+    return this.rendered.patchCount;
   }
 
   /** Returns the plan that the objects implement, including patches. */
   public readBack(): WorkloadPlan {
-    const { patches } = this;
-    if (this.lastRead?.patches !== patches) {
+    const { patchCount } = this;
+    if (this.lastRead?.patches !== patchCount) {
       const patchedPlan = readPlanFromObjects(
         this.plan,
         this.objects.map((object) => object.content()),
@@ -137,7 +137,7 @@ export class BuiltinWorkload implements Rendering {
         .filter(({ finish }) => finish?.schedule ?? finish?.after)
         .map(({ name }) => name);
       this.lastRead = {
-        patches,
+        patches: patchCount,
         plan: {
           ...patchedPlan,
           conflicts: [...patchedPlan.conflicts, ...unverifiablePatchConflicts(this.objects, scheduled)],
@@ -155,7 +155,7 @@ export class BuiltinWorkload implements Rendering {
       const { containers, volumes } = readContainersAndVolumes(spec.template.spec);
       const claims = asItems<k8s.PersistentVolumeClaim>(spec.volumeClaimTemplates);
       return {
-        owner: `${owner.kind} ${owner.plainName}`,
+        owner: `${owner.kind} ${owner.nameWithoutHash}`,
         containers,
         volumes: [...claims.flatMap(({ metadata }) => metadata?.name ?? []), ...volumes],
         isComplete: owner.kind !== 'StatefulSet',
@@ -198,7 +198,10 @@ export class BuiltinWorkload implements Rendering {
     for (const manifest of podOwners(path, plan, component)) this.owners.push(this.add(manifest));
   }
 
-  /** The common ConfigMap can replace those of the other components. */
+  /**
+   * Adds the ConfigMap of a component. If it is the common one, it also gets an alias for each ConfigMap that it
+   * replaces.
+   */
   private addConfigMap(component: ComponentPlan): void {
     const { path, plan } = this;
     const object = this.add(configMap(path, plan, component, () => this.jobs.all));

@@ -46,13 +46,16 @@ export class RenderedObjects {
   }
 
   /** The number of patches, over all objects. */
-  public get patches(): number {
+  public get patchCount(): number {
     let count = 0;
     for (const object of this.rendered.values()) count += object.patchCount;
     return count;
   }
 
-  /** Returns an object. */
+  /**
+   * Returns the object of that kind, by its name or an alias.
+   * @throws if there is none
+   */
   public object(kind: string, name: string): PlannedObject {
     return (
       this.rendered.get(`${kind} ${name}`) ??
@@ -89,7 +92,7 @@ export class RenderedObjects {
   public replace(objects: PlannedObject[], manifests: Manifest[]): void {
     manifests.forEach((manifest, position) => {
       if (manifest.spec === undefined || CROSS_RUN_KINDS.includes(manifest.kind)) return;
-      objects[position].replace(manifest);
+      objects[position].replaceSpecAndName(manifest);
       this.aliases.set(`${manifest.kind} ${manifest.metadata!.name}`, () => objects[position]);
     });
   }
@@ -115,6 +118,7 @@ export class RenderedObjects {
     this.scope.node.addValidation({ validate });
   }
 
+  /** Creates the object for a manifest. `lateName` returns its final name at synthesis, such as one with a hash. */
   public add(manifest: Manifest, lateName?: () => string): PlannedObject {
     const { kind, metadata: { name, namespace } = {} } = manifest;
     const namespaceSuffix = namespace === undefined || namespace === this.namespaceName ? '' : ` in ${namespace}`;

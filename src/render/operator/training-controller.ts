@@ -7,6 +7,7 @@ import { Renderer } from '../renderer';
  */
 export interface ITrainingController extends IInstalledOperator {
   /**
+   * Returns the renderer that writes the custom resources of this operator.
    * @throws if it does not watch the namespace, or does not support the Kubernetes version
    * @internal
    */

@@ -6,6 +6,7 @@ import { QueuePlan, SitePlan, WorkloadPlan } from '../../core/plan';
  */
 export interface IWorkQueue {
   /**
+   * Returns the plan of the queue for work in a namespace.
    * @throws if the queue controller does not manage the namespace, or does not support the Kubernetes version
    * @internal
    */

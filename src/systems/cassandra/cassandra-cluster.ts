@@ -62,11 +62,11 @@ export class CassandraCluster extends DataCluster {
   constructor(scope: Construct, id: string, props: CassandraClusterProps) {
     super(scope, id, { ...props, engine: new CassandraEngine(props, true) });
     const { plan } = this;
-    const operated = props.operator !== undefined;
+    const hasOperator = props.operator !== undefined;
     this.keepsAcknowledgedWrites = plan.promise.keepsAcknowledgedWrites;
     const service = dnsName(plan.site, `${plan.name}.${plan.namespaceName}.svc`);
     // The names stay the same when members are added, so that no client restarts.
-    this.contactPoints = operated
+    this.contactPoints = hasOperator
       ? [service]
       : memberHosts(plan, Math.min(3, props.replicas)).map((host) => dnsName(plan.site, host));
     this.users = this._manageUsers<CassandraUser>({
@@ -76,25 +76,25 @@ export class CassandraCluster extends DataCluster {
         NODE,
         'ca',
         'cassandra',
-        ...(operated ? [MANAGEMENT, ...Object.values(operatorRoles(plan.name))] : []),
+        ...(hasOperator ? [MANAGEMENT, ...Object.values(operatorRoles(plan.name))] : []),
       ],
       addUser: (name) => this.addUser(name),
       port: () => this.port,
-      files: ({ userName }) => ({
+      clientFiles: ({ userName }) => ({
         cqlshrc:
           `[authentication]\nusername = ${userName}\n[connection]\nhostname = ${service}\nssl = true\n` +
           `[ssl]\ncertfile = ${this.caFile}\n`,
       }),
       rights: () => [],
-      principal: (user) => ({ memberOf: this.grantedRoles(user) }),
+      extraPrincipalFields: (user) => ({ memberOf: this.grantedRoles(user) }),
     });
-    if (!operated) this._addPassword(adminSecret(plan.name));
+    if (!hasOperator) this._addPassword(adminSecret(plan.name));
     this._addTask(SETUP, () => {
       const users = Object.fromEntries(this.users.all.map((user) => [user.userName, this.grantedRoles(user)]));
       const keyspaces = Object.fromEntries(this.keyspaces.map(({ keyspaceName, _schema }) => [keyspaceName, _schema]));
       const task = setupTask(plan, { keyspaces, users }, this.users.all);
-      return this.users.secrets.extendTask(
-        operated ? withOperatorLogin(plan, task, this._imageRegistry) : task,
+      return this.users.connectionSecrets.extendTask(
+        hasOperator ? withOperatorLogin(plan, task, this._imageRegistry) : task,
         script('api-connect.sh'),
       );
     });
@@ -169,6 +169,6 @@ export class CassandraCluster extends DataCluster {
   }
 
   private grantedRoles(user: CassandraUser): string[] {
-    return this.keyspaces.flatMap(({ _roles }) => _roles.get(user) ?? []).sort();
+    return this.keyspaces.flatMap(({ _roleByUser }) => _roleByUser.get(user) ?? []).sort();
   }
 }

@@ -27,10 +27,10 @@ import { LibraryEngine } from '../../workloads/cluster/own-engine';
 export class CassandraEngine implements LibraryEngine {
   public readonly isOfLibrary = true;
 
-  /** @param hasUsers whether the construct adds the task `passwords` itself */
+  /** @param omitsPasswordsTask whether the construct adds the task `passwords` itself */
   constructor(
     private readonly options: CassandraOptions,
-    private readonly hasUsers = false,
+    private readonly omitsPasswordsTask = false,
   ) {}
 
   public plan(request: PlanRequest): WorkloadPlan {
@@ -53,9 +53,9 @@ export class CassandraEngine implements LibraryEngine {
       });
     }
     warnOfImageVersionMismatch(path, options.image ?? '', IMAGES.cassandra, version.minor);
-    const operated = request.operatorName !== undefined;
-    if (!operated) checkWithoutOperator(request, options);
-    if (options.restore !== undefined && !this.hasUsers) {
+    const hasOperator = request.operatorName !== undefined;
+    if (!hasOperator) checkWithoutOperator(request, options);
+    if (options.restore !== undefined && !this.omitsPasswordsTask) {
       refuse({
         path,
         what: 'restore',
@@ -96,7 +96,7 @@ export class CassandraEngine implements LibraryEngine {
       ...(!version.proven && { unproven: `cassandra ${version.minor}` }),
       promise: request.promise,
       site,
-      components: [metrics && !operated ? withJmxExporter(node, request, metrics, agentSetup(node, request)) : node],
+      components: [metrics && !hasOperator ? withJmxExporter(node, request, metrics, agentSetup(node, request)) : node],
       commonFiles: NODE,
       scriptImage: resolveImage(
         request,
@@ -126,8 +126,8 @@ export class CassandraEngine implements LibraryEngine {
       acceptedRisks: request.acceptedRisks,
       conflicts,
     };
-    if (operated) return planForOperator(request, options, plan, member);
-    return this.hasUsers
+    if (hasOperator) return planForOperator(request, options, plan, member);
+    return this.omitsPasswordsTask
       ? plan
       : {
           ...plan,

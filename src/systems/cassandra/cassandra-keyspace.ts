@@ -65,7 +65,7 @@ export class CassandraKeyspace implements ISource, ISink {
   }
 
   /** For each user with access, the role that is granted to it. @internal */
-  public readonly _roles = new UserGrants();
+  public readonly _roleByUser = new UserGrants();
 
   private constructor(
     private readonly context: KeyspaceContext,
@@ -133,20 +133,24 @@ export class CassandraKeyspace implements ISource, ISink {
   /** Gives write access to a user whose clients are not declared in this program. */
   public allowReadWrite(user: CassandraUser): void {
     this.context.users.checkBelongsToCluster('allowReadWrite(user)', user);
-    this._roles.set(user, writerRole(this.keyspaceName));
+    this._roleByUser.set(user, writerRole(this.keyspaceName));
   }
 
   /** Gives read access to a user whose clients are not declared in this program. */
   public allowRead(user: CassandraUser): void {
     this.context.users.checkBelongsToCluster('allowRead(user)', user);
-    if (!this._roles.has(user)) this._roles.set(user, readerRole(this.keyspaceName));
+    if (!this._roleByUser.has(user)) this._roleByUser.set(user, readerRole(this.keyspaceName));
   }
 
-  private connect(workload: IConstruct, options: CassandraGrantOptions, ofFlow = false): CassandraUser {
+  /**
+   * Gives a workload its user, variables and network access, but no permissions on the keyspace. `isFromFlow`: whether
+   * the call comes from `reads` or `writes`.
+   */
+  private connect(workload: IConstruct, options: CassandraGrantOptions, isFromFlow = false): CassandraUser {
     if (workload instanceof CassandraUser) this.context.users.refuseAsWorkload(workload);
     return this.context.users.grant(workload, {
       ...options,
-      ofFlow,
+      isFromFlow,
       connection: (user, caFile) => this.connection(user, caFile),
     });
   }

@@ -7,9 +7,9 @@ export const TESTED_CASSANDRA_MINORS = ['5.0'];
 
 const SUPPORTED: SupportedVersions = {
   factory: 'CassandraVersion.of',
-  suggested: ['5.0.9'],
+  suggestedReleases: ['5.0.9'],
   oldest: MIN_CASSANDRA_VERSION,
-  older: {
+  tooOldError: {
     because: 'older versions have no scheduler for repairs',
     change: 'write CassandraVersion.V5_0_9',
   },

@@ -52,5 +52,8 @@ export function memberHosts({ name, namespaceName }: { name: string; namespaceNa
 export const readerRole = (keyspace: string) => `${keyspace}_reader`;
 export const writerRole = (keyspace: string) => `${keyspace}_writer`;
 
-/** The port between members only checks the issuer of a certificate. */
+/**
+ * The fields that mark a certificate as the login of a member. Any subject is accepted, because the port between
+ * members only checks the issuer.
+ */
 export const MEMBER_LOGIN = { logsInAs: 'a member', acceptsAnySubject: true };

@@ -35,6 +35,7 @@ export interface MemberSpec {
   readonly resources: ResourcePlan;
   readonly settings: Record<string, string>;
   readonly jvmOptions: string[];
+  /** The ordinals of the members that a person has decommissioned. */
   readonly decommissioned: number[];
 }
 

@@ -85,7 +85,10 @@ export function planForOperator(
   };
 }
 
-/** Reaper repairs the ring instead of Cassandra's own scheduler. */
+/**
+ * Returns the members without the library's scripts, files, Secrets and permissions. Reaper repairs the ring instead of
+ * Cassandra's own scheduler.
+ */
 function nodeForOperator(builtin: ComponentPlan, member: MemberSpec, image: string): ComponentPlan {
   const { files: _, command: __, permissions: ___, secrets: ____, environment = {}, ...node } = builtin;
   const options = serverJvmOptions(member).filter((option) => !option.startsWith('-Dcassandra.autorepair.'));

@@ -82,7 +82,8 @@ export function rackZones({ components: [node] }: WorkloadPlan): string[] {
 }
 
 /**
- * A member can't change its rack, so if zones are racks, the spread over zones is required whatever the guarantees are.
+ * Returns the placement of the members. A member can't change its rack, so if zones are racks, the spread over zones is
+ * required whatever the guarantees are.
  */
 export function ringPlacement({ promise, site, replicas }: PlanRequest, { zones }: Ring): PlacementPlan[] {
   return memberPlacement(promise, site, replicas).map((placement) =>
@@ -90,7 +91,7 @@ export function ringPlacement({ promise, site, replicas }: PlanRequest, { zones 
   );
 }
 
-/** Clients read and write with a quorum of the copies. */
+/** Returns the members as a group for the rules. Clients read and write with a quorum of the copies. */
 export function ringGroup({ promise }: PlanRequest, { copies, zones }: Ring): GroupPlan {
   return {
     name: 'ring',

@@ -86,8 +86,8 @@ export function resolveSettings(request: PlanRequest, ring: Ring, config: Settin
 }
 
 /**
- * The members take turns, and each repairs its ranges once a day. The user's values are added, because Cassandra's own
- * default is no repair.
+ * Returns the setting `auto_repair`. The members take turns, and each repairs its ranges once a day. The user's values
+ * are added, because Cassandra's own default is no repair.
  */
 function autoRepairSettings(path: string, declared: unknown): Settings {
   const userSettings = asMap(declared);
@@ -126,7 +126,7 @@ function settingConflicts(config: Settings, ring: Ring): ConflictPlan[] {
   ];
 }
 
-/** A server with an unknown setting does not start. */
+/** Refuses derived and unknown settings, and empty values. A server with an unknown setting does not start. */
 function checkConfig(path: string, config: Settings, isKnownVersion: boolean): void {
   if (typeof config !== 'object' || config === null || Array.isArray(config)) {
     refuse({
@@ -166,7 +166,7 @@ function checkConfig(path: string, config: Settings, isKnownVersion: boolean): v
   }
 }
 
-/** JSON is valid YAML. Simple texts need no quotes. */
+/** Formats a value as JSON, which is valid YAML. Simple texts get no quotes. */
 function formatYamlValue(value: unknown): string {
   return typeof value === 'string' && /^\w[\w ./-]*$/.test(value) ? value : JSON.stringify(value);
 }

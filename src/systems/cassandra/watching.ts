@@ -25,7 +25,7 @@ import {
   ExportedMetric,
   jmxExporterFile,
   jmxExporterSettings,
-  METRICS_PORT,
+  JMX_EXPORTER_PORT,
 } from '../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import {
@@ -54,7 +54,7 @@ const seriesSelector =
   ({ name }: ExportedMetric) =>
     `${name}{${CLUSTER_LABEL}="${qualifiedClusterName(request)}"}`;
 
-/** The members load the JMX exporter's agent through the options of the server. */
+/** Returns the JVM option and the file with which the members load the JMX exporter's agent. */
 export function agentSetup({ environment = {} }: ComponentPlan, request: PlanRequest): AgentSetup {
   const rules = jmxExporterFile(
     jmxExporterSettings(EXPORTED_METRICS, { [CLUSTER_LABEL]: qualifiedClusterName(request) }, EXPORTED_PROPERTY_VALUES),
@@ -67,7 +67,7 @@ export function agentSetup({ environment = {} }: ComponentPlan, request: PlanReq
 
 export function monitoring(request: PlanRequest, metrics: MetricsRequest): MonitoringPlan {
   return {
-    port: METRICS_PORT.name,
+    port: JMX_EXPORTER_PORT.name,
     collectorNamespace: metrics.collectorNamespace,
     scrape: metrics.scrape,
     alerts: alerts(request, metrics.runbooks ?? RUNBOOKS),
@@ -75,7 +75,7 @@ export function monitoring(request: PlanRequest, metrics: MetricsRequest): Monit
   };
 }
 
-/** docs/cassandra/README.md gives the reason for each threshold. */
+/** Returns the alerts of a cluster. docs/cassandra/README.md gives the reason for each threshold. */
 function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
   const { name, namespaceName, replicas } = request;
   const series = seriesSelector(request);
@@ -178,8 +178,9 @@ function alerts(request: PlanRequest, runbooks: string): AlertPlan[] {
 }
 
 /**
- * A thread that waits for a page of the commit log stops the whole JVM, and with it the exporter. One that waits for
- * fsync blocks only the writes. A pod that waits for its turn to join has never had metrics.
+ * Returns the PromQL expression for members that have stopped answering scrapes or completing writes. A thread that
+ * waits for a page of the commit log stops the whole JVM, and with it the exporter. One that waits for fsync blocks
+ * only the writes. A pod that waits for its turn to join has never had metrics.
  */
 function stalledMembers(request: PlanRequest): string {
   const series = seriesSelector(request);

@@ -52,8 +52,8 @@ export function describeKeptRestoreFrom(before: DeclaredRun): string {
 
 /** Returns the value of `restoreFrom` as a release has it, or undefined if the run continues from the last state. */
 export function findRestoreCode(run: DeclaredRun): string | undefined {
-  if (run.release !== undefined) return run.restore;
-  if (run.name === undefined || run.name === run.savepoint) return undefined;
+  if (run.release !== undefined) return run.restoreCode;
+  if (run.name === undefined || run.name === run.restoreSavepoint) return undefined;
   return formatSameStartSavepoint({ ...run, redeploys: false }, run.name);
 }
 
@@ -90,12 +90,12 @@ export function suspensionFinding(savepoint?: string): ProcessorChange {
  */
 export function describeNeverStartedCase(before: DeclaredRun, after: DeclaredRun): string {
   const needsStartRecord = isRollback(after)
-    ? after.savepoint === before.name
-    : before.name !== before.savepoint || before.name === undefined;
+    ? after.restoreSavepoint === before.name
+    : before.name !== before.restoreSavepoint || before.name === undefined;
   if (!needsStartRecord) return '';
   const withSameStart =
-    before.name !== undefined && before.name === before.savepoint
-      ? { ...before, name: after.name, savepoint: after.name }
+    before.name !== undefined && before.name === before.restoreSavepoint
+      ? { ...before, name: after.name, restoreSavepoint: after.name }
       : { ...before, name: after.name };
   const run = before.name === undefined ? 'the first run' : `run ${before.name}`;
   return `. If no TaskManager of ${run} has ever started, as with a wrong image, write ${formatRestoreFrom(withSameStart)} instead`;

@@ -87,7 +87,7 @@ function builtinRunChanges(before: DeclaredRun, after: DeclaredRun): (ProcessorC
   if (before.release !== undefined) return [judgeRemovedRelease(before)];
   if (before.name === after.name) {
     return [
-      before.upgrade === undefined ? judgeStopWithSavepoint(before, after) : judgeChangedUpgrade(before, after),
+      before.stopSavepoint === undefined ? judgeStopWithSavepoint(before, after) : judgeChangedUpgrade(before, after),
       judgeSuspension(before, after),
       judgeResumeAfterUpgrade(before, after),
       ...incompatibleStateChanges(before, after, false),
@@ -96,9 +96,9 @@ function builtinRunChanges(before: DeclaredRun, after: DeclaredRun): (ProcessorC
   if (after.startsEmpty && relativeRunAge(before.name, after.name) !== RunAge.FORMER) {
     return [judgeEmptyStart(before, after), judgeStopWithSavepoint(before, after), judgeSuspension(before, after)];
   }
-  const judgeStart = before.upgrade === undefined ? judgeStartFromCheckpoint : judgeStartFromSavepoint;
+  const judgeStart = before.stopSavepoint === undefined ? judgeStartFromCheckpoint : judgeStartFromSavepoint;
   const fromEarlierRun =
-    isRollback(after) && ![before.name, before.savepoint, before.upgrade].includes(after.savepoint);
+    isRollback(after) && ![before.name, before.restoreSavepoint, before.stopSavepoint].includes(after.restoreSavepoint);
   return [
     judgeRunChange(before, after) ??
       (fromEarlierRun ? undefined : judgeMaxParallelism(before, after)) ??
@@ -108,7 +108,7 @@ function builtinRunChanges(before: DeclaredRun, after: DeclaredRun): (ProcessorC
     judgeUnclaimedState(before, after),
     judgeStopWithSavepoint(before, after),
     judgeSuspension(before, after),
-    ...incompatibleStateChanges(before, after, isRollback(after) && after.savepoint !== before.upgrade),
+    ...incompatibleStateChanges(before, after, isRollback(after) && after.restoreSavepoint !== before.stopSavepoint),
   ];
 }
 
@@ -128,10 +128,11 @@ function operatorRunChanges(before: DeclaredRun, after: DeclaredRun): (Processor
     const remedy = `the job keeps its state, but a revert of this change would cancel it, and the guard would refuse the old start. Write ${formatRestoreFrom(before)} again`;
     return [{ effect: Effect.PREREQUISITE_MISSING, path: ['restoreFrom'], was: before.name, remedy }];
   }
-  const redeploys = after.redeploys === true && (before.name !== after.name || before.path !== after.path);
+  const redeploys =
+    after.redeploys === true && (before.name !== after.name || before.restorePath !== after.restorePath);
   if (!redeploys) {
     return [
-      judgeStateFolder(before, { ...after, path: undefined }),
+      judgeStateFolder(before, { ...after, restorePath: undefined }),
       judgeUnclaimedState(before, after),
       ...incompatibleStateChanges(before, after, false),
     ];
@@ -153,37 +154,47 @@ function judgeMoveFromOperator(before: DeclaredRun, after: DeclaredRun): Process
 }
 
 function judgeEmptyStart(before: DeclaredRun, after: DeclaredRun): ProcessorChange {
-  const remedy = `the job starts without state, and its sources start where the program defines. The earlier state stays in ${before.folder}`;
+  const remedy = `the job starts without state, and its sources start where the program defines. The earlier state stays in ${before.stateFolder}`;
   return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
-/** A run from a path or from the start of another run. The manifests don't show whether that is the last state. */
+/**
+ * Reports a run that starts from a path or from the start of another run. The manifests don't show whether that is the
+ * last state.
+ */
 function judgeReplacedState(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (after.path === undefined && !isRollback(after)) return undefined;
-  const remedy = `the job starts from ${after.path ?? `the savepoint ${after.savepoint}`}. If that is not its last state, it processes all later records again`;
+  if (after.restorePath === undefined && !isRollback(after)) return undefined;
+  const remedy = `the job starts from ${after.restorePath ?? `the savepoint ${after.restoreSavepoint}`}. If that is not its last state, it processes all later records again`;
   return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
 function judgeSuspension(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (before.suspended || !after.suspended || (after.upgrade !== undefined && before.name === after.name)) {
+  if (before.suspended || !after.suspended || (after.stopSavepoint !== undefined && before.name === after.name)) {
     return undefined;
   }
-  return suspensionFinding(after.transactions && before.upgrade === undefined ? suggestRunName(after.name) : undefined);
+  return suspensionFinding(
+    after.transactions && before.stopSavepoint === undefined ? suggestRunName(after.name) : undefined,
+  );
 }
 
 function judgeResumeAfterUpgrade(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (!before.suspended || after.suspended || after.upgrade === undefined || after.upgrade !== before.upgrade) {
+  if (
+    !before.suspended ||
+    after.suspended ||
+    after.stopSavepoint === undefined ||
+    after.stopSavepoint !== before.stopSavepoint
+  ) {
     return undefined;
   }
-  const remedy = `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.upgrade}') instead of upgrade`;
+  const remedy = `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.stopSavepoint}') instead of upgrade`;
   return { effect: Effect.PREREQUISITE_MISSING, path: ['suspended'], was: true, remedy };
 }
 
-/** The first of two commits, which stops the processor with a savepoint. */
+/** Reports a new `upgrade`: the first of two commits, which stops the processor with a savepoint. */
 function judgeStopWithSavepoint(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  const { upgrade } = after;
-  if (upgrade === undefined || upgrade === before.upgrade) return undefined;
-  const change = { path: ['upgrade'], was: before.upgrade, is: upgrade };
+  const { stopSavepoint } = after;
+  if (stopSavepoint === undefined || stopSavepoint === before.stopSavepoint) return undefined;
+  const change = { path: ['upgrade'], was: before.stopSavepoint, is: stopSavepoint };
   if (after.suspended) {
     return {
       ...change,
@@ -191,45 +202,48 @@ function judgeStopWithSavepoint(before: DeclaredRun, after: DeclaredRun): Proces
       remedy: 'a suspended job takes no savepoint. Remove suspended, and add it again after the job has stopped',
     };
   }
-  if (relativeRunAge(after.name, upgrade) === RunAge.FORMER) {
+  if (relativeRunAge(after.name, stopSavepoint) === RunAge.FORMER) {
     const remedy =
       `an earlier run seems to have had this name, so no savepoint is taken and the job continues. Write upgrade: Savepoint.to('${suggestRunName(after.name)}'). ` +
       'If the name is new, let this rule through';
     return { ...change, effect: Effect.PREREQUISITE_MISSING, remedy };
   }
-  const remedy = `the job stops with a savepoint, and continues after the next change: write restoreFrom: Savepoint.named('${upgrade}') there instead of upgrade`;
+  const remedy = `the job stops with a savepoint, and continues after the next change: write restoreFrom: Savepoint.named('${stopSavepoint}') there instead of upgrade`;
   const nameReuseNote =
-    relativeRunAge(after.name, upgrade) === RunAge.UNKNOWN
-      ? `. No savepoint is taken if an earlier run had the name ${upgrade}`
+    relativeRunAge(after.name, stopSavepoint) === RunAge.UNKNOWN
+      ? `. No savepoint is taken if an earlier run had the name ${stopSavepoint}`
       : '';
   return { ...change, effect: Effect.RESOURCES_CHANGED, remedy: `${remedy}${nameReuseNote}` };
 }
 
-/** The first of two commits is reverted, or the name of its savepoint changes. */
+/** Reports an `upgrade` that is removed or renamed after it has stopped the run. */
 function judgeChangedUpgrade(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (before.upgrade === after.upgrade) return undefined;
-  const remedy = `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.upgrade}') instead of upgrade`;
+  if (before.stopSavepoint === after.stopSavepoint) return undefined;
+  const remedy = `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.stopSavepoint}') instead of upgrade`;
   return {
     effect: Effect.PREREQUISITE_MISSING,
     path: ['upgrade'],
-    was: before.upgrade,
-    is: after.upgrade,
+    was: before.stopSavepoint,
+    is: after.stopSavepoint,
     remedy,
   };
 }
 
-function describeEndedRun({ upgrade }: DeclaredRun): string {
-  return `the job was stopped with the savepoint ${upgrade}, and Flink doesn't start that run again.`;
+function describeEndedRun({ stopSavepoint }: DeclaredRun): string {
+  return `the job was stopped with the savepoint ${stopSavepoint}, and Flink doesn't start that run again.`;
 }
 
-/** A run that never starts, or that starts without the state of the previous run. */
+/** Reports a new run that never starts, or that starts without the state of the previous run. */
 function judgeRunChange(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   const change = { effect: Effect.PREREQUISITE_MISSING, path: ['restoreFrom'], was: before.name, is: after.name };
   const age = relativeRunAge(before.name, after.name);
-  const hasNewPath = after.path !== undefined && age !== RunAge.FORMER;
-  if (before.upgrade !== undefined) {
-    if (hasNewPath || after.name === before.upgrade || canFindState(before, after)) return undefined;
-    return { ...change, remedy: `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.upgrade}')` };
+  const hasNewPath = after.restorePath !== undefined && age !== RunAge.FORMER;
+  if (before.stopSavepoint !== undefined) {
+    if (hasNewPath || after.name === before.stopSavepoint || canFindState(before, after)) return undefined;
+    return {
+      ...change,
+      remedy: `${describeEndedRun(before)} Write restoreFrom: Savepoint.named('${before.stopSavepoint}')`,
+    };
   }
   if (hasNewPath) {
     const remedy = `the job is not stopped first: it may run at the same time as the new one, and the work since that savepoint is repeated. To change it, ${describeHowToChange(before, after)}. If it no longer runs, let this rule through`;
@@ -252,17 +266,17 @@ function canFindState(before: DeclaredRun, after: DeclaredRun): boolean {
   return (
     relativeRunAge(before.name, after.name) !== RunAge.FORMER &&
     (isRollback(after) ||
-      (after.fallsBackToLastState && (before.upgrade === undefined || before.folder === after.folder)))
+      (after.fallsBackToLastState && (before.stopSavepoint === undefined || before.stateFolder === after.stateFolder)))
   );
 }
 
 /**
- * The manifests don't show the maxParallelism of a run before the previous one. It can differ if the previous run
- * started without state.
+ * Reports that a rollback to a run before the previous one needs that run's maxParallelism, which the manifests don't
+ * show. It can differ if the previous run started without state.
  */
 function judgeEarlierMaxParallelism(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   if (before.maxParallelism === after.maxParallelism && !before.startsEmpty) return undefined;
-  const remedy = `the job only starts if run ${after.savepoint} had the maxParallelism ${after.maxParallelism} too`;
+  const remedy = `the job only starts if run ${after.restoreSavepoint} had the maxParallelism ${after.maxParallelism} too`;
   return {
     effect: Effect.RESOURCES_CHANGED,
     path: ['maxParallelism'],
@@ -272,10 +286,14 @@ function judgeEarlierMaxParallelism(before: DeclaredRun, after: DeclaredRun): Pr
   };
 }
 
+/**
+ * Reports a run that goes back to the savepoint of another run, or that would wait for it because it was never
+ * recorded.
+ */
 function judgeRollback(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (!isRollback(after) || after.savepoint === before.upgrade) return undefined;
-  if (relativeRunAge(before.name, after.savepoint) === RunAge.NEW) {
-    const waitRemedy = `no run has started from the savepoint ${after.savepoint}, so the new run waits for it and the stream stops. To change it, ${describeHowToChange(before, after, after.name)}`;
+  if (!isRollback(after) || after.restoreSavepoint === before.stopSavepoint) return undefined;
+  if (relativeRunAge(before.name, after.restoreSavepoint) === RunAge.NEW) {
+    const waitRemedy = `no run has started from the savepoint ${after.restoreSavepoint}, so the new run waits for it and the stream stops. To change it, ${describeHowToChange(before, after, after.name)}`;
     return {
       effect: Effect.PREREQUISITE_MISSING,
       path: ['restoreFrom'],
@@ -284,7 +302,7 @@ function judgeRollback(before: DeclaredRun, after: DeclaredRun): ProcessorChange
       remedy: waitRemedy,
     };
   }
-  if (after.savepoint === before.name && before.savepoint !== before.name && !before.recordsStart) {
+  if (after.restoreSavepoint === before.name && before.restoreSavepoint !== before.name && !before.recordsStart) {
     const waitRemedy = `run ${before.name} has left no record of its start, so the new run waits and the stream stops. Write ${formatRestoreFrom({ ...before, name: after.name })}`;
     return {
       effect: Effect.PREREQUISITE_MISSING,
@@ -294,20 +312,26 @@ function judgeRollback(before: DeclaredRun, after: DeclaredRun): ProcessorChange
       remedy: waitRemedy,
     };
   }
-  const remedy = `the job goes back to the savepoint ${after.savepoint}, and processes all later records again${describeNeverStartedCase(before, after)}`;
+  const remedy = `the job goes back to the savepoint ${after.restoreSavepoint}, and processes all later records again${describeNeverStartedCase(before, after)}`;
   return { effect: Effect.STATE_REPLACED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
 /**
- * A run that starts from a checkpoint of the previous run. Another state backend can read savepoints, but no
- * checkpoints.
+ * Reports a run that starts from a checkpoint of the previous run, and whether it can find and read it. Another state
+ * backend can read savepoints, but no checkpoints.
  */
 function judgeStartFromCheckpoint(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   if (after.name === undefined || !after.fallsBackToLastState) return undefined;
   const firstStep = `To change it, ${describeTwoCommits(before, after.name)}`;
-  if (before.folder !== after.folder) {
-    const remedy = `no savepoint is written first, and the new run looks for the last state in ${after.folder}, where there is none. ${firstStep}`;
-    return { effect: Effect.PREREQUISITE_MISSING, path: ['state'], was: before.folder, is: after.folder, remedy };
+  if (before.stateFolder !== after.stateFolder) {
+    const remedy = `no savepoint is written first, and the new run looks for the last state in ${after.stateFolder}, where there is none. ${firstStep}`;
+    return {
+      effect: Effect.PREREQUISITE_MISSING,
+      path: ['state'],
+      was: before.stateFolder,
+      is: after.stateFolder,
+      remedy,
+    };
   }
   const unreadable = judgeUnreadableCheckpoint(before, after, firstStep);
   if (unreadable) return unreadable;
@@ -325,20 +349,20 @@ function judgeStartFromCheckpoint(before: DeclaredRun, after: DeclaredRun): Proc
  * run.
  */
 function describeUnappliedRestore(before: DeclaredRun, after: DeclaredRun): string {
-  if (before.recordsStart || before.name === undefined || before.name === before.savepoint) {
+  if (before.recordsStart || before.name === undefined || before.name === before.restoreSavepoint) {
     return describeNeverStartedCase(before, after);
   }
   return `. If run ${before.name} has never completed a checkpoint, write ${formatRestoreFrom({ ...before, name: after.name })} instead`;
 }
 
 /**
- * A run that follows `upgrade`. If the job never ran, there is no savepoint, and the run starts from the last state in
- * the store.
+ * Reports the state from which a run starts after `upgrade`. If the job never ran, there is no savepoint, and the run
+ * starts from the last state in the store.
  */
 function judgeStartFromSavepoint(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (after.path !== undefined) return judgeReplacedState(before, after);
-  const hadOtherStart = before.name !== undefined && before.name !== before.savepoint;
-  if (!after.fallsBackToLastState || !hadOtherStart || before.folder !== after.folder) {
+  if (after.restorePath !== undefined) return judgeReplacedState(before, after);
+  const hadOtherStart = before.name !== undefined && before.name !== before.restoreSavepoint;
+  if (!after.fallsBackToLastState || !hadOtherStart || before.stateFolder !== after.stateFolder) {
     return judgeStateFolder(before, after);
   }
   return {
@@ -350,32 +374,32 @@ function judgeStartFromSavepoint(before: DeclaredRun, after: DeclaredRun): Proce
   };
 }
 
-/** The folder for the state changes, but the savepoint stays in the previous folder. */
+/** Reports a changed state folder, because the savepoint stays in the previous one. */
 function judgeStateFolder(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (before.folder === after.folder || after.path !== undefined) return undefined;
-  const remedy = `the job starts from a savepoint in ${before.folder}. Its pods must be able to read that folder until the first checkpoint in the new one is complete`;
-  return { effect: Effect.STATE_REPLACED, path: ['state'], was: before.folder, is: after.folder, remedy };
+  if (before.stateFolder === after.stateFolder || after.restorePath !== undefined) return undefined;
+  const remedy = `the job starts from a savepoint in ${before.stateFolder}. Its pods must be able to read that folder until the first checkpoint in the new one is complete`;
+  return { effect: Effect.STATE_REPLACED, path: ['state'], was: before.stateFolder, is: after.stateFolder, remedy };
 }
 
 /**
- * An operator takes over. It starts the job from the declared path of a savepoint, and without a path it starts the job
- * without state.
+ * Reports a move from built-in objects to the operator. The operator starts the job from the declared path of a
+ * savepoint, and otherwise without state.
  */
 function judgeMoveToOperator(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (after.path !== undefined && before.upgrade !== undefined) {
+  if (after.restorePath !== undefined && before.stopSavepoint !== undefined) {
     return judgeMaxParallelism(before, after) ?? judgeReplacedState(before, after);
   }
-  const savepoint = before.upgrade ?? suggestSavepointName(before);
+  const savepoint = before.stopSavepoint ?? suggestSavepointName(before);
   const firstStep =
-    before.upgrade === undefined
+    before.stopSavepoint === undefined
       ? `First apply the program that runs now, without operator, with ${describeKeptRestoreFrom(before)}upgrade: Savepoint.to('${savepoint}'). Then write`
       : 'Write';
   const problem =
-    after.path === undefined
+    after.restorePath === undefined
       ? 'the operator starts a new job without the state of this one'
       : 'the job is not stopped first, so the work since that savepoint is repeated';
   return {
-    effect: after.path === undefined ? Effect.STATE_LOST : Effect.PREREQUISITE_MISSING,
+    effect: after.restorePath === undefined ? Effect.STATE_LOST : Effect.PREREQUISITE_MISSING,
     path: ['operator'],
     is: 'present',
     remedy:
@@ -384,30 +408,34 @@ function judgeMoveToOperator(before: DeclaredRun, after: DeclaredRun): Processor
   };
 }
 
+/** Reports a processor that is removed without a savepoint, or that seems to be renamed and so loses its state. */
 function judgeRemoval(before: DeclaredRun, added: DeclaredSystem[]): ProcessorChange | undefined {
   const { name, namespace } = before.processor;
   const renamed = added.map(readDeclaredRun).find((run) => run && !run.byOperator && run.program === before.program);
   // A restoreFrom that was only left in the program doesn't show that the new start is intended.
   const hasNewStart =
     renamed &&
-    (renamed.path !== undefined || renamed.startsEmpty) &&
-    !(renamed.restore !== undefined && renamed.restore === before.restore);
+    (renamed.restorePath !== undefined || renamed.startsEmpty) &&
+    !(renamed.restoreCode !== undefined && renamed.restoreCode === before.restoreCode);
   if (renamed && !hasNewStart) {
     const { processor } = renamed;
     const keepNameHint = processor.name === name ? `keep the namespace ${namespace}` : `write processorName: '${name}'`;
     const remedy = `${processor.namespace}/${processor.name} seems to be its new name. State is found by name and namespace, so it starts without state: ${keepNameHint}`;
     return { effect: Effect.STATE_LOST, path: [], remedy };
   }
-  if (before.upgrade !== undefined) return undefined;
+  if (before.stopSavepoint !== undefined) return undefined;
   const remedy =
     `its job ends without a savepoint. If it has a new name, write processorName: '${name}'. If it is to end, apply it ${before.suspended ? 'without suspended and ' : ''}with ` +
     `${describeKeptRestoreFrom(before)}upgrade: Savepoint.to('${suggestSavepointName(before)}') first, and remove it in a later change`;
   return { effect: Effect.PREREQUISITE_MISSING, path: [], remedy };
 }
 
-/** A new processor with `restoreFrom`, for example because its declaration was copied for a new environment. */
+/**
+ * Reports a new processor whose `restoreFrom` waits for a run that never existed, for example because its declaration
+ * was copied for a new environment.
+ */
 function judgeRestoreOfNewProcessor(after: DeclaredRun | undefined): ProcessorChange | undefined {
-  if (after?.savepoint === undefined || after.release !== undefined) return undefined;
+  if (after?.restoreSavepoint === undefined || after.release !== undefined) return undefined;
   const remedy = `it waits for the state of a previous run, but there was none, so it never starts. Remove restoreFrom. If ${after.processor.name} ran before, let this rule through`;
   return { effect: Effect.PREREQUISITE_MISSING, path: ['restoreFrom'], is: after.name, remedy };
 }

@@ -23,13 +23,13 @@ export interface DeclaredRun {
   readonly name?: string;
   readonly release?: string;
   /** The `restoreFrom` of a release, as it is written in a program. */
-  readonly restore?: string;
+  readonly restoreCode?: string;
   /** The release in `Savepoint.startOfRelease`. */
   readonly startOfRelease?: string;
   /** The path of the savepoint from which it starts, if the declaration contains it. */
-  readonly path?: string;
+  readonly restorePath?: string;
   /** The name of that savepoint, if the declaration contains no path. */
-  readonly savepoint?: string;
+  readonly restoreSavepoint?: string;
   /**
    * Whether it starts from the last state of the previous run if that savepoint does not exist. In manifests of release
    * 7a4735d, the JobManagers wait for the savepoint.
@@ -39,7 +39,7 @@ export interface DeclaredRun {
   readonly startsEmpty: boolean;
   /** Whether its TaskManagers write the path that it starts from into the store. Those of release 622ad5b don't. */
   readonly recordsStart: boolean;
-  /** Whether the operator replaces the state of a running job with the one in `path`. */
+  /** Whether the operator replaces the state of a running job with the one in `restorePath`. */
   readonly redeploys?: boolean;
   readonly suspended: boolean;
   /** The version of Flink. Manifests of 622ad5b may show only its first part. */
@@ -48,23 +48,23 @@ export interface DeclaredRun {
   readonly clusters: string[];
   /** Whether it writes in transactions that have a timeout. */
   readonly transactions: boolean;
-  /** The savepoint with which it is stopped. */
-  readonly upgrade?: string;
+  /** The name of the savepoint in the prop `upgrade`, with which the run is stopped. */
+  readonly stopSavepoint?: string;
   readonly keepsState: boolean;
   readonly byOperator: boolean;
   readonly maxParallelism?: string;
   readonly stateBackend?: string;
   /** Whether its checkpoints contain records in flight, which only the same job graph can restore. */
-  readonly unaligned?: boolean;
+  readonly hasUnalignedCheckpoints?: boolean;
   /** Whether it skips the state of operators that its program lacks. */
-  readonly skipsState: boolean;
+  readonly ignoresUnclaimedState: boolean;
   readonly image?: string;
   /** The folder in the store where it keeps its state. */
-  readonly folder?: string;
+  readonly stateFolder?: string;
   /** The program, without its arguments and its image. */
   readonly program: string;
   /** The statements of a program in SQL, which define its operators. */
-  readonly script?: string;
+  readonly sqlScript?: string;
 }
 
 export function readDeclaredRun(processor: DeclaredSystem): DeclaredRun | undefined {
@@ -81,7 +81,7 @@ export function readDeclaredRun(processor: DeclaredSystem): DeclaredRun | undefi
   const recordPrefix = savepointRecordName(name, '');
   const mountedRecord = leader.configMaps.find((configMap) => configMap.startsWith(recordPrefix));
   const worker = workloads.find(({ component }) => component === WORKER);
-  const path = leader.environment.SAVEPOINT;
+  const restorePath = leader.environment.SAVEPOINT;
   const pluginVersion = /-(\d+\.\d+\.\d+)\.jar/.exec(leader.environment.ENABLE_BUILT_IN_PLUGINS ?? '')?.[1];
   return {
     processor,
@@ -91,15 +91,15 @@ export function readDeclaredRun(processor: DeclaredSystem): DeclaredRun | undefi
       pluginVersion ?? (files[leader.name]?.['flink-conf.yaml'] === undefined ? '2' : '1.20'),
     ),
     ...(run !== '' && { name: run }),
-    path,
-    savepoint: mountedRecord?.slice(recordPrefix.length),
+    restorePath,
+    restoreSavepoint: mountedRecord?.slice(recordPrefix.length),
     fallsBackToLastState:
       mountedRecord === savepointRecordName(name, run) && worker?.command.includes(mountedRecord) === true,
-    startsEmpty: run !== '' && path === undefined && mountedRecord === undefined,
+    startsEmpty: run !== '' && restorePath === undefined && mountedRecord === undefined,
     recordsStart:
       files[`${name}-${WORKER}`]?.['note-start.sh'] !== undefined && worker?.command.includes(leader.name) === true,
     suspended: leader.suspended === true,
-    upgrade: workloads
+    stopSavepoint: workloads
       .map(({ environment }) => environment.RECORD)
       .find((value) => value !== undefined)
       ?.slice(recordPrefix.length),
@@ -107,12 +107,12 @@ export function readDeclaredRun(processor: DeclaredSystem): DeclaredRun | undefi
     byOperator: false,
     maxParallelism: readSetting('pipeline.max-parallelism'),
     stateBackend: readSetting('state.backend.type'),
-    unaligned: readSetting('execution.checkpointing.unaligned.enabled') === 'true',
-    skipsState: leader.command.some((word) => word.endsWith('/ignore-unclaimed.sh')),
+    hasUnalignedCheckpoints: readSetting('execution.checkpointing.unaligned.enabled') === 'true',
+    ignoresUnclaimedState: leader.command.some((word) => word.endsWith('/ignore-unclaimed.sh')),
     image: worker?.environment.IMAGE,
-    folder: readSetting('high-availability.storageDir')?.replace(/\/ha$/, ''),
+    stateFolder: readSetting('high-availability.storageDir')?.replace(/\/ha$/, ''),
     program: leader.command.slice(2, leader.command.indexOf('--')).join(' '),
-    script: leader.command.includes(SQL_DRIVER) ? leader.command[leader.command.length - 1] : undefined,
+    sqlScript: leader.command.includes(SQL_DRIVER) ? leader.command[leader.command.length - 1] : undefined,
     ...(leader.environment[RELEASE_VARIABLE] !== undefined &&
       readReleaseVariables(leader.environment, worker?.environment)),
   };
@@ -126,10 +126,10 @@ function readReleaseVariables(
   const startsEmpty = workerVariables.RESTORE_PATH?.endsWith(emptySavepointPath('')) === true;
   return {
     release: leaderVariables[RELEASE_VARIABLE],
-    restore: leaderVariables[RESTORE_VARIABLE],
+    restoreCode: leaderVariables[RESTORE_VARIABLE],
     name: workerVariables.RESTORE_NAME,
-    path: startsEmpty ? undefined : workerVariables.RESTORE_PATH,
-    savepoint: workerVariables.RESTORE_RUN,
+    restorePath: startsEmpty ? undefined : workerVariables.RESTORE_PATH,
+    restoreSavepoint: workerVariables.RESTORE_RUN,
     startOfRelease: workerVariables.RESTORE_RELEASE,
     startsEmpty,
   };
@@ -138,8 +138,8 @@ function readReleaseVariables(
 function readOperatorRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
   const maxParallelism = at(spec, 'flinkConfiguration', 'pipeline.max-parallelism');
   const path = at(spec, 'job', 'initialSavepointPath');
-  const folder = at(spec, 'flinkConfiguration', 'high-availability.storageDir')?.replace(/\/ha$/, '');
-  const startsEmpty = path === emptySavepointPath(folder);
+  const stateFolder = at(spec, 'flinkConfiguration', 'high-availability.storageDir')?.replace(/\/ha$/, '');
+  const startsEmpty = path === emptySavepointPath(stateFolder);
   const redeploys = at(spec, 'job', 'savepointRedeployNonce') !== undefined;
   const template = at(spec, 'jobManager', 'podTemplate');
   const guard = asMaps(at(template, 'spec', 'initContainers')).find(({ name }) => name === GUARD);
@@ -148,8 +148,8 @@ function readOperatorRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
     ...readFacts(processor, stringifyJson(template), String(spec.flinkVersion).replace(/^v(\d+)_/, '$1.')),
     // the last argument of the guard
     name: redeploys ? at(guard, 'command')?.slice(-1)[0] : undefined,
-    path: startsEmpty ? undefined : path,
-    folder,
+    restorePath: startsEmpty ? undefined : path,
+    stateFolder,
     startsEmpty,
     redeploys,
     fallsBackToLastState: false,
@@ -157,7 +157,7 @@ function readOperatorRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
     suspended: at(spec, 'job', 'state') === 'suspended',
     keepsState: at(spec, 'job', 'upgradeMode') !== 'stateless',
     byOperator: true,
-    skipsState: String(at(spec, 'flinkConfiguration', IGNORE_UNCLAIMED_KEY)) === 'true',
+    ignoresUnclaimedState: String(at(spec, 'flinkConfiguration', IGNORE_UNCLAIMED_KEY)) === 'true',
     image: spec.image,
     ...(maxParallelism !== undefined && { maxParallelism: String(maxParallelism) }),
     program: '',
@@ -165,8 +165,8 @@ function readOperatorRun(processor: DeclaredSystem, spec: Fields): DeclaredRun {
 }
 
 /**
- * Reads the file with facts. Manifests of 622ad5b have none, but show the Kafka clusters in the names of the volumes in
- * `template`.
+ * Reads the Flink version, the source clusters and the use of transactions from the file `facts`. Manifests of 622ad5b
+ * lack that file, but show the Kafka clusters in the names of the volumes in `template`.
  */
 function readFacts(
   { files }: DeclaredSystem,
@@ -192,20 +192,20 @@ function readFacts(
 }
 
 /** Formats `restoreFrom` as it is written in a program. */
-export function formatRestoreFrom({ name, path, savepoint, redeploys }: DeclaredRun): string {
-  if (path !== undefined) {
-    return `restoreFrom: Savepoint.at('${path}', '${name}'${redeploys ? ', { redeploy: true }' : ''})`;
+export function formatRestoreFrom({ name, restorePath, restoreSavepoint, redeploys }: DeclaredRun): string {
+  if (restorePath !== undefined) {
+    return `restoreFrom: Savepoint.at('${restorePath}', '${name}'${redeploys ? ', { redeploy: true }' : ''})`;
   }
-  if (savepoint === undefined) return `restoreFrom: Savepoint.none('${name}')`;
-  return `restoreFrom: Savepoint.named('${savepoint}'${savepoint === name ? '' : `, '${name}'`})`;
+  if (restoreSavepoint === undefined) return `restoreFrom: Savepoint.none('${name}')`;
+  return `restoreFrom: Savepoint.named('${restoreSavepoint}'${restoreSavepoint === name ? '' : `, '${name}'`})`;
 }
 
 /**
  * Whether the run goes back to the savepoint of another run: `Savepoint.named` with two names. That savepoint must
  * exist.
  */
-export function isRollback({ name, savepoint }: DeclaredRun): boolean {
-  return savepoint !== undefined && savepoint !== name;
+export function isRollback({ name, restoreSavepoint }: DeclaredRun): boolean {
+  return restoreSavepoint !== undefined && restoreSavepoint !== name;
 }
 
 /** The age of a run compared with another one, as far as their names show it. */

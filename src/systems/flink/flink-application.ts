@@ -118,12 +118,16 @@ export class FlinkApplication implements IStreamApplication {
     return flinkPlan(request, this.options, this.createProgram(request), this.isPython);
   }
 
-  /** Flink's file sink commits its files with each checkpoint. @internal */
-  public _accept(path: string, props: StreamProcessorProps): FlowOptions {
+  /**
+   * Warns of settings that don't work on built-in objects, and returns the options for connecting sources and sinks.
+   * Stores are transactional sinks, because Flink's file sink commits its files with each checkpoint.
+   * @internal
+   */
+  public _resolveFlowOptions(path: string, props: StreamProcessorProps): FlowOptions {
     if (props.operator === undefined) {
       warnOfIgnoredSettings(path, this.options.config);
       warnOfStalledRestart(path, props, this.options.config);
     }
-    return { stores: true, storeEnd: FlowEnd.TRANSACTIONAL, shadedPackage: SHADED_PACKAGE };
+    return { supportsStores: true, storeSinkCapability: FlowEnd.TRANSACTIONAL, shadedPackage: SHADED_PACKAGE };
   }
 }

@@ -44,7 +44,7 @@ import {
   workerPermissions,
 } from './run';
 import { savepointTask } from './savepoint-task';
-import { plainScript, script } from './scripts';
+import { strippedScript, scriptWithComments } from './scripts';
 import {
   addressSettings,
   checkFlinkConfig,
@@ -56,7 +56,7 @@ import {
   checkEmptyValues,
   WORK_PATH,
 } from './settings';
-import { FlinkState, resolveFlinkState } from './state';
+import { FlinkStateStore, resolveFlinkStateStore } from './state';
 import { objectStoresOfPods, resolveFlinkStoreAccess, StoreAccess } from './stores';
 import { monitoring } from './watching';
 import { WorkDistribution, resolveWorkDistribution } from './work';
@@ -110,8 +110,8 @@ interface Processor {
   readonly options: FlinkOptions;
   readonly image: string;
   readonly work: WorkDistribution;
-  readonly state?: FlinkState;
-  readonly stores: StoreAccess;
+  readonly state?: FlinkStateStore;
+  readonly storeAccess: StoreAccess;
   /** Settings that apply with built-in objects and with an operator. */
   readonly settings: Record<string, string>;
   readonly program: Program;
@@ -147,14 +147,14 @@ export function flinkPlan(
   if (request.state) checkProcessorNameLength(request);
   const work = resolveWorkDistribution(path, request.parallelism, options);
   const backend = resolveStateBackend(path, options, request.state !== undefined);
-  const state = request.state && resolveFlinkState(request, version, request.state);
-  const stores = resolveFlinkStoreAccess(request, version, state);
+  const state = request.state && resolveFlinkStateStore(request, version, request.state);
+  const storeAccess = resolveFlinkStoreAccess(request, version, state);
   checkRestoreAndArguments(request, program);
   warnOfNeedlessRestore(request);
   checkEnvironment(path, options);
   const settings = checkEmptyValues(path, version, {
     ...jobSettings(work, backend, state, request.checkpointSeconds),
-    ...stores.settings,
+    ...storeAccess.settings,
     'io.tmp.dirs': WORK_PATH,
     ...(request.metrics && metricSettings(`${namespaceName}/${name}`)),
     ...checkFlinkConfig(path, version, promise.delivery, options.config),
@@ -165,7 +165,7 @@ export function flinkPlan(
     options,
     image,
     work,
-    stores,
+    storeAccess,
     settings,
     program,
     state,
@@ -187,7 +187,7 @@ export function flinkPlan(
     site,
     components,
     groups: processorGroups(processor, components),
-    ...(stores.claims.length > 0 && { claims: stores.claims }),
+    ...(storeAccess.claims.length > 0 && { claims: storeAccess.claims }),
     ...(request.flows.length > 0 && { flows: request.flows }),
     budgets: components
       .filter(({ replicas }) => replicas > 1)
@@ -308,7 +308,7 @@ function leaderComponent(processor: Processor): ComponentPlan {
   const { files, ...rest } = commonComponentFields(
     processor,
     leaderSettings,
-    script('start-leader.sh'),
+    scriptWithComments('start-leader.sh'),
     leaderArguments(program),
   );
   const restoresState = request.release !== undefined || (restoreFrom !== undefined && !restoreFrom.empty);
@@ -320,7 +320,7 @@ function leaderComponent(processor: Processor): ComponentPlan {
     }),
     files: [
       ...files,
-      ...(dropsState ? [script(IGNORE_UNCLAIMED_SCRIPT)] : []),
+      ...(dropsState ? [scriptWithComments(IGNORE_UNCLAIMED_SCRIPT)] : []),
       { name: IMAGE_FILE, content: `${pulledImage(processor)}\n` },
     ],
     name: LEADER,
@@ -367,7 +367,8 @@ function statefulLeaderFields(request: StreamRequest): Pick<ComponentPlan, 'life
 }
 
 /**
- * Leaders that are stopped keep their metadata in the API server, so the same run continues from its last checkpoint.
+ * Returns the field `suspended` if the processor is suspended. Stopped leaders keep their metadata in the API server,
+ * so the same run later continues from its last checkpoint.
  */
 function suspendedField({ suspended }: StreamRequest): { suspended?: boolean } {
   return suspended ? { suspended } : {};
@@ -448,15 +449,15 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
   const { files, ...rest } = commonComponentFields(
     processor,
     { ...settings, ...localRecoverySettings, ...workerMemorySettings(memory, division) },
-    request.release === undefined ? script('start-worker.sh') : plainScript(START_RELEASE_SCRIPT),
+    request.release === undefined ? scriptWithComments('start-worker.sh') : strippedScript(START_RELEASE_SCRIPT),
     args,
   );
   return {
     ...rest,
     files: [
       ...files,
-      plainScript(WORKER_ALIVE_SCRIPT),
-      ...(state ? [...runScripts(request), factsFile(request, options)] : []),
+      strippedScript(WORKER_ALIVE_SCRIPT),
+      ...(state ? [...statefulWorkerScripts(request), factsFile(request, options)] : []),
     ],
     name: WORKER,
     life: volume ? ComponentLife.MEMBER : ComponentLife.STATELESS,
@@ -464,7 +465,7 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
     ...suspendedField(request),
     ...(volume && { restoresState: true }),
     resources: {
-      ...resolveCpu(resources, 1000 * work.slots),
+      ...resolveCpu(resources, 1000 * work.slotsPerWorker),
       memoryBytes: memory.process,
       heapBytes: memory.frameworkHeap + memory.taskHeap,
       ...disk,
@@ -497,14 +498,14 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
   };
 }
 
-function runScripts({ release }: StreamRequest): FilePlan[] {
-  return release === undefined ? RUN_SCRIPTS.map(plainScript) : releaseScripts();
+function statefulWorkerScripts({ release }: StreamRequest): FilePlan[] {
+  return release === undefined ? RUN_SCRIPTS.map(strippedScript) : releaseScripts();
 }
 
 function localRecoveryVolume(
   { path, site }: StreamRequest,
   { localRecovery }: FlinkOptions,
-  state?: FlinkState,
+  state?: FlinkStateStore,
 ): VolumePlan | undefined {
   if (localRecovery === undefined) return undefined;
   if (!state) {
@@ -548,7 +549,7 @@ function localRecoveryVolume(
 
 /** Returns the fields that leaders and workers have in common. */
 function commonComponentFields(
-  { request, options, image, state, stores }: Processor,
+  { request, options, image, state, storeAccess }: Processor,
   settings: Record<string, string>,
   startScript: FilePlan,
   args: string[],
@@ -560,7 +561,7 @@ function commonComponentFields(
     ...addressSettings(state ? undefined : `${name}-${LEADER}.${namespaceName}.svc`),
     ...rpcSettings(request, options.config),
   };
-  const secretVariables = [...stores.secretVariables, ...(options.secretEnvironment ?? [])];
+  const secretVariables = [...storeAccess.secretVariables, ...(options.secretEnvironment ?? [])];
   return {
     image,
     command: ['bash', `${RUN_PATH}/files/${startScript.name}`, ...args],
@@ -570,13 +571,13 @@ function commonComponentFields(
     files: [
       configFile(options.version, allSettings),
       log4jConfigFile(request.path, options.logLevel),
-      ...['check.sh', 'flink-member.sh'].map(script),
+      ...['check.sh', 'flink-member.sh'].map(scriptWithComments),
       startScript,
     ],
     runPath: RUN_PATH,
     secrets: request.secrets,
     ...(secretVariables.length > 0 && { secretVariables }),
-    ...stores.pods,
+    ...storeAccess.pods,
     stores: objectStoresOfPods(request),
     farewell: SHUTDOWN_TIMES,
     pod: request.pods,
@@ -589,13 +590,13 @@ function pulledImage({ request, image }: Processor): string {
 }
 
 /** Returns the variables for the scripts. The header of each script describes its variables. */
-function scriptEnvironment({ options, state, stores }: Processor, port: number): Record<string, string> {
+function scriptEnvironment({ options, state, storeAccess }: Processor, port: number): Record<string, string> {
   return {
     ...options.environment,
     CHECK_PORT: String(port),
     HIGHLY_AVAILABLE: String(state !== undefined),
     WORK_DIR: WORK_PATH,
-    ...(stores.plugins.length > 0 && { ENABLE_BUILT_IN_PLUGINS: stores.plugins.join(';') }),
+    ...(storeAccess.plugins.length > 0 && { ENABLE_BUILT_IN_PLUGINS: storeAccess.plugins.join(';') }),
   };
 }
 
@@ -611,8 +612,8 @@ function scriptProbe(kind: 'ready' | 'alive'): CheckPlan {
 const WORKER_ALIVE_SCRIPT = 'worker-alive.sh';
 
 /**
- * Four failures take as long as Flink's `heartbeat.timeout`. A worker keeps nothing that a kill would lose, and a
- * frozen one ignores SIGTERM.
+ * Returns the liveness probe of a worker. Four failures take as long as Flink's `heartbeat.timeout`. The grace period
+ * is short, because a worker keeps nothing that a kill would lose, and a frozen one ignores SIGTERM.
  */
 function workerLivenessProbe(): CheckPlan {
   return {
@@ -647,8 +648,8 @@ function podPlacement({ promise, site }: StreamRequest, replicas: number): Place
 }
 
 /**
- * Returns the groups. The leaders elect an active leader through the API server. All state of the workers is also in
- * the store: if a worker is lost, the work pauses, and continues from the store.
+ * Describes for the rules how leaders and workers recover. The leaders elect an active leader through the API server.
+ * All state of the workers is also in the store: if a worker is lost, the work pauses, and continues from the store.
  */
 function processorGroups({ state, request, work, settings }: Processor, [leaders]: ComponentPlan[]): GroupPlan[] {
   return [
@@ -668,7 +669,7 @@ function processorGroups({ state, request, work, settings }: Processor, [leaders
       name: 'work',
       components: [WORKER],
       copies: work.workers,
-      servesWith: Math.ceil(work.parallelism / work.slots),
+      servesWith: Math.ceil(work.parallelism / work.slotsPerWorker),
       takeover: Takeover.NOT_NEEDED,
       lossOfOne: LossEffect.PAUSE,
       holdsState: false,

@@ -11,9 +11,9 @@ const LAST_KNOWN_MINOR = 3;
 
 const SUPPORTED: SupportedVersions = {
   factory: 'FlinkVersion.of',
-  suggested: ['2.3.0'],
+  suggestedReleases: ['2.3.0'],
   oldest: OLDEST_FLINK,
-  older: {
+  tooOldError: {
     because: 'older versions have other names for the checkpoint settings',
     change: "take a savepoint with a version in between, then write FlinkVersion.of('2.3.0')",
   },

@@ -1,5 +1,5 @@
 import { FlinkLogLevel } from './flink-options';
-import { script } from './scripts';
+import { scriptWithComments } from './scripts';
 import { refuse } from '../../core/guarantees/message';
 import { ComponentPlan, FilePlan } from '../../core/plan';
 import { formatValue } from '../../core/props/values';
@@ -20,12 +20,12 @@ export function log4jConfigFile(path: string, level: FlinkLogLevel = FlinkLogLev
       change: `write one of ${Object.keys(FlinkLogLevel).join(', ')}, such as FlinkLogLevel.WARN`,
     });
   }
-  const { content } = script(LOG_FILE);
+  const { content } = scriptWithComments(LOG_FILE);
   return { name: LOG_FILE, content: content.replace('rootLogger.level = INFO', `rootLogger.level = ${level}`) };
 }
 
 /** Returns `logConfiguration` of a FlinkDeployment. At the default level, the job has the operator's configuration. */
 export function logConfiguration({ files = [] }: ComponentPlan): Record<string, string> | undefined {
   const file = files.find(({ name }) => name === LOG_FILE);
-  return file && file.content !== script(LOG_FILE).content ? { [LOG_FILE]: file.content } : undefined;
+  return file && file.content !== scriptWithComments(LOG_FILE).content ? { [LOG_FILE]: file.content } : undefined;
 }

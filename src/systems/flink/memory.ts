@@ -31,6 +31,7 @@ const MAX_HEAP_FRACTION = 0.75;
 
 /** A worker's memory, in bytes. */
 export interface WorkerMemory {
+  /** The total memory of the process, which the other fields divide. */
   readonly process: number;
   readonly metaspace: number;
   readonly overhead: number;
@@ -44,6 +45,7 @@ export interface WorkerMemory {
 
 /** A leader's memory, in bytes. */
 interface LeaderMemory {
+  /** The total memory of the process, which the other fields divide. */
   readonly process: number;
   readonly metaspace: number;
   readonly overhead: number;

@@ -58,8 +58,8 @@ export function checkpointProgress(
 }
 
 /**
- * https://github.com/apache/flink/blob/release-2.0/flink-core/src/main/java/org/apache/flink/util/TimeUtils.java;
- * numbers without a unit are milliseconds.
+ * Flink's units of time, each with its length in seconds. Numbers without a unit are milliseconds.
+ * https://github.com/apache/flink/blob/release-2.0/flink-core/src/main/java/org/apache/flink/util/TimeUtils.java
  */
 const UNITS: [RegExp, number][] = [
   [/^(d|days?)$/, 86400],

@@ -22,7 +22,7 @@ export function releaseChanges(before: DeclaredRun, after: DeclaredRun): Optiona
   if (before.release !== undefined && compareReleases(after.release!, before.release) < 0) {
     return [judgeLowerRelease(before, after)];
   }
-  const hasNewRestore = after.restore !== undefined && after.restore !== findRestoreCode(before);
+  const hasNewRestore = after.restoreCode !== undefined && after.restoreCode !== findRestoreCode(before);
   const stateFindings = hasNewRestore ? newRestoreChanges(before, after) : continuedStateChanges(before, after);
   if (before.release === after.release) {
     return [
@@ -41,7 +41,10 @@ export function releaseChanges(before: DeclaredRun, after: DeclaredRun): Optiona
   ];
 }
 
-/** Named runs don't read the records of releases, and the manifests don't show whether the name is new. */
+/**
+ * Reports the removal of `release`, which replaces the state. Named runs don't read the records of releases, and the
+ * manifests don't show whether the run's name is new.
+ */
 export function judgeRemovedRelease(before: DeclaredRun): ProcessorChange {
   const remedy =
     'the job goes back to a run from before its releases, which starts without state or from its own last checkpoint. ' +
@@ -69,21 +72,21 @@ function judgeNewRelease(before: DeclaredRun, after: DeclaredRun, hasNewRestore:
       "the release waits until the operator's JobManagers have ended. First apply suspended: true with the operator, which stops the job with a savepoint";
     return { ...change, effect: Effect.PREREQUISITE_MISSING, remedy };
   }
-  if (hasNewRestore || before.folder !== after.folder) return undefined;
+  if (hasNewRestore || before.stateFolder !== after.stateFolder) return undefined;
   const remedy =
-    before.upgrade === undefined && !before.byOperator
+    before.stopSavepoint === undefined && !before.byOperator
       ? 'the job stops, continues from its last checkpoint, and processes all later records again'
       : 'the job continues from its savepoint';
   return { ...change, effect: Effect.RESTARTED, remedy };
 }
 
-/** A `restoreFrom` that the previous manifests don't have. */
+/** Returns the findings for a `restoreFrom` that the previous manifests don't have. */
 function newRestoreChanges(before: DeclaredRun, after: DeclaredRun): OptionalChange[] {
   const change = {
     effect: Effect.STATE_REPLACED,
     path: ['restoreFrom'],
     was: findRestoreCode(before),
-    is: after.restore,
+    is: after.restoreCode,
   };
   if (after.name !== undefined && after.name === before.name && before.release === undefined) {
     const remedy = `run ${before.name} has used this name, so restoreFrom has no effect. Give it a new name`;
@@ -91,7 +94,7 @@ function newRestoreChanges(before: DeclaredRun, after: DeclaredRun): OptionalCha
   }
   const appliedOnceNote = 'It has no effect if the same value was applied before';
   if (after.startsEmpty) {
-    const remedy = `the job starts without state, and its sources start where the program defines. The earlier state stays in ${before.folder}. ${appliedOnceNote}`;
+    const remedy = `the job starts without state, and its sources start where the program defines. The earlier state stays in ${before.stateFolder}. ${appliedOnceNote}`;
     return [{ ...change, remedy }];
   }
   const remedy = `the job drops its state, goes back to ${describeRestoreTarget(after)}, and processes all later records again. ${appliedOnceNote}`;
@@ -103,9 +106,9 @@ function newRestoreChanges(before: DeclaredRun, after: DeclaredRun): OptionalCha
   ];
 }
 
-function describeRestoreTarget({ path, savepoint, startOfRelease }: DeclaredRun): string {
+function describeRestoreTarget({ restorePath, restoreSavepoint, startOfRelease }: DeclaredRun): string {
   if (startOfRelease !== undefined) return `the start of release ${startOfRelease}`;
-  return path ?? `the start of run ${savepoint}`;
+  return restorePath ?? `the start of run ${restoreSavepoint}`;
 }
 
 function judgeEarlierMaxParallelism(before: DeclaredRun, after: DeclaredRun): OptionalChange {
@@ -120,9 +123,9 @@ function judgeEarlierMaxParallelism(before: DeclaredRun, after: DeclaredRun): Op
   };
 }
 
-/** A release that continues from the last state. */
+/** Returns the findings for a release that continues from the last state. */
 function continuedStateChanges(before: DeclaredRun, after: DeclaredRun): OptionalChange[] {
-  const hasSavepoint = before.upgrade !== undefined || before.byOperator;
+  const hasSavepoint = before.stopSavepoint !== undefined || before.byOperator;
   const twoCommits =
     "First release the program that runs now with upgrade: Savepoint.to('<new name>'), and then this one without upgrade";
   return [
@@ -136,42 +139,45 @@ function continuedStateChanges(before: DeclaredRun, after: DeclaredRun): Optiona
 }
 
 function judgeStateStore(before: DeclaredRun, after: DeclaredRun): OptionalChange {
-  if (before.folder === after.folder) return undefined;
+  if (before.stateFolder === after.stateFolder) return undefined;
   const firstStep =
-    before.upgrade === undefined
+    before.stopSavepoint === undefined
       ? "First apply upgrade: Savepoint.to('<name>') with the previous store. Then write"
       : 'Write';
-  const record = savepointRecordName(before.processor.name, before.upgrade ?? '<name>');
+  const record = savepointRecordName(before.processor.name, before.stopSavepoint ?? '<name>');
   const remedy =
-    `the state is in ${before.folder}, but the release looks for it in ${after.folder}, and waits if there is none. ` +
+    `the state is in ${before.stateFolder}, but the release looks for it in ${after.stateFolder}, and waits if there is none. ` +
     `${firstStep} restoreFrom: Savepoint.at('<path>', '<new name>'), with the path in the ConfigMap ${record}`;
-  return { effect: Effect.STATE_REPLACED, path: ['state'], was: before.folder, is: after.folder, remedy };
+  return { effect: Effect.STATE_REPLACED, path: ['state'], was: before.stateFolder, is: after.stateFolder, remedy };
 }
 
-/** The manifests don't show whether a `restoreFrom` was applied. */
+/** Reports a removed `restoreFrom`, because the manifests don't show whether it was ever applied. */
 function judgeRemovedRestore(before: DeclaredRun, after: DeclaredRun): OptionalChange {
   const restore = findRestoreCode(before);
-  if (restore === undefined || after.restore !== undefined) return undefined;
+  if (restore === undefined || after.restoreCode !== undefined) return undefined;
   const remedy = `if no TaskManager has started since restoreFrom was added, it is never applied. If one has, removing it doesn't undo it. Keep restoreFrom: ${restore}, which takes effect only once`;
   return { effect: Effect.RESOURCES_CHANGED, path: ['restoreFrom'], was: restore, remedy };
 }
 
 function judgeStopWithSavepoint(before: DeclaredRun, after: DeclaredRun): OptionalChange {
-  if (after.upgrade === undefined || after.upgrade === before.upgrade) return undefined;
-  const change = { path: ['upgrade'], was: before.upgrade, is: after.upgrade };
+  if (after.stopSavepoint === undefined || after.stopSavepoint === before.stopSavepoint) return undefined;
+  const change = { path: ['upgrade'], was: before.stopSavepoint, is: after.stopSavepoint };
   if (after.suspended) {
     const remedy = 'a suspended job takes no savepoint. Remove suspended, and add it again after the job has stopped';
     return { ...change, effect: Effect.PREREQUISITE_MISSING, remedy };
   }
-  const remedy = `the job stops with a savepoint, and continues with the next release without upgrade. No savepoint is taken if the name ${after.upgrade} was used before`;
+  const remedy = `the job stops with a savepoint, and continues with the next release without upgrade. No savepoint is taken if the name ${after.stopSavepoint} was used before`;
   return { ...change, effect: Effect.RESOURCES_CHANGED, remedy };
 }
 
-/** Flink doesn't start a job again that was stopped with a savepoint. */
+/**
+ * Reports an attempt to resume a release after `upgrade`. Flink doesn't start a job again that was stopped with a
+ * savepoint.
+ */
 function judgeResumeAfterUpgrade(before: DeclaredRun, after: DeclaredRun): OptionalChange {
-  const resumes = before.upgrade !== after.upgrade || (before.suspended && !after.suspended);
-  if (before.upgrade === undefined || !resumes) return undefined;
-  const remedy = `the job was stopped with the savepoint ${before.upgrade}, and Flink doesn't start that release again. Remove upgrade, and raise release above ${before.release}`;
+  const resumes = before.stopSavepoint !== after.stopSavepoint || (before.suspended && !after.suspended);
+  if (before.stopSavepoint === undefined || !resumes) return undefined;
+  const remedy = `the job was stopped with the savepoint ${before.stopSavepoint}, and Flink doesn't start that release again. Remove upgrade, and raise release above ${before.release}`;
   return {
     effect: Effect.PREREQUISITE_MISSING,
     path: ['release'],
@@ -182,18 +188,19 @@ function judgeResumeAfterUpgrade(before: DeclaredRun, after: DeclaredRun): Optio
 }
 
 function judgeLeftoverUpgrade(before: DeclaredRun, after: DeclaredRun): OptionalChange {
-  if (after.upgrade === undefined || after.upgrade !== before.upgrade) return undefined;
-  const remedy = `the new release is stopped too if the ConfigMap of the savepoint ${after.upgrade} is missing. Remove upgrade`;
+  if (after.stopSavepoint === undefined || after.stopSavepoint !== before.stopSavepoint) return undefined;
+  const remedy = `the new release is stopped too if the ConfigMap of the savepoint ${after.stopSavepoint} is missing. Remove upgrade`;
   return {
     effect: Effect.PREREQUISITE_MISSING,
     path: ['upgrade'],
-    was: before.upgrade,
-    is: after.upgrade,
+    was: before.stopSavepoint,
+    is: after.stopSavepoint,
     remedy,
   };
 }
 
 function judgeSuspension(before: DeclaredRun, after: DeclaredRun): OptionalChange {
-  if (before.suspended || !after.suspended || (before.upgrade ?? after.upgrade) !== undefined) return undefined;
+  if (before.suspended || !after.suspended || (before.stopSavepoint ?? after.stopSavepoint) !== undefined)
+    return undefined;
   return suspensionFinding(after.transactions ? '<new name>' : undefined);
 }

@@ -1,7 +1,7 @@
 import { haClusterId, deriveJobId, emptySavepointPath, RELEASE_VARIABLE, RESTORE_VARIABLE } from './identity';
 import { RUN_SCRIPTS } from './run';
-import { plainScript } from './scripts';
-import { FlinkState } from './state';
+import { strippedScript } from './scripts';
+import { FlinkStateStore } from './state';
 import { warn } from '../../core/guarantees/message';
 import { FilePlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
@@ -30,11 +30,11 @@ const ADVICE_FOR_NAMED_RUNS: readonly (readonly [RegExp, string])[] = [
 
 /** Returns the scripts of a release's TaskManagers, without the one that they start with. */
 export function releaseScripts(): FilePlan[] {
-  const runScripts = [...RUN_SCRIPTS, 'start-worker.sh'].map(plainScript).map(({ name, content }) => ({
+  const runScripts = [...RUN_SCRIPTS, 'start-worker.sh'].map(strippedScript).map(({ name, content }) => ({
     name,
     content: ADVICE_FOR_NAMED_RUNS.reduce((text, [advice, replacement]) => text.replace(advice, replacement), content),
   }));
-  return [...runScripts, plainScript('releases.sh')];
+  return [...runScripts, strippedScript('releases.sh')];
 }
 
 /**
@@ -50,12 +50,12 @@ export function releaseVariables({ release, restoreFrom }: StreamRequest): Recor
 }
 
 /** Returns the variables with which start-release.sh finds the state in `restoreFrom`. */
-export function restoreVariables(request: StreamRequest, state?: FlinkState): Record<string, string> {
+export function restoreVariables(request: StreamRequest, state?: FlinkStateStore): Record<string, string> {
   const { release, restoreFrom } = request;
   if (release === undefined || !state || !restoreFrom || formatSavepointRequest(restoreFrom) === undefined) return {};
   if (restoreFrom.release !== undefined) return { RESTORE_RELEASE: restoreFrom.release };
   return withoutUndefined({
-    RESTORE_PATH: restoreFrom.empty ? emptySavepointPath(state.root) : restoreFrom.path,
+    RESTORE_PATH: restoreFrom.empty ? emptySavepointPath(state.rootUri) : restoreFrom.path,
     RESTORE_RUN: restoreFrom.savepoint,
     RESTORE_NAME: restoreFrom.name,
     RESTORE_JOB_ID: deriveJobId(haClusterId({ ...request, release: undefined })),

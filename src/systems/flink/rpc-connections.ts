@@ -16,8 +16,8 @@ const NO_PASSIVE_CONNECTIONS = '-Dpekko.remote.classic.use-passive-connections=o
 const DEFAULT_JVM_OPTIONS_KEY = 'env.java.default-opts.all';
 
 /**
- * Returns the settings for built-in objects. A named run gets none, because the configuration of its installed
- * JobManagers is immutable.
+ * Returns the JVM option that turns off Pekko's passive connections on built-in objects. A named run gets none, because
+ * the configuration of its installed JobManagers is immutable.
  */
 export function rpcSettings(request: StreamRequest, config: Record<string, string> = {}): Record<string, string> {
   if (hasNamedRuns(request)) return {};
@@ -25,7 +25,7 @@ export function rpcSettings(request: StreamRequest, config: Record<string, strin
   return { [DEFAULT_JVM_OPTIONS_KEY]: declared ? `${NO_PASSIVE_CONNECTIONS} ${declared}` : NO_PASSIVE_CONNECTIONS };
 }
 
-/** Warns if a named run lacks the property. */
+/** Warns if a named run keeps Pekko's passive connections, with which a restarted TaskManager may fail to register. */
 export function warnOfStalledRestart(
   path: string,
   props: StreamProcessorProps,

@@ -1,6 +1,6 @@
 import { FlinkOptions } from './flink-options';
 import { FACTS_FILE, haClusterId, deriveJobId, leaderName, emptySavepointPath, findStartRecordName } from './identity';
-import { FlinkState } from './state';
+import { FlinkStateStore } from './state';
 import { refuse, warn } from '../../core/guarantees/message';
 import { FilePlan, FlowDirection, PermissionPlan, ProgramPlan } from '../../core/plan';
 import { StreamRequest } from '../../workloads/stream/stream-application';
@@ -24,11 +24,11 @@ export const RUN_SCRIPTS = [
 export const IGNORE_UNCLAIMED_KEY = 'execution.state-recovery.ignore-unclaimed-state';
 
 /** Returns the arguments of the workers' scripts: worker.sh. */
-export function workerArguments(request: StreamRequest, state: FlinkState): string[] {
+export function workerArguments(request: StreamRequest, state: FlinkStateStore): string[] {
   const id = haClusterId(request);
   const record = findStartRecordName(request);
   return [
-    state.root,
+    state.rootUri,
     id,
     deriveJobId(id),
     request.name,
@@ -71,9 +71,9 @@ export function savepointPathVariable({ release, restoreFrom }: StreamRequest): 
  */
 export function initialStateFields(
   { restoreFrom }: StreamRequest,
-  state?: FlinkState,
+  state?: FlinkStateStore,
 ): Pick<ProgramPlan, 'beginsWith' | 'replacesState'> {
-  if (restoreFrom?.empty && state) return { beginsWith: emptySavepointPath(state.root), replacesState: true };
+  if (restoreFrom?.empty && state) return { beginsWith: emptySavepointPath(state.rootUri), replacesState: true };
   if (restoreFrom?.path === undefined) return {};
   return { beginsWith: restoreFrom.path, ...(restoreFrom.redeploy && { replacesState: true }) };
 }

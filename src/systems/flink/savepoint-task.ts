@@ -1,8 +1,8 @@
 import { FlinkVersion } from './flink-version';
 import { FLINK_USER, haClusterId, deriveJobId, savepointRecordName } from './identity';
 import { REST_API_PORT, REST_PORT_NAME } from './ports';
-import { script } from './scripts';
-import { FlinkState } from './state';
+import { scriptWithComments } from './scripts';
+import { FlinkStateStore } from './state';
 import { Duty, TaskPlan, TaskWhen } from '../../core/plan';
 import { SavepointRequest } from '../../workloads/stream/savepoint';
 import { StreamRequest } from '../../workloads/stream/stream-application';
@@ -15,7 +15,7 @@ export function savepointTask(
   request: StreamRequest,
   version: FlinkVersion,
   image: string,
-  state: FlinkState,
+  state: FlinkStateStore,
   upgrade: SavepointRequest,
 ): TaskPlan {
   const { name, namespaceName } = request;
@@ -34,10 +34,10 @@ export function savepointTask(
       NAMESPACE: namespaceName,
       RECORD: record,
       REST: `http://${name}-rest.${namespaceName}.svc:${REST_API_PORT}`,
-      TARGET: `${state.root}/savepoints/${upgrade.name}`,
+      TARGET: `${state.rootUri}/savepoints/${upgrade.name}`,
     },
     leaves: [record],
-    files: ['record.sh', 'savepoint.sh'].map(script),
+    files: ['record.sh', 'savepoint.sh'].map(scriptWithComments),
     // `create` can't be limited to names
     permissions: [
       { apiGroup: '', resource: 'configmaps', verbs: ['create'] },

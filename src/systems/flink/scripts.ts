@@ -10,11 +10,11 @@ const readWithoutComments = strippedScriptReader(join(__dirname, 'scripts'));
  * ConfigMap is immutable, so that the API server would reject the new manifests for each installed run. Add features to
  * keep-run.sh, which runs beside each worker.
  */
-export function script(name: string): FilePlan {
+export function scriptWithComments(name: string): FilePlan {
   return { name, content: readWithComments(name) };
 }
 
 /** Returns a script without its comments, for ConfigMaps that may change. */
-export function plainScript(name: string): FilePlan {
+export function strippedScript(name: string): FilePlan {
   return { name, content: readWithoutComments(name) };
 }

@@ -9,7 +9,7 @@ import {
   REST_API_PORT,
   WORKER_RPC_PORT,
 } from './ports';
-import { FlinkState } from './state';
+import { FlinkStateStore } from './state';
 import { WorkDistribution } from './work';
 import { refuse, warn } from '../../core/guarantees/message';
 import { Delivery } from '../../core/plan';
@@ -33,13 +33,13 @@ export const WORK_PATH = '/var/lib/flink/work';
 export function jobSettings(
   work: WorkDistribution,
   backend: FlinkStateBackend,
-  state?: FlinkState,
+  state?: FlinkStateStore,
   checkpointSeconds?: number,
 ): Record<string, string> {
   return {
     'parallelism.default': String(work.parallelism),
     'pipeline.max-parallelism': String(work.maxParallelism),
-    'taskmanager.numberOfTaskSlots': String(work.slots),
+    'taskmanager.numberOfTaskSlots': String(work.slotsPerWorker),
     'restart-strategy.type': 'exponential-delay',
     'state.backend.type': backend,
     'web.cancel.enable': 'false',
@@ -48,12 +48,12 @@ export function jobSettings(
     ...(state &&
       checkpointSeconds !== undefined && {
         'execution.checkpointing.interval': `${checkpointSeconds} s`,
-        'execution.checkpointing.dir': `${state.root}/checkpoints`,
-        'execution.checkpointing.savepoint-dir': `${state.root}/savepoints`,
+        'execution.checkpointing.dir': `${state.rootUri}/checkpoints`,
+        'execution.checkpointing.savepoint-dir': `${state.rootUri}/savepoints`,
         'execution.checkpointing.externalized-checkpoint-retention': 'RETAIN_ON_CANCELLATION',
         'execution.checkpointing.incremental': String(backend === FlinkStateBackend.ROCKSDB),
         'high-availability.type': 'kubernetes',
-        'high-availability.storageDir': `${state.root}/ha`,
+        'high-availability.storageDir': `${state.rootUri}/ha`,
         ...state.settings,
       }),
   };
@@ -212,8 +212,8 @@ const RESERVED_NAMES = ['high-availability', 'restart-strategy', 'state.backend'
 const SECRET_SETTING_NAME = /secret|passw(or)?d|(^|[.-])token($|[.-])|(access|account|private)[.-]?key(?!provider)/i;
 
 /**
- * Returns the user's settings. @throws if a setting is derived, contradicts a guarantee, contains a secret or is not
- * valid
+ * Checks the user's `config`, and returns it unchanged.
+ * @throws if a setting is derived, contradicts a guarantee, contains a secret or is not valid
  */
 export function checkFlinkConfig(
   path: string,
@@ -316,7 +316,7 @@ export function warnOfIgnoredSettings(path: string, config: Record<string, strin
 const CHECKPOINTING_MODE = 'execution.checkpointing.mode';
 
 /**
- * Returns the settings.
+ * Checks that this version of Flink can read all values, and returns the settings unchanged.
  * @throws if a value is empty and the version is 1.x, which ignores lines without a value and logs a warning
  * (GlobalConfiguration)
  */

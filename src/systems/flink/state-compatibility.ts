@@ -60,7 +60,10 @@ function judgeFlinkVersion(before: DeclaredRun, after: DeclaredRun): ProcessorCh
   };
 }
 
-/** The state of a Kafka source has topics, partitions and offsets, but no cluster: KafkaPartitionSplitSerializer. */
+/**
+ * Reports a source that moves to another Kafka cluster, to which Flink would apply the old offsets. The state of a
+ * Kafka source has topics, partitions and offsets, but no cluster: KafkaPartitionSplitSerializer.
+ */
 function judgeSourceCluster(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   const removedCluster = before.clusters.find((cluster) => !after.clusters.includes(cluster));
   const addedCluster = after.clusters.find((each) => !before.clusters.includes(each));
@@ -72,7 +75,10 @@ function judgeSourceCluster(before: DeclaredRun, after: DeclaredRun): ProcessorC
   return { effect: Effect.STATE_LOST, path: ['reads'], was: removedCluster, is: addedCluster, remedy };
 }
 
-/** An explicit maxParallelism must be equal to that of the savepoint: Checkpoints.loadAndValidateCheckpoint. */
+/**
+ * Reports a changed maxParallelism. An explicit value must be equal to that of the savepoint:
+ * Checkpoints.loadAndValidateCheckpoint.
+ */
 export function judgeMaxParallelism(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
   if (before.maxParallelism === after.maxParallelism || before.maxParallelism === undefined) return undefined;
   return {
@@ -105,7 +111,7 @@ export function judgeUnreadableCheckpoint(
       remedy,
     };
   }
-  if (!before.unaligned || !hasOtherProgram(before, after)) return undefined;
+  if (!before.hasUnalignedCheckpoints || !hasOtherProgram(before, after)) return undefined;
   const remedy = `no savepoint is written first, and a program with other operators or record types can't read an unaligned checkpoint. ${advice}`;
   const change = { effect: Effect.PREREQUISITE_MISSING, remedy };
   if (after.release !== undefined) return { ...change, path: ['release'], was: before.release, is: after.release };
@@ -114,18 +120,19 @@ export function judgeUnreadableCheckpoint(
 
 /** Returns the finding for a run that restores state, and may skip a part of it. */
 export function judgeUnclaimedState(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (!after.skipsState || (before.skipsState && !hasOtherProgram(before, after))) return undefined;
+  if (!after.ignoresUnclaimedState || (before.ignoresUnclaimedState && !hasOtherProgram(before, after)))
+    return undefined;
   const remedy =
     'the job drops the state of each operator whose uid the program no longer has. Remove ignoreUnclaimedState unless this release removes an operator';
   return {
     effect: Effect.STATE_REPLACED,
     path: ['ignoreUnclaimedState'],
-    was: before.skipsState,
+    was: before.ignoresUnclaimedState,
     is: true,
     remedy,
   };
 }
 
 function hasOtherProgram(before: DeclaredRun, after: DeclaredRun): boolean {
-  return before.image !== after.image || before.program !== after.program || before.script !== after.script;
+  return before.image !== after.image || before.program !== after.program || before.sqlScript !== after.sqlScript;
 }

@@ -9,13 +9,13 @@ import { StreamRequest } from '../../workloads/stream/stream-application';
 /** The mount path of a shared volume. */
 const VOLUME_PATH = '/var/lib/flink/state';
 
-/** A store, described as Flink needs it. */
-export interface FlinkState {
+/** The store for a processor's checkpoints and savepoints, and what its pods need to access it. */
+export interface FlinkStateStore {
   /**
    * The folder of this processor, without a slash at its end. It is unique, because Flink would mix the state of
    * several processors in one folder.
    */
-  readonly root: string;
+  readonly rootUri: string;
   /** Settings of the file system. */
   readonly settings: Record<string, string>;
   /**
@@ -28,7 +28,11 @@ export interface FlinkState {
   readonly pods: Pick<ComponentPlan, 'identity' | 'shared'>;
 }
 
-export function resolveFlinkState(request: StreamRequest, version: FlinkVersion, store: StoreRequest): FlinkState {
+export function resolveFlinkStateStore(
+  request: StreamRequest,
+  version: FlinkVersion,
+  store: StoreRequest,
+): FlinkStateStore {
   const folder = `${request.namespaceName}/${request.name}`;
   return store.objects
     ? stateInObjectStore(request.path, folder, version, store.objects)
@@ -40,11 +44,11 @@ function stateInObjectStore(
   folder: string,
   version: FlinkVersion,
   store: ObjectStoreRequest,
-): FlinkState {
+): FlinkStateStore {
   warnOfGuessedRegion(path, 'state', store);
   const { scheme, authority, plugin, settings } = flinkFileSystem(store);
   return {
-    root: [`${scheme}://${authority}`, store.path, folder].filter((part) => part !== '').join('/'),
+    rootUri: [`${scheme}://${authority}`, store.path, folder].filter((part) => part !== '').join('/'),
     settings,
     plugin: `${plugin}-${version.version}.jar`,
     // The file system reads the keys from environment variables, so they are neither in the configuration nor on a
@@ -61,9 +65,9 @@ function stateInObjectStore(
 }
 
 /**
- * The AWS SDK in Flink's plugin derives the region from host names that begin with `s3`, also from those of other
- * stores (AwsHostNameUtils.parseRegion). Stores with another region answer with 400 Bad Request (observed with Flink
- * 2.3.0 and versitygw 1.8.0).
+ * Warns of an S3 endpoint without a region if Flink would guess one. The AWS SDK in Flink's plugin derives the region
+ * from host names that begin with `s3`, also from those of other stores (AwsHostNameUtils.parseRegion). Stores with
+ * another region answer with 400 Bad Request (observed with Flink 2.3.0 and versitygw 1.8.0).
  */
 export function warnOfGuessedRegion(path: string, what: string, { endpoint, region }: ObjectStoreRequest): void {
   const [, guessedRegion] = /^https?:\/\/s3[.-]([a-z0-9-]+)\./.exec(endpoint ?? '') ?? [];
@@ -135,10 +139,10 @@ function stateOnVolume(
   folder: string,
   name: string,
   { claimName, access, bytes, storageClass }: SharedVolumeRequest,
-): FlinkState {
+): FlinkStateStore {
   const claim = claimName ?? `${name}-state`;
   return {
-    root: `file://${VOLUME_PATH}/${folder}`,
+    rootUri: `file://${VOLUME_PATH}/${folder}`,
     settings: {},
     secretVariables: [],
     claims: [

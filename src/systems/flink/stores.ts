@@ -1,5 +1,5 @@
 import { FlinkVersion } from './flink-version';
-import { flinkFileSystem, FlinkState, warnOfGuessedRegion } from './state';
+import { flinkFileSystem, FlinkStateStore, warnOfGuessedRegion } from './state';
 import { refuse, warn } from '../../core/guarantees/message';
 import { ClaimPlan, ComponentPlan, ObjectStoreKind, ObjectStoreRequest, SecretVariablePlan } from '../../core/plan';
 import { resolveStoreCredentials, checkSameInAllStores } from '../../core/store/access';
@@ -26,11 +26,14 @@ export interface StoreAccess {
   readonly pods: Pick<ComponentPlan, 'identity' | 'shared' | 'javaAuthorities'>;
 }
 
-/** @throws if the same pods can't access all stores */
+/**
+ * Returns the settings, plugins, credentials and volumes with which the pods access all stores.
+ * @throws if the same pods can't access all stores
+ */
 export function resolveFlinkStoreAccess(
   request: StreamRequest,
   version: FlinkVersion,
-  state?: FlinkState,
+  state?: FlinkStateStore,
 ): StoreAccess {
   const locations = dataLocations(request);
   const access = locations.length === 0 ? stateOnlyAccess(state) : combinedAccess(request, version, locations, state);
@@ -56,7 +59,7 @@ function combinedAccess(
   request: StreamRequest,
   version: FlinkVersion,
   locations: StoreMount[],
-  state?: FlinkState,
+  state?: FlinkStateStore,
 ): StoreAccess {
   warnOfStores(request);
   const objectStores = objectStoresWithState(request, locations);
@@ -103,7 +106,7 @@ function storeAddress({ store: { objects }, mount }: StoreMount): string {
 }
 
 /** Returns the access of a processor whose only store is that of its state, if it has one. */
-function stateOnlyAccess(state?: FlinkState): StoreAccess {
+function stateOnlyAccess(state?: FlinkStateStore): StoreAccess {
   const { plugin, secretVariables = [], claims = [], pods = {} } = state ?? {};
   return { settings: {}, plugins: plugin === undefined ? [] : [plugin], secretVariables, claims, pods };
 }
@@ -122,7 +125,10 @@ function warnOfStores({ path, site, state, stores = [] }: StreamRequest): void {
   });
 }
 
-/** The plugin for S3 reads one pair of keys from the environment, and prefers it to the cloud identity. */
+/**
+ * Refuses S3 stores with different credentials. The plugin for S3 reads one pair of keys from the environment, and
+ * prefers it to the cloud identity.
+ */
 function checkSameS3Keys(path: string, stores: ObjectStoreRequest[]): void {
   const [first, ...others] = stores.filter(isS3);
   for (const { keys } of others) {
@@ -141,8 +147,8 @@ function checkSameS3Keys(path: string, stores: ObjectStoreRequest[]): void {
 }
 
 /**
- * The first store of each kind defines the settings of its plugin. So the store of the state has the same settings with
- * and without others.
+ * Returns the settings of the file system plugins. The first store of each kind defines those of its plugin, so the
+ * store of the state has the same settings with and without other stores.
  */
 function fileSystemSettings(path: string, stores: ObjectStoreRequest[]): Record<string, string> {
   const firstOfEachKind = stores.filter((store) => store === stores.find(({ kind }) => kind === store.kind));
@@ -176,7 +182,10 @@ function bucketSettings(path: string, stores: ObjectStoreRequest[]): Record<stri
   return settings;
 }
 
-/** An address contains only the name of the bucket, so Flink can't tell two buckets with the same name apart. */
+/**
+ * Refuses a bucket name that is declared with two endpoints or regions. An address contains only the name, so Flink
+ * can't tell such buckets apart.
+ */
 function checkSameBucket(
   path: string,
   store: ObjectStoreRequest,

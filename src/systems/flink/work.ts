@@ -11,11 +11,11 @@ const MAX_KEY_GROUPS = 2 ** 15;
 const DEFAULT_KEY_GROUPS = 720;
 const MAX_SLOTS = 128;
 
-/** How the work is distributed. */
+/** The parallelism of a job, and the TaskManagers and slots that provide it. */
 export interface WorkDistribution {
   readonly parallelism: number;
   readonly maxParallelism: number;
-  readonly slots: number;
+  readonly slotsPerWorker: number;
   readonly workers: number;
 }
 
@@ -36,19 +36,19 @@ export function resolveWorkDistribution(path: string, parallelism: number, optio
       change: `write parallelism: ${maxParallelism}${parallelism > MAX_KEY_GROUPS ? '' : `, or, if there is no state yet, maxParallelism: ${Math.min(MAX_KEY_GROUPS, suggestedKeyGroups)}`}`,
     });
   }
-  const slots = checkCountUpTo(path, 'slotsPerWorker', options.slotsPerWorker ?? 1, MAX_SLOTS);
-  const neededWorkers = Math.ceil(parallelism / slots);
+  const slotsPerWorker = checkCountUpTo(path, 'slotsPerWorker', options.slotsPerWorker ?? 1, MAX_SLOTS);
+  const neededWorkers = Math.ceil(parallelism / slotsPerWorker);
   const workers = options.workers === undefined ? neededWorkers : checkWholeNumber(path, 'workers', options.workers, 1);
   if (workers < neededWorkers) {
     refuse({
       path,
       what: 'workers',
-      got: `${workers} with ${slots} ${slots === 1 ? 'slot' : 'slots'} each, ${workers * slots} in total`,
+      got: `${workers} with ${slotsPerWorker} ${slotsPerWorker === 1 ? 'slot' : 'slots'} each, ${workers * slotsPerWorker} in total`,
       expected: `${parallelism} slots, because each parallel instance needs one`,
       change: `write workers: ${neededWorkers}`,
     });
   }
-  return { parallelism, maxParallelism, slots, workers };
+  return { parallelism, maxParallelism, slotsPerWorker, workers };
 }
 
 function checkCountUpTo(path: string, what: string, value: number, max: number): number {

@@ -47,14 +47,14 @@ export class KafkaStreamsApplication implements IStreamApplication {
   private constructor(private readonly options: KafkaStreamsOptions) {}
 
   /** @internal */
-  public _accept(path: string, props: StreamProcessorProps): FlowOptions {
+  public _resolveFlowOptions(path: string, props: StreamProcessorProps): FlowOptions {
     for (const [what, problem, change] of UNSUPPORTED_PROPS) {
       if (props[what] !== undefined) refuse({ path, what, problem, change });
     }
     const { applicationId } = this.options;
     return {
-      ...(applicationId !== undefined && { group: checkApplicationId(path, applicationId) }),
-      internalTopics: true,
+      ...(applicationId !== undefined && { consumerGroup: checkApplicationId(path, applicationId) }),
+      createsInternalTopics: true,
       transactionSeconds: resolveTransactionSeconds(path, this.options),
     };
   }

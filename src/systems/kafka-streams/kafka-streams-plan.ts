@@ -96,10 +96,10 @@ function workerComponent(
   const { path, name, namespaceName } = request;
   const { http, applicationId = name, topologyVersion, secretEnvironment = [] } = options;
   const probes = resolveProbes(path, http);
-  const address = http && `${dnsName(request.site, `${name}-${WORKER}.${namespaceName}.svc`)}:${http.port}`;
+  const podAddressSuffix = http && `${dnsName(request.site, `${name}-${WORKER}.${namespaceName}.svc`)}:${http.port}`;
   const settings = streamsSettings(
     path,
-    { applicationId, topologyVersion, work, timeouts, server, address },
+    { applicationId, topologyVersion, work, timeouts, server, podAddressSuffix },
     options.config ?? {},
   );
   const resources = resolveStreamsResources(path, options, work);
@@ -128,8 +128,8 @@ function workerComponent(
       { name: VERSION_FILE, content: `${options.version.version}\n`, rolls: false },
       ...sourcesFile(server),
     ],
-    ...(work.overZones ? zoneInitContainer(request, options) : { filesPath: FILES_PATH }),
-    ...(work.stores > 0 && { volumes: [stateVolume(path, options)] }),
+    ...(work.standbysInOtherZones ? zoneInitContainer(request, options) : { filesPath: FILES_PATH }),
+    ...(work.storeCount > 0 && { volumes: [stateVolume(path, options)] }),
     restoresState: true,
     secrets: [...request.secrets, ...secretFileMounts(path, options)],
     configs: request.configs,
@@ -140,8 +140,8 @@ function workerComponent(
 }
 
 /**
- * A thread finishes a running rebalance before it commits and closes its stores. After a SIGKILL, exactly-once delivery
- * discards them.
+ * Returns a grace period that covers a whole rebalance, because a thread finishes a running rebalance before it commits
+ * and closes its stores. After a SIGKILL, exactly-once delivery discards the stores.
  */
 function shutdownTimes({ sessionMs }: Timeouts): FarewellPlan {
   const seconds = maxRebalanceSeconds(sessionMs);
@@ -162,6 +162,10 @@ function resolveCommand(path: string, { command }: KafkaStreamsOptions): Pick<Co
   });
 }
 
+/**
+ * Returns the file with the source topics and their partitions, which `check` compares. There is none for an external
+ * cluster.
+ */
 function sourcesFile(server?: FlowServer): FilePlan[] {
   if (!server) return [];
   const sources = Object.entries(server.partitions).map(([topic, partitions]) => [
@@ -232,10 +236,10 @@ function secretFileMounts(path: string, { secretFiles: names = [] }: KafkaStream
 }
 
 /**
- * Returns the groups. Any pod can take over any task, because the state is in Kafka; standby replicas only make that
- * faster. The tasks of a stopped pod pause, and continue from their last commit.
+ * Describes the pods and their tasks for the rules. Any pod can take over any task, because the state is in Kafka;
+ * standby replicas only make that faster. The tasks of a stopped pod pause, and continue from their last commit.
  */
-function workerGroups({ pods, threads }: WorkDistribution, { commitMs }: Timeouts): GroupPlan[] {
+function workerGroups({ pods, threadsPerPod }: WorkDistribution, { commitMs }: Timeouts): GroupPlan[] {
   const common = {
     components: [WORKER],
     copies: pods,
@@ -248,7 +252,7 @@ function workerGroups({ pods, threads }: WorkDistribution, { commitMs }: Timeout
       ...common,
       name: 'members',
       lossOfOne: LossEffect.NOTHING,
-      moreBy: `write parallelism: ${2 * threads}${threads > 1 ? ', or a lower threadsPerPod' : ''}`,
+      moreBy: `write parallelism: ${2 * threadsPerPod}${threadsPerPod > 1 ? ', or a lower threadsPerPod' : ''}`,
     },
     {
       ...common,

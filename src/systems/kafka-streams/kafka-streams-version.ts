@@ -7,9 +7,9 @@ export const TESTED_KAFKA_STREAMS_MINORS = ['4.3'];
 
 const SUPPORTED: SupportedVersions = {
   factory: 'KafkaStreamsVersion.of',
-  suggested: ['4.3.1'],
+  suggestedReleases: ['4.3.1'],
   oldest: OLDEST_KAFKA_STREAMS,
-  older: {
+  tooOldError: {
     because: "older versions can't read settings from environment variables",
     change: "update kafka-streams in the program, and write KafkaStreamsVersion.of('4.3.1')",
   },

@@ -23,10 +23,10 @@ const MIN_HEAP_BYTES = 128 * MIB;
 export function resolveStreamsResources(
   path: string,
   options: KafkaStreamsOptions,
-  { stores, threads }: WorkDistribution,
+  { storeCount, threadsPerPod }: WorkDistribution,
 ): ResourcePlan {
   const declared = resolveResources(path, options.resources, 'resources', 'write the size in volume');
-  const { memoryBytes = stores > 0 ? 4 * GIB : GIB, cpuLimitMillis } = declared;
+  const { memoryBytes = storeCount > 0 ? 4 * GIB : GIB, cpuLimitMillis } = declared;
   const heap =
     options.heap === undefined
       ? memoryBytes / 2
@@ -44,7 +44,7 @@ export function resolveStreamsResources(
           : 'write heap: Size.mebibytes(512)',
     });
   }
-  const cpuMillis = requestedCpuMillis(declared, 1000 * threads);
+  const cpuMillis = requestedCpuMillis(declared, 1000 * threadsPerPod);
   return { cpuMillis, cpuLimitMillis, memoryBytes, heapBytes };
 }
 
@@ -93,7 +93,7 @@ export function warnOfRocksDbMemory(
   if (!server || options.config?.['rocksdb.config.setter'] !== undefined) return;
   const tasks = Math.max(...Object.values(server.partitions));
   const storesPerPod =
-    work.stores * Math.min(tasks, Math.ceil((tasks * (1 + work.standbys)) / remainingPods(request, work)));
+    work.storeCount * Math.min(tasks, Math.ceil((tasks * (1 + work.standbys)) / remainingPods(request, work)));
   const { memoryBytes, heapBytes = 0 } = resources;
   const offHeapBytes = JVM_OVERHEAD_BYTES + storesPerPod * MAX_STORE_BYTES;
   // the rule memory/heap already reports a heap that leaves no other memory

@@ -25,7 +25,7 @@ interface SettingsInput {
   readonly timeouts: Timeouts;
   readonly server?: FlowServer;
   /** The domain of the pods' DNS names and the port of their HTTP server: `totals-worker.shop.svc:8080`. */
-  readonly address?: string;
+  readonly podAddressSuffix?: string;
 }
 
 /** Returns the settings of the program. docs/kafka-streams/README.md gives the reason for each. */
@@ -39,7 +39,7 @@ export function streamsSettings(
     work,
     timeouts: { sessionMs, commitMs, transactionMs },
     server,
-    address,
+    podAddressSuffix,
   } = input;
   checkConfig(path, config, server);
   return {
@@ -47,21 +47,21 @@ export function streamsSettings(
     'isolation.level': 'read_committed',
     'client.id': POD_NAME_REFERENCE,
     ...config,
-    ...(address !== undefined && { 'application.server': `${POD_NAME_REFERENCE}.${address}` }),
+    ...(podAddressSuffix !== undefined && { 'application.server': `${POD_NAME_REFERENCE}.${podAddressSuffix}` }),
     ...(server && { ...server.clientSettings, 'replication.factor': String(server.copies) }),
     ...CONFIG_PROVIDERS,
     'application.id': applicationId,
     'group.protocol': 'classic', // the protocol `streams` refuses static members, and ignores num.standby.replicas
     'main.consumer.group.instance.id': `${POD_NAME_REFERENCE}.${assignmentHash(input)}`,
     'main.consumer.session.timeout.ms': String(sessionMs),
-    'num.stream.threads': String(work.threads),
+    'num.stream.threads': String(work.threadsPerPod),
     'num.standby.replicas': String(work.standbys),
-    ...(work.overZones && {
+    ...(work.standbysInOtherZones && {
       'client.tag.zone': `\${directory:${RUN_PATH}:zone}`,
       'rack.aware.assignment.tags': 'zone',
     }),
     // a folder below the mount point, because Kafka Streams changes its permissions, which only the owner may do
-    'state.dir': `${work.stores > 0 ? STATE_PATH : '/tmp'}/stores`,
+    'state.dir': `${work.storeCount > 0 ? STATE_PATH : '/tmp'}/stores`,
     'processing.guarantee': transactionMs === undefined ? 'at_least_once' : 'exactly_once_v2',
     [COMMIT_INTERVAL_KEY]: String(commitMs),
     ...(transactionMs !== undefined && { [TRANSACTION_TIMEOUT_KEY]: String(transactionMs) }),
@@ -75,12 +75,19 @@ export function streamsSettings(
  */
 function assignmentHash({
   topologyVersion = '',
-  work: { stores, standbys, overZones },
+  work: { storeCount, standbys, standbysInOtherZones },
   server,
-  address = '',
+  podAddressSuffix = '',
 }: SettingsInput): string {
   return contentHash(
-    [topologyVersion, stores, standbys, overZones, address, Object.keys(server?.partitions ?? {}).sort()],
+    [
+      topologyVersion,
+      storeCount,
+      standbys,
+      standbysInOtherZones,
+      podAddressSuffix,
+      Object.keys(server?.partitions ?? {}).sort(),
+    ],
     6,
   );
 }

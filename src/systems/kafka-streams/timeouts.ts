@@ -56,7 +56,10 @@ export function resolveTransactionSeconds(path: string, options: KafkaStreamsOpt
   });
 }
 
-/** Returns the times, and checks them against each other and against the limits of the brokers. */
+/**
+ * Returns the session timeout, the commit interval and the transaction timeout. It checks them against each other and
+ * against the limits of the brokers.
+ */
 export function resolveTimeouts(request: StreamRequest, options: KafkaStreamsOptions, server?: FlowServer): Timeouts {
   const { path, promise, flows } = request;
   const { config = {} } = options;

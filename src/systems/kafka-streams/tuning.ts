@@ -55,19 +55,23 @@ function* optionWarnings(
   tuning: Tuning,
 ): Generator<TuningWarning> {
   const {
-    work: { pods, threads, stores },
+    work: { pods, threadsPerPod, storeCount },
     timeouts,
   } = tuning;
   const { sessionMs, transactionMs = Infinity } = timeouts;
-  if (pods * threads !== parallelism) {
-    const problem = `${pods * threads} threads run instead of ${parallelism}, because each pod has ${threads}`;
-    yield { what: 'parallelism', problem, change: `write parallelism: ${pods * threads}, or another threadsPerPod` };
+  if (pods * threadsPerPod !== parallelism) {
+    const problem = `${pods * threadsPerPod} threads run instead of ${parallelism}, because each pod has ${threadsPerPod}`;
+    yield {
+      what: 'parallelism',
+      problem,
+      change: `write parallelism: ${pods * threadsPerPod}, or another threadsPerPod`,
+    };
   }
-  if (stores > 0 && sessionMs < MIN_RESTART_MS) {
+  if (storeCount > 0 && sessionMs < MIN_RESTART_MS) {
     const problem = `a restart usually takes longer than ${sessionMs / 1000} s, and then moves tasks and their state twice`;
     yield { what: 'sessionTimeout', problem, change: 'write sessionTimeout: Duration.minutes(1), or remove it' };
   }
-  if (stores > 0 && transactionMs <= sessionMs) {
+  if (storeCount > 0 && transactionMs <= sessionMs) {
     const problem =
       `a rebalance may wait ${sessionMs / 1000} s for an absent pod, but transactions time out after ${transactionMs / 1000} s, ` +
       'and then the other pods discard their stores';
@@ -129,7 +133,7 @@ function* configWarnings(
 function* dataLossWarnings(
   { promise }: StreamRequest,
   { config = {} }: KafkaStreamsOptions,
-  { work: { stores } }: Tuning,
+  { work: { storeCount } }: Tuning,
 ): Generator<TuningWarning> {
   const settingWarning = (key: string, problem: string, change = 'remove it'): TuningWarning => ({
     what: `config['${key}']`,
@@ -145,7 +149,7 @@ function* dataLossWarnings(
     ) {
       yield settingWarning(key, 'that consumer also reads records of aborted transactions, so they can count twice');
     }
-    if (stores > 0 && key === 'topic.cleanup.policy' && value.includes('delete')) {
+    if (storeCount > 0 && key === 'topic.cleanup.policy' && value.includes('delete')) {
       yield settingWarning(
         key,
         'it also applies to changelogs, so state that was not updated within their retention is lost at the next restore',

@@ -9,7 +9,7 @@ import {
   gauge,
   jmxExporterFile,
   jmxExporterSettings,
-  METRICS_PORT,
+  JMX_EXPORTER_PORT,
 } from '../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../core/metrics/panels';
@@ -93,13 +93,13 @@ const processorLabelValue = ({ namespaceName, name }: StreamRequest) => `${names
 const series = ({ name }: ExportedMetric, request: StreamRequest, labels = '') =>
   `${name}{${PROCESSOR_LABEL}="${processorLabelValue(request)}"${labels}}`;
 
-/** The program loads the JMX exporter's agent through a variable that every JVM reads. */
+/** Returns the rules of the JMX exporter, and adds its agent to JAVA_TOOL_OPTIONS, which every JVM reads. */
 export function agentSetup({ ports, environment = {} }: ComponentPlan, request: StreamRequest): AgentSetup {
-  if (ports.some(({ number }) => number === METRICS_PORT.number)) {
+  if (ports.some(({ number }) => number === JMX_EXPORTER_PORT.number)) {
     refuse({
       path: request.path,
       what: 'http.port',
-      problem: `the exporter of metrics listens on ${METRICS_PORT.number}`,
+      problem: `the exporter of metrics listens on ${JMX_EXPORTER_PORT.number}`,
       change: 'use another port, such as 8080',
     });
   }
@@ -120,7 +120,7 @@ export function monitoring(request: StreamRequest, metrics: MetricsRequest, work
   warnOfMissingDashboard(request.path, metrics, 'Kafka Streams');
   // pods that give no metrics count as pods without threads
   const aliveThreads = `(sum(${series(ALIVE_THREADS, request)}) or vector(0))`;
-  const declaredThreads = work.pods * work.threads;
+  const declaredThreads = work.pods * work.threadsPerPod;
   const alerts: StreamAlert[] = [
     {
       name: 'KafkaStreamsNotRunning',
@@ -143,7 +143,7 @@ export function monitoring(request: StreamRequest, metrics: MetricsRequest, work
     ...lagAlerts(request),
   ];
   return {
-    port: METRICS_PORT.name,
+    port: JMX_EXPORTER_PORT.name,
     collectorNamespace,
     scrape,
     alerts: alerts.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` })),
@@ -151,8 +151,8 @@ export function monitoring(request: StreamRequest, metrics: MetricsRequest, work
 }
 
 /**
- * Restarts are read from kube-state-metrics, because a program can exit between two scrapes. A program may also replace
- * a failed thread itself.
+ * Returns the alert for pods or stream threads that keep failing. Restarts are read from kube-state-metrics, because a
+ * program can exit between two scrapes. Failed threads count too, because a program may replace them itself.
  */
 function streamsCrashLoopAlert(request: StreamRequest): StreamAlert {
   const containerRestarts = `kube_pod_container_status_restarts_total{namespace="${request.namespaceName}", pod=~"${request.name}-${WORKER}-[0-9]+", container="${WORKER}"}`;

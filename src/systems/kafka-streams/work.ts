@@ -4,14 +4,14 @@ import { Domain, Failure, PlacementPlan } from '../../core/plan';
 import { checkWholeNumber } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
-/** How the work is distributed. */
+/** The numbers of pods, stream threads, state stores and standby replicas of a program. */
 export interface WorkDistribution {
   readonly pods: number;
-  readonly threads: number;
-  readonly stores: number;
+  readonly threadsPerPod: number;
+  readonly storeCount: number;
   readonly standbys: number;
   /** Whether the standby replicas of a task are placed in other zones than the task. */
-  readonly overZones: boolean;
+  readonly standbysInOtherZones: boolean;
 }
 
 /** Checks threads, stores and standby replicas, also against each other. */
@@ -19,13 +19,13 @@ export function resolveWorkDistribution(
   { path, parallelism, promise, site }: StreamRequest,
   options: KafkaStreamsOptions,
 ): WorkDistribution {
-  const threads = checkWholeNumber(path, 'threadsPerPod', options.threadsPerPod ?? 1, 1);
-  const stores = checkWholeNumber(path, 'stateStores', options.stateStores ?? 1, 0, 1);
-  const pods = Math.ceil(parallelism / threads);
-  const defaultStandbys = stores > 0 && pods > 1 && promise.survives !== Failure.NONE ? 1 : 0;
+  const threadsPerPod = checkWholeNumber(path, 'threadsPerPod', options.threadsPerPod ?? 1, 1);
+  const storeCount = checkWholeNumber(path, 'stateStores', options.stateStores ?? 1, 0, 1);
+  const pods = Math.ceil(parallelism / threadsPerPod);
+  const defaultStandbys = storeCount > 0 && pods > 1 && promise.survives !== Failure.NONE ? 1 : 0;
   const standbys = checkWholeNumber(path, 'standbyReplicas', options.standbyReplicas ?? defaultStandbys, 0, 1);
   for (const what of ['standbyReplicas', 'volume'] as const) {
-    if (stores === 0 && options[what]) {
+    if (storeCount === 0 && options[what]) {
       refuse({ path, what, problem: 'it has no effect with stateStores: 0', change: `remove ${what}` });
     }
   }
@@ -35,15 +35,15 @@ export function resolveWorkDistribution(
       what: 'standbyReplicas',
       got: `${standbys} with ${pods} ${pods === 1 ? 'pod' : 'pods'}`,
       expected: `at most ${pods - 1}, because each copy of a store needs another pod`,
-      change: `write standbyReplicas: ${pods - 1}, or parallelism: ${(standbys + 1) * threads}`,
+      change: `write standbyReplicas: ${pods - 1}, or parallelism: ${(standbys + 1) * threadsPerPod}`,
     });
   }
   return {
     pods,
-    threads,
-    stores,
+    threadsPerPod,
+    storeCount,
     standbys,
-    overZones: standbys > 0 && promise.survives === Failure.ZONE && site.zones.length > 1,
+    standbysInOtherZones: standbys > 0 && promise.survives === Failure.ZONE && site.zones.length > 1,
   };
 }
 
@@ -53,7 +53,10 @@ export function resolveWorkDistribution(
  * stores, the limits don't depend on the number of pods, because scaling would otherwise restart all pods during its
  * rebalance.
  */
-export function workerPlacement({ promise, site }: StreamRequest, { pods, stores }: WorkDistribution): PlacementPlan[] {
+export function workerPlacement(
+  { promise, site }: StreamRequest,
+  { pods, storeCount }: WorkDistribution,
+): PlacementPlan[] {
   if (pods === 1) return [];
   const zones = site.zones.length;
   const hard = promise.survives !== Failure.NONE;
@@ -62,7 +65,7 @@ export function workerPlacement({ promise, site }: StreamRequest, { pods, stores
       ? { atMost: Math.ceil(pods / zones), hard: true, even: true }
       : { atMost: 1, hard: false };
   return [
-    { over: Domain.HOST, atMost: stores > 0 || !hard ? 1 : Math.ceil(pods / 2), hard },
+    { over: Domain.HOST, atMost: storeCount > 0 || !hard ? 1 : Math.ceil(pods / 2), hard },
     ...(zones > 1 ? [{ over: Domain.ZONE, ...zoneLimit }] : []),
   ];
 }

@@ -27,7 +27,7 @@ export class KafkaAuthentication {
 
   /** Whether the user has a password. */
   public readonly password: boolean;
-  /** The name of the Secret that the user of the library provides. */
+  /** The name of your own Secret with the password. Undefined for a generated password or a certificate. */
   public readonly secretName?: string;
 
   private constructor(password: boolean, secretName?: string) {

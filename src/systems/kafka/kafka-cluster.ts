@@ -113,9 +113,9 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   private readonly warnOnce = createWarnOnce();
   private readonly promise: PromisePlan;
   private readonly plaintext: boolean;
-  private readonly replicas: number;
+  private readonly activeBrokers: number;
   private readonly config: Record<string, string>;
-  private readonly external?: KafkaExternalAccess;
+  private readonly externalAccess?: KafkaExternalAccess;
   private readonly canCheckSettings: boolean;
 
   /**
@@ -126,38 +126,38 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     super(scope, id, { ...props, engine });
     this.plaintext = props.plaintext ?? false;
     // without draining brokers
-    this.replicas = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length;
+    this.activeBrokers = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length;
     this.config = props.config ?? {};
     this.promise = this.plan.promise;
-    this.external = props.externalAccess;
+    this.externalAccess = props.externalAccess;
     this.canCheckSettings = props.version.proven; // newer versions may have other settings
     this.users = this._manageUsers<KafkaUser>({
       serverCertificate: BROKER,
       reservedUsers: RESERVED_USERS,
       addUser: (name) => this.addUser(name),
-      port: (user) => listenerForUser(user).number,
-      files: (user) => ({ 'client.properties': propertiesFile(this.clientProperties(user)) }),
+      port: (user) => listenerForUser(user).portNumber,
+      clientFiles: (user) => ({ 'client.properties': propertiesFile(this.clientProperties(user)) }),
       rights: (user) => user._plannedRights(),
-      task: (users) => usersTask(this.taskContext, users, this.revokedPrincipals),
+      usersTask: (users) => usersTask(this.taskContext, users, this.revokedPrincipals),
       addSecretsTask: () => {
         const { plan } = this;
         // An operator sets the passwords without this check.
         const passwordCheck = props.operator ? undefined : script('password.awk');
         this._addTask(SECRETS_TASK, () =>
-          this.users.secrets.asTask(plan, this.taskContext.image, KAFKA_USER, passwordCheck),
+          this.users.connectionSecrets.asTask(plan, this.taskContext.image, KAFKA_USER, passwordCheck),
         );
       },
     });
     warnOfUnmonitoredVolumes(this.node.path, props, this.promise);
     this.node.addValidation({ validate: () => this.warnOfUnreachableUsers() });
     this._clients = new KafkaClients(this, this.users, {
-      version: this.plan.version,
+      imageVersion: this.plan.version,
       promise: this.promise,
       brokerSettings: this.config,
-      copies: this.defaultReplicationFactor(),
+      defaultReplicationFactor: this.defaultReplicationFactor(),
       operator: props.operator,
       hasUsers: !this.plaintext,
-      externalAddresses: () => (this.external ? [this.externalBootstrapServers()] : []),
+      externalAddresses: () => (this.externalAccess ? [this.externalBootstrapServers()] : []),
       connectionOf: (user) =>
         declaredClusterConnection(this.bootstrapServers(user), this.users.clients.mountPath, user),
     });
@@ -178,7 +178,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    * number of partitions or another replication factor is rejected.
    */
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
-    checkTopic(this.node.path, name, options, this.replicas);
+    checkTopic(this.node.path, name, options, this.activeBrokers);
     if (this.canCheckSettings) checkTopicSettings(this.node.path, `addTopic('${name}')`, options.config);
     warnOfNewerSettings(this.node.path, `addTopic('${name}').config`, this.plan.version, options.config);
     const topic = this._clients.addTopic(name, options);
@@ -247,13 +247,13 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         change: 'remove its addUser() or its grants',
       });
     }
-    this.users.addTask();
+    this.users.ensureUsersTask();
     this.revokedPrincipals.push(principal);
   }
 
   /** Returns the bootstrap address for a user. Users with certificates and with passwords have different ports. */
   public bootstrapServers(user?: KafkaUser): string {
-    return `${dnsName(this.taskContext.site, `${this.clusterName}.${this.namespaceName}.svc`)}:${listenerForUser(user).number}`;
+    return `${dnsName(this.taskContext.site, `${this.clusterName}.${this.namespaceName}.svc`)}:${listenerForUser(user).portNumber}`;
   }
 
   /**
@@ -261,7 +261,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    * @throws without `externalAccess`, and for a user with another type of credentials
    */
   public externalBootstrapServers(user?: KafkaUser): string {
-    if (!this.external) {
+    if (!this.externalAccess) {
       refuse({
         path: this.node.path,
         what: 'externalBootstrapServers',
@@ -269,7 +269,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         change: "write externalAccess: KafkaExternalAccess.loadBalancer({ bootstrapHost: 'kafka.example.com', ... })",
       });
     }
-    const { _bootstrap: bootstrap, _password: password } = this.external;
+    const { _bootstrap: bootstrap, _requiresPassword: password } = this.externalAccess;
     if (user && user.authentication.password !== password) {
       refuse({
         path: this.node.path,
@@ -278,7 +278,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         change: `add a user with ${authenticationCode(password)}, or write authentication: ${authenticationCode(!password)} in externalAccess`,
       });
     }
-    return `${bootstrap.host}:${bootstrap.nodePort ?? EXTERNAL_LISTENER.number}`;
+    return `${bootstrap.host}:${bootstrap.nodePort ?? EXTERNAL_LISTENER.portNumber}`;
   }
 
   /**
@@ -363,7 +363,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    */
   private warnOfUnreachableUsers(): string[] {
     const users = this.users.all.filter(
-      (user) => this.external && user.authentication.password !== this.external._password,
+      (user) => this.externalAccess && user.authentication.password !== this.externalAccess._requiresPassword,
     );
     if (users.length === 0 || this.warnedOfUnreachable || this.users.clients.isPortOpenFor(users[0])) return [];
     this.warnedOfUnreachable = true;
@@ -404,9 +404,10 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   }
 
   private defaultReplicationFactor(): number {
-    return Number(this.config['default.replication.factor'] ?? derivedReplication(this.replicas).factor);
+    return Number(this.config['default.replication.factor'] ?? derivedReplication(this.activeBrokers).factor);
   }
 
+  /** Returns the replication settings of a topic that contradict the cluster's guarantees. */
   private topicConflicts(topic: KafkaTopic): ConflictPlan[] {
     const { replicationFactor } = topic.options;
     const config: Record<string, string> =
@@ -417,14 +418,18 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     }
     const { promise, taskContext } = this; // this.plan would list all topics again
     const context = { zones: taskContext.site.zones.length, inherited: this.config };
-    return replicationConflicts(derivedReplication(this.replicas), promise, this.replicas, config, context).map(
-      (conflict) => ({
-        ...conflict,
-        setting: conflict.setting.includes('replication.factor')
-          ? `addTopic('${topic.topicName}').replicationFactor`
-          : `addTopic('${topic.topicName}').${conflict.setting}`,
-      }),
-    );
+    return replicationConflicts(
+      derivedReplication(this.activeBrokers),
+      promise,
+      this.activeBrokers,
+      config,
+      context,
+    ).map((conflict) => ({
+      ...conflict,
+      setting: conflict.setting.includes('replication.factor')
+        ? `addTopic('${topic.topicName}').replicationFactor`
+        : `addTopic('${topic.topicName}').${conflict.setting}`,
+    }));
   }
 }
 
@@ -433,6 +438,7 @@ function listenerForUser(user?: KafkaUser): Listener {
   return user?.authentication.password ? SCRAM_LISTENER : CLIENTS_LISTENER;
 }
 
+/** Returns the code that declares this type of authentication, for messages. */
 function authenticationCode(password: boolean): string {
   return `KafkaAuthentication.${password ? 'scram' : 'certificate'}()`;
 }

@@ -80,7 +80,7 @@ export class KafkaEngine implements LibraryEngine {
         change: 'remove controllers',
       });
     }
-    this.checkExternal(request);
+    this.checkExternalAccessProp(request);
     const config = checkBrokerConfig(request.path, options.version, options.config, request.operatorName);
     const derived = derivedReplication(request.replicas);
     const replication = declaredReplication(derived, config);
@@ -161,12 +161,12 @@ export class KafkaEngine implements LibraryEngine {
       metadataVersion: this.resolveMetadataVersion(request.path),
       plaintext: options.plaintext ?? false,
       superUsers: certificates.map((c) => this.superUserPrincipal(c)),
-      bootstrapControllers: memberAddresses(request, quorumComponent, voterCount, QUORUM_LISTENER.number),
-      external: options.externalAccess,
+      bootstrapControllers: memberAddresses(request, quorumComponent, voterCount, QUORUM_LISTENER.portNumber),
+      externalAccess: options.externalAccess,
     };
   }
 
-  private checkExternal(request: PlanRequest): void {
+  private checkExternalAccessProp(request: PlanRequest): void {
     const { externalAccess, plaintext } = this.options;
     const { path, secretNames } = request;
     if (externalAccess === undefined) return;
@@ -256,7 +256,10 @@ export class KafkaEngine implements LibraryEngine {
     return checkWholeNumber(request.path, 'controllers', count, 1, 3);
   }
 
-  /** Controllers need persistent volumes even if brokers do not: without its metadata the cluster is lost. */
+  /**
+   * Returns the storage of each controller. It is persistent even if that of the brokers is not, because without its
+   * metadata the cluster is lost.
+   */
   private controllerStorage(request: PlanRequest): StorageRequest {
     const { controllerStorage } = this.options;
     if (controllerStorage) {
@@ -271,8 +274,8 @@ export class KafkaEngine implements LibraryEngine {
   }
 
   /**
-   * A member stores on its disk that it has bootstrapped the quorum. A quorum whose disks are all empty would never
-   * start again.
+   * Refuses ephemeral storage for the members of the quorum. A member stores on its disk that it has bootstrapped the
+   * quorum, so a quorum whose disks are all empty would never start again.
    */
   private checkQuorumStorage(request: PlanRequest, what: string, storage: StorageRequest): StorageRequest {
     if (!storage.durable) {
@@ -341,6 +344,7 @@ export class KafkaEngine implements LibraryEngine {
   }
 }
 
+/** Describes for the rules how the metadata quorum and the partitions are replicated. */
 function replicationGroups(members: MemberGroup[], replication: Replication, request: PlanRequest): GroupPlan[] {
   const voters = members.find((m) => m.roles.includes('controller'))!;
   const majority = Math.floor(voters.replicas / 2) + 1;
@@ -369,7 +373,7 @@ function replicationGroups(members: MemberGroup[], replication: Replication, req
       copies: replication.factor,
       servesWith: replication.minInSync,
       acknowledgedBy: replication.minInSync,
-      electsStale: replication.unclean,
+      electsStale: replication.uncleanElection,
       ...overZones,
       ...(request.replicas < 3 && { moreBy: 'write replicas: 3' }),
     },
@@ -377,8 +381,8 @@ function replicationGroups(members: MemberGroup[], replication: Replication, req
 }
 
 /**
- * Brokers and controllers are evicted one at a time: each eviction waits until the previous member is in sync again. A
- * single member has no budget.
+ * Returns the budgets with which brokers and controllers are evicted one at a time: each eviction waits until the
+ * previous member is in sync again. A single member has no budget.
  */
 function disruptionBudgets(members: MemberGroup[]): BudgetPlan[] {
   return members.filter((m) => m.replicas > 1).map((m) => ({ components: [m.name], maxUnavailable: 1 }));

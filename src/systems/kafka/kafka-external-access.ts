@@ -185,18 +185,18 @@ export class KafkaExternalAccess {
 
   private constructor(
     /** @internal Whether clients authenticate with a password. */
-    public readonly _password: boolean,
+    public readonly _requiresPassword: boolean,
     /** @internal The exposure of the bootstrap address. */
     public readonly _bootstrap: ExposurePlan,
     /** @internal The exposure of each broker. */
-    public readonly _brokers: ExposurePlan,
+    public readonly _brokerExposure: ExposurePlan,
   ) {}
 }
 
 /** Returns the external names for the brokers' certificate. */
 export function externalDnsNames(access: KafkaExternalAccess, replicas: number): string[] {
   const brokers = Array.from({ length: replicas }, (_, ordinal) =>
-    access._brokers.host.replace(ORDINAL_PLACEHOLDER, String(ordinal)),
+    access._brokerExposure.host.replace(ORDINAL_PLACEHOLDER, String(ordinal)),
   );
   return [...new Set([access._bootstrap.host, ...brokers])];
 }
@@ -218,7 +218,7 @@ export function checkExternalAccess(
     '_bootstrap',
     "KafkaExternalAccess.loadBalancer({ bootstrapHost: 'kafka.example.com', ... })",
   );
-  const firstBrokerPort = access._brokers.nodePort;
+  const firstBrokerPort = access._brokerExposure.nodePort;
   if (firstBrokerPort !== undefined && firstBrokerPort + replicas - 1 > MAX_NODE_PORT) {
     refuse({
       path,

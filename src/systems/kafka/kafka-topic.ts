@@ -129,9 +129,13 @@ export class KafkaTopic implements ISource, ISink {
     return `${this.context.clusterName}/${this.topicName}`;
   }
 
-  /** A topic can be read again, and only committed records are read. @internal */
+  /**
+   * Connects a stream processor as a consumer of the topic, and grants its ACLs. The topic can be read again after a
+   * failure, and only committed records are read.
+   * @internal
+   */
   public _connectSource(client: FlowClient): FlowConnection {
-    const { common, user, configureConsumer, group } = this.context.clientOf(client);
+    const { sharedConnection, user, configureConsumer, group } = this.context.clientOf(client);
     configureConsumer(this.topicName, this.options.partitions);
     user?.allowConsume(this.topicName, group);
     const flow = withoutUndefined({
@@ -140,12 +144,16 @@ export class KafkaTopic implements ISource, ISink {
       end: FlowEnd.REPLAYABLE,
       upstream: this._upstream,
     });
-    return { flow, pieces: this.options.partitions, ...common };
+    return { flow, partitionCount: this.options.partitions, ...sharedConnection };
   }
 
-  /** Uses transactions if exactly-once delivery is guaranteed, unless the sink declares something else. @internal */
+  /**
+   * Connects a stream processor as a producer of the topic, and grants its ACLs. It uses transactions if exactly-once
+   * delivery is guaranteed, unless the sink declares something else.
+   * @internal
+   */
   public _connectSink(client: FlowClient, use: SinkUse = defaultSinkUse(client)): FlowConnection {
-    const { common, user, configureProducer, transactionalIdPrefix } = this.context.clientOf(client);
+    const { sharedConnection, user, configureProducer, transactionalIdPrefix } = this.context.clientOf(client);
     const { longestTransactionSeconds: maxSeconds } = this.context;
     const { end, transactionSeconds = client.transactionSeconds ?? maxSeconds } = use;
     const transactional = end === FlowEnd.TRANSACTIONAL;
@@ -153,7 +161,10 @@ export class KafkaTopic implements ISource, ISink {
     user?.allowProduce(this.topicName, transactional ? transactionalIdPrefix : undefined);
     const timeouts = transactional ? { transactionSeconds, longestTransactionSeconds: maxSeconds } : {};
     const loss = this.context.losesWrites ? { losesWrites: true } : {};
-    return { flow: { name: this.flowName, direction: FlowDirection.OUT, end, ...timeouts, ...loss }, ...common };
+    return {
+      flow: { name: this.flowName, direction: FlowDirection.OUT, end, ...timeouts, ...loss },
+      ...sharedConnection,
+    };
   }
 
   /** The topic as part of the plan. @internal */

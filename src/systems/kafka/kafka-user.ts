@@ -282,6 +282,9 @@ export class KafkaUser {
   }
 }
 
-function declaredPrincipal({ issued, systemName }: UserCredentials, { password }: KafkaAuthentication): string {
-  return issued ? certificatePrincipal(issued) : `User:${password ? '' : 'CN='}${systemName}`;
+function declaredPrincipal(
+  { certificateToIssue, systemName }: UserCredentials,
+  { password }: KafkaAuthentication,
+): string {
+  return certificateToIssue ? certificatePrincipal(certificateToIssue) : `User:${password ? '' : 'CN='}${systemName}`;
 }

@@ -22,9 +22,9 @@ export const TESTED_KAFKA_MINORS = ['4.2', '4.3', '4.4'];
 const SUPPORTED: SupportedVersions = {
   factory: 'KafkaVersion.of',
   // The last one is for programs without a version, so the operators must support it.
-  suggested: ['4.2.0', '4.4.0', '4.3.1'],
+  suggestedReleases: ['4.2.0', '4.4.0', '4.3.1'],
   oldest: OLDEST_KAFKA,
-  older: {
+  tooOldError: {
     because: "controllers of older versions can't rejoin with an empty disk automatically",
     change: "write KafkaVersion.of('4.3.1'), and upgrade a running cluster first",
   },

@@ -124,22 +124,22 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     const engine = new PostgresEngine({ ...options, backup }, { setup: false }, props.site);
     super(scope, id, { ...props, engine });
     const { plan } = this;
-    const operated = props.operator !== undefined;
+    const hasOperator = props.operator !== undefined;
     this.host = dnsName(plan.site, serviceHostName(plan, props.pooler ? POOLER : PRIMARY));
     this.props = props;
     this.keepsAcknowledgedWrites = plan.promise.keepsAcknowledgedWrites;
-    if (!operated) warnOfSuperuserAccess(plan, this.node.path, props.certificates);
+    if (!hasOperator) warnOfSuperuserAccess(plan, this.node.path, props.certificates);
     this.users = this._manageUsers<PostgresUser>({
       serverCertificate: SERVER,
       reservedUsers: [SERVER, 'ca', 'root'],
       createsPasswords: true,
       addUser: (name) => this.addUser(name),
       port: () => this.port,
-      files: ({ roleName }) => ({
+      clientFiles: ({ roleName }) => ({
         url: userUrl(this.address, roleName, this.caFile),
       }),
       rights: () => [],
-      principal: (user) => ({
+      extraPrincipalFields: (user) => ({
         name: user.roleName,
         passwordSecret: user.secretName,
         memberOf: allUserGroups(
@@ -154,14 +154,14 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
       plan,
       users: this.users,
       major: props.version.major,
-      operated,
+      hasOperator,
       addUser: (name) => this.addUser(name),
       prepareServer: () => this.enableLogicalDecoding(),
       addTask: (name, produce) => this._addTask(name, produce),
     });
     if (props.allowsCaptures) this.captures.enable({ path: this.node.path, what: 'allowsCaptures' });
     this.addGroup(DECLARED_USERS);
-    if (operated) {
+    if (hasOperator) {
       // Only a member of a role may set the permissions for the objects of that role.
       const memberOf = () => [
         ...this.databases.map(({ ownerRole }) => ownerRole),
@@ -182,17 +182,17 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     const captures = () => (this.captures.enabled ? this.captures.all : undefined);
     const setup = () =>
       setupTask(plan, {
-        operated,
+        hasOperator,
         initializeAgain,
         databases: this.databases,
         users: this.users.all,
         captures: captures(),
       });
-    this._addTask(SETUP, () => this.users.secrets.extendTask(setup()));
-    const { drill } = engine;
-    if (drill) {
-      this._addTask(drill.name, () =>
-        withDrillDatabase(drill, backup?.drill?.database ?? this.databases[0]?.databaseName),
+    this._addTask(SETUP, () => this.users.connectionSecrets.extendTask(setup()));
+    const { deferredDrillTask } = engine;
+    if (deferredDrillTask) {
+      this._addTask(deferredDrillTask.name, () =>
+        withDrillDatabase(deferredDrillTask, backup?.drill?.database ?? this.databases[0]?.databaseName),
       );
     }
     props.site?._clusters.add({
@@ -263,7 +263,8 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
       authentication: passwordAuthentication(path, name, options),
       successorOf: options.successorOf,
       create: (credentials) => {
-        for (const { databaseName, _roles } of this.databases) checkUserIsNotGroup(path, name, databaseName, _roles);
+        for (const { databaseName, _groupNames } of this.databases)
+          checkUserIsNotGroup(path, name, databaseName, _groupNames);
         const user = PostgresUser._of(name, credentials, options);
         if (user._createsDatabases && !this.users.all.some(({ _createsDatabases }) => _createsDatabases)) {
           this.addGroup(CREATORS);
@@ -302,13 +303,22 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     return { host: this.host, port: this.port, sslMode: 'verify-full' };
   }
 
-  /** A replica site gets the data from its primary. */
+  /**
+   * Checks `importFrom`, and adds the task that imports a database. A replica site gets no task, because it gets the
+   * data from its primary.
+   */
   private addImport(database: string, options: PostgresDatabaseOptions): void {
     const { plan } = this;
-    const source = resolveImportSource(this, plan, this._imageRegistry, database, options);
+    const sourceLogin = resolveImportSource(this, plan, this._imageRegistry, database, options);
     if (plan.pair?.isPrimary === false) return;
     const { operator, initializeAgain } = this.props;
-    const task = importTask(plan, { database, options, source, operated: operator !== undefined, initializeAgain });
+    const task = importTask(plan, {
+      database,
+      options,
+      sourceLogin,
+      hasOperator: operator !== undefined,
+      initializeAgain,
+    });
     this._addTask(task.name, () => task);
   }
 
@@ -317,10 +327,10 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     return [
       ...this.databases.map(({ databaseName }) => `the database ${databaseName}`),
       ...this.users.all.map(({ userName }) => `the user ${userName}`),
-      ...this.databases.flatMap(({ _groups }) =>
+      ...this.databases.flatMap(({ _groupByUser }) =>
         this.users.all
-          .filter((user) => _groups.has(user))
-          .map((user) => `the grant of ${_groups.get(user)} to ${user.userName}`),
+          .filter((user) => _groupByUser.has(user))
+          .map((user) => `the grant of ${_groupByUser.get(user)} to ${user.userName}`),
       ),
     ];
   }
@@ -334,8 +344,9 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
   }
 
   /**
-   * The operator changes no role whose Secret is broken, and the setup Job may not revoke groups. So such a user gets
-   * its grants through a group, which has no Secret. A missing generated Secret is created again instead.
+   * Whether a user gets its grants through a separate group: with an operator, if the user has a `passwordSecret`. The
+   * operator changes no role whose Secret is broken, and the setup Job may not revoke groups. So such a user gets its
+   * grants through a group, which has no Secret. A missing generated Secret is created again instead.
    */
   private hasGrantsRole(user: PostgresUser): boolean {
     return this.props.operator !== undefined && user._hasOwnSecret;

@@ -69,7 +69,7 @@ interface DatabaseContext {
   readonly address: ServerAddress;
   readonly keepsAcknowledgedWrites: boolean;
   /**
-   * The reason why it has no two-phase commits, and the fix:
+   * The reason why the server has no two-phase commits, and the fix. Undefined if it has them:
    * https://www.postgresql.org/docs/17/sql-prepare-transaction.html
    */
   readonly withoutTransactions?: { readonly because: string; readonly change: string };
@@ -104,10 +104,10 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
    * `allowReadWriteData()` on.
    */
   public readonly writerRole: string;
-  /** The groups that exist. @internal */
-  public readonly _roles: string[] = [];
+  /** The names of the database's groups: owner, reader and, if a grant needs it, writer. @internal */
+  public readonly _groupNames: string[] = [];
   /** The group of each user with access. @internal */
-  public readonly _groups = new UserGrants();
+  public readonly _groupByUser = new UserGrants();
 
   private constructor(
     private readonly context: DatabaseContext,
@@ -198,31 +198,35 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
   /** Gives write access to a user whose clients are not declared in this program. */
   public allowReadWrite(user: PostgresUser): void {
     this.context.users.checkBelongsToCluster('allowReadWrite(user)', user);
-    this._groups.set(user, this.ownerRole);
+    this._groupByUser.set(user, this.ownerRole);
   }
 
   /** Gives the access of `grantReadWriteData()` to a user whose clients are not declared in this program. */
   public allowReadWriteData(user: PostgresUser): void {
     this.context.users.checkBelongsToCluster('allowReadWriteData(user)', user);
-    if (!this._roles.includes(this.writerRole)) this.addGroup(this.writerRole);
-    if (this._groups.get(user) !== this.ownerRole) this._groups.set(user, this.writerRole);
+    if (!this._groupNames.includes(this.writerRole)) this.addGroup(this.writerRole);
+    if (this._groupByUser.get(user) !== this.ownerRole) this._groupByUser.set(user, this.writerRole);
   }
 
   /** Gives read access to a user whose clients are not declared in this program. */
   public allowRead(user: PostgresUser): void {
     this.context.users.checkBelongsToCluster('allowRead(user)', user);
-    if (!this._groups.has(user)) this._groups.set(user, this.readerRole);
+    if (!this._groupByUser.has(user)) this._groupByUser.set(user, this.readerRole);
   }
 
   private addGroup(role: string): void {
     for (const { userName } of this.context.users.all) {
       checkUserIsNotGroup(this.context.path, userName, this.databaseName, [role]);
     }
-    this._roles.push(role);
+    this._groupNames.push(role);
     this.context.addGroup?.(role);
   }
 
-  private connect(workload: IConstruct, options: PostgresGrantOptions, ofFlow = false): PostgresUser {
+  /**
+   * Gives a workload its user, variables and network access, but no privileges in the database. `isFromFlow`: whether
+   * the call comes from `reads` or `writes`.
+   */
+  private connect(workload: IConstruct, options: PostgresGrantOptions, isFromFlow = false): PostgresUser {
     const { path, address, users } = this.context;
     if (workload instanceof PostgresUser) users.refuseAsWorkload(workload);
     this.context.checkPlaintext(options);
@@ -234,7 +238,7 @@ export class PostgresDatabase implements ISource, ISink, ICaptureSource {
     };
     return users.grant(workload, {
       ...options,
-      ofFlow,
+      isFromFlow,
       connection: ({ roleName }, caFile) => connection({ ...login, role: roleName, caFile }, dialect),
     });
   }

@@ -38,7 +38,7 @@ export class PostgresEngine implements LibraryEngine {
    * The drill task, if the plan omits the setup task. `PostgresCluster` then adds both, because the drill's database is
    * declared later.
    */
-  public drill?: TaskPlan;
+  public deferredDrillTask?: TaskPlan;
 
   constructor(
     private readonly options: PostgresOptions,
@@ -63,13 +63,13 @@ export class PostgresEngine implements LibraryEngine {
         change: 'write metrics: Metrics.ofSystem()',
       });
     }
-    const operated = request.operatorName !== undefined;
+    const hasOperator = request.operatorName !== undefined;
     const backupRequest = { ...request, rcloneImage };
     const completePlan = this.withDrill(
       backupRequest,
-      operated ? this.operatorPlan(request, plan) : this.builtinPlan(backupRequest, plan),
+      hasOperator ? this.operatorPlan(request, plan) : this.builtinPlan(backupRequest, plan),
     );
-    return metrics ? { ...completePlan, monitoring: monitoring(completePlan, metrics, operated) } : completePlan;
+    return metrics ? { ...completePlan, monitoring: monitoring(completePlan, metrics, hasOperator) } : completePlan;
   }
 
   private withDrill(request: BackupRequest, plan: WorkloadPlan): WorkloadPlan {
@@ -77,8 +77,8 @@ export class PostgresEngine implements LibraryEngine {
       ...task,
       ...withoutUndefined({ pod: request.pods }),
     }));
-    this.drill = this.includes.setup ? undefined : tasks.find(({ name }) => name === DRILL_TASK);
-    return { ...plan, tasks: [...plan.tasks, ...tasks.filter((task) => task !== this.drill)] };
+    this.deferredDrillTask = this.includes.setup ? undefined : tasks.find(({ name }) => name === DRILL_TASK);
+    return { ...plan, tasks: [...plan.tasks, ...tasks.filter((task) => task !== this.deferredDrillTask)] };
   }
 
   private builtinPlan(request: BackupRequest, common: WorkloadPlan): WorkloadPlan {
@@ -88,7 +88,7 @@ export class PostgresEngine implements LibraryEngine {
         path: request.path,
         what: 'pooler',
         problem: 'the official image does not contain the program for it',
-        change: `remove pooler, or ${remedies(request).operator}`,
+        change: `remove pooler, or ${remedies(request).addOperator}`,
       });
     }
     const component = singleServer(request, common, initializeAgain);
@@ -99,7 +99,9 @@ export class PostgresEngine implements LibraryEngine {
       operations: OPERATIONS,
     };
     const tasks = [
-      ...(this.includes.setup ? [setupTask(plan, { operated: false, initializeAgain, databases: [], users: [] })] : []),
+      ...(this.includes.setup
+        ? [setupTask(plan, { hasOperator: false, initializeAgain, databases: [], users: [] })]
+        : []),
       ...backupTasks(request, plan, initializeAgain),
     ];
     return { ...plan, tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })) };
@@ -175,25 +177,26 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
 }
 
 /**
- * With an operator no Job logs in as the superuser. Existing Secrets may include only the server's certificate, which
- * then has both purposes.
+ * Whether the superuser has a separate client certificate. With an operator no Job logs in as the superuser. Existing
+ * Secrets may include only the server's certificate, which then has both purposes.
  */
 function hasSuperuserCertificate({ operatorName, secretNames }: PlanRequest): boolean {
   return operatorName === undefined && (secretNames === undefined || Object.hasOwn(secretNames, SUPERUSER));
 }
 
 /**
- * An operator also has Services for standbys, for all instances and for a pooler, which all present this certificate.
+ * Returns the server's certificate, with the DNS names of its Services. An operator also has Services for standbys, for
+ * all instances and for a pooler, which all present this certificate.
  */
 function serverCertificate(request: PlanRequest): CertificatePlan {
-  const operated = request.operatorName !== undefined;
-  const names = (operated ? [PRIMARY, 'ro', 'r', POOLER] : [PRIMARY]).flatMap((suffix) => [
+  const hasOperator = request.operatorName !== undefined;
+  const names = (hasOperator ? [PRIMARY, 'ro', 'r', POOLER] : [PRIMARY]).flatMap((suffix) => [
     `${request.name}-${suffix}`,
     ...serviceDnsNames(serviceHostName(request, suffix), request.site),
   ]);
   // https://cloudnative-pg.io/docs/1.30/certificates
   return {
     ...clusterCertificate(request, SERVER, names),
-    ...(operated && { secretLabels: { 'cnpg.io/reload': 'true' } }),
+    ...(hasOperator && { secretLabels: { 'cnpg.io/reload': 'true' } }),
   };
 }

@@ -7,10 +7,10 @@ export const TESTED_POSTGRES_MAJORS = [17, 18];
 
 const SUPPORTED: SupportedVersions = {
   factory: 'PostgresVersion.of',
-  suggested: ['15.19', '16.15', '17.12', '18.7'],
+  suggestedReleases: ['15.19', '16.15', '17.12', '18.7'],
   oldest: `${OLDEST_POSTGRES}.0`,
   form: 'major.minor, so that all nodes run the same image',
-  older: {
+  tooOldError: {
     because: 'older versions let users with read access create tables',
     change: 'write version: PostgresVersion.V18, and move the data with pg_dump',
   },

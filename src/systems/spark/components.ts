@@ -57,7 +57,7 @@ import { BatchRequest } from '../../workloads/batch';
 export interface Application {
   readonly options: SparkOptions;
   readonly program: ProgramPlan;
-  readonly python: boolean;
+  readonly isPython: boolean;
 }
 
 /** The declaration of a batch job or a stream processor. */
@@ -227,7 +227,7 @@ function resolvePodResources(
   path: string,
   role: typeof DRIVER | typeof EXECUTOR,
   cores: number,
-  { options, python }: Application,
+  { options, isPython }: Application,
 ) {
   const declared =
     role === DRIVER ? options.driverResources : { ...options.executorResources, ephemeralStorage: undefined };
@@ -236,7 +236,7 @@ function resolvePodResources(
     path,
     role,
     request.memoryBytes ?? (role === DRIVER ? DEFAULT_DRIVER_BYTES : DEFAULT_EXECUTOR_BYTES),
-    python,
+    isPython,
     options.memory,
   );
   const resources: ResourcePlan = {

@@ -11,10 +11,10 @@ import { StoreRequest } from '../../core/store/store';
  */
 
 /** The settings that replace renames. The first one chooses the replacement. */
-interface Replacement {
+interface RenameReplacement {
   readonly settings: Record<string, string>;
   /** Spark's part that renames files by default. */
-  readonly part: string;
+  readonly replacedPart: string;
 }
 
 const CLOUD_PACKAGE = 'org.apache.spark.internal.io.cloud';
@@ -22,16 +22,16 @@ const COMMITTER_NAME = 'spark.hadoop.fs.s3a.committer.name';
 const OVERWRITE_MODE = 'spark.sql.sources.partitionOverwriteMode';
 const PROTOCOL = 'spark.sql.sources.commitProtocolClass';
 
-export const COMMITTER: Replacement = {
-  part: 'committer',
+export const COMMITTER: RenameReplacement = {
+  replacedPart: 'committer',
   settings: {
     [COMMITTER_NAME]: 'magic',
     'spark.sql.parquet.output.committer.class': `${CLOUD_PACKAGE}.BindingParquetOutputCommitter`,
     [PROTOCOL]: `${CLOUD_PACKAGE}.PathOutputCommitProtocol`,
   },
 };
-export const CHECKPOINT_MANAGER: Replacement = {
-  part: 'writer of checkpoints',
+export const CHECKPOINT_MANAGER: RenameReplacement = {
+  replacedPart: 'writer of checkpoints',
   settings: {
     'spark.sql.streaming.checkpointFileManagerClass': `${CLOUD_PACKAGE}.AbortableStreamBasedCheckpointFileManager`,
   },
@@ -41,7 +41,7 @@ export const CHECKPOINT_MANAGER: Replacement = {
 export function warnOfS3Renames(
   path: string,
   stores: StoreRequest[],
-  { settings, part }: Replacement,
+  { settings, replacedPart }: RenameReplacement,
   config: Record<string, string> = {},
 ): void {
   const bucket = stores.find(({ objects }) => objects?.kind === ObjectStoreKind.S3)?.objects?.bucket;
@@ -52,7 +52,7 @@ export function warnOfS3Renames(
   warn({
     path,
     what: 'guarantees.delivery',
-    problem: `Spark's default ${part} renames files, which is not atomic in the bucket ${bucket}`,
+    problem: `Spark's default ${replacedPart} renames files, which is not atomic in the bucket ${bucket}`,
     change: `add spark-hadoop-cloud to the image, and write config: { ${settingsCode} }`,
   });
 }

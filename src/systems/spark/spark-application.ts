@@ -73,9 +73,9 @@ export class SparkApplication implements IBatchApplication, IStreamApplication {
   }
 
   /** @internal */
-  public _accept(path: string, props: StreamProcessorProps): FlowOptions {
+  public _resolveFlowOptions(path: string, props: StreamProcessorProps): FlowOptions {
     checkStreamProps(path, props);
-    return { stores: true };
+    return { supportsStores: true };
   }
 }
 
@@ -100,7 +100,7 @@ function resolveApplication(path: string, options: SparkOptions, archive: string
     entry,
     arguments: checkProgramArguments(path, options.arguments ?? []),
   };
-  return { options, program, python: entry === undefined };
+  return { options, program, isPython: entry === undefined };
 }
 
 function checkProgramFile(path: string, what: string, file: string, extension: string): string {

@@ -7,9 +7,9 @@ export const TESTED_SPARK_MINORS = ['4.3'];
 
 const SUPPORTED: SupportedVersions = {
   factory: 'SparkVersion.of',
-  suggested: ['4.3.0'],
+  suggestedReleases: ['4.3.0'],
   oldest: MIN_SPARK_VERSION,
-  older: {
+  tooOldError: {
     because: 'older drivers replace failing executors without a limit',
     change: 'build the image with a newer Spark, and write its version',
   },

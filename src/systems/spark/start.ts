@@ -28,7 +28,10 @@ interface DriverStart {
   readonly image: string;
   readonly program: ProgramPlan;
   readonly settings: Record<string, string>;
-  /** Runs of a schedule can be active at the same time, so their drivers delete only executors that have ended. */
+  /**
+   * Whether the job has a schedule. Runs of a schedule can be active at the same time, so their drivers delete only
+   * executors that have ended.
+   */
   readonly scheduled: boolean;
 }
 

@@ -61,7 +61,8 @@ export function kmsSettings(path: string, places: StoreMount[]): Record<string, 
 }
 
 /**
- * Spark 3.5 comes with Hadoop 3.3.4, which uses the AWS SDK 1.12.262. EKS Pod Identity needs 1.12.746:
+ * Warns if S3 access on EKS depends on Pod Identity, for which this Spark is too old. Spark 3.5 comes with Hadoop
+ * 3.3.4, which uses the AWS SDK 1.12.262. EKS Pod Identity needs 1.12.746:
  * https://docs.aws.amazon.com/eks/latest/userguide/pod-id-minimum-sdk.html
  */
 export function warnOfPodIdentity(
@@ -88,7 +89,10 @@ export function warnOfPodIdentity(
   });
 }
 
-/** The connectors for Google Cloud Storage use the metadata server by default, so they need no settings. */
+/**
+ * Returns Hadoop's settings for one store, with its bucket or account in their keys. The connectors for Google Cloud
+ * Storage use the metadata server by default, so they need no settings.
+ */
 function hadoopSettings(path: string, version: SparkVersion, store: ObjectStoreRequest): Record<string, string> {
   switch (store.kind) {
     case ObjectStoreKind.S3:
@@ -105,8 +109,9 @@ function withRenamedKeys(settings: Record<string, string>, renameKey: (key: stri
 }
 
 /**
- * S3A's own list of credential providers reads keys from the environment, but lacks web identities (IRSA). The list of
- * the AWS SDK has them. Spark 4 comes with Hadoop 3.4 or later, which uses version 2 of the SDK.
+ * Returns the S3A settings of a bucket, without their prefix. S3A's own list of credential providers reads keys from
+ * the environment, but lacks web identities (IRSA). The list of the AWS SDK has them. Spark 4 comes with Hadoop 3.4 or
+ * later, which uses version 2 of the SDK.
  */
 function s3Settings(version: SparkVersion, { endpoint, region, keys }: ObjectStoreRequest): Record<string, string> {
   const providers = version._isAtLeast(4, 0)
@@ -119,7 +124,10 @@ function s3Settings(version: SparkVersion, { endpoint, region, keys }: ObjectSto
   };
 }
 
-/** The webhook of AKS workload identity sets these variables in the pods, and Hadoop replaces the references. */
+/**
+ * Returns the settings for workload identity on Azure, without their prefix. The webhook of AKS workload identity sets
+ * these variables in the pods, and Hadoop replaces the references.
+ */
 function abfsSettings(path: string, version: SparkVersion): Record<string, string> {
   if (!version._isAtLeast(4, 0)) {
     refuse({

@@ -86,8 +86,9 @@ export function streamPlan(request: StreamRequest, application: Application): Wo
 }
 
 /**
- * A pod of a StatefulSet on a lost node is replaced when the Node object is deleted. During the outage of a zone, no
- * platform guarantees that.
+ * Returns the driver as a group for the rules, which states whether it is replaced after the declared failure. A pod of
+ * a StatefulSet on a lost node is replaced when the Node object is deleted. During the outage of a zone, no platform
+ * guarantees that.
  */
 function driverGroup({ site, promise }: StreamRequest): GroupPlan {
   const isDriverReplaced =

@@ -51,23 +51,24 @@ type Alert = Omit<AlertPlan, 'rule' | 'runbook'>;
 export function batchMonitoring(request: BatchRequest): MonitoringPlan | undefined {
   const { path, name, namespaceName, schedule, metrics } = request;
   if (!metrics) return undefined;
-  const operated = request.operatorName !== undefined;
+  const hasOperator = request.operatorName !== undefined;
   // The operator adds the time to the name of a scheduled run.
-  const pods = operated ? `${name}${schedule ? '-[0-9]+' : ''}-${DRIVER}` : driverPodPattern(request);
-  const drivers = `namespace="${namespaceName}", pod=~"${pods}"`;
+  const pods = hasOperator ? `${name}${schedule ? '-[0-9]+' : ''}-${DRIVER}` : driverPodPattern(request);
+  const driverMatchers = `namespace="${namespaceName}", pod=~"${pods}"`;
   return monitoring(path, metrics, [
-    ...(operated ? [driverFailedAlert(drivers)] : jobOutcomeAlerts(request)),
+    ...(hasOperator ? [driverFailedAlert(driverMatchers)] : jobOutcomeAlerts(request)),
     {
       name: 'SparkDriverPending',
       severity: WARNING,
-      expression: `max by (pod) (kube_pod_status_phase{${drivers}, phase="Pending"}) == 1`,
+      expression: `max by (pod) (kube_pod_status_phase{${driverMatchers}, phase="Pending"}) == 1`,
       forSeconds: HALF_AN_HOUR,
       summary: 'the driver {{ $labels.pod }} has been pending for 30 minutes',
     },
-    stalledAlert(drivers),
+    stalledAlert(driverMatchers),
   ]);
 }
 
+/** Returns a regular expression for the names of the drivers' pods on built-in objects. */
 function driverPodPattern({ name, schedule }: BatchRequest): string {
   const prefix = `${name}-${DRIVER}-`;
   const shortened = prefix.length + (schedule ? TIME_SUFFIX_LENGTH : 0) > MAX_POD_PREFIX_LENGTH;
@@ -76,12 +77,15 @@ function driverPodPattern({ name, schedule }: BatchRequest): string {
     : `${prefix}${schedule ? '[0-9]+-' : ''}[a-z0-9]{5}`;
 }
 
-/** The operator creates no Job. It deletes a failed driver before the next attempt, and keeps that of the last one. */
-function driverFailedAlert(drivers: string): Alert {
+/**
+ * Returns the alert for a failed run on the operator. The operator creates no Job. It deletes a failed driver before
+ * the next attempt, and keeps that of the last one.
+ */
+function driverFailedAlert(driverMatchers: string): Alert {
   return {
     name: 'SparkRunFailed',
     severity: CRITICAL,
-    expression: `max by (pod) (kube_pod_status_phase{${drivers}, phase="Failed"}) == 1 and on (pod) topk(1, kube_pod_created{${drivers}})`,
+    expression: `max by (pod) (kube_pod_status_phase{${driverMatchers}, phase="Failed"}) == 1 and on (pod) topk(1, kube_pod_created{${driverMatchers}})`,
     forSeconds: 5 * MINUTE,
     summary: 'the driver {{ $labels.pod }} has failed',
   };
@@ -108,9 +112,9 @@ export function streamMonitoring(request: StreamRequest): MonitoringPlan | undef
   const { path, name, namespaceName, checkpointSeconds = 0, metrics } = request;
   if (!metrics) return undefined;
   // the pod of the operator has no ordinal
-  const driver = `namespace="${namespaceName}", pod=~"${name}-${DRIVER}(-0)?"`;
+  const driverMatchers = `namespace="${namespaceName}", pod=~"${name}-${DRIVER}(-0)?"`;
   // Each active query has this gauge, with the milliseconds of its last micro-batch.
-  const latency = `max(${queryGaugeSeries('latency', driver)})`;
+  const latency = `max(${queryGaugeSeries('latency', driverMatchers)})`;
   const slowSeconds = Math.max(MINUTE, 2 * checkpointSeconds);
   return monitoring(path, metrics, [
     {
@@ -125,8 +129,8 @@ export function streamMonitoring(request: StreamRequest): MonitoringPlan | undef
       severity: CRITICAL,
       // Kubernetes restarts the container, and the operator replaces the pod
       expression:
-        `max(changes(kube_pod_container_status_restarts_total{${driver}}[30m])) >= ${RESTART_THRESHOLD} ` +
-        `or changes(max(kube_pod_created{${driver}})[30m:1m]) >= ${RESTART_THRESHOLD}`,
+        `max(changes(kube_pod_container_status_restarts_total{${driverMatchers}}[30m])) >= ${RESTART_THRESHOLD} ` +
+        `or changes(max(kube_pod_created{${driverMatchers}})[30m:1m]) >= ${RESTART_THRESHOLD}`,
       forSeconds: 0,
       summary: 'the driver restarted {{ $value }} times in 30 minutes',
     },
@@ -137,32 +141,33 @@ export function streamMonitoring(request: StreamRequest): MonitoringPlan | undef
       forSeconds: HALF_AN_HOUR,
       summary: `a micro-batch takes {{ $value }} s, expected one every ${checkpointSeconds} s`,
     },
-    stalledAlert(driver),
-    driverCrashLoopAlert(request, driver),
-    ...lagAlerts(request, driver),
+    stalledAlert(driverMatchers),
+    driverCrashLoopAlert(request, driverMatchers),
+    ...lagAlerts(request, driverMatchers),
   ]);
 }
 
 /** Returns the name of a gauge that each active query has. Spark puts the query's name into it. */
 const queryGauge = (gauge: string, query = '.+') => `metrics_spark_driver_spark_streaming_${query}_${gauge}_Value`;
-const queryGaugeSeries = (gauge: string, driver: string) => `{__name__=~"${queryGauge(gauge)}", ${driver}}`;
+const queryGaugeSeries = (gauge: string, driverMatchers: string) =>
+  `{__name__=~"${queryGauge(gauge)}", ${driverMatchers}}`;
 
-function driverCrashLoopAlert({ name, namespaceName }: StreamRequest, driver: string): Alert {
+function driverCrashLoopAlert({ name, namespaceName }: StreamRequest, driverMatchers: string): Alert {
   // Kubernetes restarts the container, and the operator replaces the pod. A new pod of the StatefulSet is a release or
   // an eviction.
   const podCreationTime = `max(kube_pod_created{namespace="${namespaceName}", pod="${name}-${DRIVER}"})`;
   const restarts = (range: string) =>
-    `max(changes(kube_pod_container_status_restarts_total{${driver}}[${range}]) or changes(${podCreationTime}[${range}:1m]))`;
+    `max(changes(kube_pod_container_status_restarts_total{${driverMatchers}}[${range}]) or changes(${podCreationTime}[${range}:1m]))`;
   // the latency of a query is 0 until it has completed its first micro-batch
-  return crashLoopingAlert(restarts, `(min(${queryGaugeSeries('latency', driver)}) or vector(0)) == 0`);
+  return crashLoopingAlert(restarts, `(min(${queryGaugeSeries('latency', driverMatchers)}) or vector(0)) == 0`);
 }
 
 /**
- * Spark exports no lag. A micro-batch without a limit reads all waiting records, so its duration is the time that they
- * wait. With a limit, only the watermark shows a backlog. It stands still without input, and is 0 in queries that have
- * none.
+ * Returns the alert for `maxLag`, if that is declared. Spark exports no lag. A micro-batch without a limit reads all
+ * waiting records, so its duration is the time that they wait. With a limit, only the watermark shows a backlog. It
+ * stands still without input, and is 0 in queries that have none.
  */
-function lagAlerts({ path, maxLagSeconds, checkpointSeconds = 0 }: StreamRequest, driver: string): Alert[] {
+function lagAlerts({ path, maxLagSeconds, checkpointSeconds = 0 }: StreamRequest, driverMatchers: string): Alert[] {
   if (maxLagSeconds === undefined) return [];
   if (maxLagSeconds <= 2 * checkpointSeconds) {
     refuse({
@@ -174,12 +179,12 @@ function lagAlerts({ path, maxLagSeconds, checkpointSeconds = 0 }: StreamRequest
     });
   }
   const byQuery = (gauge: string) =>
-    `label_replace(${queryGaugeSeries(gauge, driver)}, "query", "$1", "__name__", "${queryGauge(gauge, '(.+)')}")`;
+    `label_replace(${queryGaugeSeries(gauge, driverMatchers)}, "query", "$1", "__name__", "${queryGauge(gauge, '(.+)')}")`;
   const watermark = `min(${byQuery('eventTime_watermark')} > 0 and ${byQuery('processingRate_total')} > 0)`;
-  const series = (metric: string) => `metrics_spark_driver_${metric}{${driver}}`;
+  const series = (metric: string) => `metrics_spark_driver_${metric}{${driverMatchers}}`;
   return [
     laggingAlert(maxLagSeconds, [
-      `max(${queryGaugeSeries('latency', driver)}) / 1000 > ${maxLagSeconds}`,
+      `max(${queryGaugeSeries('latency', driverMatchers)}) / 1000 > ${maxLagSeconds}`,
       `time() - ${watermark} / 1000 > ${maxLagSeconds}`,
       stuckPodsQuery(
         maxLagSeconds,
@@ -190,9 +195,12 @@ function lagAlerts({ path, maxLagSeconds, checkpointSeconds = 0 }: StreamRequest
   ];
 }
 
-/** The range is longer than two scrapes. A stream without input has no active job. */
-function stalledAlert(drivers: string): Alert {
-  const series = (metric: string) => `metrics_spark_driver_${metric}{${drivers}}`;
+/**
+ * Returns the alert for a driver that has an active job but completes no task. The range is longer than two scrapes. A
+ * stream without input has no active job.
+ */
+function stalledAlert(driverMatchers: string): Alert {
+  const series = (metric: string) => `metrics_spark_driver_${metric}{${driverMatchers}}`;
   return {
     name: 'SparkStalled',
     severity: WARNING,

@@ -15,6 +15,7 @@ interface Run {
   readonly namespace?: string;
   /** The job's name with its run, `mnist-r7`. */
   readonly name: string;
+  /** The prop `run`, such as `r7`. */
   readonly run: string;
   /** The object with the template of its pods. */
   readonly object: KubeObject;
@@ -109,6 +110,7 @@ function modifiedRunChanges(previous: Run, next: Run): RunChange[] {
   return [...waitingJobChanges(previous, next), ...workerCountChanges(previous, next)];
 }
 
+/** Reports a changed template of a run with `after`, which has no effect once its Job exists. */
 function waitingJobChanges(previous: Run, next: Run): RunChange[] {
   const [before, after] = [previous, next].map(({ object }) =>
     sortedJson(at(object, 'spec', 'jobTemplate', 'spec') ?? null),
@@ -119,7 +121,10 @@ function waitingJobChanges(previous: Run, next: Run): RunChange[] {
   return [{ effect: Effect.IGNORED, path: ['after'], was: 'a template', is: 'another template', remedy }];
 }
 
-/** The training-operator accepts another number of workers, but the running pods keep their WORLD_SIZE. */
+/**
+ * Reports another number of workers in a PyTorchJob that is not elastic. The training-operator accepts it, but the
+ * running pods keep their WORLD_SIZE.
+ */
 function workerCountChanges({ object: before }: Run, { object: after }: Run): RunChange[] {
   const [was, is] = [before, after].map((object) => at(object, 'spec', 'pytorchReplicaSpecs', 'Worker', 'replicas'));
   if (was === is || at(after, 'spec', 'elasticPolicy') !== undefined) return [];

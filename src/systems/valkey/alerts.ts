@@ -73,7 +73,10 @@ function writesRefusedAlert(plan: WorkloadPlan): Alert {
   };
 }
 
-/** A server that loads its data answers the exporter. `up` is 0 if the exporter does not answer either. */
+/**
+ * Returns the alert for a server or an exporter that does not answer. A server that loads its data answers the
+ * exporter. `up` is 0 if the exporter does not answer either.
+ */
 function serverNotAnsweringAlert(plan: WorkloadPlan): Alert {
   return {
     name: 'ValkeyServerNotAnswering',
@@ -113,8 +116,8 @@ function replicaMissingAlert(plan: WorkloadPlan): Alert {
 }
 
 /**
- * The lag that the primary reports is only the time since a replica's last answer, however little it has applied. So
- * this compares offsets.
+ * Returns the alert for a replica that lacks writes older than a minute. The lag that the primary reports is only the
+ * time since a replica's last answer, however little it has applied. So this compares offsets.
  */
 function replicaBehindAlert(plan: WorkloadPlan): Alert {
   const applied = exporterSeries(plan, 'redis_connected_slave_offset_bytes', 'slave_state="online"');
@@ -140,8 +143,8 @@ function memoryFillingAlert(plan: WorkloadPlan): Alert {
 }
 
 /**
- * The proxies give each of their ports an equal share of `maxclients` (scripts/proxy.sh), and all clients may use the
- * same port.
+ * Returns the alert for a server that uses 80% of the connections that one port allows. The proxies give each of their
+ * ports an equal share of `maxclients` (scripts/proxy.sh), and all clients may use the same port.
  */
 function connectionsNearLimitAlert(plan: WorkloadPlan): Alert {
   const ports = plan.components[0].replicas > 1 && plan.endpoints.some(({ name }) => name === PLAIN) ? 2 : 1;

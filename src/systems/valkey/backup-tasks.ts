@@ -29,8 +29,9 @@ const BACKUP_LOGIN: UserRules = {
 };
 
 /**
- * `valkey-cli --rdb` names no version, so Valkey 9.1 streams the format of version 8 to it, and fails at a hash whose
- * fields expire. Without REPLCONF the client can't ask for a stream, and gets a file in the server's own format.
+ * The user that copies snapshots of Valkey 9 and later. `valkey-cli --rdb` names no version, so Valkey 9.1 streams the
+ * format of version 8 to it, and fails at a hash whose fields expire. Without REPLCONF the client can't ask for a
+ * stream, and gets a file in the server's own format.
  */
 const FILE_BACKUP_LOGIN: UserRules = {
   userName: FILE_BACKUP_USER,
@@ -65,7 +66,7 @@ export function backupTasks(
       arguments: Object.keys(config)
         .sort()
         .map((name) => `${name} ${config[name]}`),
-      copies: copiesPerRestore(request),
+      restorePasses: copiesPerRestore(request),
     });
   return [
     backupTask(request, plan, options),
@@ -105,7 +106,10 @@ function backupTask(request: BackupRequest, plan: WorkloadPlan, options: ValkeyO
   });
 }
 
-/** `image` has openssl, which Valkey's lacks. */
+/**
+ * Returns the task that looks up the newest backup, for servers with empty volumes. `image` has openssl, which Valkey's
+ * lacks.
+ */
 function backupSearchTask(
   request: BackupRequest,
   plan: WorkloadPlan,

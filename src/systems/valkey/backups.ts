@@ -27,7 +27,10 @@ export function copiesPerRestore({ replicas }: BackupRequest): number {
   return replicas > 1 ? 2 : 1;
 }
 
-/** `memoryBytes`: the limit of a server, which no snapshot exceeds. */
+/**
+ * Checks `backup`, `restore` and `initializeAgain`, and returns the plans of the backups and of the restore.
+ * `memoryBytes`: the limit of a server, which no snapshot exceeds.
+ */
 export function resolveRecovery(
   request: BackupRequest,
   options: ValkeyOptions,
@@ -41,7 +44,7 @@ export function resolveRecovery(
       path,
       what: backup ? 'backup' : 'restore',
       problem: 'the cluster is a cache, which starts empty whenever all its pods stop',
-      change: `write storage: DataStorage.persistent(Size.gibibytes(${Math.ceil((4 * memory.data) / 1024)}))`,
+      change: `write storage: DataStorage.persistent(Size.gibibytes(${Math.ceil((4 * memory.dataMebibytes) / 1024)}))`,
     });
   }
   checkInitializeAgain(path, initializeAgain);
@@ -54,7 +57,7 @@ export function resolveRecovery(
     });
   }
   const snapshots =
-    backup && fullCopyBackupPlan({ ...request, storage: { ...storage, bytes: memory.data * MIB } }, backup);
+    backup && fullCopyBackupPlan({ ...request, storage: { ...storage, bytes: memory.dataMebibytes * MIB } }, backup);
   const planned = snapshots && {
     ...snapshots,
     restoresSeconds:

@@ -2,7 +2,7 @@ import { BACKUP_USER, FILE_BACKUP_USER, SERVER, USERS_FILE } from './identity';
 import { PUBLISH_EXCEPT_TO_SENTINELS } from './sentinel-channel';
 import { Effect } from '../../core/changes/known-kind';
 import { CompareSystems, DeclaredSystem, findSameSystem, SystemChange } from '../../core/changes/system-change';
-import { Transition } from '../../core/changes/transition';
+import { UpgradeValidator } from '../../core/changes/transition';
 import { majorOf } from '../../core/props/version';
 import { rcloneBackupChanges, rcloneRestoreChanges } from '../../workloads/cluster/backup-changes';
 import { BACKUP_TASK } from '../../workloads/cluster/backup-tasks';
@@ -10,11 +10,11 @@ import { BACKUP_TASK } from '../../workloads/cluster/backup-tasks';
 /** A cluster as its manifests describe it. */
 interface DeclaredCluster {
   readonly replicas: number;
-  readonly template: string;
+  readonly podTemplate: string;
   readonly version?: string;
   readonly settings: Map<string, string>;
   /** The ACL rules of each user, separated by spaces. */
-  readonly users: Map<string, string>;
+  readonly rulesByUser: Map<string, string>;
 }
 
 type ClusterChange = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
@@ -49,10 +49,10 @@ const clusterChanges: CompareSystems = (previous, next) =>
         name,
         ...change,
       })),
-      ...[...before.users]
+      ...[...before.rulesByUser]
         .filter(([user]) => user !== BACKUP_USER && user !== FILE_BACKUP_USER)
         .flatMap(([user, rules]) =>
-          lostAclChanges(rules, after.users.get(user)).map((change) => ({
+          lostAclChanges(rules, after.rulesByUser.get(user)).map((change) => ({
             ...place,
             kind: 'ValkeyUser',
             name: `${name}/${user}`,
@@ -62,7 +62,10 @@ const clusterChanges: CompareSystems = (previous, next) =>
     ];
   });
 
-/** A renamed cluster with volumes is reported with its StatefulSet. */
+/**
+ * Reports a cache that is removed while another cluster is added, as in a rename. A renamed cluster with volumes is
+ * reported with its StatefulSet.
+ */
 const renamedCacheChanges: CompareSystems = (previous, next) => {
   const added = next.find((system) => !findSameSystem(system, previous));
   if (!added) return [];
@@ -88,16 +91,16 @@ function readCluster(system?: DeclaredSystem): DeclaredCluster | undefined {
     new Map([...text.matchAll(/^(\S+) (.*)$/gm)].map(([, first, rest]) => [first, rest]));
   return {
     replicas: Number(server.environment.REPLICAS),
-    template: server.template,
+    podTemplate: server.template,
     version: server.version,
     settings: byFirstWord(files['valkey.conf']),
     // the selector follows from `&*`, and its patterns are no grants
-    users: byFirstWord(files[USERS_FILE]?.replaceAll(` ${PUBLISH_EXCEPT_TO_SENTINELS}`, '')),
+    rulesByUser: byFirstWord(files[USERS_FILE]?.replaceAll(` ${PUBLISH_EXCEPT_TO_SENTINELS}`, '')),
   };
 }
 
 function restartChanges(before: DeclaredCluster, after: DeclaredCluster): ClusterChange[] {
-  if (after.replicas === 1 && before.template !== after.template && before.settings.get('appendonly') === 'no') {
+  if (after.replicas === 1 && before.podTemplate !== after.podTemplate && before.settings.get('appendonly') === 'no') {
     const remedy =
       'the only server restarts and has no volume, so the cache is empty afterwards; with replicas: 3 or persistent storage it keeps its keys';
     return [{ path: ['keys'], was: 'present', effect: Effect.STATE_LOST, remedy }];
@@ -213,9 +216,10 @@ function lostAclChanges(before: string, after?: string): ClusterChange[] {
 }
 
 /**
- * A replica copies the primary as a snapshot, and a new major version may write snapshots that older ones can't read.
+ * Reports a downgrade to an older major version. A replica copies the primary as a snapshot, and a new major version
+ * may write snapshots that older ones can't read.
  */
-export const valkeyTransition: Transition = (from, to) =>
+export const valkeyTransition: UpgradeValidator = (from, to) =>
   majorOf(to.version) < majorOf(from.version)
     ? [
         {

@@ -46,9 +46,10 @@ export class ExistingValkey extends ExistingCluster implements IValkeyCluster {
       reservedUsers: [],
       addUser: (name) => this.addUser(name),
       port: () => port,
-      files: ({ _credentials }) => urlFile(_credentials.systemName, host, port, this.server.plaintext),
+      clientFiles: ({ _credentials }) => urlFile(_credentials.systemName, host, port, this.server.plaintext),
       rights: () => [],
-      addSecretsTask: () => this.addTask(SECRETS_TASK, () => this.users.secrets.asTask(this.base, image, VALKEY_USER)),
+      addSecretsTask: () =>
+        this.addTask(SECRETS_TASK, () => this.users.connectionSecrets.asTask(this.basePlan, image, VALKEY_USER)),
     });
   }
 

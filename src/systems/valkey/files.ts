@@ -13,11 +13,11 @@ export function script(name: string): FilePlan {
 }
 
 /** The values from which the settings of a server are derived. */
-interface ServerSettings {
+interface SettingsInput {
   readonly replicas: number;
   readonly memory: MemoryLayout;
-  /** Undefined without persistent storage. */
-  readonly rewrites?: RewriteThresholds;
+  /** The thresholds for rewrites of the append-only file (AOF). Undefined without persistent storage. */
+  readonly aofRewrites?: RewriteThresholds;
   readonly eviction: string;
   readonly failoverSeconds: number;
   readonly config: Record<string, string>;
@@ -63,8 +63,8 @@ function appendOnlySettings(rewrites?: RewriteThresholds): Setting[] {
 }
 
 /**
- * A check of a silent server fails after a second, so the proxies keep its connections for as many seconds as checks
- * must fail.
+ * Returns haproxy.cfg with the number of failed checks after which a server counts as down. A check of a silent server
+ * fails after a second, so the proxies keep its connections for as many seconds as checks must fail.
  */
 function proxyFile(failoverSeconds: number): FilePlan {
   const { name, content } = script('haproxy.cfg');
@@ -72,22 +72,23 @@ function proxyFile(failoverSeconds: number): FilePlan {
 }
 
 /**
+ * Returns the lines of valkey.conf:
  * https://github.com/valkey-io/valkey/blob/8.0.1/valkey.conf. The names are those that Redis 7.2 has too. A later line
  * replaces an earlier one.
  */
 function serverSettings({
   replicas,
   memory,
-  rewrites,
+  aofRewrites,
   eviction,
   failoverSeconds,
   config,
   acceptsPlaintext,
-}: ServerSettings): Setting[] {
+}: SettingsInput): Setting[] {
   const replicated: Setting[] = [
     ['min-replicas-to-write', minReplicasToWrite(replicas)],
     ['min-replicas-max-lag', MAX_LAG_SECONDS],
-    ['repl-backlog-size', `${memory.backlog}mb`],
+    ['repl-backlog-size', `${memory.backlogMebibytes}mb`],
     ['repl-diskless-sync-delay', 1],
     // a cache leaves no keys on the disk of its node
     ['rdb-del-sync-files', 'yes'],
@@ -95,14 +96,14 @@ function serverSettings({
   return [
     ['tls-port', SERVER_PORT],
     ...(acceptsPlaintext ? [['port', PLAIN_SERVER_PORT] as Setting] : []),
-    ['maxmemory', `${memory.data}mb`],
+    ['maxmemory', `${memory.dataMebibytes}mb`],
     ['maxmemory-policy', eviction],
     // slow clients are disconnected before their buffers displace the keys
     ['maxmemory-clients', '25%'],
-    ['client-output-buffer-limit replica', `${memory.replicaBuffer}mb 0 0`],
+    ['client-output-buffer-limit replica', `${memory.replicaBufferMebibytes}mb 0 0`],
     // after this time, a server that runs a script answers BUSY, which fails the proxies' health check
     ['busy-reply-threshold', failoverSeconds * 1000],
-    ...appendOnlySettings(rewrites),
+    ...appendOnlySettings(aofRewrites),
     ['save', '""'],
     ['dbfilename', 'sync.rdb'],
     // otherwise a replica ignores the signal while it writes its first append-only file
@@ -113,7 +114,7 @@ function serverSettings({
 }
 
 /** Returns the settings and scripts of the pods. A change of them restarts the pods. */
-export function serverFiles(settings: ServerSettings): FilePlan[] {
+export function serverFiles(settings: SettingsInput): FilePlan[] {
   const { replicas, failoverSeconds } = settings;
   return [
     settingsFile('tls.conf', TLS_SETTINGS),

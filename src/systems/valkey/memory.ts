@@ -13,11 +13,11 @@ const MIN_DATA_MEBIBYTES = 8;
 /** How a server's memory limit is divided, in whole mebibytes. */
 export interface MemoryLayout {
   /** `maxmemory`, which includes the backlog and the buffers of clients. */
-  readonly data: number;
+  readonly dataMebibytes: number;
   /** The writes that are kept for replicas that reconnect. */
-  readonly backlog: number;
+  readonly backlogMebibytes: number;
   /** The writes that wait for a replica while it copies all data. Valkey does not count them as data. */
-  readonly replicaBuffer: number;
+  readonly replicaBufferMebibytes: number;
 }
 
 /**
@@ -36,8 +36,12 @@ export function resolveMemoryLayout(path: string, limitBytes: number, forks: boo
     });
   }
   const share = (percent: number) => Math.max(1, Math.floor(((limitBytes - PROCESS_BYTES) * percent) / 100 / MIB));
-  const data = maxMemory === undefined ? share(forks ? 60 : 80) : resolveMaxMemory(path, maxMemory, share(90));
-  return { data, backlog: Math.max(1, Math.floor(data / 20)), replicaBuffer: share(15) };
+  const dataMebibytes = maxMemory === undefined ? share(forks ? 60 : 80) : resolveMaxMemory(path, maxMemory, share(90));
+  return {
+    dataMebibytes,
+    backlogMebibytes: Math.max(1, Math.floor(dataMebibytes / 20)),
+    replicaBufferMebibytes: share(15),
+  };
 }
 
 function resolveMaxMemory(path: string, maxMemory: Size, maxMebibytes: number): number {
@@ -77,35 +81,35 @@ export interface RewriteThresholds {
  * defaults. The other half is for the writes during a rewrite. Each rewrite writes all data, so the log may always grow
  * by a tenth.
  */
-export function rewriteThresholds({ bytes }: StorageRequest, { data }: MemoryLayout): RewriteThresholds {
-  const logSize = (bytes / MIB - 2 * data) / 2;
+export function rewriteThresholds({ bytes }: StorageRequest, { dataMebibytes }: MemoryLayout): RewriteThresholds {
+  const logSize = (bytes / MIB - 2 * dataMebibytes) / 2;
   return {
-    growthPercent: Math.min(100, Math.max(10, Math.floor((100 * logSize) / data))),
-    minMebibytes: Math.min(64, data),
+    growthPercent: Math.min(100, Math.max(10, Math.floor((100 * logSize) / dataMebibytes))),
+    minMebibytes: Math.min(64, dataMebibytes),
   };
 }
 
 /**
- * A volume must hold the data twice: the former append-only file and the new one, or in a cache two snapshots that a
- * replica has received.
+ * Refuses a volume that is too small for the data, and warns of one with little room for rewrites. A volume must hold
+ * the data twice: the former append-only file and the new one, or in a cache two snapshots that a replica has received.
  */
-export function checkVolume(path: string, { bytes, durable }: StorageRequest, { data }: MemoryLayout): void {
+export function checkVolume(path: string, { bytes, durable }: StorageRequest, { dataMebibytes }: MemoryLayout): void {
   const size = Math.floor(bytes / MIB);
-  const enlarged = `DataStorage.persistent(Size.gibibytes(${Math.ceil((VOLUME_FACTOR * data) / 1024)}))`;
-  if (size < 2 * data) {
+  const enlarged = `DataStorage.persistent(Size.gibibytes(${Math.ceil((VOLUME_FACTOR * dataMebibytes) / 1024)}))`;
+  if (size < 2 * dataMebibytes) {
     refuse({
       path,
       what: 'storage',
       got: `${size} MiB`,
-      expected: `${2 * data} MiB or more, because the volume holds ${data} MiB of data twice while a file is replaced`,
+      expected: `${2 * dataMebibytes} MiB or more, because the volume holds ${dataMebibytes} MiB of data twice while a file is replaced`,
       change: durable ? `write storage: ${enlarged}` : 'remove storage',
     });
   }
-  if (durable && size < VOLUME_FACTOR * data) {
+  if (durable && size < VOLUME_FACTOR * dataMebibytes) {
     warn({
       path,
       what: 'storage',
-      problem: `${size} MiB is less than ${VOLUME_FACTOR} times maxmemory (${data} MiB), so the servers rewrite their append-only file (AOF) more often, and they stop if much data and fast writes fill the volume`,
+      problem: `${size} MiB is less than ${VOLUME_FACTOR} times maxmemory (${dataMebibytes} MiB), so the servers rewrite their append-only file (AOF) more often, and they stop if much data and fast writes fill the volume`,
       change: `write storage: ${enlarged} and enlarge existing PVCs, or write maxMemory: Size.mebibytes(${Math.max(MIN_DATA_MEBIBYTES, Math.floor(size / VOLUME_FACTOR))}) if the data fits`,
     });
   }

@@ -87,7 +87,7 @@ export function checkReplication({ path, replicas, promise }: PlanRequest): void
   });
 }
 
-/** All pods hold all data, and their Sentinels elect the primary. */
+/** Returns the servers as a group for the rules. All pods hold all data, and their Sentinels elect the primary. */
 export function replicationGroup(replicas: number): GroupPlan {
   const common = {
     name: 'servers',

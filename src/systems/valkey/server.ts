@@ -87,8 +87,8 @@ export function withPlaintextPort(component: ComponentPlan): ComponentPlan {
 }
 
 /**
- * A Service can only select the primary by a label, which needs an operator, or by readiness, which would block
- * restarts and drains. So each pod has a proxy.
+ * Returns the Sentinel and the proxy that run beside each server. A Service can only select the primary by a label,
+ * which needs an operator, or by readiness, which would block restarts and drains. So each pod has a proxy.
  */
 function sidecars(images: Images): CompanionPlan[] {
   return [

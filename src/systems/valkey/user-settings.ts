@@ -53,18 +53,18 @@ const NOT_IN_REDIS =
 
 const oneOf = (...choices: string[]) => ({
   expected: `one of ${choices.join(', ')}`,
-  meant: (value: string) => nearestWord(value.toLowerCase(), choices).word,
+  nearestValid: (value: string) => nearestWord(value.toLowerCase(), choices).word,
   accepts: (value: string) => choices.includes(value),
 });
 const atLeast = (min: number, because: string) => ({
   expected: `${min} or more, because ${because}`,
-  meant: (value: string) => String(Math.max(min, parseInt(value, 10) || min)),
+  nearestValid: (value: string) => String(Math.max(min, parseInt(value, 10) || min)),
   accepts: (value: string) => /^[1-9]\d*$/.test(value) && Number(value) >= min,
 });
 
 /**
- * The valid values of settings that are often changed, or on which the pods depend. `meant` returns the nearest valid
- * value, for the hint.
+ * The valid values of settings that are often changed, or on which the pods depend. `nearestValid` returns the value
+ * for the hint.
  */
 const VALUE_RULES = new Map([
   ['appendfsync', oneOf('everysec', 'always', 'no')],
@@ -114,7 +114,7 @@ export function checkUserSettings(
         ...complaint,
         got: formatValue(value),
         expected: rule.expected,
-        change: `write '${name}': '${rule.meant(value)}'`,
+        change: `write '${name}': '${rule.nearestValid(value)}'`,
       });
     }
     if (isRedis && NOT_IN_REDIS.test(name)) {

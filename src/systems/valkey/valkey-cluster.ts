@@ -129,14 +129,15 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
       addUser: (name) => this.addUser(name),
       port: () => SERVER_PORT,
       morePorts: [...(replicated ? [PROXY_PORT, SENTINEL_PORT] : []), ...plainPorts],
-      files: ({ userName }) => urlFile(userName, this.host, this.port),
+      clientFiles: ({ userName }) => urlFile(userName, this.host, this.port),
       rights: (user) => user._plannedRights(),
-      task: (users) => usersTask(owner, script, [...users, ...libraryUsers]),
+      usersTask: (users) => usersTask(owner, script, [...users, ...libraryUsers]),
       // HAProxy's image has openssl. The wget of the task `users` can create a Secret, but can't change one.
-      addSecretsTask: () => this._addTask(SECRETS_TASK, () => this.users.secrets.asTask(plan, proxy, VALKEY_USER)),
+      addSecretsTask: () =>
+        this._addTask(SECRETS_TASK, () => this.users.connectionSecrets.asTask(plan, proxy, VALKEY_USER)),
       createsPasswords: true,
     });
-    this.users.addTask();
+    this.users.ensureUsersTask();
   }
 
   /**
@@ -240,6 +241,7 @@ export class ValkeyCluster extends DataCluster implements IValkeyCluster {
     this.users.clients.share(user, chart, options);
   }
 
+  /** Gives a workload its user, variables and network access, but no permissions for keys or channels. */
   private connect(workload: IConstruct, options: ValkeyConnectOptions = {}): ValkeyUser {
     const { path } = this.node;
     const { database, passwordOnly, plaintext = false } = options;
@@ -306,7 +308,10 @@ function guaranteesWithDefaults({ replicas, guarantees = {} }: ValkeyClusterProp
   return { ...guarantees, survives, servesDuringMaintenance, keepsAcknowledgedWrites };
 }
 
-/** A replica of a cache stores the snapshot that it receives on its node, and deletes the former one afterwards. */
+/**
+ * Returns the ephemeral storage of a cache: twice its memory. A replica of a cache stores the snapshot that it receives
+ * on its node, and deletes the former one afterwards.
+ */
 function cacheSnapshotStorage(path: string, { resources }: ValkeyClusterProps): DataStorage {
   const memoryBytes = resolveResources(path, resources).memoryBytes ?? DEFAULT_MEMORY_BYTES;
   return DataStorage.ephemeral(Size.kibibytes(Math.max(1024, Math.ceil((2 * memoryBytes) / 1024))));

@@ -32,10 +32,10 @@ export const DEFAULT_MEMORY_BYTES = 1024 * MIB;
 export class ValkeyEngine implements LibraryEngine {
   public readonly isOfLibrary = true;
 
-  /** @param hasUsers whether the construct adds the task `users` itself */
+  /** @param omitsUsersTask whether the construct adds the task `users` itself */
   constructor(
     private readonly options: ValkeyOptions,
-    private readonly hasUsers = false,
+    private readonly omitsUsersTask = false,
   ) {}
 
   public plan(request: PlanRequest): WorkloadPlan {
@@ -70,10 +70,10 @@ export class ValkeyEngine implements LibraryEngine {
       isRedis: images.isRedis,
     });
     const failoverSeconds = resolveFailoverSeconds(path, options.failoverAfter);
-    const rewrites = durable ? rewriteThresholds(request.storage, memory) : undefined;
+    const aofRewrites = durable ? rewriteThresholds(request.storage, memory) : undefined;
     const { acceptsPlaintext } = options;
     const eviction = resolveEviction(path, options, durable);
-    const files = serverFiles({ replicas, memory, rewrites, eviction, failoverSeconds, config, acceptsPlaintext });
+    const files = serverFiles({ replicas, memory, aofRewrites, eviction, failoverSeconds, config, acceptsPlaintext });
     const backupRequest = { ...request, rcloneImage: options.rcloneImage };
     const recovery = resolveRecovery(backupRequest, options, memory, memoryBytes);
     const baseServer = withRecovery(
@@ -111,7 +111,7 @@ export class ValkeyEngine implements LibraryEngine {
       conflicts: [],
     };
     const tasks = [
-      ...(this.hasUsers
+      ...(this.omitsUsersTask
         ? []
         : [
             usersTask(request, images.script, [
@@ -146,7 +146,10 @@ function endpoints({ acceptsPlaintext, acceptsPasswordOnly }: ValkeyOptions): En
   ];
 }
 
-/** Valkey's own default is `noeviction`, with which a full cache refuses writes. */
+/**
+ * Returns the declared eviction policy. By default a cache evicts the least recently used keys, because with Valkey's
+ * own default, `noeviction`, a full cache refuses writes.
+ */
 function resolveEviction(path: string, { eviction }: ValkeyOptions, durable: boolean): ValkeyEviction {
   if (eviction === undefined) return durable ? ValkeyEviction.NONE : ValkeyEviction.ALL_KEYS_LRU;
   if (Object.values(ValkeyEviction).includes(eviction)) return eviction;

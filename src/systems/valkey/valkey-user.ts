@@ -100,7 +100,7 @@ export class ValkeyUser {
   /** Whether its password also logs in without a user name. @internal */
   public _passwordOnly = false;
   private readonly patterns: Record<typeof READ | typeof READ_WRITE | typeof CHANNELS, Set<string>>;
-  private readonly commands: Set<string>;
+  private readonly extraCommands: Set<string>;
 
   private constructor(
     private readonly context: UserContext,
@@ -114,7 +114,7 @@ export class ValkeyUser {
     this._credentials = credentials;
     this._hasPasswordSecret = hasPasswordSecret;
     this.patterns = successorOf?.patterns ?? { [READ]: new Set(), [READ_WRITE]: new Set(), [CHANNELS]: new Set() };
-    this.commands = successorOf?.commands ?? new Set();
+    this.extraCommands = successorOf?.extraCommands ?? new Set();
   }
 
   /** Its ACL rules, such as `~session:*`. Clients need INFO and ROLE to check a connection. */
@@ -132,7 +132,7 @@ export class ValkeyUser {
       '+@all',
       ...['@dangerous', 'script|debug', ...SHARED_SCRIPT_COMMANDS].map((commands) => `-${commands}`),
       ...(writes.size > 0 ? [] : ['-@write']),
-      ...['info', 'role', ...[...this.commands].sort()].map((command) => `+${command}`),
+      ...['info', 'role', ...[...this.extraCommands].sort()].map((command) => `+${command}`),
     ];
   }
 
@@ -185,7 +185,7 @@ export class ValkeyUser {
           : 'remove the call',
       });
     }
-    this.commands.add(command.toLowerCase());
+    this.extraCommands.add(command.toLowerCase());
   }
 
   /** The permissions as part of the plan. @internal */
@@ -196,13 +196,13 @@ export class ValkeyUser {
       ...rights(this.patterns[READ], 'KEYS', 'READ'),
       ...rights(this.patterns[READ_WRITE], 'KEYS', 'READ', 'WRITE'),
       ...rights(this.patterns[CHANNELS], 'CHANNELS', 'PUBLISH', 'SUBSCRIBE'),
-      ...rights(this.commands, 'COMMAND', 'RUN'),
+      ...rights(this.extraCommands, 'COMMAND', 'RUN'),
     ];
   }
 
   /**
-   * An ACL file separates rules by spaces and has no quoting. One invalid rule would make the servers refuse the whole
-   * file.
+   * Checks a pattern of keys or channels, and adds it to the user's rules. An ACL file separates rules by spaces and
+   * has no quoting. One invalid rule would make the servers refuse the whole file.
    */
   private allow(prefix: keyof typeof this.patterns, what: string, pattern: string): void {
     if (typeof pattern !== 'string' || !/^[!-~]+$/.test(pattern)) {

@@ -8,9 +8,9 @@ export const TESTED_VALKEY_MINORS = ['8.1', '9.1'];
 
 const SUPPORTED: SupportedVersions = {
   factory: 'ValkeyVersion.of',
-  suggested: ['8.1.9', '9.1.4'],
+  suggestedReleases: ['8.1.9', '9.1.4'],
   oldest: MIN_VALKEY_VERSION,
-  older: {
+  tooOldError: {
     because: 'older versions are not tested',
     change: `write ValkeyVersion.V8; for Redis 7.2, add image: '${imageName(IMAGES.redis)}'`,
   },

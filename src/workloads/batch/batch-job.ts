@@ -83,7 +83,7 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
       namespaceName,
       peer: this,
       delivery: Delivery.AT_LEAST_ONCE,
-      stores: true,
+      supportsStores: true,
       nameProp: 'jobName',
       whenPlanned: grantee.whenPlanned,
     };
@@ -153,15 +153,18 @@ export class BatchJob extends Construct implements IPodSelector, INetworkPolicyP
   }
 }
 
-/** A schedule and several single runs of a job can exist at the same time. */
+/**
+ * Returns the texts for errors about colliding object names, and marks the objects that runs share. A schedule and
+ * several single runs of a job can exist at the same time.
+ */
 function batchNaming(job: string, run?: string): Naming {
   return {
     prop: run === undefined ? `jobName '${job}'` : `jobName '${job}' and run '${run}'`,
     change: 'give one of them another run, or another jobName',
     shared: {
-      work: job,
-      claim: (name) => `SharedVolume.existing('${name}')`,
-      identity: 'use the same cloud identity for the stores of both, or give one of them another jobName',
+      workName: job,
+      existingClaimCode: (name) => `SharedVolume.existing('${name}')`,
+      identityRemedy: 'use the same cloud identity for the stores of both, or give one of them another jobName',
     },
   };
 }

@@ -81,8 +81,9 @@ function reportSharedFolder({ path, target, isStrict }: Writer, writers: Writer[
 }
 
 /**
- * Another format is no error, because a cluster with data ignores `restore`, and because the store may have backups
- * from before a change of the other cluster.
+ * Returns a warning if another cluster writes the backups that this one restores, but in another format. That is no
+ * error, because a cluster with data ignores `restore`, and because the store may have backups from before a change of
+ * the other cluster.
  */
 function otherFormatWarning({ path, source, format }: StoreUser, writers: Writer[]): string | undefined {
   const sourceWriters = writers.filter((writer) => writer.path !== path && isSameLocation(writer.source, source));

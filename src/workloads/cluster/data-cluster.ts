@@ -71,13 +71,13 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   protected readonly _access?: Access;
   /** The registry of default images, from the props or the platform. @internal */
   protected readonly _imageRegistry?: string;
-  private readonly base: WorkloadPlan;
+  private readonly basePlan: WorkloadPlan;
   private readonly workload: PlannedWorkload;
   private readonly certificates?: WorkloadCertificates;
   private readonly credentialSources: Pick<UsersContext, 'secretNames' | 'secretSync' | 'scriptImage'>;
-  private readonly passwords: string[] = [];
+  private readonly passwordSecretNames: string[] = [];
   private readonly lateCertificates: CertificatePlan[] = [];
-  private readonly findCaSecret: () => string;
+  private readonly provideCaSecret: () => string;
   private readonly hasOwnEngine: boolean;
   private caSecret?: string;
   private ownEngineClients?: OwnEngineClients;
@@ -135,33 +135,33 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     };
     this.hasOwnEngine = isOwnEngine(props.engine);
     const enginePlan = this.hasOwnEngine ? planOfOwnEngine(props.engine, request) : props.engine.plan(request);
-    this.base = props.guards?.rollout ? withGuardedRollouts(enginePlan) : enginePlan;
-    if (metrics && !this.base.monitoring) {
+    this.basePlan = props.guards?.rollout ? withGuardedRollouts(enginePlan) : enginePlan;
+    if (metrics && !this.basePlan.monitoring) {
       refuse({
         path,
         what: 'metrics',
-        got: `metrics of ${this.base.system}`,
+        got: `metrics of ${this.basePlan.system}`,
         expected: 'none, because its engine supports no metrics exporter',
         change: 'remove metrics, and monitor the cluster by other means',
       });
     }
-    checkGuards(path, props, this.base);
+    checkGuards(path, props, this.basePlan);
     if (!renderer.issuesCertificates) {
-      warnOfSharedIssuer(path, certificates, this.base.certificates);
+      warnOfSharedIssuer(path, certificates, this.basePlan.certificates);
       this.certificates = new WorkloadCertificates(this, 'certificates', {
-        workload: this.clusterName,
+        workloadName: this.clusterName,
         namespaceName: this.namespaceName,
         certificates,
-        plans: this.base.certificates.map((plan) => ({
+        plans: this.basePlan.certificates.map((plan) => ({
           ...plan,
           secretName: secretNameForCertificate(certificates, this.clusterName, plan.name),
         })),
-        labels: workloadLabels(this.base),
+        labels: workloadLabels(this.basePlan),
       });
     }
     this.workload = new PlannedWorkload(
       this,
-      this.base,
+      this.basePlan,
       renderer,
       {
         prop: `clusterName '${this.clusterName}'`,
@@ -170,14 +170,14 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       props.pods,
     );
     if (this.hasOwnEngine && renderer === BUILTIN_RENDERER) annotateGroups(this.workload);
-    checkBackupFolders(this, this.base, renderer);
-    warnOfPlaintextStores(path, this.base);
-    this._access = renderer.access?.(this.base);
-    this.findCaSecret = () => this._access?.caSecretName ?? this.addPublicCertificate(certificates);
+    checkBackupFolders(this, this.basePlan, renderer);
+    warnOfPlaintextStores(path, this.basePlan);
+    this._access = renderer.access?.(this.basePlan);
+    this.provideCaSecret = () => this._access?.caSecretName ?? this.addPublicCertificate(certificates);
     if (props.decision !== undefined) {
       declareDecision(this, props.decision, {
         kind: 'cluster',
-        plan: this.base,
+        plan: this.basePlan,
         operator: props.operator,
         replicas: props.replicas,
       });
@@ -186,7 +186,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
 
   /** The plan of the cluster as plain data, including its tasks. */
   public get plan(): WorkloadPlan {
-    return { ...this.workload.plan, certificates: [...this.base.certificates, ...this.lateCertificates] };
+    return { ...this.workload.plan, certificates: [...this.basePlan.certificates, ...this.lateCertificates] };
   }
 
   /**
@@ -196,7 +196,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
    * @throws if the cluster has no TLS
    */
   public get caSecretName(): string {
-    if (this.base.certificates.length === 0) {
+    if (this.basePlan.certificates.length === 0) {
       refuse({
         path: this.node.path,
         what: 'caSecretName',
@@ -204,7 +204,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
         change: 'remove plaintext, or do not read this property',
       });
     }
-    return (this.caSecret ??= this.findCaSecret());
+    return (this.caSecret ??= this.provideCaSecret());
   }
 
   /**
@@ -248,8 +248,8 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
 
   /** The selector of the pods that clients connect to. */
   public toPodSelectorConfig(): PodSelectorConfig {
-    const { component } = this.base.endpoints[0];
-    const labels = this._access?.podLabels(component) ?? selectorLabels(this.base, component);
+    const { component } = this.basePlan.endpoints[0];
+    const labels = this._access?.podLabels(component) ?? selectorLabels(this.basePlan, component);
     return { labelSelector: LabelSelector.of({ labels }), namespaces: { names: [this.namespaceName] } };
   }
 
@@ -263,14 +263,14 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     return this;
   }
 
-  /** @internal */
+  /** Adds a task. `produce` is called later, so that the task includes later declarations. @internal */
   protected _addTask(name: string, produce: () => TaskPlan): void {
     this.workload.addTask(name, produce);
   }
 
   /**
-   * Mounts a Secret that is declared after the cluster into the members of a component. Only on built-in
-   * objects. @internal
+   * Mounts a Secret that is declared after the cluster into the members of a component. Only on built-in objects.
+   * @internal
    */
   protected _mountSecret(component: string, secret: SecretMountPlan): void {
     this.workload.mountSecret(component, secret);
@@ -289,8 +289,8 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
         ...this.credentialSources,
         name: this.clusterName,
         namespaceName: this.namespaceName,
-        system: this.base.system,
-        site: this.base.site,
+        system: this.basePlan.system,
+        site: this.basePlan.site,
         access: this._access,
         addTask: (name, produce) => this._addTask(name, produce),
         issuer: {
@@ -313,15 +313,16 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
     this.workload.addContent(produce);
   }
 
-  /** @internal */
+  /** Records settings that contradict a guarantee, for the rule `guarantees/contradiction`. @internal */
   protected _addConflicts(conflicts: ConflictPlan[]): void {
     this.workload.addConflicts(conflicts);
   }
 
   /** Adds a Secret with a random password, which is created in the cluster. @internal */
   protected _addPassword(secretName: string): void {
-    if (this.passwords.length === 0) this._addTask('passwords', () => passwordsTask(this.base, this.passwords));
-    this.passwords.push(secretName);
+    if (this.passwordSecretNames.length === 0)
+      this._addTask('passwords', () => passwordsTask(this.basePlan, this.passwordSecretNames));
+    this.passwordSecretNames.push(secretName);
   }
 
   private clientsOfOwnEngine(method: string): OwnEngineClients {
@@ -329,11 +330,11 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
       refuse({
         path: this.node.path,
         what: `${method}()`,
-        problem: `it is for your own engines, and would create no user in ${this.base.system}`,
+        problem: `it is for your own engines, and would create no user in ${this.basePlan.system}`,
         change: "use a grant or admit() of the system's construct, such as KafkaCluster or PostgresCluster",
       });
     }
-    this.ownEngineClients ??= new OwnEngineClients(this, this.base, (protocol) => this._manageUsers(protocol));
+    this.ownEngineClients ??= new OwnEngineClients(this, this.basePlan, (protocol) => this._manageUsers(protocol));
     return this.ownEngineClients;
   }
 
@@ -351,7 +352,7 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
   }
 
   private addLateCertificate(plan: CertificatePlan, isLogin = false): void {
-    const wouldLogIn = this.base.certificates.some(({ acceptsAnySubject }) => acceptsAnySubject);
+    const wouldLogIn = this.basePlan.certificates.some(({ acceptsAnySubject }) => acceptsAnySubject);
     this.certificates!.add(plan, { forTls: isLogin || !wouldLogIn });
     this.lateCertificates.push(plan);
   }
@@ -361,8 +362,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
 const DOWNTIME_RULES = [Rule.AVAILABILITY_SINGLE_POINT.id, Rule.AVAILABILITY_PAUSE.id];
 
 /**
- * One member that survives no failure can't serve during maintenance either. A program that accepts this downtime as a
- * risk keeps the guarantee, because engines derive members from it: Kafka would go from three controllers to one.
+ * Returns the declared guarantees, in which `servesDuringMaintenance` is false by default for one member that survives
+ * no failure. A program that accepts this downtime as a risk keeps the guarantee, because engines derive members from
+ * it: Kafka would go from three controllers to one.
  */
 function effectiveGuarantees(path: string, props: DataClusterProps): Guarantees | undefined {
   const { replicas, guarantees } = props;
@@ -390,7 +392,10 @@ function chooseRenderer(path: string, props: DataClusterProps, namespaceName: st
   return renderer;
 }
 
-/** The guard only checks whether pods are Ready, so it works with all engines. */
+/**
+ * Returns the plan with the rollout guard on all StatefulSets. The guard only checks whether pods are Ready, so it
+ * works with all engines.
+ */
 function withGuardedRollouts(plan: WorkloadPlan): WorkloadPlan {
   const components = plan.components.map((component) =>
     component.life === ComponentLife.MEMBER ? { ...component, guardedRollout: true } : component,
@@ -398,7 +403,7 @@ function withGuardedRollouts(plan: WorkloadPlan): WorkloadPlan {
   return { ...plan, components };
 }
 
-/** Custom engines may not support drainsFirst. The guard would then have no effect. */
+/** Refuses `guards.scaleIn` if the engine does not support `drainsFirst`, because the guard would have no effect. */
 function checkGuards(path: string, { guards }: DataClusterProps, plan: WorkloadPlan): void {
   if (!guards?.scaleIn || plan.components.some((component) => component.drainsFirst)) return;
   refuse({

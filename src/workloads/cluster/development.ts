@@ -50,8 +50,8 @@ export function developmentResources(given: ContainerResources | undefined, size
 }
 
 /**
- * With a volume that is kept, `keepsAcknowledgedWrites` has the system's default, so that clients get the same settings
- * as in production.
+ * Returns the guarantees with the defaults of `development()`. With a volume that is kept, `keepsAcknowledgedWrites`
+ * has the system's default, so that clients get the same settings as in production.
  */
 function developmentGuarantees(given: Guarantees | undefined, storage: DataStorage): Guarantees {
   // The constructor reports a storage of another type.

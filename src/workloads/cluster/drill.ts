@@ -89,11 +89,11 @@ interface SystemDrill {
   readonly arguments?: string[];
   readonly environment?: Record<string, string>;
   /** How often a real restore copies the data before the cluster serves. Default: once. */
-  readonly copies?: number;
+  readonly restorePasses?: number;
   /**
    * The maximum age of the newest data in a sound backup. Default: `recoveryPoint`, or else the RPO of the schedule.
    */
-  readonly oldestSeconds?: number;
+  readonly maxDataAgeSeconds?: number;
 }
 
 /**
@@ -108,8 +108,8 @@ export function drillTask(
   const { schedule, store, check, volume, deadlineSeconds } = backup!.drill!;
   const { recoveryPointSeconds, recoveryTimeSeconds } = promise;
   const {
-    copies = 1,
-    oldestSeconds = recoveryPointSeconds ?? backup!.losesSeconds + RESTORE_STARTUP_SECONDS,
+    restorePasses = 1,
+    maxDataAgeSeconds = recoveryPointSeconds ?? backup!.losesSeconds + RESTORE_STARTUP_SECONDS,
     scripts: [main, ...sourced],
   } = system;
   const client = rcloneClient(request, store, system.folder);
@@ -144,9 +144,9 @@ export function drillTask(
       ...system.environment,
       ...withoutUndefined({ CHECK: check }),
       ROOM_BYTES: String(volume.bytes),
-      OLDEST_SECONDS: String(oldestSeconds),
+      OLDEST_SECONDS: String(maxDataAgeSeconds),
       ...(recoveryTimeSeconds !== undefined && {
-        LONGEST_SECONDS: String(Math.floor((recoveryTimeSeconds - RESTORE_STARTUP_SECONDS) / copies)),
+        LONGEST_SECONDS: String(Math.floor((recoveryTimeSeconds - RESTORE_STARTUP_SECONDS) / restorePasses)),
       }),
     },
     files: [],

@@ -14,6 +14,7 @@ export interface LibraryEngine extends IDataEngine {
   readonly isOfLibrary: true;
 }
 
+/** Whether a user has written the engine, and not this library. */
 export function isOwnEngine(engine: IDataEngine): boolean {
   return !('isOfLibrary' in engine);
 }

@@ -10,7 +10,7 @@ export function backupPanels(plan: WorkloadPlan): PanelPlan[] {
   return [statPanel('Newest backup', 'The age of its data.', backupAgeQuery(plan), { badFrom }, 's')];
 }
 
-/** `claims`: the selector of the PVCs. */
+/** Returns the panel with the free share of each volume. `claims`: the selector of the PVCs. */
 export function freeVolumePanel(claims: string): PanelPlan {
   const queries = [queryPerLabel(freeVolumeRatioQuery(claims), 'persistentvolumeclaim')];
   return timeSeriesPanel('Volume free', 'The free part of each volume.', 'percentunit', queries, { goodFrom: 0.15 });

@@ -90,8 +90,8 @@ function unblockHook(object: ApiObject): { problem: string; change: string } | u
 }
 
 /**
- * An earlier wave comes before the database. Without a wave, Argo CD takes Helm's weight, which was not chosen with the
- * other objects in mind.
+ * Whether the sync wave of a hook could block the sync. A negative wave comes before the database. Without a wave, Argo
+ * CD takes Helm's weight, which was not chosen with the other objects in mind.
  */
 function hasBlockingWave({ [SYNC_WAVE]: wave, [HELM_WEIGHT]: weight = '0' }: Record<string, string>): boolean {
   return wave === undefined ? Number(weight) !== 0 : Number(wave) < 0;
@@ -112,7 +112,10 @@ function needsObjectsOfSameSync(hook: ApiObject): boolean {
     .some((object) => pods.some((pod) => isNeededBy(pod, object)));
 }
 
-/** Each grant of a cluster mounts a ConfigMap, which is beside its Secrets or their copies. */
+/**
+ * Whether a pod needs an object: as a mounted ConfigMap, as its ServiceAccount, or as its egress policy. Secrets need
+ * no check, because each grant of a cluster mounts a ConfigMap that is beside its Secrets or their copies.
+ */
 function isNeededBy({ metadata, spec }: k8s.PodTemplateSpec, object: ApiObject): boolean {
   switch (object.kind) {
     case 'ConfigMap':

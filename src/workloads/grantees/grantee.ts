@@ -30,7 +30,7 @@ export interface GranteeContainer {
   /** Sets the bundle in the plan of its pods. Undefined for a container of an `object`. */
   planCaBundle?(bundle: CaBundlePlan): void;
   /** Returns the plan of its pods. Undefined for a container of an `object`. */
-  component?(): ComponentPlan;
+  componentPlan?(): ComponentPlan;
   /** Adds a CA to Java's trust store. Undefined unless the library knows that the container runs Java. */
   trustInJava?(ca: SecretMountPlan): void;
 }
@@ -47,12 +47,12 @@ export interface Grantee {
   /** The name of its user, unless the grant has one. */
   readonly userName: string;
   /** Grantees with the same value share their user, such as the runs of a job, or the workloads of a Helm chart. */
-  readonly sharesUserWith?: string;
+  readonly sharedUserKey?: string;
   /**
    * The cdk8s-plus workload's kind. Only these workloads have numbered copies of their ConfigMap and their policy
    * (docs/reference/identity.md).
    */
-  readonly plusKind?: string;
+  readonly cdk8sPlusKind?: string;
   /** The object with its pod templates. Undefined for a job of this library, whose objects follow from its plan. */
   readonly object?: ApiObject;
   /** Whether the program only selects its pods, and so has none of their containers. */

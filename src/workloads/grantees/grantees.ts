@@ -81,7 +81,8 @@ function registerGrantee(grantee: Grantee): Grantee {
 }
 
 /**
- * The objects of a cluster or a job follow from its plan, which the rules check. Changing them would bypass the rules.
+ * Whether an object is part of a cluster or a job of this library. Such objects follow from a plan, which the rules
+ * check, so changing them would bypass the rules.
  */
 export function belongsToLibrary(object: ApiObject): boolean {
   return object.node.scopes.some((scope) => 'mechanism' in scope);

@@ -13,8 +13,8 @@ import { PlannedWorkload } from '../../render/planned-workload';
  */
 export class JobGrantee implements Grantee {
   public readonly chart: Chart;
-  public readonly sharesUserWith: string;
-  private components: GranteeContainer[] = [];
+  public readonly sharedUserKey: string;
+  private mainContainers: GranteeContainer[] = [];
   private readonly postponedGrants: (() => void)[] = [];
 
   /** @param userName the name of the work, without its run */
@@ -24,7 +24,7 @@ export class JobGrantee implements Grantee {
     public readonly userName: string,
   ) {
     this.chart = Chart.of(construct);
-    this.sharesUserWith = `the job ${namespaceName}/${userName}`;
+    this.sharedUserKey = `the job ${namespaceName}/${userName}`;
   }
 
   /** Postpones a grant of `reads` or `writes`, which are connected before the job has a plan. */
@@ -37,7 +37,7 @@ export class JobGrantee implements Grantee {
    * store for Java.
    */
   public attachWorkload(workload: PlannedWorkload, hasKeytool = false): void {
-    this.components = workload.components.map(({ name }) => mainContainer(workload, name, hasKeytool));
+    this.mainContainers = workload.components.map(({ name }) => mainContainer(workload, name, hasKeytool));
     workload.changeTogether(() => {
       for (const grant of this.postponedGrants) grant();
     });
@@ -48,7 +48,7 @@ export class JobGrantee implements Grantee {
   }
 
   public containers(): GranteeContainer[] {
-    return this.components;
+    return this.mainContainers;
   }
 }
 
@@ -62,7 +62,7 @@ function mainContainer(workload: PlannedWorkload, name: string, hasKeytool: bool
   return {
     name,
     longRunning: true,
-    component: current,
+    componentPlan: current,
     ...(hasKeytool && { trustInJava }),
     hasVariable: (variable) => declaredVariableNames(workload.site, current()).includes(variable),
     mount: (folders) => workload.changePods(name, (component) => folders.reduce(withFolder, component)),
@@ -72,7 +72,10 @@ function mainContainer(workload: PlannedWorkload, name: string, hasKeytool: bool
   };
 }
 
-/** The variables of the platform don't count, because those of a grant replace them. */
+/**
+ * Returns the names of the variables that a component or the user sets. Those of the platform don't count, because the
+ * variables of a grant replace them.
+ */
 function declaredVariableNames(site: SitePlan, { environment, secretVariables = [], pod }: ComponentPlan): string[] {
   const ownPod = withoutShadowedVariables(site, pod, variableNames(pod));
   return [...Object.keys(environment ?? {}), ...secretVariables.map(({ name }) => name), ...variableNames(ownPod)];

@@ -34,7 +34,7 @@ export class ManifestGrantee implements Grantee {
   constructor(
     public readonly object: ApiObject,
     public readonly userName: string,
-    public readonly sharesUserWith?: string,
+    public readonly sharedUserKey?: string,
   ) {
     this.construct = object;
     this.chart = object.chart;
@@ -115,7 +115,10 @@ class ManifestContainer implements GranteeContainer {
     for (const [name, value] of Object.entries(variables)) this.variables.set(name, value);
   }
 
-  /** The granted variables come first, because Kubernetes expands `$(PGHOST)` only in later ones. */
+  /**
+   * Writes the granted variables and mounts into a container. These variables come first, because Kubernetes expands
+   * `$(PGHOST)` only in later ones.
+   */
   public addGrants(container: k8s.Container): void {
     if (this.variables.size > 0) {
       const keptVariables = asItems(container.env).filter(({ name }) => !this.variables.has(name));

@@ -37,7 +37,7 @@ export class PlusGrantee implements Grantee {
   public readonly chart: Chart;
   public readonly namespaceName?: string;
   public readonly userName: string;
-  public readonly plusKind: string;
+  public readonly cdk8sPlusKind: string;
   private readonly volumes = new Map<string, Volume>();
   private readonly adaptCached = memoize((container: Container) => this.adapt(container));
 
@@ -45,7 +45,7 @@ export class PlusGrantee implements Grantee {
     this.chart = Chart.of(construct);
     this.namespaceName = construct.metadata.namespace ?? chartNamespace(this.chart);
     this.userName = construct.node.id.toLowerCase();
-    this.plusKind = construct.kind;
+    this.cdk8sPlusKind = construct.kind;
   }
 
   public get object(): ApiObject {
@@ -76,7 +76,7 @@ export class PlusGrantee implements Grantee {
     };
   }
 
-  /** cdk8s-plus refuses two objects for one volume. */
+  /** Returns the volume of a folder. It is created once, because cdk8s-plus refuses two objects for one volume. */
   private findOrCreateVolume(folder: GrantedFolder): Volume {
     if (!this.volumes.has(folder.volumeName)) this.volumes.set(folder.volumeName, createVolume(this.construct, folder));
     return this.volumes.get(folder.volumeName)!;

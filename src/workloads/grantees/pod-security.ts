@@ -81,7 +81,10 @@ function restrictPod(object: ApiObject, pod: k8s.PodSpec): void {
   }
 }
 
-/** cdk8s sorts the keys of patches too, so the call writes the same bytes as a patch that it replaces. */
+/**
+ * Returns a security context with sorted keys. cdk8s sorts the keys of patches too, so `PodSecurity.restrict()` writes
+ * the same bytes as a patch that it replaces.
+ */
 function withSortedKeys<Context extends object>(context: Context): Context {
   return Object.fromEntries(sortedKeys(context).map((key) => [key, context[key as keyof Context]])) as Context;
 }

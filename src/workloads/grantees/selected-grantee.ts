@@ -37,7 +37,10 @@ export class SelectedGrantee implements Grantee {
     this.inForeignNamespace = this.namespaceName !== chartNamespace(this.chart);
   }
 
-  /** Without a namespace, the selector would mean that of the cluster. */
+  /**
+   * Returns the selected pods with an explicit namespace. Without one, a policy would select pods in the namespace of
+   * the cluster.
+   */
   public peer(): INetworkPolicyPeer {
     const { labelSelector } = this.construct.toPodSelectorConfig();
     this.pods ??= new PodSelection(this.construct, 'granted-pods', {

@@ -26,12 +26,16 @@ const DEFAULT_REGION = 'us-east-1';
 /** The stores that were granted to a container. */
 interface StoreGrants {
   readonly stores: ObjectStoreRequest[];
-  readonly written: ObjectStoreRequest[];
+  readonly writtenStores: ObjectStoreRequest[];
   /** The address of the store to which each variable `<prefix>BUCKET_URL` belongs. */
-  readonly urls: Map<string, string>;
+  readonly urlByPrefix: Map<string, string>;
 }
 
-const storeGrantsOf = memoize<StoreGrants, GranteeContainer>(() => ({ stores: [], written: [], urls: new Map() }));
+const storeGrantsOf = memoize<StoreGrants, GranteeContainer>(() => ({
+  stores: [],
+  writtenStores: [],
+  urlByPrefix: new Map(),
+}));
 
 /** Gives a workload the address of a store, its CA, and its keys or cloud identity. */
 export function grantStore(
@@ -69,11 +73,14 @@ export function grantStore(
   }
 }
 
-/** The SDKs read one endpoint, one pair of keys and one CA from the environment. */
+/**
+ * Refuses a second store of the same kind with another endpoint, account, key or CA, because the SDKs read only one of
+ * each from the environment.
+ */
 function checkSameSdkSettings(call: CallSite, container: GranteeContainer, store: ObjectStoreRequest): void {
   const sdkSettingsKey = ({ endpoint, keys, ca, account }: ObjectStoreRequest) =>
     JSON.stringify([endpoint, keys, ca, account]);
-  const other = [...(container.component?.().stores ?? []), ...storeGrantsOf(container).stores].find(
+  const other = [...(container.componentPlan?.().stores ?? []), ...storeGrantsOf(container).stores].find(
     (known) => known.kind === store.kind && sdkSettingsKey(known) !== sdkSettingsKey(store),
   );
   if (!other) return;
@@ -98,8 +105,8 @@ function bucketVariables(
     BUCKET_URL: url,
   });
   const prefixedVariables = resolveGrantVariables(call, variables, { secretName: '' }, prefix);
-  const { urls } = storeGrantsOf(container);
-  const earlier = urls.get(prefix) ?? url;
+  const { urlByPrefix } = storeGrantsOf(container);
+  const earlier = urlByPrefix.get(prefix) ?? url;
   if (earlier !== url) {
     const name = (store.path || store.bucket).toUpperCase().replace(/\W/g, '_');
     refuse({
@@ -108,7 +115,7 @@ function bucketVariables(
       change: `write { variablePrefix: '${name.replace(/^\d/, '_$&')}_' } in this grant`,
     });
   }
-  urls.set(prefix, url);
+  urlByPrefix.set(prefix, url);
   return prefixedVariables;
 }
 
@@ -129,13 +136,14 @@ function clientVariables(store: ObjectStoreRequest): Record<string, string> {
   };
 }
 
+/** Records that a container writes to a store, and returns the variables for the KMS key of all its written stores. */
 function encryptionVariables(path: string, container: GranteeContainer, store: ObjectStoreRequest) {
-  const { written } = storeGrantsOf(container);
-  written.push(store);
-  return kmsVariables(commonKmsKey(path, written));
+  const { writtenStores } = storeGrantsOf(container);
+  writtenStores.push(store);
+  return kmsVariables(commonKmsKey(path, writtenStores));
 }
 
-/** The name differs from those of the CAs that a job mounts for its own stores. */
+/** Returns the mount of a store's CA. Its name differs from those of the CAs that a job mounts for its own stores. */
 function caMount(ca: StoreCaRequest): SecretMountPlan {
   const name = `bucket-ca-${contentHash([ca.secretName, ca.key], 6)}`;
   return { name, ...ca, path: '/etc/bucket-ca' };

@@ -39,7 +39,11 @@ const annotationRequestsOfApp = memoize((app: IConstruct) => {
 /** The ServiceAccounts that grants have created in an app, as `<namespace>/<name>`. */
 const createdAccountsOfApp = memoize<Set<string>, IConstruct>(() => new Set());
 
-/** @param identity undefined if the cloud binds the identity to the ServiceAccount without an annotation */
+/**
+ * Gives a workload the cloud identity of a store: an annotated ServiceAccount, and labels of its pods. For a job of
+ * this library, it only checks that the job has this identity.
+ * @param identity undefined if the cloud binds the identity to the ServiceAccount without an annotation
+ */
 export function grantCloudIdentity(
   call: CallSite,
   grantee: Grantee,
@@ -67,7 +71,7 @@ export function grantCloudIdentity(
  * rendered from its plan, also with operators. The user must annotate an existing ServiceAccount.
  */
 function checkIdentityOfJob(call: CallSite, container: GranteeContainer, annotations: Record<string, string>): void {
-  const { identity, pod } = container.component!();
+  const { identity, pod } = container.componentPlan!();
   if (pod?.existingServiceAccount !== undefined) return;
   for (const [key, value] of Object.entries(annotations)) {
     if (identity?.annotations?.[key] === value) continue;

@@ -12,7 +12,7 @@ export function connectStreamFlows(
 ) {
   const connections = connectFlows(client, reads, writes);
   const storeFlow = connections.find(({ store }) => store)?.flow;
-  if (storeFlow && !client.stores) {
+  if (storeFlow && !client.supportsStores) {
     const [what, type] = storeFlow.direction === FlowDirection.IN ? ['reads', 'Source'] : ['writes', 'Sink'];
     refuse({
       path,
@@ -35,7 +35,7 @@ export function connectStreamFlows(
  * get no records.
  */
 function warnOfIdleReaders(path: string, parallelism: number, sources: FlowConnection[]): void {
-  const partitions = sources.reduce((sum, { pieces = Infinity }) => sum + pieces, 0);
+  const partitions = sources.reduce((sum, { partitionCount = Infinity }) => sum + partitionCount, 0);
   if (sources.length === 0 || !(parallelism > partitions)) return;
   warn({
     path,

@@ -120,9 +120,9 @@ export interface IStreamApplication {
    */
   plan(request: StreamRequest): WorkloadPlan;
   /**
-   * Is called before the props are checked and the flows are connected. Refuses props that the system does not support,
-   * and returns how it uses flows.
+   * Refuses props that the system does not support, and returns how the system uses its sources and sinks. The
+   * processor calls it before it checks the props and connects the flows.
    * @internal
    */
-  _accept?(path: string, props: StreamProcessorProps): FlowOptions;
+  _resolveFlowOptions?(path: string, props: StreamProcessorProps): FlowOptions;
 }

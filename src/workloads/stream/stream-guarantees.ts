@@ -32,7 +32,10 @@ export interface StreamGuarantees {
   readonly recoveryPoint?: Duration;
 }
 
-/** @throws if a value is not valid, which is possible in programs without type checks */
+/**
+ * Fills in the defaults of a stream processor's guarantees.
+ * @throws if a value is not valid, which is possible in programs without type checks
+ */
 export function resolveStreamGuarantees(guarantees: StreamGuarantees = {}, path: string): PromisePlan {
   const { delivery, survives, servesDuringMaintenance = false, recoveryPoint } = guarantees;
   if (delivery !== undefined && !Object.values(Delivery).includes(delivery)) {

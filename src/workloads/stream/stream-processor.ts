@@ -54,7 +54,7 @@ export class StreamProcessor extends Construct implements IPodSelector, INetwork
     this.processorName = props.processorName ?? id;
     this.namespaceName = requireChartNamespace(this);
     this.application = checkInstance(path, 'application', props.application, 'plan', APPLICATION_EXAMPLE);
-    const flowOptions = this.application._accept?.(path, props) ?? {};
+    const flowOptions = this.application._resolveFlowOptions?.(path, props) ?? {};
     const site = resolveSite(this, props.platform);
     props.platform?.applyTo(this);
     props = withPlatformDefaults(path, site, props);

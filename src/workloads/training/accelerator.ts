@@ -93,8 +93,8 @@ export class Accelerator {
   }
 
   /**
-   * The slice that several workers share, each on a different machine. Undefined if each worker has a whole
-   * slice. @internal
+   * The slice that several workers share, each on a different machine. Undefined if each worker has a whole slice.
+   * @internal
    */
   public get _slice(): DeviceSlice | undefined {
     const { topology, perWorker } = this;

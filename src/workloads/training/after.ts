@@ -19,7 +19,7 @@ export interface EarlierJob extends AwaitedJob {
  * @param mounted the other stores of the job
  */
 export function earlierCheckpointsLocation({ location }: RunFolder, mounted: StoreLocation[]): StoreLocation {
-  const claimOf = ({ store: { volume }, madeClaim }: StoreLocation) => volume && (volume.claimName ?? madeClaim);
+  const claimOf = ({ store: { volume }, newClaimName }: StoreLocation) => volume && (volume.claimName ?? newClaimName);
   const { volume } = location.store,
     claimName = claimOf(location);
   return (

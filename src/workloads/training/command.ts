@@ -111,7 +111,10 @@ function resolveCommand(path: string, { command, args }: TrainingJobProps): stri
   return command;
 }
 
-/** The name of a program contains no spaces, but its path may. */
+/**
+ * Reports a whole command line in the first word of `command`. A space in the name of a program is an error; in a path
+ * it may be intended, and causes a warning.
+ */
 function checkProgram(path: string, [program, ...rest]: string[]): void {
   if (!/\S\s+\S/.test(program)) return;
   const words = /["'$&|;<>]/.test(program)
@@ -127,7 +130,10 @@ function checkProgram(path: string, [program, ...rest]: string[]): void {
   warn(complaint);
 }
 
-/** The library escapes references, so that each text arrives unchanged. */
+/**
+ * Warns of the first reference to a variable of the library that matches `form`. Nothing expands it, because the
+ * library escapes references so that each text arrives unchanged.
+ */
 function warnOfUnexpandedReference(path: string, what: string, texts: string[], form: RegExp): void {
   const [reference, name] = form.exec(texts.join('\n')) ?? [];
   if (reference === undefined) return;

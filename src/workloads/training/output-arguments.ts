@@ -61,7 +61,10 @@ function namedValues(words: string[]): [string, string][] {
   });
 }
 
-/** A bare relative value is not taken as a path, because it may be a format, or a name below another folder. */
+/**
+ * Returns the output path if the name of an option or a variable suggests one. A bare relative value is not taken as a
+ * path, because it may be a format, or a name below another folder.
+ */
 function guessOutputPath(what: string, name: string, declaredPath: string): OutputPath | undefined {
   if (!/^(\/|\.\.?(\/|$))\S*$/.test(declaredPath)) return undefined;
   const snakeCaseName = name

@@ -49,7 +49,10 @@ export function addOutputPathValidation(job: Construct, request: TrainingRequest
   job.node.addValidation({ validate });
 }
 
-/** Kubernetes leaves a reference to an undefined variable in the argument, so the trainer gets a relative path. */
+/**
+ * Warns if `args` refer to a folder variable that the job lacks. Kubernetes leaves such a reference in the argument, so
+ * the trainer gets a relative path.
+ */
 function warnOfUndefinedFolders({ path, args = [], environment, pods }: TrainingRequest): void {
   for (const [variable, prop] of Object.entries(FOLDER_VARIABLES)) {
     const isDefined = variable in environment || variable in (pods.environment ?? {});
@@ -95,8 +98,8 @@ function findReadOnlyReason(
 }
 
 /**
- * An entry point can change the directory, and the user may have mounted a volume at the working directory of the
- * image.
+ * Whether the trainer's working directory may be in a writable volume. An entry point can change the directory, and the
+ * user may have mounted a volume at the working directory of the image.
  */
 function mayWorkInVolume({ args, shared, volumes }: TrainingRequest, mounts: k8s.VolumeMount[]): boolean {
   const atDefaultPaths = [...volumes, ...shared.filter(({ pathIsChosen }) => !pathIsChosen)];

@@ -14,9 +14,9 @@ class OutputStore implements IStore {
   ) {}
 
   public toRequest(): StoreRequest {
-    const { store, madeClaim } = this.output.location;
+    const { store, newClaimName } = this.output.location;
     if (!store.volume) return store;
-    const { claimName = madeClaim, access, mountAt } = store.volume;
+    const { claimName = newClaimName, access, mountAt } = store.volume;
     return { volume: { claimName, access, mountAt } };
   }
 }

@@ -55,14 +55,14 @@ const ACCOUNT_VARIABLES = { HOME: '/tmp', USER: 'trainer' };
 interface RequestContext {
   readonly path: string;
   /** The job's name without its run. */
-  readonly id: string;
+  readonly workName: string;
   readonly name: string;
   readonly namespaceName: string;
   readonly site: SitePlan;
   readonly mechanism: Renderer;
   readonly queue?: QueuePlan;
   /** The checkpoints of the job that it waits for. */
-  readonly earlier?: RunFolder;
+  readonly earlierCheckpoints?: RunFolder;
 }
 
 function resolveCheckpoints(path: string, { checkpoints }: TrainingJobProps): CheckpointRequest | undefined {
@@ -71,42 +71,49 @@ function resolveCheckpoints(path: string, { checkpoints }: TrainingJobProps): Ch
   return checkpoints && checkInstance(path, 'checkpoints', checkpoints, '_toRequest', example)._toRequest();
 }
 
-/** Returns the location of a run's checkpoints, if it has any. `id`: the job's name without its run. */
-export function runCheckpointFolder(path: string, id: string, props: TrainingJobProps): RunFolder | undefined {
+/** Returns the location of a run's checkpoints, if it has any. `workName`: the job's name without its run. */
+export function runCheckpointFolder(path: string, workName: string, props: TrainingJobProps): RunFolder | undefined {
   const checkpoints = resolveCheckpoints(path, props);
   return (
     checkpoints && {
-      location: storeLocation('checkpoints', checkpoints.store, '/checkpoints', false, `${id}-checkpoints`),
-      folder: `${id}/${props.run}`,
+      location: storeLocation('checkpoints', checkpoints.store, '/checkpoints', false, `${workName}-checkpoints`),
+      folder: `${workName}/${props.run}`,
     }
   );
 }
 
-/** Returns the location of a run's output, if it has any. `id`: the job's name without its run. */
-export function runOutputFolder(path: string, id: string, { output, run }: TrainingJobProps): RunFolder | undefined {
+/** Returns the location of a run's output, if it has any. `workName`: the job's name without its run. */
+export function runOutputFolder(
+  path: string,
+  workName: string,
+  { output, run }: TrainingJobProps,
+): RunFolder | undefined {
   if (output === undefined) return undefined;
   const store = checkInstance(path, 'output', output, 'toRequest', "SharedVolume.existing('results')").toRequest();
-  return { location: storeLocation('output', store, '/output', false, `${id}-output`), folder: `${id}/${run}` };
+  return {
+    location: storeLocation('output', store, '/output', false, `${workName}-output`),
+    folder: `${workName}/${run}`,
+  };
 }
 
 /** Returns the validated declaration with all defaults filled in. */
 export function resolveTrainingRequest(
-  { path, id, name, namespaceName, site, mechanism, queue, earlier }: RequestContext,
+  { path, workName, name, namespaceName, site, mechanism, queue, earlierCheckpoints }: RequestContext,
   props: TrainingJobProps,
 ): TrainingRequest {
   const checkpoints = resolveCheckpoints(path, props);
-  const runCheckpoints = runCheckpointFolder(path, id, props);
-  const output = runOutputFolder(path, id, props);
+  const runCheckpoints = runCheckpointFolder(path, workName, props);
+  const output = runOutputFolder(path, workName, props);
   const dataLocations = resolveDataSets(path, props.data).map((set) => dataLocation(path, set));
   checkMountedOnce(path, dataLocations);
-  const cache = props.cache && cacheLocation(path, id, props.cache);
+  const cache = props.cache && cacheLocation(path, workName, props.cache);
   const ownLocations = [
     ...(runCheckpoints ? [runCheckpoints.location] : []),
     ...dataLocations,
     ...(cache ? [cache] : []),
     ...(output ? [output.location] : []),
   ];
-  const earlierLocation = earlier && earlierCheckpointsLocation(earlier, ownLocations);
+  const earlierLocation = earlierCheckpoints && earlierCheckpointsLocation(earlierCheckpoints, ownLocations);
   const storeAccess = storeAccessFields(
     path,
     site,
@@ -154,7 +161,7 @@ export function resolveTrainingRequest(
       ...ACCOUNT_VARIABLES,
       PYTHONUNBUFFERED: '1',
       ...(cache && { XDG_CACHE_HOME: folderOrUrl(cache) }),
-      ...(earlierLocation && { AFTER_CHECKPOINT_DIR: `${folderOrUrl(earlierLocation)}/${earlier!.folder}` }),
+      ...(earlierLocation && { AFTER_CHECKPOINT_DIR: `${folderOrUrl(earlierLocation)}/${earlierCheckpoints!.folder}` }),
       ...(runCheckpoints && {
         CHECKPOINT_DIR: `${folderOrUrl(runCheckpoints.location)}/${runCheckpoints.folder}${perStartSuffix}`,
         CHECKPOINT_EVERY_SECONDS: String(checkpoints!.everySeconds),
@@ -170,8 +177,8 @@ export function resolveTrainingRequest(
     identity: storeAccess.identity,
     stores: storeAccess.stores,
     interruptible: spot,
-    pods: mergePodOptions(site, props, [props.accelerators?._nodePlacement(path, site) ?? {}, ...spotPlacement]),
-    podsWithoutDevices: mergePodOptions(site, props, spotPlacement),
+    pods: workerPodOptions(site, props, [props.accelerators?._nodePlacement(path, site) ?? {}, ...spotPlacement]),
+    podsWithoutDevices: workerPodOptions(site, props, spotPlacement),
     farewell: shutdownPlan(checkpoints),
     startSeconds: checkWholeSeconds(path, 'startDeadline', startDeadline, 'Duration.hours(1)'),
     temporaryBytes: resolveTmpBytes(path, site, props, resources.diskBytes),
@@ -251,9 +258,9 @@ function storeLocation(
   store: StoreLocation['store'],
   defaultMount: string,
   readOnly: boolean,
-  madeClaim: string,
+  newClaimName: string,
 ): StoreLocation {
-  return { name, store, mount: store.volume?.mountAt ?? defaultMount, readOnly, madeClaim };
+  return { name, store, mount: store.volume?.mountAt ?? defaultMount, readOnly, newClaimName };
 }
 
 function resolveDataSets(path: string, data: DataSet[] = []): DataSet[] {
@@ -306,7 +313,7 @@ function checkMountedOnce(path: string, dataLocations: StoreLocation[]): void {
     path,
     what: 'data',
     problem: hasMountAt
-      ? `two entries have the name ${duplicate.madeClaim}`
+      ? `two entries have the name ${duplicate.newClaimName}`
       : `two entries would be mounted at ${duplicate.mount}`,
     change: 'give one of them another name',
   });
@@ -330,7 +337,7 @@ function dataVariable(path: string, { name, folder }: DataSet, location: StoreLo
 }
 
 /** Returns the mounted volume for caches. */
-function cacheLocation(path: string, id: string, store: IStore): StoreLocation {
+function cacheLocation(path: string, workName: string, store: IStore): StoreLocation {
   const declared = checkInstance(path, 'cache', store, 'toRequest', "SharedVolume.existing('cache')").toRequest();
   if (!declared.volume) {
     refuse({
@@ -341,11 +348,11 @@ function cacheLocation(path: string, id: string, store: IStore): StoreLocation {
       change: "write cache: SharedVolume.existing('cache')",
     });
   }
-  return storeLocation('cache', declared, '/cache', false, `${id}-cache`);
+  return storeLocation('cache', declared, '/cache', false, `${workName}-cache`);
 }
 
 /** Returns the user's additions to the pods, and those that the nodes need. */
-function mergePodOptions(
+function workerPodOptions(
   site: SitePlan,
   { pods = {}, environment, spot }: TrainingJobProps,
   added: PodPlan[],

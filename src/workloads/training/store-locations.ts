@@ -33,7 +33,7 @@ export interface StoreLocation {
   readonly mount: string;
   readonly readOnly: boolean;
   /** The name of the claim, if the library creates it. */
-  readonly madeClaim: string;
+  readonly newClaimName: string;
 }
 
 /** Returns the folder in the pods, or the address in the object store. */
@@ -42,8 +42,8 @@ export function folderOrUrl({ store: { objects }, mount }: StoreLocation): strin
 }
 
 /**
- * The AWS SDKs read one file with CAs. It replaces the public ones, which they don't need, because all stores have the
- * same endpoint.
+ * Returns `AWS_CA_BUNDLE` for the private CA of the stores, and refuses different CAs, because the AWS SDKs read one
+ * file. That file replaces the public CAs, which are not needed because all stores have the same endpoint.
  */
 function caVariables(path: string, mounts: SecretMountPlan[]): Record<string, string> {
   const [first, ...others] = mounts;
@@ -67,11 +67,11 @@ export function storeAccessFields(path: string, site: SitePlan, locations: Store
     location.store.volume ? [{ ...location, volume: location.store.volume }] : [],
   );
   const shared = sharedVolumePlans(
-    mounted.map((location) => ({ ...location, claim: location.volume.claimName ?? location.madeClaim })),
+    mounted.map((location) => ({ ...location, claim: location.volume.claimName ?? location.newClaimName })),
     ({ name }) => name,
   );
-  const claims = mounted.map(({ volume: { claimName, mountAt: _, ...volume }, madeClaim }): ClaimPlan => ({
-    name: claimName ?? madeClaim,
+  const claims = mounted.map(({ volume: { claimName, mountAt: _, ...volume }, newClaimName }): ClaimPlan => ({
+    name: claimName ?? newClaimName,
     ...volume,
   }));
   // One store can create the PVC that another one refers to.

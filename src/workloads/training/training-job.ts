@@ -92,13 +92,13 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     }
     const context = {
       path,
-      id: name,
+      workName: name,
       name: this.jobName,
       namespaceName: this.namespaceName,
       site,
       mechanism,
       queue,
-      earlier: earlier?.checkpoints,
+      earlierCheckpoints: earlier?.checkpoints,
     };
     const changes = props.checkpoints ? RULE_REMEDIES : REMEDIES_WITHOUT_CHECKPOINTS;
     const request = resolveTrainingRequest(context, props);
@@ -200,15 +200,18 @@ const REMEDIES_WITHOUT_CHECKPOINTS: Record<string, string> = {
   [Rule.CHECKPOINT_INTERRUPTIBLE.id]: 'declare checkpoints, or write spot: false',
 };
 
-/** Several runs of a job can exist at the same time, because each has a different name. */
+/**
+ * Returns the texts for errors about colliding object names, and marks the objects that runs share. Several runs of a
+ * job can exist at the same time, because each has a different name.
+ */
 function trainingNaming(job: string, run: string): Naming {
   return {
     prop: `jobName '${job}' and run '${run}'`,
     change: 'give one of them another run, or another jobName',
     shared: {
-      work: job,
-      claim: (name) => `Checkpoints.claim('${name}', { ... })`,
-      identity: 'use the same cloud identity for the stores of both, or give one of them another jobName',
+      workName: job,
+      existingClaimCode: (name) => `Checkpoints.claim('${name}', { ... })`,
+      identityRemedy: 'use the same cloud identity for the stores of both, or give one of them another jobName',
     },
   };
 }

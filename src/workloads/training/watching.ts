@@ -30,15 +30,15 @@ type Alert = Omit<AlertPlan, 'severity' | 'runbook'>;
 /** The queries for the series of one job. */
 interface JobQueries {
   /** The utilization of each pod's least busy GPU in percent. Undefined without NVIDIA GPUs. */
-  readonly utilization?: string;
+  readonly gpuUtilization?: string;
   /**
    * The aggregation of the trainer's gauges: the processes of a gang report the same values, the trials of a sweep
    * don't.
    */
-  readonly max: string;
+  readonly aggregation: string;
   gauge(name: string): string;
   /** The number of pods in a phase. */
-  pods(phase: string): string;
+  podCount(phase: string): string;
   /** For each pod, whether it is in a phase. */
   inPhase(phase: string): string;
 }
@@ -105,14 +105,14 @@ function jobQueries({ name, namespaceName, components: [component] }: WorkloadPl
   return {
     inPhase,
     gauge: (gauge) => `training_${gauge}{${labels()}}`,
-    pods: (phase) => `sum(${inPhase(phase)})`,
-    utilization:
+    podCount: (phase) => `sum(${inPhase(phase)})`,
+    gpuUtilization:
       component.resources.devices?.[NVIDIA_GPU_RESOURCE] === undefined ? undefined : `min by (pod) (${gpus})`,
-    max: component.sweep ? 'max by (pod) ' : 'max',
+    aggregation: component.sweep ? 'max by (pod) ' : 'max',
   };
 }
 
-function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: JobQueries): Alert[] {
+function alerts(plan: WorkloadPlan, { gauge, podCount, inPhase, gpuUtilization, aggregation }: JobQueries): Alert[] {
   const {
     components: [{ sweep, replicas, ranks, farewell }],
     groups: [group],
@@ -120,7 +120,7 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
   const checkpointSeconds = group?.progress?.everySeconds;
   const minPods = sweep ? 1 : (ranks?.elastic?.fewest ?? replicas);
   // The second part ends the alert with the pod. The range is longer than two scrapes.
-  const unchanged = (name: string) => `${max}(changes(${gauge(name)}[150s]) and ${gauge(name)}) == 0`;
+  const unchanged = (name: string) => `${aggregation}(changes(${gauge(name)}[150s]) and ${gauge(name)}) == 0`;
   const podSuffix = sweep ? ' in {{ $labels.pod }}' : '';
   const staleSeconds = Math.max(10 * MINUTE, 2 * (checkpointSeconds ?? 0) + (farewell?.stopSeconds ?? 0));
   return [
@@ -136,7 +136,7 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
       rule: Rule.AVAILABILITY_PAUSE.id,
       expression: sweep
         ? `${inPhase('Running')} == 1 unless on (pod) ${gauge('step')}`
-        : `${pods('Running')} >= ${minPods} unless count(${gauge('step')})`,
+        : `${podCount('Running')} >= ${minPods} unless count(${gauge('step')})`,
       forSeconds: HALF_AN_HOUR,
       summary: sweep
         ? '{{ $labels.pod }} runs, but does not report training_step'
@@ -145,7 +145,7 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
     {
       name: 'TrainingNotStarting',
       rule: Rule.AVAILABILITY_PAUSE.id,
-      expression: `${pods('Pending')} > 0 and ${pods('Running')} == 0`,
+      expression: `${podCount('Pending')} > 0 and ${podCount('Running')} == 0`,
       forSeconds: HOUR,
       summary: 'pods have been pending for an hour, and none runs',
     },
@@ -157,7 +157,7 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
             name: 'TrainingCheckpointStale',
             rule: Rule.CHECKPOINT_DURABLE.id,
             // a trainer that has not begun has no work to save
-            expression: `${unchanged('checkpoint_step')} and ${max}(${gauge('step')}) > ${max}(${gauge('checkpoint_step')})`,
+            expression: `${unchanged('checkpoint_step')} and ${aggregation}(${gauge('step')}) > ${aggregation}(${gauge('checkpoint_step')})`,
             forSeconds: staleSeconds,
             summary: `no checkpoint in ${staleSeconds} s${podSuffix}, expected one every ${checkpointSeconds} s`,
           },
@@ -168,18 +168,18 @@ function alerts(plan: WorkloadPlan, { gauge, pods, inPhase, utilization, max }: 
           {
             name: 'TrainingGangIncomplete',
             rule: Rule.GANG_ALL_OR_NOTHING.id,
-            expression: `0 < ${pods('Running')} < ${minPods} and ${pods('Pending')} > 0`,
+            expression: `0 < ${podCount('Running')} < ${minPods} and ${podCount('Pending')} > 0`,
             forSeconds: MAX_NODE_START_SECONDS,
             summary: `{{ $value }} of ${minPods} pods run, and hold their nodes while the others are pending`,
           },
         ]),
-    ...(utilization === undefined
+    ...(gpuUtilization === undefined
       ? []
       : [
           {
             name: 'TrainingAcceleratorsIdle',
             rule: Rule.AVAILABILITY_PAUSE.id,
-            expression: `${utilization} < ${IDLE_PERCENT}`,
+            expression: `${gpuUtilization} < ${IDLE_PERCENT}`,
             forSeconds: HALF_AN_HOUR,
             summary: `a GPU of {{ $labels.pod }} was less than ${IDLE_PERCENT}% busy for 30 minutes`,
           },
@@ -201,7 +201,7 @@ function failureAlerts({ name, namespaceName, components: [{ name: component, fi
   ];
 }
 
-function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: JobQueries): PanelPlan[] {
+function panels(plan: WorkloadPlan, { gauge, podCount, gpuUtilization, aggregation }: JobQueries): PanelPlan[] {
   const legend = plan.components[0].sweep ? '{{pod}}' : plan.name;
   const panel = (
     kind: PanelKind,
@@ -213,13 +213,13 @@ function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: JobQuerie
   ): PanelPlan => ({ kind, title, description, unit, queries: [{ expression, legend: queryLegend }] });
   const { STAT, TIME_SERIES } = PanelKind;
   return [
-    panel(STAT, 'Running pods', 'The pods that hold their resources.', pods('Running'), 'short', 'running'),
-    panel(STAT, 'Pending pods', 'The pods that wait for a node or an image.', pods('Pending'), 'short', 'pending'),
+    panel(STAT, 'Running pods', 'The pods that hold their resources.', podCount('Running'), 'short', 'running'),
+    panel(STAT, 'Pending pods', 'The pods that wait for a node or an image.', podCount('Pending'), 'short', 'pending'),
     panel(
       STAT,
       'Steps without a checkpoint',
       `The steps that a failure would repeat; ${describeLostNodeCost(plan)}.`,
-      `max(${max}(${gauge('step')}) - ${max}(${gauge('checkpoint_step')}))`,
+      `max(${aggregation}(${gauge('step')}) - ${aggregation}(${gauge('checkpoint_step')}))`,
       'short',
       'steps',
     ),
@@ -228,16 +228,25 @@ function panels(plan: WorkloadPlan, { gauge, pods, utilization, max }: JobQuerie
       TIME_SERIES,
       'Step',
       'The completed steps. After a failure, they continue from the last checkpoint.',
-      `${max}(${gauge('step')})`,
+      `${aggregation}(${gauge('step')})`,
     ),
     panel(
       TIME_SERIES,
       'Steps per second',
       'The speed over five minutes.',
-      `${max}(clamp_min(deriv(${gauge('step')}[5m]), 0))`,
+      `${aggregation}(clamp_min(deriv(${gauge('step')}[5m]), 0))`,
     ),
-    ...(utilization === undefined
+    ...(gpuUtilization === undefined
       ? []
-      : [panel(TIME_SERIES, 'GPU utilization', 'The least busy GPU of each pod.', utilization, 'percent', '{{pod}}')]),
+      : [
+          panel(
+            TIME_SERIES,
+            'GPU utilization',
+            'The least busy GPU of each pod.',
+            gpuUtilization,
+            'percent',
+            '{{pod}}',
+          ),
+        ]),
   ];
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { changesMarkdown } from '../../../build/changes-md';
-import { RULES } from '../../../src/cli/check/rules';
+import { CHANGE_RULES } from '../../../src/cli/check/rules';
 
 const COMMITTED = readFileSync(join(__dirname, '../../../docs/commands/check.md'), 'utf8');
 
@@ -10,5 +10,5 @@ test('docs/commands/check.md is up to date (npm run generate updates it)', () =>
 });
 
 test('every rule has one line with an anchor', () => {
-  for (const { id } of RULES) expect(COMMITTED.split(`<a id="${id.replace('/', '-')}"></a>`)).toHaveLength(2);
+  for (const { id } of CHANGE_RULES) expect(COMMITTED.split(`<a id="${id.replace('/', '-')}"></a>`)).toHaveLength(2);
 });

@@ -1,10 +1,17 @@
 import { Case } from './cases';
-import { addDeployed, declareOwner, Owner, Release } from '../../../src/cli/repository/delivery/owner';
+import { addDeployed, declareOwner, Owner, ChartRelease } from '../../../src/cli/repository/delivery/owner';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { database, helmRelease, kustomization } from '../repository/owners';
 
-function ownerFor(object: KubeObject, controller: Owner['controller'], charts: Release[] = []): Owner {
-  const owner = { object, controller, objects: [], folders: [], charts, isFollowed: charts.length === 0 };
+function ownerFor(object: KubeObject, controller: Owner['controller'], charts: ChartRelease[] = []): Owner {
+  const owner = {
+    object,
+    controller,
+    deployedObjects: [],
+    folders: [],
+    unrenderedReleases: charts,
+    isFullyRendered: charts.length === 0,
+  };
   declareOwner(object, owner);
   return owner;
 }
@@ -12,7 +19,7 @@ function ownerFor(object: KubeObject, controller: Owner['controller'], charts: R
 function deployed(name: string, spec: object = {}): KubeObject[] {
   const owner = ownerFor(kustomization(name, 'db', spec), 'Flux');
   addDeployed(owner, database());
-  return [owner.object, ...owner.objects];
+  return [owner.object, ...owner.deployedObjects];
 }
 
 function remote(chart: string, values: object = {}, spec: object = {}): KubeObject[] {

@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from 'fs';
 import { join } from 'path';
 import { CASES } from './all-cases';
 import { compareManifests } from '../../../src/cli/check/compare';
-import { RULES } from '../../../src/cli/check/rules';
+import { CHANGE_RULES } from '../../../src/cli/check/rules';
 
 const FOLDER = join(__dirname, '../../../src/cli/check/rules');
 const fileOf = (id: string) => `${id.replace('change/', '')}.ts`;
 
-describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) => {
+describe.each(CHANGE_RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) => {
   test.each(CASES[id].map((c) => [c.when, c] as const))('%s', (_, { before, after, finds = [], says = [] }) => {
     const found = compareManifests(before, after).filter((finding) => finding.rule === id);
     expect(found.map(({ path }) => path)).toEqual(finds);
@@ -32,8 +32,8 @@ describe.each(RULES.map((rule) => [rule.id, rule] as const))('%s', (id, rule) =>
 
 test('every file in the folder is a rule', () => {
   const files = readdirSync(FOLDER).filter((file) => !['index.ts', 'rule-definition.ts'].includes(file));
-  expect(files.sort()).toEqual(RULES.map(({ id }) => fileOf(id)).sort());
-  expect(Object.keys(CASES).sort()).toEqual(RULES.map(({ id }) => id).sort());
+  expect(files.sort()).toEqual(CHANGE_RULES.map(({ id }) => fileOf(id)).sort());
+  expect(Object.keys(CASES).sort()).toEqual(CHANGE_RULES.map(({ id }) => id).sort());
 });
 
 test('no rule depends on the name of a system', () => {

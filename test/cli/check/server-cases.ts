@@ -33,8 +33,8 @@ const REPLICATED = { replicas: 3, ...EMPTY };
 const cnpg = (tag: string) =>
   resource('postgresql.cnpg.io/v1/Cluster', 'db', { imageName: `ghcr.io/cloudnative-pg/postgresql:${tag}` });
 
-const file = (content: string) =>
-  skippedFileObject('Chart.yaml', { content, reason: 'not rendered', next: 'install helm' }, 'likely');
+const file = (contentHash: string) =>
+  skippedFileObject('Chart.yaml', { contentHash, reason: 'not rendered', nextStep: 'install helm' }, 'likely');
 const fromFile = db('mysql:8.4', { config: 'files' });
 const fromMount = db('postgres:17', {
   env: { POSTGRES_PASSWORD_FILE: '/secret/password' },

@@ -67,7 +67,7 @@ export class FakeCluster implements Host {
   };
 
   public now = () => this.time;
-  public report = (text: string) => void (this.progress += text);
+  public showProgress = (text: string) => void (this.progress += text);
   public sleep = async (milliseconds: number) => {
     this.time += milliseconds;
     this.afterPause();

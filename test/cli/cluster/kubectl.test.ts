@@ -11,9 +11,9 @@ beforeEach(() => void (folders = new Folders()));
 afterEach(() => folders.remove());
 
 /** Runs a script as the only kubectl. */
-function call(script: string, seconds: number = 30) {
+function call(script: string, timeoutSeconds: number = 30) {
   chmodSync(folders.write('kubectl', `#!/bin/sh\nPATH=/usr/bin:/bin\n${script}\n`), 0o755);
-  return kubectlRunner({ PATH: folders.home })({ args: ['get', 'two words'], seconds, input: 'input' });
+  return kubectlRunner({ PATH: folders.home })({ args: ['get', 'two words'], timeoutSeconds, input: 'input' });
 }
 
 test('kubectl gets its arguments and its input, and may print much', async () => {
@@ -75,7 +75,7 @@ test("an older kubectl gets the path of the server's address", async () => {
     if (args.includes('config')) return { value: 'test\n\nhttps://proxy.example.com/k8s/clusters/c-1' };
     return { value: args.at(-1)!.startsWith('/k8s/clusters/c-1/') ? '{"groups":[]}' : '<html>' };
   }, {});
-  expect([await kubectl.readApiGroups(), kubectl.namespace]).toEqual([{ groups: [] }, 'default']);
+  expect([await kubectl.readApiGroups(), kubectl.defaultNamespace]).toEqual([{ groups: [] }, 'default']);
 });
 
 test('a printed command quotes what a shell would interpret', () => {

@@ -2,7 +2,7 @@ import { OPERATOR_CATALOGUE } from '../../../src/catalogue/operators';
 import { resolveCostOptions } from '../../../src/cli/cost/options';
 import { parseAnswer } from '../../../src/cli/decide/answers';
 import { QUESTIONS } from '../../../src/cli/decide/questions';
-import { SYSTEMS } from '../../../src/cli/decide/systems';
+import { SYSTEM_PROFILES } from '../../../src/cli/decide/systems';
 import { parseArguments } from '../../../src/cli/survives/arguments';
 import { parseArguments as parseRelease } from '../../../src/cli/vendor/arguments';
 
@@ -48,7 +48,7 @@ test.each([
   ['recoveryPoint', '5', 'Write recoveryPoint=5m'],
   ['survives', 'nodes', 'Write survives=node'],
 ] as const)('the hint for the answer %s=%s is no default', (name, text, hint) => {
-  expect(() => parseAnswer('--set', SYSTEMS[0], name, text)).toThrow(hint);
+  expect(() => parseAnswer('--set', SYSTEM_PROFILES[0], name, text)).toThrow(hint);
 });
 
 test('a release may be written like its Git tag', () => {

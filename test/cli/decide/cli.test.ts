@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, writeFileSync } from 'fs';
 import { decide, decisions, ids, inEmptyFolder } from './command';
 import { USAGE } from '../../../src/cli/decide/arguments';
 import { QUESTION_NAMES } from '../../../src/cli/decide/questions';
-import { SYSTEMS, UNSUPPORTED_SYSTEMS } from '../../../src/cli/decide/systems';
+import { SYSTEM_PROFILES, UNSUPPORTED_SYSTEMS } from '../../../src/cli/decide/systems';
 
 inEmptyFolder();
 
@@ -13,7 +13,7 @@ test('a system is answered at once, with its reasons, flips, remaining risks and
   expect(readdirSync('.')).toEqual([]);
 });
 
-test.each(SYSTEMS.map(({ id }) => id))('the assumed answers of %s can be pasted into --set', (system) => {
+test.each(SYSTEM_PROFILES.map(({ id }) => id))('the assumed answers of %s can be pasted into --set', (system) => {
   const { out } = decide(system);
   const assumed = out
     .split(/^Assumed facts.*/m)[1]
@@ -156,7 +156,7 @@ test('--json has the documented fields', () => {
 
 test('--help names every system and every answer', () => {
   expect(decide('kafka', '--help')).toEqual({ exitCode: 0, out: USAGE, err: '' });
-  for (const word of [...SYSTEMS.map(({ id }) => id), ...QUESTION_NAMES.map((name) => `${name}=`)]) {
+  for (const word of [...SYSTEM_PROFILES.map(({ id }) => id), ...QUESTION_NAMES.map((name) => `${name}=`)]) {
     expect(USAGE).toContain(word);
   }
 });

@@ -5,13 +5,13 @@ import { OPERATOR_CATALOGUE } from '../../../src/catalogue/operators';
 import { withDefaultAnswers } from '../../../src/cli/decide/answers';
 import { maturityGaps, maturityRisks } from '../../../src/cli/decide/maturity';
 import { requiredOperations } from '../../../src/cli/decide/needs';
-import { Project, STRIMZI, VOLCANO } from '../../../src/cli/decide/projects';
+import { Project, STRIMZI_PROJECT, VOLCANO_PROJECT } from '../../../src/cli/decide/projects';
 import { isService } from '../../../src/cli/decide/system';
-import { SYSTEMS } from '../../../src/cli/decide/systems';
+import { SYSTEM_PROFILES } from '../../../src/cli/decide/systems';
 import { DataRole } from '../../../src/core/props/decision';
 import { fragments } from '../../docs/fragments';
 
-const MECHANISMS = SYSTEMS.flatMap((system) =>
+const MECHANISMS = SYSTEM_PROFILES.flatMap((system) =>
   system.mechanisms(withDefaultAnswers(system, {})).map((mechanism) => ({ system, mechanism })),
 );
 
@@ -39,11 +39,13 @@ test('each system that can get a YES has a suite in docs/reference/proof.md', ()
     'jax': 'training-everyday',
     'single-process': 'training-everyday',
   };
-  expect(SYSTEMS.map(({ id }) => suites[id] ?? id).filter((suite) => !proof.includes(`\n## ${suite}\n`))).toEqual([]);
+  expect(
+    SYSTEM_PROFILES.map(({ id }) => suites[id] ?? id).filter((suite) => !proof.includes(`\n## ${suite}\n`)),
+  ).toEqual([]);
 });
 
 test('an operator that no test ran has that risk', () => {
-  expect([STRIMZI, VOLCANO].map((project) => maturityRisks(project).map(({ id }) => id))).toEqual([
+  expect([STRIMZI_PROJECT, VOLCANO_PROJECT].map((project) => maturityRisks(project).map(({ id }) => id))).toEqual([
     [],
     ['operator/not-run'],
   ]);
@@ -89,20 +91,20 @@ test('the facts about each operator describe the version and the API that the li
   const projects = MECHANISMS.flatMap(({ mechanism }) => mechanism.projects).filter(
     ({ partOf }) => partOf === undefined,
   );
-  for (const { id, version, api } of projects) {
-    const { proven, writtenAs } = OPERATOR_CATALOGUE.find(({ name }) => name === id)!;
-    expect(proven.at(-1)!.replace(/\.\d+$/, '')).toBe(version);
-    if (writtenAs) expect(Object.values(writtenAs)).toContain(api);
+  for (const { id, version, apiVersion } of projects) {
+    const { testedVersions, apiVersionByCrd } = OPERATOR_CATALOGUE.find(({ name }) => name === id)!;
+    expect(testedVersions.at(-1)!.replace(/\.\d+$/, '')).toBe(version);
+    if (apiVersionByCrd) expect(Object.values(apiVersionByCrd)).toContain(apiVersion);
   }
 });
 
 test.each<[string, Partial<Project>, string[]]>([
   ['a stable API with many authors and recent releases', {}, []],
-  ['an alpha API', { api: 'v1alpha1' }, ['operator/alpha-api']],
-  ['an alpha API with a deprecation policy', { api: 'v1alpha2', deprecationPolicy: true }, []],
+  ['an alpha API', { apiVersion: 'v1alpha1' }, ['operator/alpha-api']],
+  ['an alpha API with a deprecation policy', { apiVersion: 'v1alpha2', deprecationPolicy: true }, []],
   ['two authors with 79 % of the commits', { topTwoPercent: 79 }, []],
   ['two authors with 80 %', { topTwoPercent: 80 }, ['operator/single-maintainer']],
-  ['no release for years', { released: '2023-05-01' }, ['operator/no-recent-release']],
+  ['no release for years', { latestReleaseDate: '2023-05-01' }, ['operator/no-recent-release']],
   [
     'a confirmed report of lost data',
     { lossReports: [{ text: 'a restart empties it', source: 'https://example.com', confirmed: true }] },
@@ -114,7 +116,7 @@ test.each<[string, Partial<Project>, string[]]>([
     [],
   ],
 ])('the floor of maturity: %s', (_, facts, gaps) => {
-  expect(maturityGaps({ ...STRIMZI, ...facts }).map(({ id, acceptedBy }) => [id, acceptedBy])).toEqual(
+  expect(maturityGaps({ ...STRIMZI_PROJECT, ...facts }).map(({ id, acceptedBy }) => [id, acceptedBy])).toEqual(
     gaps.map((id) => [id, [id]]),
   );
 });

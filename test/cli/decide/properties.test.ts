@@ -3,8 +3,8 @@ import { findContradiction, GivenAnswers, withDefaultAnswers } from '../../../sr
 import { decide } from '../../../src/cli/decide/decision';
 import { CHECKED_ON } from '../../../src/cli/decide/projects';
 import { formatAnswer, QuestionName, questionsOf, SKILLS } from '../../../src/cli/decide/questions';
-import { System } from '../../../src/cli/decide/system';
-import { SYSTEMS } from '../../../src/cli/decide/systems';
+import { SystemProfile } from '../../../src/cli/decide/system';
+import { SYSTEM_PROFILES } from '../../../src/cli/decide/systems';
 import { DECISION_RISKS } from '../../../src/core/guarantees/decision-risks';
 import { Failure } from '../../../src/core/plan';
 import { DataRole, OnCall } from '../../../src/core/props/decision';
@@ -26,7 +26,7 @@ const GUARANTEES = {
 };
 
 /** A system with any subset of its answers. */
-const cases = fc.constantFrom(...SYSTEMS).chain((system) =>
+const cases = fc.constantFrom(...SYSTEM_PROFILES).chain((system) =>
   fc
     .record({
       data: fc.constantFrom(...GUARANTEES.data),
@@ -55,7 +55,8 @@ const cases = fc.constantFrom(...SYSTEMS).chain((system) =>
     ),
 );
 
-const isYes = (system: System, given: GivenAnswers) => decide({ system, given }, CHECKED_ON).chosen !== undefined;
+const isYes = (system: SystemProfile, given: GivenAnswers) =>
+  decide({ system, given }, CHECKED_ON).chosen !== undefined;
 
 test('a stronger guarantee never turns NO into YES', () => {
   let turnedToNo = 0;

@@ -3,7 +3,7 @@ import { decide, inEmptyFolder } from './command';
 import { withDefaultAnswers } from '../../../src/cli/decide/answers';
 import { requiredOperations } from '../../../src/cli/decide/needs';
 import { QUESTION_NAMES, questionsOf } from '../../../src/cli/decide/questions';
-import { SYSTEMS } from '../../../src/cli/decide/systems';
+import { SYSTEM_PROFILES } from '../../../src/cli/decide/systems';
 import { describeOperation, describeSeconds } from '../../../src/cli/decide/words';
 
 inEmptyFolder();
@@ -22,7 +22,7 @@ const FACTS = [
 ];
 
 /** Returns the output and the record for a system, with and without operators, and with one more fact. */
-function texts(system: (typeof SYSTEMS)[number], facts: readonly string[]): { out: string; record: string }[] {
+function texts(system: (typeof SYSTEM_PROFILES)[number], facts: readonly string[]): { out: string; record: string }[] {
   const relevant = facts.filter((fact) => questionsOf(system).some((name) => fact.startsWith(`${name}=`)));
   return ['yes', 'no'].flatMap((operators) =>
     relevant.flatMap((fact, i) => {
@@ -41,7 +41,7 @@ function texts(system: (typeof SYSTEMS)[number], facts: readonly string[]): { ou
   );
 }
 
-describe.each(SYSTEMS.map((system) => [system.id, system] as const))('%s', (_, system) => {
+describe.each(SYSTEM_PROFILES.map((system) => [system.id, system] as const))('%s', (_, system) => {
   test('the chosen option comes first, and the sentences have no setting and no abbreviated time', () => {
     const names = QUESTION_NAMES.filter((name) => /[A-Z]/.test(name));
     for (const { out, record } of texts(system, FACTS)) {

@@ -28,7 +28,7 @@ function declare(
 ) {
   const chart = new Chart(new App(), 'events');
   const made = new WorkloadCertificates(chart, 'certificates', {
-    workload: 'events',
+    workloadName: 'events',
     namespaceName: 'orders',
     certificates,
     plans,
@@ -199,7 +199,7 @@ describe('Certificates.secrets()', () => {
     const app = new App();
     const chart = new Chart(app, 'orders');
     const made = new WorkloadCertificates(chart, 'certificates', {
-      workload: 'events',
+      workloadName: 'events',
       namespaceName: 'orders',
       certificates: Certificates.secrets({ broker: 'a', shop: 'b', brokr: 'c' }),
       plans: [BROKER],
@@ -293,17 +293,17 @@ describe('a subject', () => {
 
   test("a workload name that is too long for the root's common name is refused", () => {
     const chart = new Chart(new App(), 'events');
-    const workload = 'x'.repeat(62);
+    const workloadName = 'x'.repeat(62);
     expect(
       () =>
         new WorkloadCertificates(chart, 'certificates', {
-          workload,
+          workloadName,
           namespaceName: 'orders',
           certificates: Certificates.selfSigned(),
           plans: [ADMIN],
           labels: {},
         }),
-    ).toThrow(`events: common name of the root: got '${workload}-ca' (65 bytes)`);
+    ).toThrow(`events: common name of the root: got '${workloadName}-ca' (65 bytes)`);
   });
 });
 

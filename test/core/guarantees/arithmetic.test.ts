@@ -95,7 +95,7 @@ test('quorum/majority gives the same result as a simulation of every placement a
   );
 });
 
-test('copiesLost() is never less than the worst result of a simulation of every placement', () => {
+test('maxCopiesLost() is never less than the worst result of a simulation of every placement', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 2, max: 8 }),

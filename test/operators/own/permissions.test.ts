@@ -10,7 +10,7 @@ function rights(changes: Partial<ControllerAccess>, scope?: ResourceScope): stri
     resources,
     owns: [],
     watches: [],
-    finalizes: [],
+    finalizedKinds: [],
     emitsEvents: false,
     controllerNamespace: 'operators',
     ...changes,
@@ -28,7 +28,9 @@ test('a controller may read its custom resources and write their status', () => 
 });
 
 test('a controller that adds a finalizer may change the custom resource', () => {
-  expect(rights({ finalizes: ['Cache'] })[0]).toBe('cache.example.com/caches get,list,patch,update,watch everywhere');
+  expect(rights({ finalizedKinds: ['Cache'] })[0]).toBe(
+    'cache.example.com/caches get,list,patch,update,watch everywhere',
+  );
 });
 
 test('a controller may create, change and delete the kinds that it owns, and block the deletion of their owner', () => {
@@ -60,7 +62,7 @@ test('a controller that watches two namespaces has rights only in these, except 
 });
 
 test('leader election needs one Lease in the namespace of the controller', () => {
-  expect(rights({ lease: 'cache-operator' }).slice(2)).toEqual([
+  expect(rights({ leaseName: 'cache-operator' }).slice(2)).toEqual([
     'coordination.k8s.io/leases create locally',
     'coordination.k8s.io/leases(cache-operator) get,update locally',
   ]);
@@ -68,7 +70,7 @@ test('leader election needs one Lease in the namespace of the controller', () =>
 
 test('leader election needs Events in the namespace of the controller', () => {
   const events = (watchedNamespaces?: string[]) =>
-    rights({ lease: 'cache-operator', emitsEvents: true, watchedNamespaces }).filter((each) =>
+    rights({ leaseName: 'cache-operator', emitsEvents: true, watchedNamespaces }).filter((each) =>
       each.startsWith('/events'),
     );
   expect(events(['shop'])).toEqual(['/events create,patch shop+operators']);

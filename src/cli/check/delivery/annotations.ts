@@ -14,7 +14,10 @@ export function hasSyncOption(object: KubeObject | undefined, option: string): b
   return readAnnotationList(object, `${ARGO_CD_PREFIX}sync-options`).includes(option);
 }
 
-/** Flux reads labels as well as annotations, and their values in any case. */
+/**
+ * Whether the object has a Flux setting with this value. Flux reads labels as well as annotations, and ignores the case
+ * of their values.
+ */
 export function hasFluxSetting(object: KubeObject | undefined, setting: string, value: string): boolean {
   return [annotationOf(object, FLUX_PREFIX + setting), labelOf(object, FLUX_PREFIX + setting)].some(
     (one) => one?.toLowerCase() === value,

@@ -8,11 +8,11 @@ import { memoize } from '../diff/memoize';
 
 /*
  * Annotations by which Helm, Argo CD and Flux replace or keep an object. Sources:
- * Helm, Chart Hooks: https://helm.sh/docs/topics/charts_hooks/, and Tell Helm Not To Uninstall a Resource:
- * https://helm.sh/docs/howto/charts_tips_and_tricks/
- * Argo CD, Sync Options: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/, and Helm Hooks:
- * https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
- * Flux, Kustomization, Prune and Force: https://fluxcd.io/flux/components/kustomize/kustomizations/
+ * - Helm, Chart Hooks: https://helm.sh/docs/topics/charts_hooks/
+ * - Helm, Tell Helm Not To Uninstall a Resource: https://helm.sh/docs/howto/charts_tips_and_tricks/
+ * - Argo CD, Sync Options: https://argo-cd.readthedocs.io/en/stable/user-guide/sync-options/
+ * - Argo CD, Helm Hooks: https://argo-cd.readthedocs.io/en/stable/user-guide/helm/
+ * - Flux, Kustomization, Prune and Force: https://fluxcd.io/flux/components/kustomize/kustomizations/
  */
 
 /** Whether a controller applies the object, or may do so because the object has no known owner. */
@@ -63,7 +63,10 @@ export function isIgnoredHook(object: KubeObject): boolean {
   return isHook && ownerOf(object)?.controller === 'Flux';
 }
 
-/** Both tools delete a hook before they create it again, unless it has another policy. */
+/**
+ * Describes when the tool deletes a hook, or returns undefined if the object is no hook or stays. Helm and Argo CD
+ * delete a hook before they create it again, unless it has another delete policy.
+ */
 function describeHookDeletion(
   object: KubeObject,
   tool: string,

@@ -19,7 +19,7 @@ import { groupByKeys } from '../diff/memoize';
 import { Side, Sides } from '../input/sides';
 
 export interface PruningOutcome {
-  /** `on request`: by a sync with pruning that a person starts. */
+  /** When the object is deleted. `on request`: by a sync with pruning that a person starts. */
   readonly deleted: 'automatically' | 'on request' | 'never';
   /** A sentence that names the tool and the deciding setting. */
   readonly reason: string;
@@ -83,14 +83,14 @@ function isDroppedByParent(owner: Owner, next: Owner, { before: previousSide, af
 }
 
 export function relativeSourceFile(object: KubeObject, side: Side): string {
-  return side.relative(originsOf(object)[0].file.name);
+  return side.relativePath(originsOf(object)[0].file.name);
 }
 
-function losesFiles({ folders, objects }: Owner, previousSide: Side, nextSide: Side): boolean {
+function losesFiles({ folders, deployedObjects }: Owner, previousSide: Side, nextSide: Side): boolean {
   const remains = (path: string) => existsSync(join(nextSide.input, path));
   return (
-    folders.some((folder) => remains(previousSide.relative(folder))) &&
-    !objects.every((one) => remains(relativeSourceFile(one, previousSide)))
+    folders.some((folder) => remains(previousSide.relativePath(folder))) &&
+    !deployedObjects.every((one) => remains(relativeSourceFile(one, previousSide)))
   );
 }
 
@@ -222,6 +222,7 @@ export function changesCluster(before: Owner, after: Owner): boolean {
 /** The path of the difference that stands for another owner, release or cluster. */
 export const DEPLOYED_BY = 'deployedBy';
 
+/** Returns a difference at `DEPLOYED_BY` if the object gets another owner, release or cluster. */
 export function ownerDifferences(before: KubeObject, after: KubeObject): Difference[] {
   const [previous, next] = [ownerOf(before), ownerOf(after)];
   if (!previous || !next) return [];

@@ -3,7 +3,7 @@
 import { suggestsData } from '../../../catalogue/data-names';
 import { at, isMap, unionOfKeys, asMap, isDeepEqual } from '../../../core/manifests/value';
 import { declaresData } from '../../model/signs/values';
-import { asOwner, Release } from '../../repository/delivery/owner';
+import { asOwner, ChartRelease } from '../../repository/delivery/owner';
 import { Difference } from '../diff/difference';
 import { Change } from '../diff/manifest-diff';
 import { Path } from '../diff/path';
@@ -12,7 +12,7 @@ import { Path } from '../diff/path';
 const TOOL_CHART_NAME =
   /operator|controller|driver|csi|provisioner|plugin|backup|restore|snapshot|velero|volsync|k8up|-crds?$/;
 
-export function isReleaseWithData({ chart, dependencies = [], values }: Release): boolean {
+export function isReleaseWithData({ chart, dependencies = [], values }: ChartRelease): boolean {
   const enabled = dependencies.filter((name) => at(values, name, 'enabled') !== false);
   const nameSuggestsData = [chart, ...enabled].some((name) => suggestsData(name) && !TOOL_CHART_NAME.test(name));
   return declaresData(values) || (nameSuggestsData && at(values, 'persistence', 'enabled') !== false);
@@ -28,7 +28,7 @@ export interface ChangedValue extends Difference {
  * values.
  */
 export function changedChartValues({ before, after }: Change, remaining: readonly Difference[]): ChangedValue[] {
-  if (!asOwner(before)?.charts.length || !asOwner(after)?.charts.length) return [];
+  if (!asOwner(before)?.unrenderedReleases.length || !asOwner(after)?.unrenderedReleases.length) return [];
   return remaining.flatMap((field) =>
     leafDifferences(field.was, field.is, field.path).flatMap((leaf) => {
       const start = leaf.path.findIndex((step) => ['values', 'valuesObject'].includes(step));

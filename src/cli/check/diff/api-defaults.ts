@@ -25,8 +25,8 @@ const ASSIGNED = new AssignedByCluster();
 const IGNORED = new Ignored();
 
 /**
- * Field paths. `*` matches any step, and names with dots are in brackets. If a default is `{}`, the defaults of the
- * fields below it apply as well.
+ * Default values by field path. `*` matches any step, and names with dots are in brackets. If a default is `{}`, the
+ * defaults of the fields below it apply as well.
  */
 type Defaults = Record<string, unknown>;
 
@@ -34,7 +34,7 @@ function withPathPrefix(prefix: string, defaults: Defaults): Defaults {
   return Object.fromEntries(Object.entries(defaults).map(([path, value]) => [`${prefix}.${path}`, value]));
 }
 
-/** An image without tag and digest has the tag `latest`. */
+/** Returns the default pull policy of an image. An image without tag and digest has the tag `latest`. */
 const pullPolicyForTag: DerivedDefault = ({ image, reference }) => {
   const [name, digest] = String(image ?? reference).split('@');
   const tag = /:([^/:]+)$/.exec(name)?.[1] ?? (digest === undefined ? 'latest' : '');
@@ -139,7 +139,7 @@ const MATCH_RESOURCES: Defaults = {
 const isExposedExternally = ({ type, externalIPs = [] }: Fields) =>
   type === 'NodePort' || type === 'LoadBalancer' || externalIPs.length > 0;
 
-/** An object without labels gets the labels of its pods. */
+/** Returns the default of a label: an object without labels gets those of its pod template. */
 const labelFromPodTemplate: DerivedDefault = (_, object, key) => {
   const hasNoLabels = Object.keys(asMap(at(object, 'metadata', 'labels'))).length === 0;
   return hasNoLabels ? at(object, 'spec', 'template', 'metadata', 'labels', key) : undefined;

@@ -54,7 +54,7 @@ const claimPrefixes = memoize(
     ),
 );
 
-/** The claims of a StatefulSet are named `<template>-<set>-<ordinal>`. */
+/** Whether a StatefulSet among the objects created the PVC. Such PVCs are named `<template>-<set>-<ordinal>`. */
 function isStatefulSetClaim(claim: KubeObject, objects: readonly KubeObject[]): boolean {
   const { name, namespace } = objectNameOf(claim);
   const prefix = /^(.*)-\d+$/.exec(name)?.[1];

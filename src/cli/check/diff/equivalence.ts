@@ -56,7 +56,7 @@ function areEquivalent(path: Path, before: FieldState, after: FieldState): boole
     .map(({ value }) => value);
   if (defaults.some((value) => value instanceof Ignored)) return true;
   const [present, absent] = before.value === undefined ? [after, before] : [before, after];
-  if (absent.value !== undefined) return areSetValuesEquivalent(path, before, after);
+  if (absent.value !== undefined) return arePresentValuesEquivalent(path, before, after);
   const isAssigned = defaults.some(
     (value) =>
       value instanceof AssignedByCluster && isFromCluster(present.object) && value.exceptValue !== present.value,
@@ -70,12 +70,12 @@ function areEquivalent(path: Path, before: FieldState, after: FieldState): boole
     if (defaultValue === undefined || defaultValue instanceof AssignedByCluster) return false;
     return (
       isDeepEqual(defaultValue, present.value) ||
-      areSetValuesEquivalent(path, { ...absent, value: defaultValue }, present)
+      arePresentValuesEquivalent(path, { ...absent, value: defaultValue }, present)
     );
   });
 }
 
-function areSetValuesEquivalent(path: Path, one: FieldState, other: FieldState): boolean {
+function arePresentValuesEquivalent(path: Path, one: FieldState, other: FieldState): boolean {
   if (!isMap(one.value) || !isMap(other.value)) {
     return isQuantityPath(path) && areEqualQuantities(one.value, other.value);
   }
@@ -104,8 +104,8 @@ function parentMap(object: KubeObject, path: Path): Fields {
 const STRING_MAP_KEYS = ['annotations', 'labels', 'limits', 'matchLabels', 'nodeSelector', 'requests'];
 
 /**
- * The API server omits empty lists, and empty maps of texts. Other empty objects, such as `emptyDir: {}`, have a
- * meaning.
+ * Whether the API server omits the value because it is an empty list or an empty map of strings. Other empty objects,
+ * such as `emptyDir: {}`, have a meaning.
  */
 function isOmittedAsEmpty(value: unknown, path: Path): boolean {
   return Array.isArray(value)

@@ -5,8 +5,8 @@ import { formatObjectName } from '../../../core/manifests/kube-object';
 import { throwUsageError } from '../../../core/manifests/read/usage-error';
 import { isMap, isDeepEqual } from '../../../core/manifests/value';
 import { readAcceptedFile } from '../../command/accepted-file';
-import { Finding } from '../compare';
-import { RULES } from '../rules';
+import { ChangeFinding } from '../compare';
+import { CHANGE_RULES } from '../rules';
 
 /**
  * The default file, in the working directory. Its name does not end like that of a YAML file, so kubectl and GitOps
@@ -69,7 +69,7 @@ function checkAcceptance(entry: unknown, place: string): Acceptance {
       );
     }
   }
-  if (!RULES.some(({ id }) => id === entry.rule)) {
+  if (!CHANGE_RULES.some(({ id }) => id === entry.rule)) {
     throwUsageError(place, 'rule', `'${entry.rule}'`, 'the id of a rule', 'copy the id from the finding');
   }
   return entry as unknown as Acceptance;
@@ -83,7 +83,10 @@ const EXAMPLE_VALUES: Record<string, string> = {
   folder: 'dist/prod',
 };
 
-export function acceptsFinding(entry: Acceptance, { object, rule, path, is, environments = [] }: Finding): boolean {
+export function acceptsFinding(
+  entry: Acceptance,
+  { object, rule, path, is, environments = [] }: ChangeFinding,
+): boolean {
   return (
     entry.object === formatObjectName(object) &&
     (entry.folder === undefined || environments.some((name) => `${name}${sep}`.startsWith(`${entry.folder}${sep}`))) &&

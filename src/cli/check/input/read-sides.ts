@@ -30,9 +30,9 @@ export function readSides({
     return readBothSides(previous, next, { charts }, (file) => file);
   }
   return inTemporaryFolder((folder) => {
-    const { path, untracked } = copyFromCommit(previous, next, folder);
+    const { path, findUntrackedReason } = copyFromCommit(previous, next, folder);
     try {
-      return readBothSides(path, next, { isRepository: true, excluded: untracked, charts }, (file) =>
+      return readBothSides(path, next, { isRepository: true, excluded: findUntrackedReason, charts }, (file) =>
         join(next, relative(path, file)),
       );
     } catch (error) {
@@ -43,6 +43,10 @@ export function readSides({
   });
 }
 
+/**
+ * Reads both inputs, and reads them again until both sides render the same kustomizations and charts and follow the
+ * same owners.
+ */
 function readBothSides(
   previous: string,
   next: string,
@@ -57,12 +61,17 @@ function readBothSides(
     const [included, omitted] = [wanted, unwanted].map(
       (names) => new Set(names.map((name) => dirname(join(input, name, '*')))),
     );
-    const repository = readRepository([input], { ...shared, ...options, wanted: included, unwanted: omitted });
+    const repository = readRepository([input], {
+      ...shared,
+      ...options,
+      alwaysRendered: included,
+      neverRendered: omitted,
+    });
     const isFolder = input !== '-' && tryStat(input)?.isDirectory();
     return {
       ...repository,
       input,
-      relative: (path) => (isFolder ? relative(input, path) : '*'),
+      relativePath: (path) => (isFolder ? relative(input, path) : '*'),
       displayPath: input === previous ? previousDisplayPath : (file) => file,
     };
   };
@@ -72,18 +81,18 @@ function readBothSides(
   const [wanted, unwanted] = [new Set<string>(), new Set<string>()];
   for (;;) {
     const [before, after] = sides.map(
-      (side) => new Map([...side.rendered].map(([name, isRendered]) => [side.relative(name), isRendered])),
+      (side) => new Map([...side.isRenderedByName].map(([name, isRendered]) => [side.relativePath(name), isRendered])),
     );
     const sizeBefore = wanted.size + unwanted.size + unfollowed.size;
-    for (const [key, gaps] of sides[0].gaps) {
-      if ((sides[1].gaps.get(key) ?? gaps) !== gaps) unfollowed.add(key);
+    for (const [key, gaps] of sides[0].unrenderedCounts) {
+      if ((sides[1].unrenderedCounts.get(key) ?? gaps) !== gaps) unfollowed.add(key);
     }
     for (const name of new Set([...before.keys(), ...after.keys()])) {
       if (before.get(name) !== after.get(name)) (before.has(name) && after.has(name) ? unwanted : wanted).add(name);
     }
     if (wanted.size + unwanted.size + unfollowed.size === sizeBefore) return { before: sides[0], after: sides[1] };
     sides = [previous, next].map((input, i) =>
-      sides[i].rendered.size + sides[i].gaps.size === 0
+      sides[i].isRenderedByName.size + sides[i].unrenderedCounts.size === 0
         ? sides[i]
         : readSide(input, options[i], [...wanted], [...unwanted]),
     );

@@ -2,9 +2,10 @@ import { Repository } from '../../repository/model';
 
 /** The manifests before or after the change. */
 export interface Side extends Repository {
+  /** The folder or file that was read, or `-` for standard input. */
   readonly input: string;
   /** Returns the path of a file or an environment below the input, which is the same on both sides. */
-  relative(path: string): string;
+  relativePath(path: string): string;
   /** Returns the path of a file for the output. Files of a commit have their path in the working tree. */
   displayPath(file: string): string;
 }

@@ -9,11 +9,11 @@ const FILE_TYPE = { apiVersion: 'cdk8s-data', kind: 'File' };
 /** Returns an object that stands for a skipped file, so that its changes are findings. `status` is not compared. */
 export function skippedFileObject(
   name: string,
-  { content, reason, next }: Pick<SkippedFile, 'content' | 'reason' | 'next'>,
+  { contentHash, reason, nextStep }: Pick<SkippedFile, 'contentHash' | 'reason' | 'nextStep'>,
   sign: DataSign,
 ): KubeObject {
-  const remedy = next === undefined ? undefined : formatProblemAndFix({ problem: reason, change: next });
-  return { ...FILE_TYPE, metadata: { name }, content, status: { remedy, sign } };
+  const remedy = nextStep === undefined ? undefined : formatProblemAndFix({ problem: reason, change: nextStep });
+  return { ...FILE_TYPE, metadata: { name }, content: contentHash, status: { remedy, sign } };
 }
 
 export function isSkippedFile({ apiVersion, kind }: ObjectName): boolean {

@@ -5,13 +5,17 @@ import { GithubAnnotation, formatGithubAnnotations } from '../../command/annotat
 import { formatShortList } from '../../command/lines';
 import { isSkippedFile } from '../input/skipped-files';
 import { ChangeClass, isFailingClass } from '../risk/change-class';
-import { ReportedFinding, Verdict } from '../verdict';
+import { ReportedFinding, CheckVerdict } from '../verdict';
 
 /**
  * Formats the verdict as annotations of GitHub Actions. Changes in place have none, nor do harmless changes without
  * data.
  */
-export function formatGithubReport(verdict: Verdict, strict: boolean, unlisted: ReadonlySet<ReportedFinding>): string {
+export function formatGithubReport(
+  verdict: CheckVerdict,
+  strict: boolean,
+  unlisted: ReadonlySet<ReportedFinding>,
+): string {
   const groups = groupFindings(
     verdict.findings.filter((finding) => !unlisted.has(finding) && touchesDataOrFails(finding)),
   )

@@ -1,12 +1,12 @@
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { Note } from '../../../core/manifests/read/manifests';
-import { Verdict } from '../verdict';
+import { CheckVerdict } from '../verdict';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT_VERSION = 1;
 
 /** Formats the verdict as JSON for programs. docs/commands/check.md describes the format. */
-export function formatJsonReport(verdict: Verdict, previous: string, next: string, notes: Note[]): string {
+export function formatJsonReport(verdict: CheckVerdict, previous: string, next: string, notes: Note[]): string {
   return `${stringifyJson(
     {
       format: FORMAT_VERSION,

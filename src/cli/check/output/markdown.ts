@@ -1,6 +1,6 @@
 import { FindingGroup, groupFindings, formatFindingLocation } from './finding-groups';
 import { formatClass, describeConclusion, formatClassCounts, formatDifference, acceptanceSuffix } from './summary';
-import { describeUnlisted } from './unlisted';
+import { describeUnlistedChanges } from './unlisted';
 import { formatCount } from '../../../core/guarantees/words';
 import { formatObjectName } from '../../../core/manifests/kube-object';
 import { Note } from '../../../core/manifests/read/manifests';
@@ -8,7 +8,7 @@ import { markdownCode, escapeMarkdown } from '../../command/markdown';
 import { Cell, markdownTable } from '../../command/table';
 import { isSkippedFile } from '../input/skipped-files';
 import { isFailingClass } from '../risk/change-class';
-import { ReportedFinding, Verdict } from '../verdict';
+import { ReportedFinding, CheckVerdict } from '../verdict';
 
 /** GitHub accepts at most 65,536 characters in a comment. */
 const MAX_ROWS = 30;
@@ -20,7 +20,7 @@ const MAX_FIELDS = 3;
  * nothing changes.
  */
 export function formatMarkdownReport(
-  verdict: Verdict,
+  verdict: CheckVerdict,
   folder: string,
   notes: Note[],
   unlisted: ReadonlySet<ReportedFinding> = new Set(),
@@ -37,7 +37,7 @@ export function formatMarkdownReport(
       ...(others.length > 0
         ? [`<details><summary>${formatClassCounts(others.flat())}</summary>`, findingsTable(others), '</details>']
         : []),
-      ...(unlisted.size > 0 ? [`${describeUnlisted([...unlisted])}; ${markdownCode('--all')} lists them.`] : []),
+      ...(unlisted.size > 0 ? [`${describeUnlistedChanges([...unlisted])}; ${markdownCode('--all')} lists them.`] : []),
       ...warnings.map(escapeMarkdown),
       ...(notes.length > 0
         ? [

@@ -3,7 +3,7 @@ import { formatCount } from '../../../core/guarantees/words';
 import { formatObjectName } from '../../../core/manifests/kube-object';
 import { PRESENT } from '../diff/change';
 import { classSeverity, CLASSES_BY_SEVERITY, isFailingClass } from '../risk/change-class';
-import { ReportedFinding, Verdict } from '../verdict';
+import { ReportedFinding, CheckVerdict } from '../verdict';
 
 const NOT_JUDGED = 'not judged';
 
@@ -41,12 +41,12 @@ export function formatClassCounts(findings: ReportedFinding[]): string {
 }
 
 /** Returns the sentence that says whether the changes can be applied, as far as that is known. */
-export function describeConclusion({ worst, notJudged, exitCode }: Verdict): string {
-  const changes = formatCount(notJudged, 'change');
+export function describeConclusion({ worst, notJudgedCount, exitCode }: CheckVerdict): string {
+  const changes = formatCount(notJudgedCount, 'change');
   if (exitCode === 0) {
-    return notJudged === 0
+    return notJudgedCount === 0
       ? 'can be applied'
-      : `no problem found, but ${changes} ${notJudged === 1 ? 'was' : 'were'} not judged: review ${notJudged === 1 ? 'it' : 'them'}`;
+      : `no problem found, but ${changes} ${notJudgedCount === 1 ? 'was' : 'were'} not judged: review ${notJudgedCount === 1 ? 'it' : 'them'}`;
   }
   return `must not be applied unchanged: ${worst !== undefined && isFailingClass(worst) ? worst : `${changes} not judged`}`;
 }

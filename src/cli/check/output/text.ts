@@ -1,6 +1,6 @@
 import { FindingGroup, groupFindings, formatFindingLocation } from './finding-groups';
 import { formatClass, describeConclusion, formatClassCounts, acceptanceSuffix } from './summary';
-import { describeUnlisted } from './unlisted';
+import { describeUnlistedChanges } from './unlisted';
 import { describeValueChange } from './value-text';
 import { formatCount } from '../../../core/guarantees/words';
 import { formatObjectName } from '../../../core/manifests/kube-object';
@@ -9,7 +9,7 @@ import { formatShortList } from '../../command/lines';
 import { PRESENT } from '../diff/change';
 import { groupByKeys } from '../diff/memoize';
 import { isSkippedFile } from '../input/skipped-files';
-import { ReportedFinding, Verdict } from '../verdict';
+import { ReportedFinding, CheckVerdict } from '../verdict';
 
 /** Further fields and notes are counted but not listed. */
 const MAX_FIELDS = 5;
@@ -20,7 +20,7 @@ const MAX_NOTES = 10;
  * them. `unlisted` findings are only counted.
  */
 export function formatTextReport(
-  verdict: Verdict,
+  verdict: CheckVerdict,
   notes: Note[],
   skipped: readonly string[] = [],
   unlisted: ReadonlySet<ReportedFinding> = new Set(),
@@ -37,7 +37,7 @@ export function formatTextReport(
   return [
     ...blocks,
     ...(files.length > 0 ? [formatSkippedFiles(files)] : []),
-    ...(unlisted.size > 0 ? [`${describeUnlisted([...unlisted])}; --all lists them\n`] : []),
+    ...(unlisted.size > 0 ? [`${describeUnlistedChanges([...unlisted])}; --all lists them\n`] : []),
     ...(skipped.length > 0
       ? [`skipped ${formatCount(skipped.length, 'file')} without rendered manifests: ${formatShortList(skipped)}\n`]
       : []),

@@ -6,7 +6,7 @@ import { formatCount } from '../../../core/guarantees/words';
 import { formatObjectName } from '../../../core/manifests/kube-object';
 import { isSkippedFile } from '../input/skipped-files';
 import { isFailingClass } from '../risk/change-class';
-import { ReportedFinding, Verdict } from '../verdict';
+import { ReportedFinding, CheckVerdict } from '../verdict';
 
 /** Whether a finding is only counted: it was not judged, and nothing suggests that it touches data. */
 export function isUnlisted({ judged, data, allowed, remedy, object }: ReportedFinding): boolean {
@@ -16,13 +16,13 @@ export function isUnlisted({ judged, data, allowed, remedy, object }: ReportedFi
 }
 
 /** Returns the line for the findings that are only counted. */
-export function describeUnlisted(unlisted: readonly ReportedFinding[]): string {
+export function describeUnlistedChanges(unlisted: readonly ReportedFinding[]): string {
   const names = new Set(unlisted.map(({ object }) => formatObjectName(object)));
   return `not judged: ${formatCount(names.size, 'other object or file', 'other objects or files')} without a sign of data changed`;
 }
 
 /** Whether the changes need no comment: they touch no data, and fail no rule. */
-export function needsNoComment({ findings }: Verdict): boolean {
+export function needsNoComment({ findings }: CheckVerdict): boolean {
   return findings.every(
     ({ class: changeClass, judged, data }) => data === 'none' && judged && !isFailingClass(changeClass),
   );

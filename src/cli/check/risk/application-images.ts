@@ -36,13 +36,19 @@ function withoutTags(value: unknown, isImage: boolean = false): unknown {
   );
 }
 
-/** A tag without a name belongs to the chart's own image, which may be a database. */
+/**
+ * Whether the fields name an image without data. A tag without a name belongs to the chart's own image, which may be a
+ * database.
+ */
 function namesApplicationImage({ repository, name, newName, tag, newTag }: Fields): boolean {
   const image = newName ?? repository ?? name;
   return typeof image === 'string' && isApplicationImage(`${image}:${tag ?? newTag ?? ''}`);
 }
 
-/** A name with a placeholder, and a version without a name, may stand for any image. */
+/**
+ * Whether the reference names an image that is not known to hold data. False for a name with a placeholder and for a
+ * version without a name, which may stand for any image.
+ */
 function isApplicationImage(reference: string): boolean {
   return /^(?!v\d)[a-z][\w.-]*$/.test(parseImage(reference).name) && !isImageWithData(reference);
 }

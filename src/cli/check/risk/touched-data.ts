@@ -66,7 +66,7 @@ function computeObjectSign(object: KubeObject, objects: Objects): DataSign {
   if (isSkippedFile(objectNameOf(object))) return dataSignOfSkippedFile(object);
   if (isLibraryObject(object) || STORAGE_KINDS.test(kind)) return 'likely';
   // its objects have their own findings
-  if (asOwner(object)?.isFollowed) return 'none';
+  if (asOwner(object)?.isFullyRendered) return 'none';
   if (RELEASE_KINDS.includes(kind)) return releaseDataSign(object, inventoryOf(objects));
   if (hasPods(object)) return signOfWorkload(object, objects);
   if (KINDS_WITHOUT_DATA.test(kind)) return 'none';
@@ -119,7 +119,10 @@ function signOfWorkload(workload: KubeObject, objects: Objects): DataSign {
   return holdsData ? 'likely' : 'none';
 }
 
-/** The agents of a DaemonSet mount folders of the node to read its logs and devices. */
+/**
+ * Whether the volume keeps data after its pod is deleted. A `hostPath` of a DaemonSet does not count, because node
+ * agents mount it to read logs and devices.
+ */
 function outlivesPod(volume: Fields, workload: KubeObject): boolean {
   if (TEMPORARY_VOLUMES.some((type) => type in volume) || at(volume, 'csi', 'readOnly') === true) return false;
   if ('hostPath' in volume) return workload.kind !== 'DaemonSet';
@@ -134,7 +137,10 @@ const selectorsIn = memoize((objects: Objects) =>
   ),
 );
 
-/** A selector that matches no workload of the input may select the pods of an operator or a chart. */
+/**
+ * Returns the strongest data sign of the selected workloads. If the input has none, the object's name decides, because
+ * it may select the pods of an operator or a chart.
+ */
 function signOfSelectedPods(object: KubeObject, selector: unknown, objects: Objects): DataSign {
   const selected = selectorsIn(objects)(objectNameOf(object).namespace, selector);
   return selected.length > 0
@@ -142,7 +148,7 @@ function signOfSelectedPods(object: KubeObject, selector: unknown, objects: Obje
     : signOfName(object);
 }
 
-/** KEDA omits the kind of a Deployment. */
+/** Returns the data sign of the workload that an autoscaler scales. KEDA omits the kind of a Deployment. */
 function signOfScaleTarget({ kind = 'Deployment', name }: Fields, scaler: KubeObject, objects: Objects): DataSign {
   const workload = inventoryOf(objects).findByName(`apps/${scalarText(kind)}`, name, scaler);
   return workload ? signOfObject(workload, objects) : signOfName(scaler);
@@ -158,7 +164,10 @@ function signOfConfiguration(object: KubeObject, objects: Objects): DataSign {
   return object.kind === 'Secret' || labelOf(object, 'grafana_dashboard') !== undefined ? 'none' : signOfName(object);
 }
 
-/** A source of Flux has the version of a chart, and may be in another namespace than its releases. */
+/**
+ * Returns the strongest data sign of the releases that use a Flux source. The source sets the version of their chart,
+ * and may be in another namespace.
+ */
 function signOfFluxSource(source: KubeObject, objects: Objects): DataSign {
   const users = usersByName(objects).get(objectNameOf(source).name) ?? [];
   const releases = users.filter((user) => RELEASE_KINDS.includes(groupKindOf(user)));
@@ -167,7 +176,10 @@ function signOfFluxSource(source: KubeObject, objects: Objects): DataSign {
     : signOfName(source);
 }
 
-/** An encrypted or external Secret may hold the values of a release. */
+/**
+ * Returns the data sign of a custom resource. An encrypted or external Secret gets that of the releases that read their
+ * values from it.
+ */
 function signOfCustomResource(object: KubeObject, objects: Objects): DataSign {
   const resourceSign = resourceDataSign(object);
   if (resourceSign !== 'none' || !object.kind.endsWith('Secret')) return resourceSign;

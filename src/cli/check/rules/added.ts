@@ -1,8 +1,8 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { needsServerSideApply } from '../../../core/manifests/size';
 import { ChangeClass } from '../risk/change-class';
 
-export const ADDED: RuleDefinition = {
+export const ADDED: ChangeRule = {
   id: 'change/added',
   class: ChangeClass.IN_PLACE,
   proves: 'Objects that are not in the previous manifests are created.',

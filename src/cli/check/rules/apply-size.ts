@@ -1,10 +1,10 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { dataBytes, MAX_DATA_BYTES, needsServerSideApply } from '../../../core/manifests/size';
 import { Difference } from '../diff/difference';
 import { ChangeClass } from '../risk/change-class';
 
-export const APPLY_SIZE: RuleDefinition = {
+export const APPLY_SIZE: ChangeRule = {
   id: 'change/apply-size',
   class: ChangeClass.TWO_STEPS,
   proves:

@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
@@ -14,7 +14,7 @@ import {
   endangersMajority,
 } from '../workloads/budget';
 
-export const BUDGET: RuleDefinition = {
+export const BUDGET: ChangeRule = {
   id: 'change/budget',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -34,7 +34,7 @@ function judgeBudgetChange(
   after: KubeObject,
   remaining: Difference[],
   { previous, next }: ManifestDiff,
-): Judgement[] {
+): ChangeJudgement[] {
   const disruptions = calculateDisruptions(after, next);
   // in a first installation no pods run yet that a drain could interrupt
   if (!disruptions || !disruptions.workloads.some((workload) => findCounterpart(workload, previous))) return [];
@@ -45,7 +45,11 @@ function judgeBudgetChange(
 }
 
 /** Judges a changed number of pods under a budget that fitted the previous number. */
-function judgeReplicaChange(after: KubeObject, remaining: Difference[], { previous, next }: ManifestDiff): Judgement[] {
+function judgeReplicaChange(
+  after: KubeObject,
+  remaining: Difference[],
+  { previous, next }: ManifestDiff,
+): ChangeJudgement[] {
   const [field] = differencesUnder(remaining, ['spec', 'replicas']);
   if (!field) return [];
   for (const budget of budgetsSelecting(after, next)) {
@@ -55,7 +59,7 @@ function judgeReplicaChange(after: KubeObject, remaining: Difference[], { previo
       calculateDisruptions(budget, next),
     ];
     const remedy =
-      previousDisruptions && nextDisruptions && previousDisruptions.pods > 1
+      previousDisruptions && nextDisruptions && previousDisruptions.podCount > 1
         ? findNewProblem(budget, nextDisruptions, previousDisruptions)
         : undefined;
     if (remedy !== undefined) return [{ ...field, remedy: `${formatObjectName(objectNameOf(budget))}: ${remedy}` }];
@@ -69,15 +73,15 @@ function findNewProblem(
   nextDisruptions: Disruptions,
   previousDisruptions: Disruptions | undefined,
 ): string | undefined {
-  const { pods, allowed } = nextDisruptions;
-  if (allowed === 0 && previousDisruptions?.allowed !== 0) {
-    const fix = suggestLooserBudget(budget, pods);
-    return `none of the ${pods} selected pods may be evicted, so a drain of their nodes, also by an upgrade of the cluster, never ends: ${fix}`;
+  const { podCount, allowedEvictions } = nextDisruptions;
+  if (allowedEvictions === 0 && previousDisruptions?.allowedEvictions !== 0) {
+    const fix = suggestLooserBudget(budget, podCount);
+    return `none of the ${podCount} selected pods may be evicted, so a drain of their nodes, also by an upgrade of the cluster, never ends: ${fix}`;
   }
   if (!previousDisruptions || !endangersMajority(nextDisruptions) || endangersMajority(previousDisruptions)) {
     return undefined;
   }
-  return `drains may evict ${allowed} of ${pods} members at once, and a system that needs a majority then stops: write maxUnavailable: 1`;
+  return `drains may evict ${allowedEvictions} of ${podCount} members at once, and a system that needs a majority then stops: write maxUnavailable: 1`;
 }
 
 function suggestLooserBudget(budget: KubeObject, pods: number): string {

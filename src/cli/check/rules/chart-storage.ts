@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { changedChartValues } from '../delivery/releases';
 import { formatFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
@@ -6,7 +6,7 @@ import { ChangeClass } from '../risk/change-class';
 const STORAGE_KEY = /persisten|storage|volume|pvc/i;
 const IMMUTABLE_KEY = /^(size|storage|(storage|volume|requested)Size|storageClass(Name)?|class(Name)?|accessModes?)$/;
 
-export const CHART_STORAGE: RuleDefinition = {
+export const CHART_STORAGE: ChangeRule = {
   id: 'change/chart-storage',
   class: ChangeClass.IN_PLACE,
   proves:

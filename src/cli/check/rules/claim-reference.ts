@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, Fields, asMaps } from '../../../core/manifests/value';
@@ -9,7 +9,7 @@ import { ChangeClass } from '../risk/change-class';
 import { claimMountsOf } from '../workloads/mounts';
 import { findPodTemplate, templatePath } from '../workloads/workload';
 
-export const CLAIM_REFERENCE: RuleDefinition = {
+export const CLAIM_REFERENCE: ChangeRule = {
   id: 'change/claim-reference',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -29,20 +29,23 @@ export const CLAIM_REFERENCE: RuleDefinition = {
   },
 };
 
-function judgeDroppedClaims(before: KubeObject, after: KubeObject, volumes: Difference[]): Judgement[] {
+function judgeDroppedClaims(before: KubeObject, after: KubeObject, volumes: Difference[]): ChangeJudgement[] {
   const [previous, next] = [before, after].map((object) => referencedClaims(findPodTemplate(object)));
   const dropped = previous.filter((claim) => !next.includes(claim));
   const remedy = `pods no longer use PVC ${dropped.join(', ')}: copy the data that they need first, in a separate change; the PVC itself is kept`;
   return volumes.filter((field) => mentionsAnyClaim(field.was, dropped)).map((field) => ({ ...field, remedy }));
 }
 
-/** Another `mountPath` alone is not reported, because the settings of the program usually change with it. */
+/**
+ * Reports writable PVC mounts that are removed or get another `subPath`. Another `mountPath` alone is not reported,
+ * because the settings of the program usually change with it.
+ */
 function judgeChangedMounts(
   before: KubeObject,
   after: KubeObject,
   remaining: Difference[],
   template: Path,
-): Judgement[] {
+): ChangeJudgement[] {
   const mounts = claimMountsOf(after);
   // pods have written nothing to a read-only mount, such as one version of a model
   return claimMountsOf(before)

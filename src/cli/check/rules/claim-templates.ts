@@ -1,11 +1,11 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { parseQuantity } from '../../../render/builtin/quantity';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { parseFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
 
-export const CLAIM_TEMPLATES: RuleDefinition = {
+export const CLAIM_TEMPLATES: ChangeRule = {
   id: 'change/claim-templates',
   class: ChangeClass.FORBIDDEN,
   proves:

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { parseQuantity } from '../../../render/builtin/quantity';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
@@ -9,7 +9,7 @@ const SIZE_PATH = parseFieldPath('spec.resources.requests.storage');
 const ATTRIBUTES_CLASS_PATH = parseFieldPath('spec.volumeAttributesClassName');
 const VOLUME_NAME_PATH = parseFieldPath('spec.volumeName');
 
-export const CLAIM: RuleDefinition = {
+export const CLAIM: ChangeRule = {
   id: 'change/claim',
   class: ChangeClass.FORBIDDEN,
   proves: "A PersistentVolumeClaim (PVC) keeps its volume, which may grow. Its other fields can't be changed.",

@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { CLUSTER_ID_VARIABLES } from '../../../catalogue/cluster-ids';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
@@ -13,7 +13,7 @@ import { claimTemplatesOf, findPodTemplate, templatePath, workloadsReading } fro
 const KEEP_ID_REMEDY =
   'the volumes contain the old id, and members refuse to start with another one: write the old id again. For a new cluster, use another name';
 
-export const CLUSTER_ID: RuleDefinition = {
+export const CLUSTER_ID: ChangeRule = {
   id: 'change/cluster-id',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -38,7 +38,7 @@ export const CLUSTER_ID: RuleDefinition = {
 };
 
 /** Judges an id that existing members read from a Secret or a ConfigMap. */
-function judgeIdInConfig(source: KubeObject, fields: Difference[], diff: ManifestDiff): Judgement[] {
+function judgeIdInConfig(source: KubeObject, fields: Difference[], diff: ManifestDiff): ChangeJudgement[] {
   const keys = workloadsReading(diff, source)
     .filter((user) => claimTemplatesOf(findCounterpart(user, diff.previous)).length > 0)
     .flatMap((user) => idKeys(user, source));

@@ -1,8 +1,8 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { ChangeClass } from '../risk/change-class';
 import { configDataDifferences, readersByRestart } from '../workloads/configuration';
 
-export const CONFIGURATION: RuleDefinition = {
+export const CONFIGURATION: ChangeRule = {
   id: 'change/configuration',
   class: ChangeClass.IN_PLACE,
   proves:
@@ -12,11 +12,11 @@ export const CONFIGURATION: RuleDefinition = {
   judge: (change, remaining, diff) => {
     const fields = configDataDifferences(change, remaining);
     if (fields.length === 0) return [];
-    const { others } = readersByRestart(change.after!, diff);
+    const { notRestarted } = readersByRestart(change.after!, diff);
     const remedy =
-      others.length > 0
+      notRestarted.length > 0
         ? {
-            remedy: `pods of ${others.join(', ')} see the change after a minute or more if they mount it, and only after a restart if they use it as environment variables or by subPath`,
+            remedy: `pods of ${notRestarted.join(', ')} see the change after a minute or more if they mount it, and only after a restart if they use it as environment variables or by subPath`,
           }
         : {};
     return fields.map((field) => ({ ...field, ...remedy }));

@@ -1,9 +1,9 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect } from '../systems/known-kinds';
 
-export const CONTENTS: RuleDefinition = {
+export const CONTENTS: ChangeRule = {
   id: 'change/contents',
   class: ChangeClass.IN_PLACE,
   proves:

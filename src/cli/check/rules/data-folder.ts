@@ -1,9 +1,9 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { ChangeClass } from '../risk/change-class';
 import { folderDifferences, describeLostFolder } from '../servers/server-folders';
 import { affectedDurableServers, withRemedy } from '../servers/servers';
 
-export const DATA_FOLDER: RuleDefinition = {
+export const DATA_FOLDER: ChangeRule = {
   id: 'change/data-folder',
   class: ChangeClass.DESTROYS_DATA,
   proves:

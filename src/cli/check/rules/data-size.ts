@@ -1,11 +1,11 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { dataBytes, MAX_DATA_BYTES } from '../../../core/manifests/size';
 import { isUnder } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
 
 const DATA_FIELDS = ['data', 'binaryData', 'stringData'];
 
-export const DATA_SIZE: RuleDefinition = {
+export const DATA_SIZE: ChangeRule = {
   id: 'change/data-size',
   class: ChangeClass.FORBIDDEN,
   proves: 'All values of a ConfigMap or a Secret have 1 MiB or less together.',

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { DRAINING_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
@@ -6,7 +6,7 @@ import { ChangeClass } from '../risk/change-class';
 import { findManualScaling } from '../systems/manual-scaling';
 import { readDrainingOrdinals, formatMemberOrdinals } from '../workloads/scaling';
 
-export const DECOMMISSIONED: RuleDefinition = {
+export const DECOMMISSIONED: ChangeRule = {
   id: 'change/decommissioned',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -23,7 +23,10 @@ export const DECOMMISSIONED: RuleDefinition = {
       added.length > 0 ? differencesUnder(remaining, ['metadata', 'annotations', DRAINING_ANNOTATION]) : [];
     const stuckRolloutRemedy = `the rolling update stops at ${formatMemberOrdinals(declared.slice(-1))}, which is decommissioned and never Ready: lower replicas first, or in this change`;
     return [
-      ...declaration.map((field) => ({ ...field, remedy: instructions.declared(formatMemberOrdinals(added)) })),
+      ...declaration.map((field) => ({
+        ...field,
+        remedy: instructions.describeDeclaredEmpty(formatMemberOrdinals(added)),
+      })),
       ...differencesUnder(remaining, parseFieldPath('spec.template')).map((field) => ({
         ...field,
         remedy: stuckRolloutRemedy,

@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { asOwner, Owner, ownerOf } from '../../repository/delivery/owner';
 import {
@@ -20,7 +20,7 @@ const TIMING_FIELDS =
 const UNJUDGED_FIELDS =
   /^spec\.(sourceRef|kubeConfig|destination\.(name|server)|postBuild\.substituteFrom|ignoreDifferences)\b|\.repoURL$|\.force$/;
 
-export const DELIVERY: RuleDefinition = {
+export const DELIVERY: ChangeRule = {
   id: 'change/delivery',
   class: ChangeClass.IN_PLACE,
   proves:
@@ -33,7 +33,7 @@ export const DELIVERY: RuleDefinition = {
       if (before && field.path[0] === DEPLOYED_BY) return [{ ...field, remedy: describeOwnerChange(before, after) }];
       if (previous && next) return judgeOwnerField(field, previous, next);
       if (previous && !after) return judgeRemovedOwner(field, previous);
-      return !before && next?.isFollowed ? [field] : [];
+      return !before && next?.isFullyRendered ? [field] : [];
     });
   },
 };
@@ -48,13 +48,13 @@ function describeOwnerChange(before: KubeObject, after?: KubeObject): string | u
   return outcome?.deleted === 'on request' ? `${outcome.reason}: sync the new owner first` : undefined;
 }
 
-function judgeRemovedOwner(field: Difference, owner: Owner): Judgement[] {
+function judgeRemovedOwner(field: Difference, owner: Owner): ChangeJudgement[] {
   const { deleted, reason } = outcomeOfOwnerDeletion(owner);
   if (deleted === 'never') return [{ ...field, remedy: reason }];
-  return owner.isFollowed ? [field] : [];
+  return owner.isFullyRendered ? [field] : [];
 }
 
-function judgeOwnerField(field: Difference, previous: Owner, next: Owner): Judgement[] {
+function judgeOwnerField(field: Difference, previous: Owner, next: Owner): ChangeJudgement[] {
   const path = formatFieldPath(field.path);
   if (TIMING_FIELDS.test(path)) return [field];
   if (path === 'selectedPaths') {
@@ -67,7 +67,7 @@ function judgeOwnerField(field: Difference, previous: Owner, next: Owner): Judge
       'Argo CD also prunes the objects that were removed earlier: check which ones it shows as to be pruned';
     return [{ ...field, judged: false, remedy }];
   }
-  if (!previous.isFollowed || !next.isFollowed) return [];
+  if (!previous.isFullyRendered || !next.isFullyRendered) return [];
   if (previous.controller === 'ApplicationSet') return [field];
   const isRevision = path.endsWith('.targetRevision') && previous.folders.length > 0;
   return [{ ...field, judged: !isRevision && !UNJUDGED_FIELDS.test(path) }];

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { DRAINING_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
@@ -6,7 +6,7 @@ import { findManualScaling } from '../systems/manual-scaling';
 import { readDrainingOrdinals, formatMemberOrdinals } from '../workloads/scaling';
 import { ordinalsOf } from '../workloads/workload';
 
-export const DRAINING: RuleDefinition = {
+export const DRAINING: ChangeRule = {
   id: 'change/draining',
   class: ChangeClass.DATA_MOVEMENT,
   proves:
@@ -31,7 +31,7 @@ export const DRAINING: RuleDefinition = {
         : []),
       ...(stopped.length > 0
         ? [
-            findManualScaling(after)?.undeclared(formatMemberOrdinals(stopped)) ??
+            findManualScaling(after)?.describeDeclarationRemoved(formatMemberOrdinals(stopped)) ??
               `data may move back to ${formatMemberOrdinals(stopped)}`,
           ]
         : []),

@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { objectKeyOf, KubeObject } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
@@ -10,12 +10,12 @@ import { Difference } from '../diff/difference';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { ChangeClass } from '../risk/change-class';
-import { inventoryOf, Server, serversOf, withRemedy } from '../servers/servers';
+import { inventoryOf, DataServer, serversOf, withRemedy } from '../servers/servers';
 import { judgementsWithEffect } from '../systems/known-kinds';
 import { isLibraryObject } from '../systems/library-objects';
 import { rollsOutAutomatically } from '../workloads/rollout';
 
-export const EPHEMERAL_DATA: RuleDefinition = {
+export const EPHEMERAL_DATA: ChangeRule = {
   id: 'change/ephemeral-data',
   class: ChangeClass.DESTROYS_DATA,
   proves:
@@ -41,16 +41,19 @@ export const EPHEMERAL_DATA: RuleDefinition = {
 const SAVE_DATA_REMEDY =
   'save the data first, and restore it to a persistent volume; if it is not needed, let this rule through';
 
-/** A cache that mounts a volume is meant to keep its data. */
-function hasEphemeralData({ system, pool, data, inMemory }: Server): boolean {
+/**
+ * Whether the server has data that is deleted with its pods. A cache counts only if it writes to disk and mounts a
+ * durable volume, which shows that it is meant to keep its data.
+ */
+function hasEphemeralData({ system, pool, data, inMemory }: DataServer): boolean {
   return (
     pool.storage.value === 'pod' &&
     pool.replicas !== 0 &&
-    (!system.data.cache || (!inMemory && data.mounts.some(isDurable)))
+    (!system.data.mayBeCache || (!inMemory && data.mounts.some(isDurable)))
   );
 }
 
-function describeEphemeralStorage(server: Server | undefined): string {
+function describeEphemeralStorage(server: DataServer | undefined): string {
   return server?.pool.misplaced?.reason ?? 'no persistent volume holds the data';
 }
 
@@ -58,7 +61,12 @@ function restartFields({ after }: Change, remaining: Difference[]): Difference[]
   return after && rollsOutAutomatically(after) ? differencesUnder(remaining, ['spec', 'template']) : [];
 }
 
-function judgeRestart(fields: Difference[], before: KubeObject, diff: ManifestDiff, server?: Server): Judgement[] {
+function judgeRestart(
+  fields: Difference[],
+  before: KubeObject,
+  diff: ManifestDiff,
+  server?: DataServer,
+): ChangeJudgement[] {
   if (fields.length === 0) return [];
   const verdict = restartVerdict(before, diff) ?? (server && 'loses-data');
   if (verdict === 'loses-data') {

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { holdsData } from '../../../catalogue/data-kinds';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';
@@ -10,7 +10,7 @@ import { isLibraryObject } from '../systems/library-objects';
 
 const MOVE_DATA_REMEDY = 'stop the writers and copy the data first, and then let this rule through once';
 
-export const EXISTING: RuleDefinition = {
+export const EXISTING: ChangeRule = {
   id: 'change/existing',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -40,7 +40,10 @@ function findProblem(
   );
 }
 
-/** Lists of addresses that share a host lead to the same cluster. */
+/**
+ * Returns the problem and its remedy if clients move to another host. Lists of addresses that share a host lead to the
+ * same cluster.
+ */
 function describeHostChange(previous: ExternalSystem, next: ExternalSystem): string | undefined {
   const previousHosts = hostsOf(previous);
   if (hostsOf(next).some((host) => previousHosts.includes(host))) return undefined;

@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { Difference } from '../diff/difference';
 import { Path, formatFieldPath } from '../diff/path';
@@ -9,7 +9,7 @@ import { TypeMismatch, findTypeMismatches } from '../schema/type-mismatches';
 /** If a value has more errors, the others are only counted. */
 const MAX_LISTED_MISMATCHES = 3;
 
-export const FIELD_TYPE: RuleDefinition = {
+export const FIELD_TYPE: ChangeRule = {
   id: 'change/field-type',
   class: ChangeClass.FORBIDDEN,
   proves:
@@ -20,7 +20,7 @@ export const FIELD_TYPE: RuleDefinition = {
     after ? remaining.flatMap((field) => judgeFieldType(field, after, before === undefined)) : [],
 };
 
-function judgeFieldType(field: Difference, after: KubeObject, isAdded: boolean): Judgement[] {
+function judgeFieldType(field: Difference, after: KubeObject, isAdded: boolean): ChangeJudgement[] {
   const objectType = typeOfObject(after);
   const type = objectType === undefined ? undefined : typeAt(objectType, field.path);
   // a changed order of named elements is also a difference, but has no value

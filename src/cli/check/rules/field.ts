@@ -1,9 +1,9 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { isHarmless } from '../harmless';
 import { ChangeClass } from '../risk/change-class';
 import { dataSignOfChange } from '../risk/touched-data';
 
-export const FIELD: RuleDefinition = {
+export const FIELD: ChangeRule = {
   id: 'change/field',
   class: ChangeClass.IN_PLACE,
   proves:

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Difference } from '../diff/difference';
 import { Change } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
@@ -12,7 +12,7 @@ import {
 } from '../servers/servers';
 import { configDataDifferences } from '../workloads/configuration';
 
-export const FIRST_START: RuleDefinition = {
+export const FIRST_START: ChangeRule = {
   id: 'change/first-start',
   class: ChangeClass.IN_PLACE,
   proves:

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/annotations/member-state';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
@@ -9,7 +9,7 @@ import { claimTemplatesOf } from '../workloads/workload';
 /** The zones in which the library's init container lets a member start. */
 const ZONES_PATH = ['spec', 'template', 'spec', 'initContainers', '[prepare]', 'env', '[ZONES]', 'value'];
 
-export const FIXED_ON_DISK: RuleDefinition = {
+export const FIXED_ON_DISK: ChangeRule = {
   id: 'change/fixed-on-disk',
   class: ChangeClass.TWO_STEPS,
   proves: 'Members with volumes keep their zones, and the values that their volumes were created with, such as a rack.',

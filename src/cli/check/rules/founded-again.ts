@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { KubeObject, labelOf, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
@@ -8,7 +8,7 @@ import { ChangeClass } from '../risk/change-class';
 import { isLibraryObject } from '../systems/library-objects';
 import { findPodTemplate } from '../workloads/workload';
 
-export const FOUNDED_AGAIN: RuleDefinition = {
+export const FOUNDED_AGAIN: ChangeRule = {
   id: 'change/founded-again',
   class: ChangeClass.DESTROYS_DATA,
   proves:

@@ -1,9 +1,9 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect } from '../systems/known-kinds';
 
-export const IGNORED: RuleDefinition = {
+export const IGNORED: ChangeRule = {
   id: 'change/ignored',
   class: ChangeClass.TWO_STEPS,
   proves:

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
@@ -7,7 +7,7 @@ import { findImageFamilyProblem } from '../servers/server-images';
 import { containerDifferences, affectedDurableServers, withRemedy } from '../servers/servers';
 import { judgementsWithEffect } from '../systems/known-kinds';
 
-export const IMAGE_FAMILY: RuleDefinition = {
+export const IMAGE_FAMILY: ChangeRule = {
   id: 'change/image-family',
   class: ChangeClass.TWO_STEPS,
   proves:

@@ -1,10 +1,10 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
 import { readChangeHint } from '../systems/library-objects';
 
-export const IMMUTABLE_DATA: RuleDefinition = {
+export const IMMUTABLE_DATA: ChangeRule = {
   id: 'change/immutable-data',
   class: ChangeClass.FORBIDDEN,
   proves: "The data of an immutable ConfigMap or Secret can't be changed.",

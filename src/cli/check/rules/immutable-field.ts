@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { differencesUnder } from '../diff/change';
 import { isUnder, parseFieldPath, formatFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
@@ -108,7 +108,7 @@ const IMMUTABLE_BY_KIND: Record<string, ImmutableFields> = {
   },
 };
 
-export const IMMUTABLE_FIELD: RuleDefinition = {
+export const IMMUTABLE_FIELD: ChangeRule = {
   id: 'change/immutable-field',
   class: ChangeClass.FORBIDDEN,
   proves:

@@ -46,7 +46,7 @@ import { RESOURCE_VERSIONS } from './resource-versions';
 import { RESTARTED } from './restarted';
 import { RETENTION } from './retention';
 import { ROLLED_CONFIGURATION } from './rolled-configuration';
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { RUN } from './run';
 import { SCALE_IN } from './scale-in';
 import { SCALE_IN_UNKNOWN } from './scale-in-unknown';
@@ -73,7 +73,7 @@ import { VOTERS } from './voters';
  * All rules in order. Each rule judges the differences that it recognizes, and the next rule gets the remaining ones.
  * So specific rules come before general rules, and the last rule judges everything that is left.
  */
-export const RULES: RuleDefinition[] = [
+export const CHANGE_RULES: ChangeRule[] = [
   SKIPPED_FILE,
   // a changed task has another name, and is a new object for Kubernetes
   TASK,
@@ -149,4 +149,4 @@ export const RULES: RuleDefinition[] = [
 ];
 
 /** The rules for the Job or ConfigMap of a changed task. It is a new object, so only its size can prevent the apply. */
-export const TASK_RULES: RuleDefinition[] = [SKIPPED_FILE, DATA_SIZE, APPLY_SIZE, TASK];
+export const TASK_RULES: ChangeRule[] = [SKIPPED_FILE, DATA_SIZE, APPLY_SIZE, TASK];

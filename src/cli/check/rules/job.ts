@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { ANOTHER_RUN_HINT, findTrainingRun } from '../../../systems/training/changes';
 import { isIgnoredHook } from '../delivery/lifecycle';
@@ -27,7 +27,7 @@ const CHANGED_AFTER_SYNTHESIS =
 const IGNORED_HOOK =
   'a Kustomization of Flux applies it, and runs no hooks: give the Job another name with each release, or the annotation kustomize.toolkit.fluxcd.io/force: enabled';
 
-export const JOB: RuleDefinition = {
+export const JOB: ChangeRule = {
   id: 'change/job',
   class: ChangeClass.FORBIDDEN,
   proves: "The template of a Job, and its conditions for success and failure, can't be changed.",
@@ -48,6 +48,6 @@ export const JOB: RuleDefinition = {
       at(after, 'spec', 'completions') === at(after, 'spec', 'parallelism');
     return [...IMMUTABLE_PATHS, ...(isElastic ? [] : [COMPLETIONS_PATH])]
       .flatMap((path) => differencesUnder(remaining, path))
-      .map((field): Judgement => ({ ...field, remedy }));
+      .map((field): ChangeJudgement => ({ ...field, remedy }));
   },
 };

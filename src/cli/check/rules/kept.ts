@@ -1,9 +1,9 @@
 import { hasSuccessor } from './removed-state';
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { findRetentionReason } from '../delivery/lifecycle';
 import { ChangeClass } from '../risk/change-class';
 
-export const KEPT: RuleDefinition = {
+export const KEPT: ChangeRule = {
   id: 'change/kept',
   class: ChangeClass.IN_PLACE,
   proves:

@@ -1,10 +1,10 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
 import { templatePath } from '../workloads/workload';
 
-export const ON_DELETE: RuleDefinition = {
+export const ON_DELETE: ChangeRule = {
   id: 'change/on-delete',
   class: ChangeClass.IN_PLACE,
   proves:

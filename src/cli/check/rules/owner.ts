@@ -1,5 +1,5 @@
 import { describeDataLoss } from './removed-state';
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { asOwner, Owner, ownerOf } from '../../repository/delivery/owner';
 import { changesCluster, DEPLOYED_BY, findPruningOutcome, outcomeOfOwnerDeletion } from '../delivery/owners';
@@ -16,7 +16,7 @@ const PROTECTIONS: Record<Owner['controller'], string> = {
   'Helm': 'helm.sh/resource-policy: keep',
 };
 
-export const OWNER: RuleDefinition = {
+export const OWNER: ChangeRule = {
   id: 'change/owner',
   class: ChangeClass.DESTROYS_DATA,
   proves:
@@ -45,7 +45,10 @@ export const OWNER: RuleDefinition = {
   },
 };
 
-/** `ancestors`: the owners that deploy the object. It may be one of them, because an owner can deploy itself. */
+/**
+ * Whether data is lost if the object is deleted and created again. For an owner, the objects that it deploys decide.
+ * `ancestors`: the owners visited so far, which end the recursion if an owner deploys itself.
+ */
 function losesDataIfCreatedAgain(object: KubeObject, diff: ManifestDiff, ancestors: readonly Owner[] = []): boolean {
   const owner = asOwner(object);
   if (!owner) {
@@ -56,8 +59,8 @@ function losesDataIfCreatedAgain(object: KubeObject, diff: ManifestDiff, ancesto
   if (ancestors.includes(owner)) return false;
   if (outcomeOfOwnerDeletion(owner).deleted === 'never') return false;
   return (
-    owner.charts.some(isReleaseWithData) ||
-    owner.objects
+    owner.unrenderedReleases.some(isReleaseWithData) ||
+    owner.deployedObjects
       .filter((deployed) => outcomeOfOwnerDeletion(owner, deployed).deleted !== 'never')
       .some((deployed) => losesDataIfCreatedAgain(deployed, diff, [...ancestors, owner]))
   );

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
@@ -11,7 +11,7 @@ import { isLibraryObject } from '../systems/library-objects';
 import { isPodImageChange, rollsOutAutomatically, resumesRollout } from '../workloads/rollout';
 import { ordinalsOf, templatePath } from '../workloads/workload';
 
-export const POD_TEMPLATE: RuleDefinition = {
+export const POD_TEMPLATE: ChangeRule = {
   id: 'change/pod-template',
   class: ChangeClass.ROLLING_RESTART,
   proves: 'Pods of a StatefulSet, a Deployment or a DaemonSet are replaced when their template changes.',
@@ -57,7 +57,7 @@ function describeRestart(kind: string, after: KubeObject, diff: ManifestDiff): s
 }
 
 /**
- * The condition for pods that are down before the restart begins. From Kubernetes 1.37 on, the feature
+ * Describes what a rolling restart does if a pod is already down. From Kubernetes 1.37 on, the feature
  * MaxUnavailableStatefulSet is enabled by default.
  */
 function describeUnreadyPodRisk(statefulSet: KubeObject, { next }: ManifestDiff): string {

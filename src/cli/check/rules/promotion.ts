@@ -1,9 +1,9 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect } from '../systems/known-kinds';
 
-export const PROMOTION: RuleDefinition = {
+export const PROMOTION: ChangeRule = {
   id: 'change/promotion',
   class: ChangeClass.TWO_STEPS,
   proves:

@@ -1,7 +1,7 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { suggestsData } from '../../../catalogue/data-names';
 import { at } from '../../../core/manifests/value';
-import { asOwner, Owner, Release } from '../../repository/delivery/owner';
+import { asOwner, Owner, ChartRelease } from '../../repository/delivery/owner';
 import { changesCluster, findPruningOutcome, outcomeOfOwnerDeletion, isReinstalled } from '../delivery/owners';
 import { changedChartValues, isReleaseWithData } from '../delivery/releases';
 import { addedObjects } from '../diff/added-objects';
@@ -10,7 +10,7 @@ import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { formatFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
 
-export const RELEASE: RuleDefinition = {
+export const RELEASE: ChangeRule = {
   id: 'change/release',
   class: ChangeClass.DESTROYS_DATA,
   proves:
@@ -20,7 +20,7 @@ export const RELEASE: RuleDefinition = {
     'Argo CD, Helm, Helm Release Name: https://argo-cd.readthedocs.io/en/stable/user-guide/helm/#helm-release-name',
   judge: (change, remaining, diff) => {
     const [previous, next] = [asOwner(change.before), asOwner(change.after)];
-    const releases = previous?.charts.filter(isReleaseWithData) ?? [];
+    const releases = previous?.unrenderedReleases.filter(isReleaseWithData) ?? [];
     if (!previous || releases.length === 0 || remaining.length === 0) return [];
     if (!change.after) {
       return releases.flatMap((release) => judgeRemovedRelease(release, previous, remaining[0], diff)).slice(0, 1);
@@ -35,23 +35,28 @@ export const RELEASE: RuleDefinition = {
 
 const SAVE_DATA_REMEDY = 'save its data first, and let this rule through once. With --charts, its objects are judged';
 
-function describeRelease({ name, chart }: Release): string {
+function describeRelease({ name, chart }: ChartRelease): string {
   return `the release ${name} of the chart ${chart}`;
 }
 
-function isSameTarget(one: Release, other: Release): boolean {
+function isSameTarget(one: ChartRelease, other: ChartRelease): boolean {
   const [previous, next] = [one, other].map(({ name, values }) => at(values, 'fullnameOverride') ?? name);
   return previous === next && one.namespace === other.namespace;
 }
 
-function judgeRemovedRelease(release: Release, owner: Owner, field: Difference, diff: ManifestDiff): Judgement[] {
+function judgeRemovedRelease(
+  release: ChartRelease,
+  owner: Owner,
+  field: Difference,
+  diff: ManifestDiff,
+): ChangeJudgement[] {
   const isDeleted =
     findPruningOutcome(owner.object)?.deleted !== 'never' && outcomeOfOwnerDeletion(owner).deleted !== 'never';
   if (isDeleted) {
     const remedy = `${describeRelease(release)} is deleted with it, including its PVCs, unless the chart keeps them: keep it, or ${SAVE_DATA_REMEDY}`;
     return [{ ...field, remedy }];
   }
-  const added = addedObjects(diff).flatMap((object) => asOwner(object)?.charts ?? []);
+  const added = addedObjects(diff).flatMap((object) => asOwner(object)?.unrenderedReleases ?? []);
   const successors = added.filter(({ chart }) => chart === release.chart);
   if (successors.length === 0 || successors.some((other) => isSameTarget(release, other))) return [];
   const remedy = `${describeRelease(successors[0])} seems to take the place of ${release.name}, but starts without data: keep the name and namespace of the release`;
@@ -63,11 +68,11 @@ const TARGET_FIELDS =
   /^spec\.(releaseName|targetNamespace|storageNamespace|kubeConfig|destination|chartRef|chart$|chart\.spec\.chart|sources?$)|\.helm($|\.releaseName|\.namespace)/;
 
 function judgeTargetChange(
-  release: Release,
+  release: ChartRelease,
   previous: Owner,
   next: Owner,
   remaining: readonly Difference[],
-): Judgement[] {
+): ChangeJudgement[] {
   const effect = describeTargetChange(release, previous, next);
   if (effect === undefined) return [];
   const fields = remaining.filter(({ path }) => TARGET_FIELDS.test(formatFieldPath(path)));
@@ -75,32 +80,36 @@ function judgeTargetChange(
   return (fields.length > 0 ? fields : remaining).map((field) => ({ ...field, remedy }));
 }
 
-function describeTargetChange(release: Release, previous: Owner, next: Owner): string | undefined {
+function describeTargetChange(release: ChartRelease, previous: Owner, next: Owner): string | undefined {
   if (changesCluster(previous, next)) return `${describeRelease(release)} starts without its data in the other cluster`;
   if (previous.controller === 'Helm') {
-    const isUninstalled = isReinstalled(previous, next) || getsAnotherChart(release, next);
+    const isUninstalled = isReinstalled(previous, next) || isReinstalledForNewChart(release, next);
     return isUninstalled
       ? `Flux uninstalls ${describeRelease(release)}, and installs one that may start without data`
       : undefined;
   }
-  const successors = next.charts.filter(({ chart }) => chart === release.chart);
+  const successors = next.unrenderedReleases.filter(({ chart }) => chart === release.chart);
   if (successors.some((other) => isSameTarget(release, other))) return undefined;
   if (successors.length > 0) {
     return `the objects of ${describeRelease(release)} get other names or another namespace, and start without data`;
   }
-  const isDropped = next.charts.length + next.folders.length < previous.charts.length + previous.folders.length;
+  const isDropped =
+    next.unrenderedReleases.length + next.folders.length < previous.unrenderedReleases.length + previous.folders.length;
   return isDropped ? `pruning deletes ${describeRelease(release)}` : undefined;
 }
 
-/** A chart without a version may be known only by the name of its source. */
-function getsAnotherChart(release: Release, { object, charts: [next] }: Owner): boolean {
+/**
+ * Whether Flux uninstalls the release because the HelmRelease names another chart. Charts without a version are not
+ * compared, because they may be known only by the name of their source.
+ */
+function isReinstalledForNewChart(release: ChartRelease, { object, unrenderedReleases: [next] }: Owner): boolean {
   if (at(object, 'spec', 'upgrade', 'chartNameChangeStrategy') === 'InPlaceUpdate') return false;
   return release.version !== undefined && next?.version !== undefined && next.chart !== release.chart;
 }
 
 const VOLUME_KEY = /^(persistence|persistentVolume(Claim)?|dataStorage)$/;
 
-function judgeDisabledStorage(change: Change, remaining: readonly Difference[]): Judgement[] {
+function judgeDisabledStorage(change: Change, remaining: readonly Difference[]): ChangeJudgement[] {
   return changedChartValues(change, remaining)
     .filter(({ path, was, is }) => path.at(-1) === 'enabled' && was === true && is === false)
     .filter(({ path }) => path.slice(-3, -1).some((key) => VOLUME_KEY.test(key)) || isDataDependencySwitch(path))

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { at } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
@@ -9,7 +9,7 @@ import { claimTemplatesOf } from '../workloads/workload';
 
 const TEMPLATES_PATH = parseFieldPath('spec.volumeClaimTemplates');
 
-export const REMOVED_CLAIMS: RuleDefinition = {
+export const REMOVED_CLAIMS: ChangeRule = {
   id: 'change/removed-claims',
   class: ChangeClass.DESTROYS_DATA,
   proves:

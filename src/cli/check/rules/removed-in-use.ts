@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { isClusterScoped } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
@@ -8,7 +8,7 @@ import { ChangeClass } from '../risk/change-class';
 import { findKnownKind } from '../systems/known-kinds';
 import { claimTemplatesOf, findPodTemplate, workloadsReading } from '../workloads/workload';
 
-export const REMOVED_IN_USE: RuleDefinition = {
+export const REMOVED_IN_USE: ChangeRule = {
   id: 'change/removed-in-use',
   class: ChangeClass.TWO_STEPS,
   proves:

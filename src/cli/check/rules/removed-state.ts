@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { holdsData } from '../../../catalogue/data-kinds';
 import { Effect } from '../../../core/changes/known-kind';
 import { stringifyJson } from '../../../core/manifests/json-text';
@@ -13,7 +13,7 @@ import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect, findKnownKind } from '../systems/known-kinds';
 import { claimTemplatesOf, claimRetentionPolicy } from '../workloads/workload';
 
-export const REMOVED_STATE: RuleDefinition = {
+export const REMOVED_STATE: ChangeRule = {
   id: 'change/removed-state',
   class: ChangeClass.DESTROYS_DATA,
   proves:

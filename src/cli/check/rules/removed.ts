@@ -1,9 +1,9 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { groupKindOf } from '../../../core/manifests/kube-object';
 import { ChangeClass } from '../risk/change-class';
 import { findKnownKind } from '../systems/known-kinds';
 
-export const REMOVED: RuleDefinition = {
+export const REMOVED: ChangeRule = {
   id: 'change/removed',
   class: ChangeClass.IN_PLACE,
   proves:

@@ -1,12 +1,12 @@
 import { CLAIM } from './claim';
 import { IMMUTABLE_FIELD } from './immutable-field';
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { describeRecreation } from '../delivery/lifecycle';
 import { ChangeClass } from '../risk/change-class';
 
 const KINDS_WITH_DATA = ['PersistentVolumeClaim', 'apiextensions.k8s.io/CustomResourceDefinition'];
 
-export const REPLACED_STATE: RuleDefinition = {
+export const REPLACED_STATE: ChangeRule = {
   id: 'change/replaced-state',
   class: ChangeClass.DESTROYS_DATA,
   proves:

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { describeHookRecreation, describeRecreation } from '../delivery/lifecycle';
 import { differencesUnder } from '../diff/change';
@@ -15,7 +15,7 @@ const IMMUTABLE_FIELDS: Record<string, string[]> = {
   'rbac.authorization.k8s.io/RoleBinding': ['roleRef'],
 };
 
-export const REPLACED: RuleDefinition = {
+export const REPLACED: ChangeRule = {
   id: 'change/replaced',
   class: ChangeClass.IN_PLACE,
   proves:

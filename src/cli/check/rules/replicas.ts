@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
@@ -6,7 +6,7 @@ import { findManualScaling } from '../systems/manual-scaling';
 import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../workloads/scaling';
 import { claimTemplatesOf, templatePath } from '../workloads/workload';
 
-export const REPLICAS: RuleDefinition = {
+export const REPLICAS: ChangeRule = {
   id: 'change/replicas',
   class: ChangeClass.IN_PLACE,
   proves: 'The number of pods changes, but no removed pod has data, and no new pod needs data.',
@@ -24,7 +24,7 @@ export const REPLICAS: RuleDefinition = {
     const remedy = removesMembersWithData
       ? {
           remedy:
-            findManualScaling(change.before)?.removed(members) ??
+            findManualScaling(change.before)?.describeMembersRemoved(members) ??
             `${members} should be empty by now: check that no data is left there`,
         }
       : {};

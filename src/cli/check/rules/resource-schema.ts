@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { pathPrefixKeys, pathKey } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
 import { CRD_KIND, crdRestrictions } from '../schema/crd-versions';
@@ -7,7 +7,7 @@ const MIGRATION_REMEDY =
   'If any object has such values, change all objects first, and the CRD in a later commit; or add a version with the new schema and a conversion webhook. ' +
   'If none has, let this rule through';
 
-export const RESOURCE_SCHEMA: RuleDefinition = {
+export const RESOURCE_SCHEMA: ChangeRule = {
   id: 'change/resource-schema',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -22,7 +22,7 @@ export const RESOURCE_SCHEMA: RuleDefinition = {
       addLoss(lossesAtPath, pathKey(path), loss);
       for (const key of pathPrefixKeys(path)) addLoss(lossesUnderPath, key, loss);
     }
-    return remaining.flatMap((difference): Judgement[] => {
+    return remaining.flatMap((difference): ChangeJudgement[] => {
       // a difference may contain several places, or be part of one
       const losses = [
         lossesUnderPath.get(pathKey(difference.path)),

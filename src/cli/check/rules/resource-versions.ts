@@ -1,10 +1,10 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { differencesUnder } from '../diff/change';
 import { isUnder } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
 import { CRD_KIND, versionPath, crdVersions } from '../schema/crd-versions';
 
-export const RESOURCE_VERSIONS: RuleDefinition = {
+export const RESOURCE_VERSIONS: ChangeRule = {
   id: 'change/resource-versions',
   class: ChangeClass.TWO_STEPS,
   proves:

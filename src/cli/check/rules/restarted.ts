@@ -1,9 +1,9 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect } from '../systems/known-kinds';
 
-export const RESTARTED: RuleDefinition = {
+export const RESTARTED: ChangeRule = {
   id: 'change/restarted',
   class: ChangeClass.ROLLING_RESTART,
   proves:

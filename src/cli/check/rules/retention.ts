@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { at } from '../../../core/manifests/value';
 import { isUnder, Path, parseFieldPath } from '../diff/path';
@@ -21,7 +21,7 @@ const POLICY_PATHS: Record<string, Path[]> = {
 
 const DELETING_POLICIES = ['Delete', 'Recycle'];
 
-export const RETENTION: RuleDefinition = {
+export const RETENTION: ChangeRule = {
   id: 'change/retention',
   class: ChangeClass.DESTROYS_DATA,
   proves:

@@ -1,8 +1,8 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { ChangeClass } from '../risk/change-class';
 import { configDataDifferences, readersByRestart } from '../workloads/configuration';
 
-export const ROLLED_CONFIGURATION: RuleDefinition = {
+export const ROLLED_CONFIGURATION: ChangeRule = {
   id: 'change/rolled-configuration',
   class: ChangeClass.ROLLING_RESTART,
   proves: 'All workloads that read a changed ConfigMap or Secret restart with it, because their templates change too.',
@@ -12,8 +12,8 @@ export const ROLLED_CONFIGURATION: RuleDefinition = {
   judge: (change, remaining, diff) => {
     const fields = configDataDifferences(change, remaining);
     if (fields.length === 0) return [];
-    const { restarted, others } = readersByRestart(change.after!, diff);
-    if (restarted.length === 0 || others.length > 0) return [];
+    const { restarted, notRestarted } = readersByRestart(change.after!, diff);
+    if (restarted.length === 0 || notRestarted.length > 0) return [];
     return fields.map((field) => ({
       ...field,
       remedy: `the pods of ${restarted.join(', ')} get it when they restart in this change`,

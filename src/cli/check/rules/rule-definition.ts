@@ -4,7 +4,7 @@ import { Path } from '../diff/path';
 import { ChangeClass } from '../risk/change-class';
 
 /** The verdict of a rule on a part of a change. It applies to all differences at the path and below it. */
-export interface Judgement {
+export interface ChangeJudgement {
   readonly path: Path;
   readonly was?: unknown;
   readonly is?: unknown;
@@ -15,7 +15,7 @@ export interface Judgement {
 }
 
 /** A rule: the changes that it recognizes, and their effect. */
-export interface RuleDefinition {
+export interface ChangeRule {
   /** `change/` and the name of the file. It never changes. */
   readonly id: string;
   /** The effect of the changes that the rule recognizes. */
@@ -34,5 +34,5 @@ export interface RuleDefinition {
    * @param remaining the differences that no earlier rule recognized
    * @param diff all objects before and after the change
    */
-  judge(change: Change, remaining: Difference[], diff: ManifestDiff): Judgement[];
+  judge(change: Change, remaining: Difference[], diff: ManifestDiff): ChangeJudgement[];
 }

@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { differencesUnder } from '../diff/change';
 import { isUnder, parseFieldPath } from '../diff/path';
@@ -11,7 +11,7 @@ const MUTABLE_FIELDS: Record<string, string[]> = {
   'kubeflow.org/TFJob': ['spec.runPolicy.suspend'],
 };
 
-export const RUN: RuleDefinition = {
+export const RUN: ChangeRule = {
   id: 'change/run',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -31,6 +31,6 @@ export const RUN: RuleDefinition = {
     const mutable = MUTABLE_FIELDS[kind].map(parseFieldPath);
     return differencesUnder(remaining, parseFieldPath('spec'))
       .filter(({ path }) => !mutable.some((one) => isUnder(path, one)))
-      .map((field): Judgement => ({ ...field, remedy }));
+      .map((field): ChangeJudgement => ({ ...field, remedy }));
   },
 };

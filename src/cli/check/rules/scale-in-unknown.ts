@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { holdsData } from '../../../catalogue/data-kinds';
 import { Effect } from '../../../core/changes/known-kind';
 import { Difference } from '../diff/difference';
@@ -8,7 +8,7 @@ import { judgementsWithEffect, findKnownKind } from '../systems/known-kinds';
 import { formatMemberOrdinals, findScaling } from '../workloads/scaling';
 import { claimTemplatesOf } from '../workloads/workload';
 
-export const SCALE_IN_UNKNOWN: RuleDefinition = {
+export const SCALE_IN_UNKNOWN: ChangeRule = {
   id: 'change/scale-in-unknown',
   class: ChangeClass.TWO_STEPS,
   proves:

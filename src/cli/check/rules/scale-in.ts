@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect } from '../systems/known-kinds';
@@ -7,7 +7,7 @@ import { findManualScaling } from '../systems/manual-scaling';
 import { formatMemberOrdinals, findScaling } from '../workloads/scaling';
 import { claimTemplatesOf, claimRetentionPolicy } from '../workloads/workload';
 
-export const SCALE_IN: RuleDefinition = {
+export const SCALE_IN: ChangeRule = {
   id: 'change/scale-in',
   class: ChangeClass.DESTROYS_DATA,
   proves:
@@ -32,7 +32,7 @@ export const SCALE_IN: RuleDefinition = {
     const { undrained, fields } = scaling;
     const ordinals = `[${undrained.slice(0, 10).join(', ')}]`;
     const firstStep = isLibraryObject(before)
-      ? (findManualScaling(before)?.beforeRemoval(ordinals) ??
+      ? (findManualScaling(before)?.stepsBeforeScaleIn(ordinals) ??
         `keep replicas, declare draining: ${ordinals}, apply, and wait until no data is left there`)
       : 'keep replicas, set persistentVolumeClaimRetentionPolicy.whenScaled: Retain, apply, and move the data away from there';
     const remedy = `${formatMemberOrdinals(undrained)} would be removed without being drained${deletesClaims ? ', and the PVCs are deleted too' : ''}: ${firstStep}; lower replicas in a later change`;

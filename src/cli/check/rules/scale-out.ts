@@ -1,11 +1,11 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Change } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
 import { isLibraryObject } from '../systems/library-objects';
 import { findManualScaling } from '../systems/manual-scaling';
 import { hasFullCopies, formatMemberOrdinals, restoresState, findScaling } from '../workloads/scaling';
 
-export const SCALE_OUT: RuleDefinition = {
+export const SCALE_OUT: ChangeRule = {
   id: 'change/scale-out',
   class: ChangeClass.DATA_MOVEMENT,
   proves: "New members of this library's systems start empty, and get load only after data was moved to them.",
@@ -26,5 +26,5 @@ function describeDataMove(change: Change): string {
   if (restoresState(change.after)) return ', and the system moves work there and restores its state';
   return hasFullCopies(change.after!)
     ? ', and each copies all data'
-    : `: ${findManualScaling(change.after)?.afterGrowth ?? 'move data there if the system does not do it automatically'}`;
+    : `: ${findManualScaling(change.after)?.stepsAfterScaleOut ?? 'move data there if the system does not do it automatically'}`;
 }

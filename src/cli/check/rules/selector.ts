@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, asMap, asMaps, isDeepEqual } from '../../../core/manifests/value';
 import { selectsLabels } from '../../../render/builtin/patches/read-back';
@@ -10,7 +10,7 @@ const KINDS = ['apps/DaemonSet', 'apps/Deployment', 'apps/ReplicaSet', 'apps/Sta
 const SELECTOR_PATH = parseFieldPath('spec.selector');
 const LABELS_PATH = parseFieldPath('spec.template.metadata.labels');
 
-export const SELECTOR_KEPT: RuleDefinition = {
+export const SELECTOR_KEPT: ChangeRule = {
   id: 'change/selector',
   class: ChangeClass.FORBIDDEN,
   proves: 'A workload selects the same pods as before, and its template creates pods that it selects.',
@@ -40,7 +40,7 @@ export const SELECTOR_KEPT: RuleDefinition = {
   },
 };
 
-/** Before apps/v1, an omitted selector was copied from the labels of the template. */
+/** Returns the workload's selector, or else the labels of its template, which were the default before apps/v1. */
 function selectorOf(object: KubeObject): any {
   return at(object, ...SELECTOR_PATH) ?? { matchLabels: at(object, ...LABELS_PATH) };
 }

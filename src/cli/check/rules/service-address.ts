@@ -1,11 +1,11 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
 
 const ADDRESS_FIELDS = ['clusterIP', 'clusterIPs', 'ipFamilies'];
 
-export const SERVICE_ADDRESS: RuleDefinition = {
+export const SERVICE_ADDRESS: ChangeRule = {
   id: 'change/service-address',
   class: ChangeClass.FORBIDDEN,
   proves: 'A Service keeps its address, and a headless Service stays headless.',
@@ -32,8 +32,8 @@ export const SERVICE_ADDRESS: RuleDefinition = {
 };
 
 /**
- * The API server keeps values that were removed from the manifest. That matters only if the value was `None`. A value
- * that was added differs from the assigned one.
+ * Whether the difference changes the address that the API server has stored. The server keeps values that were removed
+ * from the manifest, which matters only if the value was `None`. A value that was added differs from the assigned one.
  */
 function changesStoredValue({ was, is, path }: { was?: unknown; is?: unknown; path: readonly string[] }): boolean {
   switch (path[1]) {
@@ -48,7 +48,9 @@ function changesStoredValue({ was, is, path }: { was?: unknown; is?: unknown; pa
   }
 }
 
-/** Only the first value is fixed. Further address families and addresses may be added or removed. */
+/**
+ * Returns the first value, which alone is immutable. Further address families and addresses may be added or removed.
+ */
 function primaryValue(list: unknown): unknown {
   return Array.isArray(list) ? list[0] : undefined;
 }

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { describeSharingEffect, FolderSharing, folderSharingByServer } from '../../model/read/sharing';
 import { differencesUnder } from '../diff/change';
@@ -8,7 +8,7 @@ import { ChangeClass } from '../risk/change-class';
 import { serversOf, withRemedy } from '../servers/servers';
 import { rollsOutAutomatically } from '../workloads/rollout';
 
-export const SHARED_CLAIM: RuleDefinition = {
+export const SHARED_CLAIM: ChangeRule = {
   id: 'change/shared-claim',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -20,7 +20,7 @@ export const SHARED_CLAIM: RuleDefinition = {
     if (!after) return [];
     return serversOf(after, diff.next).flatMap((server) => {
       const sharing = sharingByServer(diff.next).get(server);
-      if (!sharing || (sharing.inRestart && !rollsOutAutomatically(after))) return [];
+      if (!sharing || (sharing.onlyDuringRestart && !rollsOutAutomatically(after))) return [];
       const fields = triggeringFields(sharing, before, remaining);
       return withRemedy(fields, `${sharing.reason}, and ${describeSharingEffect(server)}: ${sharing.change}`);
     });
@@ -33,7 +33,7 @@ function triggeringFields(
   remaining: Difference[],
 ): Difference[] {
   const restart = differencesUnder(remaining, ['spec', 'template']);
-  if (sharing.inRestart) return restart;
+  if (sharing.onlyDuringRestart) return restart;
   return before ? [...restart, ...differencesUnder(remaining, ['spec', 'replicas'])] : remaining;
 }
 

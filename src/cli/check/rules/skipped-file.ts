@@ -1,9 +1,9 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { isSkippedFile, dataSignOfSkippedFile } from '../input/skipped-files';
 import { ChangeClass } from '../risk/change-class';
 
-export const SKIPPED_FILE: RuleDefinition = {
+export const SKIPPED_FILE: ChangeRule = {
   id: 'change/skipped-file',
   class: ChangeClass.IN_PLACE,
   proves:

@@ -1,8 +1,8 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { ChangeClass } from '../risk/change-class';
 import { readSoftwareVersions, stateVersionDifferences } from '../systems/versions';
 
-export const STATE_VERSION: RuleDefinition = {
+export const STATE_VERSION: ChangeRule = {
   id: 'change/state-version',
   class: ChangeClass.IN_PLACE,
   proves: 'The version of the stored data is raised while the members run, if the system supports the step.',

@@ -1,11 +1,11 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { isWorkload, RELEASE_KINDS } from '../../model/read/not-judged';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
 import { dataSignOfChange } from '../risk/touched-data';
 
-export const STATELESS: RuleDefinition = {
+export const STATELESS: ChangeRule = {
   id: 'change/stateless',
   class: ChangeClass.ROLLING_RESTART,
   proves:

@@ -1,4 +1,4 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, Fields } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
@@ -8,7 +8,7 @@ import { CRD_KIND, versionRestrictions, versionPath, crdVersions } from '../sche
 
 const MAX_LISTED_FIELDS = 3;
 
-export const STORAGE_VERSION: RuleDefinition = {
+export const STORAGE_VERSION: ChangeRule = {
   id: 'change/storage-version',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -36,7 +36,7 @@ function judgeNewStorageVersion(
   previous: Fields,
   next: Fields,
   remaining: Difference[],
-): Judgement[] {
+): ChangeJudgement[] {
   const secondStep = `and make ${next.name} the storage version in a later one`;
   const lost = describeLostFields(previous, next);
   if (lost === undefined || (hasConversionWebhook(before) && hasConversionWebhook(after))) return [];
@@ -56,7 +56,7 @@ function judgeRemovedWebhook(
   after: KubeObject,
   storage: Fields,
   remaining: Difference[],
-): Judgement[] {
+): ChangeJudgement[] {
   if (!hasConversionWebhook(before) || hasConversionWebhook(after)) return [];
   const [convertedVersion] = crdVersions(after).filter(
     (version) => version.served !== false && describeLostFields(storage, version) !== undefined,

@@ -1,10 +1,10 @@
-import { Judgement, RuleDefinition } from './rule-definition';
+import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { at } from '../../../core/manifests/value';
 import { differencesUnder } from '../diff/change';
 import { ChangeClass } from '../risk/change-class';
 import { CRD_KIND, versionPath, crdVersions } from '../schema/crd-versions';
 
-export const STORED_VERSION: RuleDefinition = {
+export const STORED_VERSION: ChangeRule = {
   id: 'change/stored-version',
   class: ChangeClass.FORBIDDEN,
   proves:
@@ -25,7 +25,7 @@ export const STORED_VERSION: RuleDefinition = {
           `objects are stored in ${version.name}: keep it with served: true and storage: false, and make another version the storage version in this commit. ` +
           `Then write all objects again, remove ${version.name} from status.storedVersions, and remove it here in a later commit. ` +
           'If a migration of the operator did all this in the cluster already, let this rule through';
-        return differencesUnder(remaining, versionPath(version)).map((field): Judgement => ({
+        return differencesUnder(remaining, versionPath(version)).map((field): ChangeJudgement => ({
           ...field,
           remedy,
         }));

@@ -1,9 +1,9 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect } from '../systems/known-kinds';
 
-export const STREAM_STATE: RuleDefinition = {
+export const STREAM_STATE: ChangeRule = {
   id: 'change/stream-state',
   class: ChangeClass.DESTROYS_DATA,
   proves:

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { SUSPENDED_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';
@@ -11,7 +11,7 @@ const SUSPENSION_PATHS = [
   ['metadata', 'annotations', SUSPENDED_ANNOTATION],
 ];
 
-export const SUSPENDED: RuleDefinition = {
+export const SUSPENDED: ChangeRule = {
   id: 'change/suspended',
   class: ChangeClass.ROLLING_RESTART,
   proves:

@@ -1,8 +1,8 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { ChangeClass } from '../risk/change-class';
 import { deletesEarlierJobs, isReplacedTask } from '../workloads/tasks';
 
-export const TASK: RuleDefinition = {
+export const TASK: ChangeRule = {
   id: 'change/task',
   class: ChangeClass.IN_PLACE,
   proves:

@@ -1,10 +1,10 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { ChangeClass } from '../risk/change-class';
 import { describeUnknownFolder, folderDifferences } from '../servers/server-folders';
 import { describeUnknownImageEffect } from '../servers/server-images';
 import { containerDifferences, affectedDurableServers, withRemedy } from '../servers/servers';
 
-export const UNKNOWN_DATA: RuleDefinition = {
+export const UNKNOWN_DATA: ChangeRule = {
   id: 'change/unknown-data',
   class: ChangeClass.IN_PLACE,
   proves:

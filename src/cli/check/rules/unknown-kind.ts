@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { at } from '../../../core/manifests/value';
 import { addedObjects } from '../diff/added-objects';
@@ -12,7 +12,7 @@ import { CRD_KIND } from '../schema/crd-versions';
 import { findKnownKind } from '../systems/known-kinds';
 import { isLibraryObject } from '../systems/library-objects';
 
-export const UNKNOWN_KIND: RuleDefinition = {
+export const UNKNOWN_KIND: ChangeRule = {
   id: 'change/unknown-kind',
   class: ChangeClass.IN_PLACE,
   proves:
@@ -37,7 +37,10 @@ const addedCrdKinds = memoize(
     ),
 );
 
-/** An operator that is installed by the same change has no earlier objects that a new one could affect. */
+/**
+ * Whether the same change adds the CRD of the kind. Its operator then has no earlier objects that a new one could
+ * affect.
+ */
 function isInstalledWithCrd(kind: string, diff: ManifestDiff): boolean {
   return addedCrdKinds(diff).has(kind);
 }

@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { annotationOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { CREATED_CONFIG_MAPS_ANNOTATION, WAITS_FOR_ANNOTATION } from '../../../render/builtin/annotations/change-hints';
@@ -8,7 +8,7 @@ import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect } from '../systems/known-kinds';
 import { readChangeHint, isLibraryObject } from '../systems/library-objects';
 
-export const UNPREPARED: RuleDefinition = {
+export const UNPREPARED: ChangeRule = {
   id: 'change/unprepared',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -32,7 +32,7 @@ export const UNPREPARED: RuleDefinition = {
   },
 };
 
-/** Whether the comparison of the object's system already reports it. */
+/** Whether the comparison of the object's system already reports a missing prerequisite. */
 function isReportedBySystem(object: KubeObject, { changes }: ManifestDiff): boolean {
   const { namespace } = objectNameOf(object);
   const system = labelOf(object, INSTANCE_LABEL);

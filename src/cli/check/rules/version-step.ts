@@ -1,4 +1,4 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { TRANSITIONS } from '../../../catalogue/transitions';
 import { UpgradeProblem } from '../../../core/changes/transition';
 import { formatProblemAndFix } from '../../../core/guarantees/message';
@@ -9,7 +9,7 @@ import { versionObjections } from '../servers/server-images';
 import { containerDifferences, ServerChange, serverChanges, withRemedy } from '../servers/servers';
 import { readSoftwareVersions, stateVersionDifferences, versionDifferences } from '../systems/versions';
 
-export const VERSION_STEP: RuleDefinition = {
+export const VERSION_STEP: ChangeRule = {
   id: 'change/version-step',
   class: ChangeClass.TWO_STEPS,
   proves:
@@ -26,8 +26,8 @@ export const VERSION_STEP: RuleDefinition = {
   judge: ({ before, after }, remaining, diff) => {
     if (!before || !after) return [];
     const steps = [
-      ...unsupportedVersionSteps(before, after).flatMap(({ path, objections }) =>
-        withRemedy(differencesUnder(remaining, path), describeObjections(objections)),
+      ...unsupportedVersionSteps(before, after).flatMap(({ path, problems }) =>
+        withRemedy(differencesUnder(remaining, path), describeObjections(problems)),
       ),
       ...serverChanges(before, after, diff)
         .filter(readsExistingData)
@@ -49,7 +49,10 @@ export const VERSION_STEP: RuleDefinition = {
   },
 };
 
-/** A server without a volume starts empty, but in a StatefulSet it gets the data of the other members. */
+/**
+ * Whether the new version gets data that the previous one wrote. A server without a volume starts empty, but in a
+ * StatefulSet it gets the data of the other members.
+ */
 function readsExistingData({ previous: { pool } }: ServerChange): boolean {
   return pool.storage.value !== 'pod' || (pool.source.kind === 'StatefulSet' && pool.replicas > 1);
 }

@@ -1,8 +1,8 @@
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { ChangeClass } from '../risk/change-class';
 import { readSoftwareVersions, versionDifferences } from '../systems/versions';
 
-export const VERSION: RuleDefinition = {
+export const VERSION: ChangeRule = {
   id: 'change/version',
   class: ChangeClass.ROLLING_RESTART,
   proves: 'If a system supports the step to another version, its members restart.',

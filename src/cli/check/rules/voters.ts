@@ -1,5 +1,5 @@
 import { findBootstrapRecord } from './founded-again';
-import { RuleDefinition } from './rule-definition';
+import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { readDeclaredGroups } from '../../model/read/declared-groups';
 import { Change } from '../diff/manifest-diff';
@@ -8,7 +8,7 @@ import { judgementsWithEffect } from '../systems/known-kinds';
 import { belongsToComparedSystem } from '../systems/systems';
 import { readDrainingOrdinals, formatMemberOrdinals, Scaling, findScaling } from '../workloads/scaling';
 
-export const VOTERS: RuleDefinition = {
+export const VOTERS: ChangeRule = {
   id: 'change/voters',
   class: ChangeClass.DESTROYS_DATA,
   proves:

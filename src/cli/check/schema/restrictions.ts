@@ -67,7 +67,7 @@ function includesType(type: string, other: string): boolean {
   );
 }
 
-/** Fields that were optional. The API server fills in those with a default. */
+/** Returns the fields that become required. Those with a default are omitted, because the API server fills them in. */
 function newlyRequired(previous: Fields, next: Fields): string[] {
   const [before, after] = [previous, next].map(
     ({ required }) => new Set(Array.isArray(required) ? required.map(String) : []),

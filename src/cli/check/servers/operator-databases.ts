@@ -17,13 +17,13 @@ interface Database {
   readonly system: string;
   readonly version: string;
   /** How its operator upgrades to another major version. */
-  readonly upgrade?: string;
+  readonly upgradeAdvice?: string;
 }
 
 /** A change between two versions that the stored data does not support. */
 interface UnsupportedStep {
   readonly path: Path;
-  readonly objections: UpgradeProblem[];
+  readonly problems: UpgradeProblem[];
 }
 
 /** Returns the databases of a custom resource with a version change that their data does not support. */
@@ -36,7 +36,7 @@ export function unsupportedVersionSteps(before: KubeObject, after: KubeObject): 
     const objections =
       previous && Object.hasOwn(TRANSITIONS, next.system) ? TRANSITIONS[next.system](previous, next) : [];
     return previous && objections.length > 0
-      ? [{ path: next.path, objections: objections.map((one) => withOperatorAdvice(one, previous, next)) }]
+      ? [{ path: next.path, problems: objections.map((one) => withOperatorAdvice(one, previous, next)) }]
       : [];
   });
 }
@@ -45,7 +45,7 @@ export function unsupportedVersionSteps(before: KubeObject, after: KubeObject): 
 export function cLibraryChanges({ before, after }: Change): { path: Path; remedy?: string }[] {
   if (!before || !after || isLibraryObject(after)) return [];
   return readDatabases(after)
-    .filter(({ system }) => SYSTEMS.some(({ engine, data }) => engine === system && data.sortsByLibrary))
+    .filter(({ system }) => SYSTEMS.some(({ engine, data }) => engine === system && data.sortsByLibc))
     .filter(({ path }) => at(before, ...path) !== undefined)
     .map(({ path }) => ({
       path,
@@ -56,17 +56,17 @@ export function cLibraryChanges({ before, after }: Change): { path: Path; remedy
 /** Replaces the general advice by that of the operator if the operator upgrades the data. No operator downgrades it. */
 function withOperatorAdvice(objection: UpgradeProblem, previous: Database, next: Database): UpgradeProblem {
   const isUpgrade = Number.parseFloat(next.version) > Number.parseFloat(previous.version);
-  return isUpgrade && next.upgrade !== undefined
-    ? { ...objection, expected: 'a planned upgrade to another major version', change: next.upgrade }
+  return isUpgrade && next.upgradeAdvice !== undefined
+    ? { ...objection, expected: 'a planned upgrade to another major version', change: next.upgradeAdvice }
     : objection;
 }
 
 function readDatabases(object: KubeObject): Database[] {
   const fields = Object.hasOwn(DATABASE_FIELDS, groupKindOf(object)) ? DATABASE_FIELDS[groupKindOf(object)] : [];
-  return fields.flatMap(({ path, system, upgrade }): Database[] => {
+  return fields.flatMap(({ path, system, upgradeAdvice }): Database[] => {
     const value = at(object, ...parseFieldPath(path));
     const found = parseDatabaseField(system, value);
-    return found ? [{ ...found, path: parseFieldPath(path), upgrade }] : [];
+    return found ? [{ ...found, path: parseFieldPath(path), upgradeAdvice }] : [];
   });
 }
 

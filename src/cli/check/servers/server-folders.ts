@@ -3,7 +3,7 @@
  */
 
 import { posix } from 'path';
-import { containerDifferences, podSpecPath, Server, ServerChange, formatServerWorkload } from './servers';
+import { containerDifferences, podSpecPath, DataServer, ServerChange, formatServerWorkload } from './servers';
 import { DataFolder, isFolderDurable } from '../../model/read/data';
 import { kindAndName } from '../../model/words';
 import { differencesUnder } from '../diff/change';
@@ -14,7 +14,7 @@ import { configDataDifferences } from '../workloads/configuration';
 /** Formats a folder with its volume: `/pgdata of claim orders`. */
 function formatDataLocation({ path, mount }: DataFolder): string {
   return mount
-    ? `${posix.join('/', mount.subPath, path.slice(mount.path.length)).replace(/(?<=.)\/$/, '')} of ${mount.identity}`
+    ? `${posix.join('/', mount.subPath, path.slice(mount.path.length)).replace(/(?<=.)\/$/, '')} of ${mount.volumeId}`
     : path;
 }
 
@@ -30,7 +30,7 @@ export function describeLostFolder({ previous, next }: ServerChange): string | u
   const [first] = previous.data.folders;
   if (first && next.data.folders.length === 0) {
     const isUnmounted =
-      next.data.presumed === first.path &&
+      next.data.presumedFolder === first.path &&
       next.data.mount !== undefined &&
       !`${next.data.mount.path}/`.startsWith(`${first.path}/`);
     return isUnmounted ? `no volume is mounted at ${first.path} any more, ${startsEmpty}: keep the mount` : undefined;
@@ -64,7 +64,8 @@ export function describeUnknownFolder({ previous, next }: ServerChange): string 
   if (before?.value !== after?.value && previous.data.family?.family === next.data.family?.family) {
     return `the manifests don't show whether the server of ${formatServerWorkload(next)} keeps its ${(before ?? after)?.title}, to which its data belongs: check that`;
   }
-  const locationKey = ({ data: { presumed, mount } }: Server) => [presumed, mount?.path, mount?.identity].join('\n');
+  const locationKey = ({ data: { presumedFolder, mount } }: DataServer) =>
+    [presumedFolder, mount?.path, mount?.volumeId].join('\n');
   if (
     next.inMemory ||
     (previous.data.folders.length > 0 && next.data.folders.length > 0) ||
@@ -72,7 +73,7 @@ export function describeUnknownFolder({ previous, next }: ServerChange): string 
   ) {
     return undefined;
   }
-  return `the manifests don't show in which folder the server of ${formatServerWorkload(next)} keeps its data: check that it still finds the data on ${previous.data.mount?.identity}`;
+  return `the manifests don't show in which folder the server of ${formatServerWorkload(next)} keeps its data: check that it still finds the data on ${previous.data.mount?.volumeId}`;
 }
 
 /** Returns the differences of an object that can have moved the folder of a server. */

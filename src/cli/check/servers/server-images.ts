@@ -2,21 +2,21 @@
  * Compares the images of a server that keeps its data.
  */
 
-import { Server, ServerChange } from './servers';
+import { DataServer, ServerChange } from './servers';
 import { SERVER_CONVERSIONS, DATABASE_TRANSITIONS } from '../../../catalogue/database-transitions';
 import { TRANSITIONS } from '../../../catalogue/transitions';
-import { UpgradeProblem, Transition } from '../../../core/changes/transition';
+import { UpgradeProblem, UpgradeValidator } from '../../../core/changes/transition';
 import { compareVersions } from '../../../core/props/version';
 import { findDistribution, Image } from '../../model/read/image';
 import { isLibraryObject } from '../systems/library-objects';
 
 const MIGRATION_REMEDY = 'keep the image, or copy the data into a new installation with a dump or by replication';
 
-function softwareName({ system, data: { family } }: Server): string {
+function softwareName({ system, data: { family } }: DataServer): string {
   return family?.family.software ?? system.engine;
 }
 
-function findTransition({ previous, next }: ServerChange): Transition | undefined {
+function findTransition({ previous, next }: ServerChange): UpgradeValidator | undefined {
   const [from, to] = [previous, next].map(softwareName);
   const steps = from === to ? versionTransitions(next) : SERVER_CONVERSIONS;
   const key = from === to ? to : `${from} to ${to}`;
@@ -54,7 +54,7 @@ export function findImageFamilyProblem(change: ServerChange): string | undefined
       return `${to.family.name} may have another user, other folders, variables and extensions than ${from.family.name}, which wrote the data: ${MIGRATION_REMEDY}`;
     }
   }
-  return next.system.data.sortsByLibrary ? findCLibraryProblem(previous.data.image, next.data.image) : undefined;
+  return next.system.data.sortsByLibc ? findCLibraryProblem(previous.data.image, next.data.image) : undefined;
 }
 
 /**

@@ -3,7 +3,7 @@
  */
 
 import { posix } from 'path';
-import { inventoryOf, Server, ServerChange } from './servers';
+import { inventoryOf, DataServer, ServerChange } from './servers';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
 import { scalarText } from '../../model/read/selectors';
@@ -36,9 +36,12 @@ export function changedFirstStartVariables(
     .map((name) => ({ name, values: [before, after].flatMap((values) => values.get(name) ?? []) }));
 }
 
-/** A variable that ends in `_FILE` counts as the one without that ending. */
+/**
+ * Returns the variables that the server reads only at its first start, by name. A variable that ends in `_FILE` counts
+ * as the one without that ending.
+ */
 function readFirstStartVariables(
-  { system, container, pool: { source } }: Server,
+  { system, container, pool: { source } }: DataServer,
   objects: readonly KubeObject[],
 ): Map<string, VariableValue> {
   const findObject = (kind: string, name: unknown) => inventoryOf(objects).findByName(kind, name, source);
@@ -67,7 +70,7 @@ function readFirstStartVariables(
   }
   return new Map(
     [...values]
-      .filter(([name]) => system.data.firstStart?.test(name))
+      .filter(([name]) => system.data.firstStartVariables?.test(name))
       .map(([name, value]) => {
         const secret = name.endsWith('_FILE') ? findSecretMountedAt(value.text, container, source) : undefined;
         return [

@@ -15,36 +15,36 @@ import { findCounterpart } from '../diff/lookup';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { Path } from '../diff/path';
-import { Judgement } from '../rules/rule-definition';
+import { ChangeJudgement } from '../rules/rule-definition';
 import { isLibraryObject } from '../systems/library-objects';
 import { templatePath, workloadsReading } from '../workloads/workload';
 
 /** A container that runs a server with data. */
-export interface Server extends RecognizedServer {
+export interface DataServer extends RecognizedServer {
   readonly data: ServerData;
 }
 
 /** One server before and after the change. */
 export interface ServerChange {
-  readonly previous: Server;
-  readonly next: Server;
+  readonly previous: DataServer;
+  readonly next: DataServer;
 }
 
 export const inventoryOf = memoize((objects: readonly KubeObject[]) => new Inventory(objects));
 
 const serversByWorkload = memoize((objects: readonly KubeObject[]) =>
-  memoize((workload: KubeObject): Server[] => {
+  memoize((workload: KubeObject): DataServer[] => {
     const kind = groupKindOf(workload);
     if (kind.startsWith('batch/') || (kind !== 'Pod' && !templatePath(kind))) return [];
     const inventory = inventoryOf(objects);
     return recognizeServers(readPodSet(workload, inventory), inventory).filter(
-      (server): server is Server => server.data !== undefined,
+      (server): server is DataServer => server.data !== undefined,
     );
   }),
 );
 
 /** Returns the servers of a workload among the objects. */
-export function serversOf(workload: KubeObject, objects: readonly KubeObject[]): Server[] {
+export function serversOf(workload: KubeObject, objects: readonly KubeObject[]): DataServer[] {
   return serversByWorkload(objects)(workload);
 }
 
@@ -89,7 +89,7 @@ export function containerDifferences(
   remaining: Difference[],
   ...fields: Path[]
 ): Difference[] {
-  const containerPath = ({ container }: Server) => [
+  const containerPath = ({ container }: DataServer) => [
     ...podSpecPath(next.pool.source),
     'containers',
     `[${scalarText(container.name)}]`,
@@ -100,7 +100,7 @@ export function containerDifferences(
 }
 
 /** Formats the kind and name of a server's workload: `StatefulSet db`. */
-export function formatServerWorkload({ pool: { source } }: Server): string {
+export function formatServerWorkload({ pool: { source } }: DataServer): string {
   return `${source.kind} ${objectNameOf(source).name}`;
 }
 
@@ -109,6 +109,6 @@ export function withRemedy(
   fields: readonly Difference[],
   remedy: string | undefined,
   judged: boolean = true,
-): Judgement[] {
+): ChangeJudgement[] {
   return remedy === undefined ? [] : fields.map((field) => ({ ...field, remedy, judged }));
 }

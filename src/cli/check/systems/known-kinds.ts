@@ -4,7 +4,7 @@ import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { memoize } from '../diff/memoize';
 import { isUnder } from '../diff/path';
-import { Judgement } from '../rules/rule-definition';
+import { ChangeJudgement } from '../rules/rule-definition';
 
 /** Returns the known effects of changes to the custom resource of an operator. */
 export function findKnownKind(object: KubeObject): KnownKind | undefined {
@@ -25,7 +25,7 @@ export function judgementsWithEffect(
   change: Change,
   remaining: Change['differences'],
   diff: ManifestDiff,
-): Judgement[] {
+): ChangeJudgement[] {
   const consequences = (consequencesIn(diff)(change) ?? []).filter((one) => one.effect === effect);
   return remaining.flatMap((field) => {
     const remedies = consequences

@@ -60,7 +60,7 @@ function readDeclaredSystems(objects: KubeObject[]): Map<string, DeclaredSystem[
     const system = labelOf(group[0], NAME_LABEL)!;
     systems.set(system, [
       ...(systems.get(system) ?? []),
-      { ...readDeclaredSystem(group), mounted: readMountedFiles(group) },
+      { ...readDeclaredSystem(group), mountedFiles: readMountedFiles(group) },
     ]);
   }
   return systems;

@@ -1,5 +1,5 @@
 import { findKnownKind } from './known-kinds';
-import { Software } from '../../../core/changes/transition';
+import { SoftwareVersions } from '../../../core/changes/transition';
 import { annotationOf, KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { STATE_VERSION_ANNOTATION, VERSION_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { NAME_LABEL } from '../../../render/builtin/names';
@@ -8,7 +8,7 @@ import { Difference } from '../diff/difference';
 import { Path } from '../diff/path';
 
 /** The versions of a system, and the name by which its supported upgrades are found. */
-interface SystemSoftware extends Software {
+interface SystemSoftware extends SoftwareVersions {
   readonly system: string;
 }
 

@@ -12,8 +12,8 @@ export const BUDGET_KIND = 'policy/PodDisruptionBudget';
 /** The pods that a PodDisruptionBudget selects, and how many of them may be evicted while all are healthy. */
 export interface Disruptions {
   readonly workloads: KubeObject[];
-  readonly pods: number;
-  readonly allowed: number;
+  readonly podCount: number;
+  readonly allowedEvictions: number;
 }
 
 /** The kinds with a scale that the disruption controller reads. */
@@ -31,9 +31,11 @@ export function calculateDisruptions(budget: KubeObject, objects: readonly KubeO
   ) {
     return undefined;
   }
-  const pods = workloads.reduce((sum, one) => sum + Number(at(one, 'spec', 'replicas') ?? 1), 0);
-  const allowed = evictionsAllowed(budget.spec, pods);
-  return !Number.isInteger(pods) || pods < 1 || allowed === undefined ? undefined : { workloads, pods, allowed };
+  const podCount = workloads.reduce((sum, one) => sum + Number(at(one, 'spec', 'replicas') ?? 1), 0);
+  const allowedEvictions = evictionsAllowed(budget.spec, podCount);
+  return !Number.isInteger(podCount) || podCount < 1 || allowedEvictions === undefined
+    ? undefined
+    : { workloads, podCount, allowedEvictions };
 }
 
 /** Returns a key for the namespace of the object, and one for each label in that namespace. */
@@ -96,11 +98,11 @@ function isAutoscaled(workload: KubeObject, objects: readonly KubeObject[]): boo
  * Whether the pods are members of one StatefulSet with volumes, and so many may be evicted at once that less than a
  * majority remains.
  */
-export function endangersMajority({ workloads, pods, allowed }: Disruptions): boolean {
-  const majority = Math.floor(pods / 2) + 1;
+export function endangersMajority({ workloads, podCount, allowedEvictions }: Disruptions): boolean {
+  const majority = Math.floor(podCount / 2) + 1;
   return (
-    pods >= 3 &&
-    pods - allowed < majority &&
+    podCount >= 3 &&
+    podCount - allowedEvictions < majority &&
     workloads.length === 1 &&
     groupKindOf(workloads[0]) === 'apps/StatefulSet' &&
     claimTemplatesOf(workloads[0]).length > 0

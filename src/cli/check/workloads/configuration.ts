@@ -35,7 +35,10 @@ const changesByKey = memoize((diff) =>
  * Returns the existing workloads that read the object, separated by whether the same change restarts their pods. Jobs
  * are omitted, because each run reads the object again.
  */
-export function readersByRestart(config: KubeObject, diff: ManifestDiff): { restarted: string[]; others: string[] } {
+export function readersByRestart(
+  config: KubeObject,
+  diff: ManifestDiff,
+): { restarted: string[]; notRestarted: string[] } {
   const restarted: string[] = [];
   const others: string[] = [];
   for (const reader of workloadsReading(diff, config).filter((object) => !JOB_KINDS.includes(groupKindOf(object)))) {
@@ -45,5 +48,5 @@ export function readersByRestart(config: KubeObject, diff: ManifestDiff): { rest
       formatObjectName(objectNameOf(reader)),
     );
   }
-  return { restarted: restarted.sort(), others: others.sort() };
+  return { restarted: restarted.sort(), notRestarted: others.sort() };
 }

@@ -31,7 +31,7 @@ export function isNamedByContent(object: KubeObject): boolean {
   return taskKey(object) !== undefined;
 }
 
-/** Whether one object replaces the other. */
+/** Whether `after` is the Job or ConfigMap that replaces `before` because their task changed. */
 export function isReplacedTask(before: KubeObject, after: KubeObject): boolean {
   const key = taskKey(before);
   return key !== undefined && key === taskKey(after) && objectNameOf(before).name !== objectNameOf(after).name;

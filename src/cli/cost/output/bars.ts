@@ -76,7 +76,7 @@ function estimateBars(estimate: Estimate, { prices: { clouds } }: CostReport, ma
   </div>`;
 }
 
-/** All bars have the same scale, on which `maxTotal` is the whole width. */
+/** Returns a stacked bar as SVG. All bars have the same scale, on which `maxTotal` is the whole width. */
 function bar(segments: readonly Segment[], maxTotal: number, label?: string): Html {
   const percent = (amount: number) => `${((100 * amount) / (maxTotal || 1)).toFixed(2)}%`;
   const rectangles = segments.map(

@@ -40,7 +40,7 @@ function reportJson(report: CostReport) {
       complete: isMonthFullyCounted(report, cloud),
     })),
     items: report.estimates.map((estimate) => itemJson(estimate, report)),
-    unknown: report.unknown,
+    unknown: report.uncounted,
   };
 }
 
@@ -59,7 +59,7 @@ export function itemJson(estimate: Estimate, report: CostReport) {
       total: roundOrNull(total),
       complete: isFullyCounted(estimate, cloud),
       amounts: roundByKind(amounts),
-      missingRates: [...new Set(unpriced.flatMap(({ rates }) => rates.slice(-1)))],
+      missingRates: [...new Set(unpriced.flatMap(({ rateKeys }) => rateKeys.slice(-1)))],
       managed: !managed
         ? null
         : {
@@ -67,7 +67,7 @@ export function itemJson(estimate: Estimate, report: CostReport) {
             instances: managed.instances,
             total: roundOrNull(managed.total),
             verdict: selfHostingVerdict(bills[cloud]),
-            cheaperAboveMegabytesPerSecond: roundOrNull(managed.cheaperAbove),
+            cheaperAboveMegabytesPerSecond: roundOrNull(managed.breakEvenWriteRate),
           },
     };
   };

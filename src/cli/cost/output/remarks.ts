@@ -46,10 +46,10 @@ function describeComparison(bill: Bill, currency: string): string[] {
 }
 
 /** Returns a clause for the end of a comparison that the unknown traffic may reverse. */
-export function describeBreakEven({ cheaperAbove }: ManagedCost): string {
-  return cheaperAbove === undefined
+export function describeBreakEven({ breakEvenWriteRate }: ManagedCost): string {
+  return breakEvenWriteRate === undefined
     ? ''
-    : `; above ${Number(cheaperAbove.toPrecision(2))} MB/s of writes it saves nothing`;
+    : `; above ${Number(breakEvenWriteRate.toPrecision(2))} MB/s of writes it saves nothing`;
 }
 
 function managedSection({ estimates, prices: { clouds, currency } }: CostReport): Section {
@@ -108,11 +108,11 @@ function savingsSection(report: CostReport): Section {
   };
 }
 
-export function gapsSection({ estimates, unknown, prices: { clouds } }: CostReport): Section {
+export function gapsSection({ estimates, uncounted, prices: { clouds } }: CostReport): Section {
   const gaps = estimates.flatMap(({ name, gaps: itemGaps }) => itemGaps.map((gap) => ({ ...gap, name })));
   const rates = estimates.flatMap(({ name, bills }) =>
     bills.flatMap(({ unpriced }, i) =>
-      unpriced.flatMap((one) => one.rates.slice(-1)).map((key) => ({ name, key, cloud: clouds[i].name })),
+      unpriced.flatMap((one) => one.rateKeys.slice(-1)).map((key) => ({ name, key, cloud: clouds[i].name })),
     ),
   );
   const formatDistinct = (names: string[]) => formatShortList([...new Set(names)], MAX_NAMES);
@@ -127,7 +127,7 @@ export function gapsSection({ estimates, unknown, prices: { clouds } }: CostRepo
         ([key, group]) =>
           `the rate ${key} on ${formatDistinct(group.map(({ cloud }) => cloud))}, for ${formatDistinct(group.map(({ name }) => name))}: add it to a file for --prices`,
       ),
-      ...[...groupByKeys(unknown, ({ reason }) => [reason])].map(
+      ...[...groupByKeys(uncounted, ({ reason }) => [reason])].map(
         ([reason, group]) => `${formatDistinct(group.map(({ name }) => name))}: ${reason}`,
       ),
     ],

@@ -52,7 +52,10 @@ function monthCells(report: CostReport): string[] {
   );
 }
 
-/** A workload with only cores and memory takes one row. */
+/**
+ * Returns the row with an item's total, and one for each kind of cost. A workload with only cores and memory takes one
+ * row.
+ */
 function itemRows(estimate: Estimate): Row[] {
   const { name, item, quantities, bills } = estimate;
   const kinds = costKindsOf(estimate);
@@ -94,7 +97,7 @@ export function changeTables(changes: readonly CostChange[], previous: CostRepor
       : undefined,
   );
   const before =
-    previous.estimates.length + previous.unknown.length > 0
+    previous.estimates.length + previous.uncounted.length > 0
       ? [{ isPart: true, cells: ['before', '', ...monthCells(previous)] }]
       : [];
   const totals = [

@@ -1,7 +1,7 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { isAlias, isMap, isScalar, isSeq, LineCounter, Node, parseDocument } from 'yaml';
-import { Cloud, Prices, Rate, Rates, Service } from './prices';
+import { Cloud, Prices, Rate, Rates, ManagedService } from './prices';
 import { decodeManifestFile } from '../../../core/manifests/read/folder';
 import { throwUsageError } from '../../../core/manifests/read/usage-error';
 import { isDate } from '../../command/date';
@@ -67,7 +67,7 @@ function parseCloud(field: Field): Cloud {
   return { name: field.key, region: origin.region, rates: parseRates(field, CLOUD_RATES, origin), services };
 }
 
-function parseService(field: Field, inherited: Origin): Service {
+function parseService(field: Field, inherited: Origin): ManagedService {
   const origin = parseOrigin(
     field.checkKeys([...ORIGIN_KEYS, 'engines', 'memoryPerCore', 'freeReplication', 'rates']),
     inherited,

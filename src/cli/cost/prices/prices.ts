@@ -12,7 +12,7 @@ export interface Rate {
 export type Rates = ReadonlyMap<string, Rate>;
 
 /** A managed service. If it has no rate for a resource, its other rates include that resource. */
-export interface Service {
+export interface ManagedService {
   readonly name: string;
   readonly engines: readonly string[];
   /** The GiB of memory that come with each core. */
@@ -26,7 +26,7 @@ export interface Cloud {
   readonly name: string;
   readonly region?: string;
   readonly rates: Rates;
-  readonly services: readonly Service[];
+  readonly services: readonly ManagedService[];
 }
 
 export interface Prices {

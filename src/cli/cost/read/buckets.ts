@@ -25,7 +25,10 @@ export function isBucketClaim(claim: KubeObject, inventory: Inventory): boolean 
   return BUCKET_DRIVERS.test(scalarText(driver) ?? '');
 }
 
-/** A claim names its volume, or the volume names the claim, or both have a class without a provisioner. */
+/**
+ * Finds the PersistentVolume of a PVC: the PVC names the volume, or the volume names the PVC, or both have a class
+ * without a provisioner.
+ */
 function findBoundVolume(claim: KubeObject, inventory: Inventory): KubeObject | undefined {
   const { volumeName, storageClassName } = claim.spec ?? {};
   if (volumeName !== undefined) return inventory.findByName('PersistentVolume', volumeName, claim);

@@ -11,9 +11,9 @@ export function flinkPods(spec: SpecField): PodUsage[] {
   if (spec.at('job.state').text === 'suspended') return [];
   const settings = spec.at('flinkConfiguration').settings;
   const [jobManager, taskManager] = [spec.at('jobManager'), spec.at('taskManager')];
-  const slots = settings.number('taskmanager.numberOfTaskSlots')?.value || 1;
+  const slots = settings.findNumber('taskmanager.numberOfTaskSlots')?.value || 1;
   const neededTaskManagers = Math.ceil(
-    spec.at('job.parallelism').count(settings.number('parallelism.default')?.value ?? 1).value / slots,
+    spec.at('job.parallelism').count(settings.findNumber('parallelism.default')?.value ?? 1).value / slots,
   );
   return [
     managerPods(jobManager, jobManager.at('replicas').count(1).value),
@@ -23,7 +23,7 @@ export function flinkPods(spec: SpecField): PodUsage[] {
           what: 'the TaskManagers of a session cluster',
           next: 'add the parallelism of its jobs yourself',
         }),
-    ...(settings.enabled('job.autoscaler.enabled') ? [uncountedPods(AUTOSCALER_GAP)] : []),
+    ...(settings.findEnabled('job.autoscaler.enabled') ? [uncountedPods(AUTOSCALER_GAP)] : []),
   ];
 }
 

@@ -11,7 +11,7 @@ import { permittedLabelValues } from '../../model/judge/scheduling-rules';
 import { Inventory } from '../../model/read/inventory';
 import { scalarText } from '../../model/read/selectors';
 import { PodDemand } from '../../model/system';
-import { CostGap, PodUsage, sum, sumOfKnown, Volume } from '../model';
+import { CostGap, PodUsage, sum, sumOfKnown, VolumeUsage } from '../model';
 
 export const GIB = 2 ** 30;
 
@@ -112,7 +112,10 @@ export function parseJavaBytes(value: unknown, defaultUnitBytes: number): number
     : Number(digits) * (unit ? 1024 ** ('kmgt'.indexOf(unit.toLowerCase()) + 1) : defaultUnitBytes);
 }
 
-/** Returns claims that exist once, whatever the number of pods is. Those that the input lacks are undefined. */
+/**
+ * Returns the storage of PVCs that exist once, whatever the number of pods is. In `claims`, those that the input lacks
+ * are undefined.
+ */
 export function claimUsage(claims: readonly (KubeObject | undefined)[], inventory: Inventory): PodUsage {
   const specs = claims.flatMap((claim) => (claim ? [asMap(claim.spec)] : []));
   const disks = claims.flatMap((claim) => (claim && !isBucketClaim(claim, inventory) ? [asMap(claim.spec)] : []));
@@ -126,13 +129,13 @@ export function uncountedPods(...gaps: CostGap[]): PodUsage {
   return { replicas: 0, accelerators: 0, isArm: false, isSpot: false, volumes: [], gaps };
 }
 
-function readVolumes(claims: readonly Fields[], replicas: number): { volumes: Volume[]; gaps: CostGap[] } {
+function readVolumes(claims: readonly Fields[], replicas: number): { volumes: VolumeUsage[]; gaps: CostGap[] } {
   const volumes = claims.flatMap((claim) => {
     const bytes = parseNonNegativeQuantity(at(claim, 'resources', 'requests', 'storage'));
     const isShared = [at(claim, 'accessModes')].flat().includes('ReadWriteMany');
     return bytes === undefined
       ? []
-      : [{ size: (replicas * bytes) / GIB, storageClass: scalarText(at(claim, 'storageClassName')), isShared }];
+      : [{ sizeGib: (replicas * bytes) / GIB, storageClass: scalarText(at(claim, 'storageClassName')), isShared }];
   });
   return {
     volumes,
@@ -148,7 +151,7 @@ function parseNonNegativeQuantity(value: unknown): number | undefined {
   return number !== undefined && Number.isFinite(number) && number >= 0 ? number : undefined;
 }
 
-/** The limit is the default of the request. */
+/** Returns the request of a container or pod for a resource, which defaults to its limit. */
 function declaredRequest(holder: Fields, resource: string): number | undefined {
   return parseNonNegativeQuantity(
     at(holder, 'resources', 'requests', resource) ?? at(holder, 'resources', 'limits', resource),
@@ -163,7 +166,10 @@ function longRunningContainers(pod: Fields): Fields[] {
   return [...asMaps(pod.containers), ...asMaps(pod.initContainers).filter(isSidecar)];
 }
 
-/** An init container runs beside the sidecars that precede it, and its request is reserved for the life of the pod. */
+/**
+ * Returns the amount of a resource that the scheduler reserves for a pod. An init container runs beside the sidecars
+ * that precede it, and its request is reserved for the life of the pod.
+ */
 export function effectivePodRequest(pod: Fields, resource: string): number | undefined {
   const sumRequests = (containers: Fields[]) =>
     sumOfKnown(containers.map((container) => declaredRequest(container, resource)));

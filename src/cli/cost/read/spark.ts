@@ -68,7 +68,7 @@ function rolePodSpec({ template, nodeSelector, gpu }: Fields): Fields {
   return withRequests({ nodeSelector, ...asMap(at(template, 'spec')) }, accelerators);
 }
 
-/** With dynamic allocation the minimum counts, and at least one executor. */
+/** Returns the usage of the executors. With dynamic allocation their minimum counts, and at least one. */
 function executorPods(conf: Fields, template: unknown, isNonJvm: boolean): PodUsage[] {
   if (scalarText(conf['spark.dynamicAllocation.enabled']) !== 'true') {
     return [rolePods('executor', parseCount(conf['spark.executor.instances'], 2), conf, template, isNonJvm)];

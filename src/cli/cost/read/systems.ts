@@ -46,8 +46,8 @@ export function readSystemUsage(
  * Returns the number of copies of each write. If clients choose it, the safest choice counts. If no part declares it,
  * each member of a quorum has all data.
  */
-function replicationFactor({ parts }: System): number {
-  const chosen = parts.map((part) => ('cases' in part ? part.cases[part.cases.length - 1].part : part));
+function replicationFactor({ conditions }: System): number {
+  const chosen = conditions.map((part) => ('cases' in part ? part.cases[part.cases.length - 1].condition : part));
   const declared = chosen.flatMap(({ copies }) => copies ?? []);
   return declared.length > 0 ? Math.max(...declared) : totalReplicas(chosen[0]?.pools ?? []);
 }

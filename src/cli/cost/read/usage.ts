@@ -47,14 +47,16 @@ export function readRepositoryUsage(
   relativePath: (name: string) => string,
 ): Usage {
   const usages = environments.map(({ name, objects }) => {
-    const { items, unknown } = readObjectsUsage(objects);
+    const { items, uncounted } = readObjectsUsage(objects);
     const environment = environments.length > 1 ? relativePath(name).replace(/[\\/]?\*$/, '') || '.' : undefined;
-    return { items: items.map((item) => ({ ...item, environment })), unknown };
+    return { items: items.map((item) => ({ ...item, environment })), unknown: uncounted };
   });
-  const files = skipped.filter(({ next }) => next !== undefined).map(({ file, reason }) => ({ name: file, reason }));
+  const files = skipped
+    .filter(({ nextStep }) => nextStep !== undefined)
+    .map(({ file, reason }) => ({ name: file, reason }));
   return {
     items: usages.flatMap(({ items }) => items),
-    unknown: [...files, ...usages.flatMap(({ unknown }) => unknown)],
+    uncounted: [...files, ...usages.flatMap(({ unknown }) => unknown)],
   };
 }
 
@@ -104,7 +106,7 @@ export function readObjectsUsage(objects: readonly KubeObject[]): Usage {
       ...systems.map((system, i) => systemItem(system, systemUsages[i], attachedTo(system))),
       ...groupByRelease(entries.filter(({ owner, period }) => !owner || period === 'hour')),
     ],
-    unknown: [
+    uncounted: [
       ...others.filter((object) => !counted.has(object)).flatMap(uncountedObjects),
       ...readExternalSystems(objects).map((system) => ({
         name: formatExternalSystem(system),
@@ -149,7 +151,7 @@ function installationKey(object: KubeObject): string {
   return [objectNameOf(object).namespace, labelOf(object, INSTANCE_LABEL), labelOf(object, NAME_LABEL)].join(' ');
 }
 
-/** The output of `kubectl get` also has the objects that controllers made. */
+/** Omits the objects that controllers created for other objects, which the output of `kubectl get` includes. */
 function withoutOwned(objects: readonly KubeObject[]): KubeObject[] {
   const names = new Set(objects.map((object) => `${objectNameOf(object).namespace} ${kindAndName(object)}`));
   return objects.filter(
@@ -167,7 +169,10 @@ function claimNamesIn({ spec }: KubeObject): string[] {
   return [...new Set([...stringifyJson(spec ?? null).matchAll(/"claimName":"([^"]+)"/g)].map(([, name]) => name))];
 }
 
-/** A claim counts for the first workload that mounts it. */
+/**
+ * Returns the storage of the PVCs that a workload mounts, and adds them to `counted`, so that each counts only for the
+ * first workload.
+ */
 function takeClaims(workload: KubeObject, inventory: Inventory, counted: Set<KubeObject>): PodUsage {
   const templates = claimTemplatesOf(workload).map((template) => at(template, 'metadata', 'name'));
   const claims = claimNamesIn(workload)

@@ -78,7 +78,7 @@ export function readWorkloadUsage(object: KubeObject, inventory: Inventory): Wor
   return READERS.find(([kinds]) => kinds.test(kind))?.[1](object, inventory);
 }
 
-/** An autoscaled workload counts with its minimum. */
+/** Returns the usage of a workload's replicas. An autoscaled workload counts with its minimum. */
 function replicaPods(workload: KubeObject, inventory: Inventory): PodUsage[] {
   const { value: replicas, field } = readMinReplicas(workload, inventory);
   if (replicas === 0) return [];
@@ -91,7 +91,7 @@ function replicaPods(workload: KubeObject, inventory: Inventory): PodUsage[] {
   ];
 }
 
-/** This library runs Flink's JobManagers as a Job, which lasts as long as the stream. */
+/** Whether the Job runs Flink's JobManagers for this library, and so lasts as long as the stream. */
 function isFlinkJobManager(job: KubeObject): boolean {
   return labelOf(job, 'app.kubernetes.io/name') === 'flink' && labelOf(job, 'app.kubernetes.io/component') === 'leader';
 }
@@ -112,7 +112,10 @@ function rolePods(role: unknown): PodUsage {
   return readPodUsage(parseCount(at(role, 'replicas'), 1), { pod: asMap(at(role, 'template', 'spec')), claims: [] });
 }
 
-/** The job overrides the number and the resources of the runtime's nodes. Its initializers only run before them. */
+/**
+ * Returns the usage of a TrainJob's nodes. The job overrides their number and resources in the runtime. Initializers
+ * are not counted, because they only run before the nodes.
+ */
 function trainJobPods(job: KubeObject, inventory: Inventory): PodUsage[] {
   const { kind = 'ClusterTrainingRuntime', name } = asMap(at(job, 'spec', 'runtimeRef'));
   const runtime = inventory.findByName(`trainer.kubeflow.org/${kind}`, name, job);

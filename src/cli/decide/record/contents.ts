@@ -12,7 +12,7 @@ import { describeAdvice, rankedOptions } from '../options';
 import { joinWithConjunction } from '../questions';
 import { AnswerOrigin, DecisionReport } from '../report';
 import { REACTION_SECONDS } from '../requirements';
-import { Finding, itemsIf } from '../system';
+import { DecisionRisk, itemsIf } from '../system';
 import { shortVerdict } from '../text';
 import { capitalize, describeOperation, TERMS, describeSeconds } from '../words';
 
@@ -117,8 +117,8 @@ function describeProviderTies(declaration: DecisionReport['subject']['declaratio
     : `A move to another provider changes ${escapeText(joinWithConjunction(declaration.ties, 'and'))}.`;
 }
 
-function sectionsForNo({ instead }: Decision): MigrationSections {
-  const managed = instead === 'managed-service' || instead === 'other-system';
+function sectionsForNo({ fallback }: Decision): MigrationSections {
+  const managed = fallback === 'managed-service' || fallback === 'other-system';
   return {
     solves: 'Nothing yet: on Kubernetes it would have the gaps that are listed under the alternatives.',
     problems: managed
@@ -149,7 +149,7 @@ function alternativesSection(decision: Decision): string {
 }
 
 function managedServiceStatus({ system, answers }: Decision): string {
-  if (system.elsewhere !== undefined) return 'not available';
+  if (system.fallbackAdvice !== undefined) return 'not available';
   return answers.mayBeManaged ? 'permitted' : 'ruled out';
 }
 
@@ -167,13 +167,19 @@ function formatOperation({ name, how, source }: OperationPlan): string {
   return formatWithSource({ text: `${describeOperation(name)}: ${how}`, source });
 }
 
-/** The pages of this library are not in the user's repository, so they are named and not linked. */
-function formatWithSource({ text, source }: Omit<Finding, 'id'>): string {
+/**
+ * Formats a text as Markdown, followed by its source. Pages of this library are named and not linked, because they are
+ * not in the user's repository.
+ */
+function formatWithSource({ text, source }: Omit<DecisionRisk, 'id'>): string {
   if (source === undefined) return escapeText(text);
   return `${escapeText(text)} (${source.startsWith('https://') ? `[source](${source})` : `\`${source}\` of cdk8s-data`})`;
 }
 
-/** Reasons from programs can contain anything, including the comments that delimit regions. */
+/**
+ * Escapes a text for one line of Markdown. Reasons from programs can contain anything, including the comments that
+ * delimit regions.
+ */
 function escapeText(text: string): string {
   return text.replace(/[\s\p{Cc}]+/gu, ' ').replace(/[\\`*_~<>[\]|]/g, '\\$&');
 }

@@ -96,7 +96,10 @@ export function refuseRecord(where: string, problem: string, change = UNDO_REMED
   );
 }
 
-/** Only letters and digits count, because formatters change spaces, line breaks, list markers, quotes and escapes. */
+/**
+ * Returns a short hash that shows whether a region was edited. Only letters and digits count, because formatters change
+ * spaces, line breaks, list markers, quotes and escapes.
+ */
 function fingerprint(content: string): string {
   return createHash('sha256')
     .update(content.normalize('NFC').replace(/[^\p{L}\p{N}]+/gu, ''))

@@ -49,7 +49,10 @@ function stateAfterCheck(record: StoredRecord | undefined, changes: readonly str
   return changes.length > 0 ? 'differs' : 'holds';
 }
 
-/** An edited region doesn't change the decision, but the next `--write` will refuse it. */
+/**
+ * Returns a warning for each generated region that a person edited. The edit doesn't change the decision, but the next
+ * `--write` will refuse it.
+ */
 export function editedWarnings(reports: readonly DecisionReport[]): string[] {
   return reports.flatMap(({ subject: { file, record } }) =>
     (record?.regions ?? [])
@@ -105,7 +108,7 @@ function resultToRecord(
     decided: today,
     verdict: describeDecision(decision),
     before: record?.result.before,
-    answer: decision.chosen ? 'yes' : `no, ${decision.instead}`,
+    answer: decision.chosen ? 'yes' : `no, ${decision.fallback}`,
     operator: decision.chosen?.mechanism.id ?? 'none',
     risks: decision.risks.map(({ id }) => id).sort(),
   };
@@ -135,7 +138,7 @@ function updatedRecordText({ file, text, encoding, regions }: StoredRecord, cont
   );
 }
 
-/** The code page of a file is unknown, so other characters than ASCII become character references. */
+/** Replaces non-ASCII characters with character references if the file has an unknown code page. */
 function escapeForEncoding(content: string, encoding: Encoding): string {
   return encoding === 'bytes'
     ? content.replace(/\P{ASCII}/gu, (character) => `&#${character.codePointAt(0)};`)

@@ -18,8 +18,8 @@ export function recordPath(folder: string, name: string): string {
 }
 
 /**
- * Returns the record in a file, or undefined if the file is missing or is a page that people wrote. @throws if the
- * record is damaged
+ * Returns the record in a file, or undefined if the file is missing or is a page that people wrote.
+ * @throws if the record is damaged
  */
 export function readRecord(file: string): StoredRecord | undefined {
   if (!existsSync(file) || !statSync(file).isFile()) return undefined;

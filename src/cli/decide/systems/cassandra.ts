@@ -4,17 +4,17 @@ import { DataRole, Skill } from '../../../core/props/decision';
 import { OPERATIONS as ON_OPERATOR } from '../../../systems/cassandra/k8ssandra/operations';
 import { OPERATIONS } from '../../../systems/cassandra/operations';
 import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
-import { CASS_OPERATOR, K8SSANDRA } from '../projects';
-import { BUILT_IN_MECHANISM, operatorMechanism, System, itemsIf } from '../system';
+import { CASS_OPERATOR_PROJECT, K8SSANDRA_PROJECT } from '../projects';
+import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile, itemsIf } from '../system';
 
 const PAGE = 'docs/cassandra/README.md';
 
-export const CASSANDRA: System = {
+export const CASSANDRA_PROFILE: SystemProfile = {
   id: 'cassandra',
   title: 'Cassandra',
   kind: 'cluster',
   skill: Skill.CASSANDRA,
-  data: DataRole.RECORD,
+  defaultDataRole: DataRole.RECORD,
   minRestoreSeconds: RESTORE_STARTUP_SECONDS,
   // A quorum of three copies survives the loss of one.
   minimumSize: () => ({ replicas: 3, zones: 3 }),
@@ -29,7 +29,7 @@ export const CASSANDRA: System = {
   mechanisms: (answers) => [
     { ...BUILT_IN_MECHANISM, operations: OPERATIONS, risks: rolloutRisks(answers, PAGE) },
     {
-      ...operatorMechanism(K8SSANDRA, CASS_OPERATOR),
+      ...operatorMechanism(K8SSANDRA_PROJECT, CASS_OPERATOR_PROJECT),
       operations: ON_OPERATOR,
       minLossSeconds: MIN_COPY_RECOVERY_POINT_SECONDS,
       risks: [

@@ -2,10 +2,10 @@ import { pauseGaps } from './pause';
 import { Skill } from '../../../core/props/decision';
 import { operations } from '../../../systems/flink/operations';
 import { operations as onOperator } from '../../../systems/flink/operator/operations';
-import { FLINK_OPERATOR } from '../projects';
-import { BUILT_IN_MECHANISM, operatorMechanism, System } from '../system';
+import { FLINK_OPERATOR_PROJECT } from '../projects';
+import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile } from '../system';
 
-export const FLINK: System = {
+export const FLINK_PROFILE: SystemProfile = {
   id: 'flink',
   title: 'Flink',
   kind: 'stream',
@@ -16,6 +16,6 @@ export const FLINK: System = {
   gaps: pauseGaps,
   mechanisms: () => [
     { ...BUILT_IN_MECHANISM, operations: operations(true) },
-    { ...operatorMechanism(FLINK_OPERATOR), operations: onOperator(true) },
+    { ...operatorMechanism(FLINK_OPERATOR_PROJECT), operations: onOperator(true) },
   ],
 };

@@ -1,27 +1,27 @@
-import { CASSANDRA } from './cassandra';
-import { FLINK } from './flink';
-import { KAFKA } from './kafka';
-import { KAFKA_STREAMS } from './kafka-streams';
-import { POSTGRESQL } from './postgresql';
-import { SPARK, SPARK_STREAMING } from './spark';
+import { CASSANDRA_PROFILE } from './cassandra';
+import { FLINK_PROFILE } from './flink';
+import { KAFKA_PROFILE } from './kafka';
+import { KAFKA_STREAMS_PROFILE } from './kafka-streams';
+import { POSTGRESQL_PROFILE } from './postgresql';
+import { SPARK_PROFILE, SPARK_STREAMING_PROFILE } from './spark';
 import { FRAMEWORKS } from './training';
-import { VALKEY } from './valkey';
+import { VALKEY_PROFILE } from './valkey';
 import { formatMessage } from '../../../core/guarantees/message';
 import { nearestWord } from '../../../core/guarantees/nearest';
 import { UsageError, throwUsageError } from '../../../core/manifests/read/usage-error';
 import { joinWithConjunction } from '../questions';
-import { System } from '../system';
+import { SystemProfile } from '../system';
 
 /** All systems that the library runs. A new one needs a file and a line here. */
-export const SYSTEMS: readonly System[] = [
-  KAFKA,
-  POSTGRESQL,
-  VALKEY,
-  CASSANDRA,
-  FLINK,
-  KAFKA_STREAMS,
-  SPARK_STREAMING,
-  SPARK,
+export const SYSTEM_PROFILES: readonly SystemProfile[] = [
+  KAFKA_PROFILE,
+  POSTGRESQL_PROFILE,
+  VALKEY_PROFILE,
+  CASSANDRA_PROFILE,
+  FLINK_PROFILE,
+  KAFKA_STREAMS_PROFILE,
+  SPARK_STREAMING_PROFILE,
+  SPARK_PROFILE,
   ...FRAMEWORKS,
 ];
 
@@ -43,13 +43,13 @@ export const UNSUPPORTED_SYSTEMS: readonly {
 const MAX_TYPO_SHARE = 0.4;
 
 /** Returns the system with this name, in any case. */
-export function findSystemByName(name: string): System | undefined {
-  return SYSTEMS.find(({ id, aliases = [] }) => [id, ...aliases].includes(normalizeName(name)));
+export function findSystemByName(name: string): SystemProfile | undefined {
+  return SYSTEM_PROFILES.find(({ id, aliases = [] }) => [id, ...aliases].includes(normalizeName(name)));
 }
 
 /** Throws the error for a system that the command has no facts about. */
 export function refuseSystem(where: string, name: string): never {
-  const known = joinWithConjunction(SYSTEMS.map(({ id }) => id));
+  const known = joinWithConjunction(SYSTEM_PROFILES.map(({ id }) => id));
   const unknown = UNSUPPORTED_SYSTEMS.find(({ names }) => names.includes(normalizeName(name)));
   if (unknown) {
     throw new UsageError(
@@ -62,7 +62,7 @@ export function refuseSystem(where: string, name: string): never {
     );
   }
   const names = [
-    ...SYSTEMS.flatMap(({ id, aliases = [] }) => [id, ...aliases]),
+    ...SYSTEM_PROFILES.flatMap(({ id, aliases = [] }) => [id, ...aliases]),
     ...UNSUPPORTED_SYSTEMS.flatMap((one) => one.names),
   ];
   const { word, distance } = nearestWord(normalizeName(name), names);

@@ -1,16 +1,16 @@
 import { pauseGaps } from './pause';
 import { Skill } from '../../../core/props/decision';
 import { OPERATIONS } from '../../../systems/kafka-streams/operations';
-import { BUILT_IN_MECHANISM, System } from '../system';
+import { BUILT_IN_MECHANISM, SystemProfile } from '../system';
 
 /** Kafka Streams is a library inside the team's program, so it has neither an operator nor a managed service. */
-export const KAFKA_STREAMS: System = {
+export const KAFKA_STREAMS_PROFILE: SystemProfile = {
   id: 'kafka-streams',
   aliases: ['kafkastreams'],
   title: 'Kafka Streams',
   kind: 'stream',
   skill: Skill.KAFKA_STREAMS,
-  elsewhere: 'run it like your other applications',
+  fallbackAdvice: 'run it like your other applications',
   features: { autoscaling: 'autoscaling' },
   // The pods don't vote, so a standby replica in a second zone is enough.
   minimumSize: () => ({ zones: 2 }),

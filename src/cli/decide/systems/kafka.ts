@@ -4,17 +4,17 @@ import { DataRole, Skill } from '../../../core/props/decision';
 import { OPERATIONS as ON_CONFLUENT } from '../../../systems/kafka/confluent/operations';
 import { OPERATIONS } from '../../../systems/kafka/operations';
 import { operations as onStrimzi } from '../../../systems/kafka/strimzi/operations';
-import { CONFLUENT, STRIMZI } from '../projects';
-import { BUILT_IN_MECHANISM, operatorMechanism, System, itemsIf } from '../system';
+import { CONFLUENT_PROJECT, STRIMZI_PROJECT } from '../projects';
+import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile, itemsIf } from '../system';
 
-export const KAFKA: System = {
+export const KAFKA_PROFILE: SystemProfile = {
   id: 'kafka',
-  existing:
+  existingSnippet:
     "KafkaCluster.existing(chart, 'events', { bootstrapServers: '<host>:<port>', ca: ServerCa.publicRoots(), login: { secret } })",
   title: 'Kafka',
   kind: 'cluster',
   skill: Skill.KAFKA,
-  data: DataRole.REBUILDABLE,
+  defaultDataRole: DataRole.REBUILDABLE,
   // A write that must survive a failure waits for two brokers. The controllers vote, so they always need three zones.
   minimumSize: ({ keepsAcknowledgedWrites, survives }) => ({
     replicas: keepsAcknowledgedWrites && survives !== Failure.NONE ? 3 : 2,
@@ -23,7 +23,7 @@ export const KAFKA: System = {
   mechanisms: (answers) => [
     { ...BUILT_IN_MECHANISM, operations: OPERATIONS, risks: rolloutRisks(answers, 'docs/kafka/changes.md') },
     {
-      ...operatorMechanism(STRIMZI),
+      ...operatorMechanism(STRIMZI_PROJECT),
       operations: onStrimzi(true),
       risks: itemsIf(answers.servesDuringMaintenance, {
         id: 'operator/add-on-needed',
@@ -31,6 +31,6 @@ export const KAFKA: System = {
         source: 'docs/kafka/strimzi.md',
       }),
     },
-    { ...operatorMechanism(CONFLUENT), operations: ON_CONFLUENT },
+    { ...operatorMechanism(CONFLUENT_PROJECT), operations: ON_CONFLUENT },
   ],
 };

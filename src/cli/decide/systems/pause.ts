@@ -12,7 +12,7 @@ export function pauseGaps({ servesDuringMaintenance }: Answers): Gap[] {
     text,
     source: 'docs/reference/rules.md#availability-pause',
     acceptedBy: [id],
-    anywhere: true,
+    alsoOnVms: true,
     inherent: true,
   });
 }

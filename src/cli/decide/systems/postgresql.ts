@@ -5,17 +5,18 @@ import { MIN_ARCHIVE_RPO_SECONDS } from '../../../systems/postgresql/backups/bac
 import { OPERATIONS as ON_OPERATOR } from '../../../systems/postgresql/cloudnative-pg/operations';
 import { OPERATIONS } from '../../../systems/postgresql/operations';
 import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
-import { CLOUD_NATIVE_PG } from '../projects';
-import { BUILT_IN_MECHANISM, operatorMechanism, System, itemsIf } from '../system';
+import { CLOUD_NATIVE_PG_PROJECT } from '../projects';
+import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile, itemsIf } from '../system';
 
-export const POSTGRESQL: System = {
+export const POSTGRESQL_PROFILE: SystemProfile = {
   id: 'postgresql',
-  existing: "PostgresCluster.existing(chart, 'db', { host: '<host>', ca: ServerCa.publicRoots(), admin: { secret } })",
+  existingSnippet:
+    "PostgresCluster.existing(chart, 'db', { host: '<host>', ca: ServerCa.publicRoots(), admin: { secret } })",
   aliases: ['postgres', 'pg'],
   title: 'PostgreSQL',
   kind: 'cluster',
   skill: Skill.POSTGRESQL,
-  data: DataRole.RECORD,
+  defaultDataRole: DataRole.RECORD,
   minRestoreSeconds: RESTORE_STARTUP_SECONDS,
   features: { [SECOND_SITE]: 'a second site' },
   // A commit waits for a standby, so two instances must be left.
@@ -26,7 +27,7 @@ export const POSTGRESQL: System = {
       id: 'size/unsupported',
       text: 'with two servers, the loss of one stops all changes (each commit waits for the only standby)',
       source: 'docs/postgresql/cloudnative-pg.md#guarantees',
-      anywhere: true,
+      alsoOnVms: true,
     }),
   mechanisms: ({ survives, servesDuringMaintenance, replicas, zones, needs }) => [
     {
@@ -41,7 +42,7 @@ export const POSTGRESQL: System = {
       }),
     },
     {
-      ...operatorMechanism(CLOUD_NATIVE_PG),
+      ...operatorMechanism(CLOUD_NATIVE_PG_PROJECT),
       operations: ON_OPERATOR,
       minLossSeconds: MIN_ARCHIVE_RPO_SECONDS,
       risks: [

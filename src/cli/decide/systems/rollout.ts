@@ -1,10 +1,11 @@
 import { Answers } from '../questions';
-import { Finding, itemsIf } from '../system';
+import { DecisionRisk, itemsIf } from '../system';
 
 /**
- * A StatefulSet restarts a member even while another one is down. `source`: the page that describes it for the system.
+ * Returns the risk that a StatefulSet restarts a member while another one is down, if the system must serve during
+ * maintenance. `source`: the page that describes the risk for the system.
  */
-export function rolloutRisks({ servesDuringMaintenance }: Answers, source: string): Finding[] {
+export function rolloutRisks({ servesDuringMaintenance }: Answers, source: string): DecisionRisk[] {
   const text = 'a change that is applied while a server is down can stop the service (wait, or set guards.rollout)';
   return itemsIf(servesDuringMaintenance, { id: 'rollout/second-member', text, source });
 }

@@ -5,20 +5,26 @@ import { Skill } from '../../../core/props/decision';
 import { BATCH_OPERATIONS, STREAM_OPERATIONS } from '../../../systems/spark/operations';
 import * as onOperator from '../../../systems/spark/operator/operations';
 import { RUNNER_FEATURES, SparkRunner } from '../../../systems/spark/runner-features';
-import { KUEUE, SPARK_OPERATOR, VOLCANO_SCHEDULER } from '../projects';
-import { BUILT_IN_MECHANISM, Finding, operatorMechanism, System, itemsIf } from '../system';
+import { KUEUE_PROJECT, SPARK_OPERATOR_PROJECT, VOLCANO_SCHEDULER_PROJECT } from '../projects';
+import { BUILT_IN_MECHANISM, DecisionRisk, operatorMechanism, SystemProfile, itemsIf } from '../system';
 
 const BATCH_PAGE = 'docs/spark/README.md';
 const STREAM_PAGE = 'docs/spark/streaming.md';
 
-/** There is one driver, and Kubernetes starts no second one while the first may still run. */
-function lostNodeRisk(page: string): Finding {
+/**
+ * Returns the risk that a failed node stops the work. There is one driver, and Kubernetes starts no second one while
+ * the first may still run.
+ */
+function lostNodeRisk(page: string): DecisionRisk {
   const text =
     'the work can stop until a failed machine is removed (a driver is only replaced when its node is deleted; outside of AKS, EKS and GKE, automate that)';
   return { id: 'operation/lost-node', text, source: `${page}#failures` };
 }
 
-/** Converts the abilities that synthesis checks. The table of operations already has a row for the queue. */
+/**
+ * Returns a row of the table of operations for each feature that depends on the runner. The table already has a row for
+ * the queue.
+ */
 function abilityOperations(mechanism: SparkRunner): OperationPlan[] {
   return RUNNER_FEATURES.filter(({ prop }) => prop !== 'queue').map(({ prop, runner, unsupportedBecause }) =>
     runner === mechanism
@@ -27,7 +33,7 @@ function abilityOperations(mechanism: SparkRunner): OperationPlan[] {
   );
 }
 
-export const SPARK: System = {
+export const SPARK_PROFILE: SystemProfile = {
   id: 'spark',
   aliases: ['spark-batch'],
   title: 'Spark',
@@ -42,8 +48,11 @@ export const SPARK: System = {
     after: 'after',
   },
   mechanisms: ({ needs }, declaration) => {
-    const queues = itemsIf(needs.includes('queue'), declaration?.queue === KUEUE.id ? KUEUE : VOLCANO_SCHEDULER);
-    const operator = operatorMechanism(SPARK_OPERATOR, ...queues);
+    const queues = itemsIf(
+      needs.includes('queue'),
+      declaration?.queue === KUEUE_PROJECT.id ? KUEUE_PROJECT : VOLCANO_SCHEDULER_PROJECT,
+    );
+    const operator = operatorMechanism(SPARK_OPERATOR_PROJECT, ...queues);
     return [
       {
         ...BUILT_IN_MECHANISM,
@@ -60,7 +69,7 @@ export const SPARK: System = {
   },
 };
 
-export const SPARK_STREAMING: System = {
+export const SPARK_STREAMING_PROFILE: SystemProfile = {
   id: 'spark-streaming',
   nameInPlans: 'spark',
   title: 'Spark Structured Streaming',
@@ -80,7 +89,7 @@ export const SPARK_STREAMING: System = {
     const risks = itemsIf(survives !== Failure.NONE, lostNodeRisk(STREAM_PAGE));
     return [
       { ...BUILT_IN_MECHANISM, operations: STREAM_OPERATIONS, risks },
-      { ...operatorMechanism(SPARK_OPERATOR), operations: onOperator.STREAM_OPERATIONS, risks },
+      { ...operatorMechanism(SPARK_OPERATOR_PROJECT), operations: onOperator.STREAM_OPERATIONS, risks },
     ];
   },
 };

@@ -13,8 +13,16 @@ import {
 import { Ability, abilityFeatureName } from '../../../workloads/training/needs';
 import { SINGLE_PROCESS } from '../../../workloads/training/single-process';
 import { needsGangScheduling } from '../needs';
-import { JOBSET, KUEUE, Project, TRAINER, TRAINING_OPERATOR, VOLCANO, VOLCANO_SCHEDULER } from '../projects';
-import { BUILT_IN_MECHANISM, Finding, Mechanism, operatorMechanism, System, itemsIf } from '../system';
+import {
+  JOBSET_PROJECT,
+  KUEUE_PROJECT,
+  Project,
+  TRAINER_PROJECT,
+  TRAINING_OPERATOR_PROJECT,
+  VOLCANO_PROJECT,
+  VOLCANO_SCHEDULER_PROJECT,
+} from '../projects';
+import { BUILT_IN_MECHANISM, DecisionRisk, Mechanism, operatorMechanism, SystemProfile, itemsIf } from '../system';
 
 /** The values of `needs`. Gang scheduling follows from the number of pods. */
 const FEATURES = Object.fromEntries(
@@ -30,7 +38,7 @@ const LOST_NODE: OperationPlan = {
   source: 'https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown',
 };
 
-const SUPERSEDED: Finding = {
+const SUPERSEDED: DecisionRisk = {
   id: 'operator/superseded',
   text: 'the training-operator is being phased out (it only gets fixes, and Kueue has deprecated its kinds)',
   source: 'docs/training/controllers.md',
@@ -41,15 +49,15 @@ interface Controller {
   readonly runner: ControllerProfile;
   readonly projects: [Project, ...Project[]];
   readonly queue?: Project;
-  readonly risks?: Finding[];
+  readonly risks?: DecisionRisk[];
 }
 
 const CONTROLLERS: readonly Controller[] = [
-  { runner: JOB_SET, projects: [JOBSET], queue: KUEUE },
-  { runner: VOLCANO_JOB, projects: [VOLCANO] },
-  { runner: TRAIN_JOB, projects: [TRAINER, JOBSET], queue: KUEUE },
-  { runner: PYTORCH_JOB, projects: [TRAINING_OPERATOR], queue: VOLCANO_SCHEDULER, risks: [SUPERSEDED] },
-  { runner: TF_JOB, projects: [TRAINING_OPERATOR], queue: VOLCANO_SCHEDULER, risks: [SUPERSEDED] },
+  { runner: JOB_SET, projects: [JOBSET_PROJECT], queue: KUEUE_PROJECT },
+  { runner: VOLCANO_JOB, projects: [VOLCANO_PROJECT] },
+  { runner: TRAIN_JOB, projects: [TRAINER_PROJECT, JOBSET_PROJECT], queue: KUEUE_PROJECT },
+  { runner: PYTORCH_JOB, projects: [TRAINING_OPERATOR_PROJECT], queue: VOLCANO_SCHEDULER_PROJECT, risks: [SUPERSEDED] },
+  { runner: TF_JOB, projects: [TRAINING_OPERATOR_PROJECT], queue: VOLCANO_SCHEDULER_PROJECT, risks: [SUPERSEDED] },
 ];
 
 const TITLES: Readonly<Record<string, string>> = {
@@ -60,9 +68,9 @@ const TITLES: Readonly<Record<string, string>> = {
 };
 
 /** The frameworks of training jobs. A Kubernetes Job runs all of them. */
-export const FRAMEWORKS: readonly System[] = JOB.systems.map(frameworkSystem);
+export const FRAMEWORKS: readonly SystemProfile[] = JOB.frameworks.map(frameworkSystem);
 
-function frameworkSystem(id: string): System {
+function frameworkSystem(id: string): SystemProfile {
   return {
     id,
     title: TITLES[id] ?? id,
@@ -70,17 +78,17 @@ function frameworkSystem(id: string): System {
     skill: Skill.TRAINING,
     features: FEATURES,
     mechanisms: (answers, declaration) => {
-      const declaredQueue = [KUEUE, VOLCANO_SCHEDULER].find((queue) => queue.id === declaration?.queue);
+      const declaredQueue = [KUEUE_PROJECT, VOLCANO_SCHEDULER_PROJECT].find((queue) => queue.id === declaration?.queue);
       const needsQueue = needsGangScheduling(answers) && !answers.accept.includes('gang/all-or-nothing');
       return [
         { ...BUILT_IN_MECHANISM, operations: runnerOperations(JOB) },
         {
-          ...operatorMechanism(KUEUE),
-          title: `Jobs with ${operatorMechanism(KUEUE).title}`,
-          operations: runnerOperations(JOB, KUEUE),
-          risks: queueRisks(KUEUE),
+          ...operatorMechanism(KUEUE_PROJECT),
+          title: `Jobs with ${operatorMechanism(KUEUE_PROJECT).title}`,
+          operations: runnerOperations(JOB, KUEUE_PROJECT),
+          risks: queueRisks(KUEUE_PROJECT),
         },
-        ...CONTROLLERS.filter(({ runner }) => runner.systems.includes(id)).map((controller) => {
+        ...CONTROLLERS.filter(({ runner }) => runner.frameworks.includes(id)).map((controller) => {
           const declared = controller.projects[0].id === declaration?.operator?.name ? declaredQueue : undefined;
           return controllerMechanism(
             controller,
@@ -98,27 +106,27 @@ function controllerMechanism({ runner, projects, risks = [] }: Controller, queue
     id,
     title: queue ? `${title} with ${queue.title}` : title,
     projects: [...projects, ...itemsIf(queue !== undefined, queue!)],
-    operations: runnerOperations(runner, queue, id === VOLCANO.id),
+    operations: runnerOperations(runner, queue, id === VOLCANO_PROJECT.id),
     risks: [...risks, ...queueRisks(queue)],
   };
 }
 
 /**
- * Converts the abilities that the renderers check. `schedules`: whether the controller starts pods together without a
- * queue.
+ * Returns a controller's table of operations, derived from the abilities that its renderer checks. `hasGangScheduler`:
+ * whether the controller starts pods together without a queue.
  */
 function runnerOperations(
   { kind, abilities, sources: [source] }: ControllerProfile,
   queue?: Project,
-  schedules = false,
+  hasGangScheduler = false,
 ): OperationPlan[] {
   const rows = Object.values(Ability).map((name): OperationPlan => {
-    const { isSupported, how } = abilities[name];
-    if (name !== Ability.GANG || schedules) {
+    const { isSupported, explanation } = abilities[name];
+    if (name !== Ability.GANG || hasGangScheduler) {
       return {
         name,
         automation: isSupported ? Automation.AUTOMATIC : Automation.NONE,
-        how: isSupported ? how : `a ${kind} ${how}`,
+        how: isSupported ? explanation : `a ${kind} ${explanation}`,
         source,
       };
     }

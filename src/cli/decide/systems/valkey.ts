@@ -3,20 +3,21 @@ import { DataRole, Skill } from '../../../core/props/decision';
 import { operations } from '../../../systems/valkey/operations';
 import { MAX_REPLICAS } from '../../../systems/valkey/replication';
 import { MIN_COPY_RECOVERY_POINT_SECONDS, RESTORE_STARTUP_SECONDS } from '../../../workloads/cluster/backups';
-import { BUILT_IN_MECHANISM, System, itemsIf } from '../system';
+import { BUILT_IN_MECHANISM, SystemProfile, itemsIf } from '../system';
 
 const PAGE = 'docs/valkey/README.md';
 
 /** The library supports no operator for Valkey; docs/valkey/README.md has the reasons. */
-export const VALKEY: System = {
+export const VALKEY_PROFILE: SystemProfile = {
   id: 'valkey',
-  existing: "ValkeyCluster.existing(chart, 'cache', { host: '<host>', ca: ServerCa.publicRoots(), login: { secret } })",
+  existingSnippet:
+    "ValkeyCluster.existing(chart, 'cache', { host: '<host>', ca: ServerCa.publicRoots(), login: { secret } })",
   aliases: ['redis'],
   title: 'Valkey',
   kind: 'cluster',
   skill: Skill.VALKEY,
-  data: DataRole.CACHE,
-  asynchronous: true,
+  defaultDataRole: DataRole.CACHE,
+  replicatesAsynchronously: true,
   minRestoreSeconds: RESTORE_STARTUP_SECONDS,
   // The Sentinels vote.
   minimumSize: () => ({ replicas: 3, zones: 3 }),
@@ -25,7 +26,7 @@ export const VALKEY: System = {
       id: 'system/asynchronous',
       text: 'a failure can lose confirmed changes (Valkey acknowledges a write before a replica or a disk has it)',
       source: `${PAGE}#lost-writes`,
-      anywhere: true,
+      alsoOnVms: true,
       inherent: true,
     }),
     ...itemsIf(replicas % 2 === 0 || replicas > MAX_REPLICAS, {

@@ -10,7 +10,7 @@ import {
 import { toPlacement, PodPositions } from './placement';
 import { representativeNodes, representativeZones, FailureScenario, worstCaseScenarios } from './search';
 import { SystemState, withUnavailable } from './system-state';
-import { downInPools } from '../parts/outcomes';
+import { downInPools } from '../conditions/outcomes';
 import {
   IncidentResult,
   EventName,
@@ -22,9 +22,9 @@ import {
   Verdict,
   VERDICT_LABELS,
 } from '../report';
-import { SystemDesign, DownPod, UncertainPart, Outage, Part, Pool } from '../system';
+import { SystemDesign, DownPod, UncertainCondition, Outage, ServingCondition, Pool } from '../system';
 
-/** The verdict of a part in one outage. Only the worst one is explained. */
+/** The verdict of a condition in one outage. Only the worst one is explained. */
 interface Evaluation {
   readonly verdict: Verdict;
   readonly downCount: number;
@@ -33,15 +33,15 @@ interface Evaluation {
 }
 
 /** Returns the worst result of an event: in the running placement, or else in any permitted one. */
-export function judgeEvent(state: SystemState, parts: SystemDesign['parts'], event: EventName): Finding {
-  const { judgement, scenario } = judgeParts(parts, (part) => {
+export function judgeEvent(state: SystemState, conditions: SystemDesign['conditions'], event: EventName): Finding {
+  const { judgement, scenario } = judgeConditions(conditions, (condition) => {
     if (event === 'rolling-restart') {
-      return restartOutages(state, part.pools).map((outage) => evaluateOutage(state, event, part, outage));
+      return restartOutages(state, condition.pools).map((outage) => evaluateOutage(state, event, condition, outage));
     }
     if (event === 'volume-loss') {
-      return volumeLossOutages(state, part.pools).map((outage) => evaluateOutage(state, event, part, outage));
+      return volumeLossOutages(state, condition.pools).map((outage) => evaluateOutage(state, event, condition, outage));
     }
-    return scenariosForEvent(state, part.pools, event).flatMap((one) => evaluateScenario(state, part, one));
+    return scenariosForEvent(state, condition.pools, event).flatMap((one) => evaluateScenario(state, condition, one));
   });
   return {
     ...judgement,
@@ -53,23 +53,24 @@ export function judgeEvent(state: SystemState, parts: SystemDesign['parts'], eve
  * Returns whether the system serves without any further event. Failovers after earlier crashes are assumed to be
  * complete.
  */
-export function judgePresent(state: SystemState, parts: SystemDesign['parts']): Judgement {
-  const zones = state.running?.positions.zones;
-  return judgeParts(parts, (part) => [evaluateOutage(state, 'drain', part, { down: [], cause: 'eviction', zones })])
-    .judgement;
+export function judgePresent(state: SystemState, conditions: SystemDesign['conditions']): Judgement {
+  const zones = state.runningPlacement?.positions.zones;
+  return judgeConditions(conditions, (condition) => [
+    evaluateOutage(state, 'drain', condition, { down: [], cause: 'eviction', zones }),
+  ]).judgement;
 }
 
-function scenarioPlacement({ running, rules }: SystemState, { positions }: FailureScenario): Placement {
-  return toPlacement(positions, positions === running?.positions ? [] : rules.zones);
+function scenarioPlacement({ runningPlacement, rules }: SystemState, { positions }: FailureScenario): Placement {
+  return toPlacement(positions, positions === runningPlacement?.positions ? [] : rules.zones);
 }
 
 function scenariosForEvent(state: SystemState, pools: readonly Pool[], event: EventName): FailureScenario[] {
-  const { running } = state;
-  if (!running || (event === 'zone-loss' && !running.hasZones)) {
+  const { runningPlacement } = state;
+  if (!runningPlacement || (event === 'zone-loss' && !runningPlacement.hasZones)) {
     const domains = event === 'zone-loss' ? representativeZones(state, pools) : representativeNodes(state, pools);
     return domains.flatMap((domain) => worstCaseScenarios(state, pools, singleIncident(event, domain)));
   }
-  const { positions } = running;
+  const { positions } = runningPlacement;
   const placed = [...(event === 'zone-loss' ? positions.zones : positions.nodes)];
   const domains = new Set(placed.filter(([{ pool }]) => pools.includes(pool)).map(([, domain]) => domain));
   if (domains.size === 0) return [{ incident: {}, positions }];
@@ -79,13 +80,15 @@ function scenariosForEvent(state: SystemState, pools: readonly Pool[], event: Ev
 /** Returns the result of an incident in the given placement, or in the worst one. */
 export function judgeIncident(
   state: SystemState,
-  parts: SystemDesign['parts'],
+  conditions: SystemDesign['conditions'],
   incident: Incident,
   positions?: PodPositions,
 ): IncidentResult {
-  const scenariosFor = ({ pools }: Part) =>
+  const scenariosFor = ({ pools }: ServingCondition) =>
     positions ? [{ incident, positions }] : worstCaseScenarios(state, pools, incident);
-  const worst = judgeParts(parts, (part) => scenariosFor(part).flatMap((one) => evaluateScenario(state, part, one)));
+  const worst = judgeConditions(conditions, (condition) =>
+    scenariosFor(condition).flatMap((one) => evaluateScenario(state, condition, one)),
+  );
   const scenario = worst.scenario as FailureScenario;
   const failed = crashedPods(state, scenario);
   const evicted = drainedPods(state, scenario, failed);
@@ -107,10 +110,10 @@ function withoutAlreadyDown({ unavailable }: SystemState, down: readonly DownPod
   return down.filter(({ pod }) => !unavailable.has(pod));
 }
 
-function memberState({ empty, waits }: DownPod, isEvictionRefused: boolean): MemberState {
+function memberState({ hasLostData, staysDown }: DownPod, isEvictionRefused: boolean): MemberState {
   if (isEvictionRefused) return 'stays';
-  if (waits) return 'waits';
-  return empty ? 'returns-empty' : 'returns';
+  if (staysDown) return 'waits';
+  return hasLostData ? 'returns-empty' : 'returns';
 }
 
 function singleIncident(event: EventName, domain: string): Incident {
@@ -121,22 +124,22 @@ function singleIncident(event: EventName, domain: string): Incident {
 function evaluateOutage(
   state: SystemState,
   event: EventName,
-  part: Part,
+  condition: ServingCondition,
   stopped: Outage,
   scenario?: FailureScenario,
 ): Evaluation {
-  const outage = { ...stopped, down: downInPools(withUnavailable(state, stopped.down), part.pools) };
-  const outcome = part.judge(outage);
+  const outage = { ...stopped, down: downInPools(withUnavailable(state, stopped.down), condition.pools) };
+  const outcome = condition.judge(outage);
   return {
     verdict: outcome.verdict,
     downCount: outage.down.length,
     scenario,
-    judgement: () => explainOutcome(state, event, part, outage, outcome),
+    judgement: () => explainOutcome(state, event, condition, outage, outcome),
   };
 }
 
-/** Evaluates a part for each set of pods that the scenario can stop together, and for a refused eviction. */
-function evaluateScenario(state: SystemState, part: Part, scenario: FailureScenario): Evaluation[] {
+/** Evaluates a condition for each set of pods that the scenario can stop together, and for a refused eviction. */
+function evaluateScenario(state: SystemState, condition: ServingCondition, scenario: FailureScenario): Evaluation[] {
   const {
     incident,
     positions: { zones },
@@ -145,7 +148,7 @@ function evaluateScenario(state: SystemState, part: Part, scenario: FailureScena
   const allEvicted = drainedPods(state, scenario, allFailed);
   const absent = withUnavailable(state, allFailed);
   const refused = refusedEvictions(state, withoutAlreadyDown(state, allEvicted), absent);
-  const [failed, evicted] = [downInPools(allFailed, part.pools), downInPools(allEvicted, part.pools)];
+  const [failed, evicted] = [downInPools(allFailed, condition.pools), downInPools(allEvicted, condition.pools)];
   const event = incidentEvent(incident);
   const blocked = evicted
     .flatMap(({ pod }) => refused.get(pod) ?? [])
@@ -167,7 +170,7 @@ function evaluateScenario(state: SystemState, part: Part, scenario: FailureScena
   return [
     ...blocked,
     ...evictionSets.map((down) =>
-      evaluateOutage(state, event, part, { down: [...alwaysDown, ...down], cause, zones }, scenario),
+      evaluateOutage(state, event, condition, { down: [...alwaysDown, ...down], cause, zones }, scenario),
     ),
   ];
 }
@@ -179,7 +182,7 @@ export function incidentEvent(incident: Incident): EventName {
 }
 
 /**
- * Returns the first evaluation with the worst verdict, which has the fewest pods down. If the part serves in all of
+ * Returns the first evaluation with the worst verdict, which has the fewest pods down. If the condition holds in all of
  * them, returns the one with the most pods down.
  */
 function worstEvaluation(evaluations: readonly Evaluation[]): Evaluation {
@@ -191,8 +194,8 @@ function worstEvaluation(evaluations: readonly Evaluation[]): Evaluation {
 }
 
 /**
- * Merges the changes and fields of all parts with the worst verdict, because the verdict improves only if it does in
- * each of them.
+ * Merges the changes and fields of all conditions with the worst verdict, because the verdict improves only if it does
+ * in each of them.
  */
 function mergeJudgements(worst: Evaluation, evaluations: readonly Evaluation[]): Judgement {
   const first = worst.judgement();
@@ -211,15 +214,15 @@ function mergeJudgements(worst: Evaluation, evaluations: readonly Evaluation[]):
 }
 
 /**
- * Returns the worst result of all parts. It is `unknown` if a setting outside of the manifests can make it worse than
- * the best case.
+ * Returns the worst result of all conditions. It is `unknown` if a setting outside of the manifests can make it worse
+ * than the best case.
  */
-function judgeParts(
-  parts: SystemDesign['parts'],
-  evaluate: (part: Part) => Evaluation[],
+function judgeConditions(
+  conditions: SystemDesign['conditions'],
+  evaluate: (condition: ServingCondition) => Evaluation[],
 ): { judgement: Judgement; scenario?: FailureScenario } {
-  const ranges = parts.map((part) => {
-    const caseResults = ('cases' in part ? part.cases.map((one) => one.part) : [part]).map((one) =>
+  const ranges = conditions.map((condition) => {
+    const caseResults = ('cases' in condition ? condition.cases.map((one) => one.condition) : [condition]).map((one) =>
       worstEvaluation(evaluate(one)),
     );
     // among cases with the same verdict, the safest one needs the most pods down, so its placement has that verdict in
@@ -227,7 +230,7 @@ function judgeParts(
     const best = caseResults.reduce((a, b) =>
       isWorseVerdict(a.verdict, b.verdict) || (a.verdict === b.verdict && b.downCount >= a.downCount) ? b : a,
     );
-    return { part, trials: caseResults, best, worst: worstEvaluation(caseResults) };
+    return { part: condition, caseResults, best, worst: worstEvaluation(caseResults) };
   });
   const bestCase = ranges
     .map(({ best }) => best)
@@ -244,15 +247,15 @@ function judgeParts(
       scenario: bestCase.scenario,
     };
   }
-  const { missing, change, cases } = worstCase.part as UncertainPart;
-  const verdicts = worstCase.trials.map(({ verdict }) =>
+  const { missingInformation, change, cases } = worstCase.part as UncertainCondition;
+  const verdicts = worstCase.caseResults.map(({ verdict }) =>
     isWorseVerdict(bestCase.verdict, verdict) ? bestCase.verdict : verdict,
   );
   const results = cases.map(({ when }, i) => `${VERDICT_LABELS[verdicts[i]]} ${when}`);
   return {
     judgement: {
       verdict: 'unknown',
-      reason: `${missing}: ${results.join(', ')}`,
+      reason: `${missingInformation}: ${results.join(', ')}`,
       change,
       fields: worstCase.worst.judgement().fields,
     },

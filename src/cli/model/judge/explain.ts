@@ -4,13 +4,13 @@
  */
 
 import { hasReliableReadiness } from './outages';
-import { Domain, DEFAULT_ZONE_COUNT } from './scheduling-rules';
+import { TopologyLevel, DEFAULT_ZONE_COUNT } from './scheduling-rules';
 import { SystemState } from './system-state';
 import { Fields, asMap } from '../../../core/manifests/value';
 import { formatShortList } from '../../command/lines';
 import { SEPARATE_CLAIMS_ADVICE } from '../read/sharing';
 import { DecidingField, EventName, Judgement, Verdict, VERDICTS } from '../report';
-import { DownPod, Outage, Outcome, Part, Pod, Pool, totalReplicas } from '../system';
+import { DownPod, Outage, Outcome, ServingCondition, MemberPod, Pool, totalReplicas } from '../system';
 import { isOrAre, decidingField, plural, commonRole } from '../words';
 
 export function isWorseVerdict(verdict: Verdict, other: Verdict): boolean {
@@ -27,19 +27,19 @@ interface Cause {
 export function explainOutcome(
   state: SystemState,
   event: EventName,
-  part: Part,
+  condition: ServingCondition,
   outage: Outage,
   outcome: Outcome,
 ): Judgement {
-  const pools = outage.down.length > 0 ? [...new Set(outage.down.map(({ pod }) => pod.pool))] : [...part.pools];
-  const fields = [...(outcome.fields ?? part.fields), ...pools.map(({ replicasField }) => replicasField)];
-  const alreadyDown = outage.down.filter((down) => down.already);
-  const newOutage = { ...outage, down: outage.down.filter((down) => !down.already) };
-  if (alreadyDown.length > 0 && isWorseVerdict(outcome.verdict, part.judge(newOutage).verdict)) {
-    const names = formatShortList(alreadyDown.map(({ pod }) => pod.name));
+  const pools = outage.down.length > 0 ? [...new Set(outage.down.map(({ pod }) => pod.pool))] : [...condition.pools];
+  const fields = [...(outcome.fields ?? condition.fields), ...pools.map(({ replicasField }) => replicasField)];
+  const downBefore = outage.down.filter((down) => down.alreadyDown);
+  const newOutage = { ...outage, down: outage.down.filter((down) => !down.alreadyDown) };
+  if (downBefore.length > 0 && isWorseVerdict(outcome.verdict, condition.judge(newOutage).verdict)) {
+    const names = formatShortList(downBefore.map(({ pod }) => pod.name));
     return {
       verdict: outcome.verdict,
-      reason: `${outcome.reason}; ${names} ${isOrAre(alreadyDown.length)} down already`,
+      reason: `${outcome.reason}; ${names} ${isOrAre(downBefore.length)} down already`,
       change: 'repair the members that are down; cdk8s-data status names the causes',
       fields: [],
     };
@@ -51,7 +51,7 @@ export function explainOutcome(
       fields: distinctFields([...fields, ...(findJointOutageCause(state, event, pools, 1)?.fields ?? [])]),
     };
   }
-  const { reason, change, fields: deciding } = diagnoseOutcome(state, event, part, outage, outcome, pools);
+  const { reason, change, fields: deciding } = diagnoseOutcome(state, event, condition, outage, outcome, pools);
   const storageFields =
     outcome.verdict === 'pauses'
       ? []
@@ -67,17 +67,17 @@ export function explainOutcome(
 function diagnoseOutcome(
   state: SystemState,
   event: EventName,
-  part: Part,
+  condition: ServingCondition,
   outage: Outage,
   outcome: Outcome,
   pools: readonly Pool[],
 ): Cause {
-  const judge = (down: readonly DownPod[]) => part.judge({ ...outage, down });
+  const judge = (down: readonly DownPod[]) => condition.judge({ ...outage, down });
   const improves = (down: readonly DownPod[]) => isWorseVerdict(outcome.verdict, judge(down).verdict);
-  const [firstEmpty] = outage.down.filter(({ empty }) => empty);
+  const [firstEmpty] = outage.down.filter(({ hasLostData }) => hasLostData);
   if (firstEmpty && event !== 'volume-loss') {
     const storage = storageCause(firstEmpty.pod.pool, needsZoneAdvice(state, event, [firstEmpty.pod.pool]));
-    const durable = judge(outage.down.map((down) => ({ ...down, empty: false })));
+    const durable = judge(outage.down.map((down) => ({ ...down, hasLostData: false })));
     if (isWorseVerdict(outcome.verdict, durable.verdict)) return storage;
     // a single server would also lose writes with a volume
     if (outage.down.length === 1 && durable.change !== outcome.change) {
@@ -98,12 +98,13 @@ function diagnoseOutcome(
       }
     );
   };
-  const pinned = outage.down.some(({ waits }) => waits)
+  const pinned = outage.down.some(({ staysDown }) => staysDown)
     ? pools.map((pool) => findPinningCause(state, pool)).find(Boolean)
     : undefined;
   if (!pinned) return defaultCause();
-  const isBoundByVolume = ({ pool }: Pod) => pool.bound || (event === 'zone-loss' && pool.storage.value === 'zone');
-  const unpinned = outage.down.map((down) => ({ ...down, waits: isBoundByVolume(down.pod) }));
+  const isBoundByVolume = ({ pool }: MemberPod) =>
+    pool.isBoundToNode || (event === 'zone-loss' && pool.storage.value === 'zone');
+  const unpinned = outage.down.map((down) => ({ ...down, staysDown: isBoundByVolume(down.pod) }));
   return improves(unpinned) ? pinned : { ...pinned, change: joinChanges(pinned.change, defaultCause().change) };
 }
 
@@ -119,7 +120,7 @@ function needsMoreCopies({ change = '', lacksCopies }: Outcome): boolean {
 /** Returns the changes without which more pods or copies would not help, because the event would stop them together. */
 function prerequisitesOfCopies(state: SystemState, event: EventName, pools: readonly Pool[]): string[] {
   const overZones = needsZoneAdvice(state, event, pools);
-  const domains: Domain[] = overZones ? ['node', 'zone'] : ['node'];
+  const domains: TopologyLevel[] = overZones ? ['node', 'zone'] : ['node'];
   const isApart = (pool: Pool) =>
     domains.every((over) =>
       state.rules.byPool
@@ -139,7 +140,10 @@ function prerequisitesOfCopies(state: SystemState, event: EventName, pools: read
   ];
 }
 
-/** Pods that may only run in one zone get no advice about zones, unless the event is the loss of that zone. */
+/**
+ * Whether the suggested change should mention zones. It doesn't for pods that may only run in one zone, unless the
+ * event is the loss of that zone.
+ */
 function needsZoneAdvice({ rules }: SystemState, event: EventName, pools: readonly Pool[]): boolean {
   return event === 'zone-loss' || new Set(pools.flatMap((pool) => rules.byPool.get(pool)?.zones ?? [])).size !== 1;
 }
@@ -163,7 +167,7 @@ function storageCause({ storage, misplaced }: Pool, overZones: boolean): Cause {
 
 /** Returns the cause if the pool is pinned to one node, in which case more pods would not help. */
 function findPinningCause({ rules }: SystemState, pool: Pool): Cause | undefined {
-  const node = rules.byPool.get(pool)?.node;
+  const node = rules.byPool.get(pool)?.pinnedNode;
   if (node === undefined) return undefined;
   const {
     source,
@@ -210,8 +214,8 @@ function findJointOutageCause(
 }
 
 /** Returns the cause if all members run in one zone. A spread constraint has no effect in a cluster with one zone. */
-function findSingleZoneCause({ running }: SystemState, pools: readonly Pool[]): Cause | undefined {
-  if (!running?.hasZones || new Set(running.positions.zones.values()).size > 1) return undefined;
+function findSingleZoneCause({ runningPlacement }: SystemState, pools: readonly Pool[]): Cause | undefined {
+  if (!runningPlacement?.hasZones || new Set(runningPlacement.positions.zones.values()).size > 1) return undefined;
   return {
     reason: 'all members run in one zone',
     change: `run the ${plural(commonRole(pools))} on nodes in ${DEFAULT_ZONE_COUNT} zones`,
@@ -219,7 +223,12 @@ function findSingleZoneCause({ running }: SystemState, pools: readonly Pool[]): 
   };
 }
 
-function placementCause({ rules }: SystemState, domain: Domain, pools: readonly Pool[], tolerated: number): Cause {
+function placementCause(
+  { rules }: SystemState,
+  domain: TopologyLevel,
+  pools: readonly Pool[],
+  tolerated: number,
+): Cause {
   const pods = plural(commonRole(pools));
   const limits = pools.flatMap(
     (pool) => rules.byPool.get(pool)?.limits.filter((limit) => limit.over === domain || domain === 'node') ?? [],
@@ -295,7 +304,7 @@ function describeBudgetGap(unguarded: boolean, budgets: readonly { readonly allo
 
 function restartCause(pools: readonly Pool[]): Cause {
   const fields = pools.flatMap((pool) =>
-    pool.restart.value === 'operator' ? [] : [pool.restart.field, pool.readiness.field],
+    pool.restartBatchSize.value === 'operator' ? [] : [pool.restartBatchSize.field, pool.readiness.field],
   );
   const readyTooEarlyPool = pools.find((pool) => !hasReliableReadiness(pool) && pool.replicas > 1);
   const sequentialAdvice =

@@ -7,7 +7,7 @@
 import { FailureScenario } from './search';
 import { podOrderings, podsInPools, SystemState } from './system-state';
 import { Judgement } from '../report';
-import { DisruptionBudget, DownPod, Outage, Pod, Pool } from '../system';
+import { DisruptionBudget, DownPod, Outage, MemberPod, Pool } from '../system';
 
 /** Returns the pods in the lost zones and on the lost nodes. */
 export function crashedPods(
@@ -18,12 +18,13 @@ export function crashedPods(
     const inLostZone = lostZones.includes(positions.zones.get(pod) as string);
     if (!inLostZone && !lostNodes.includes(positions.nodes.get(pod) as string)) return [];
     const poolRules = rules.byPool.get(pod.pool);
-    const nowhereElse = poolRules?.node !== undefined || poolRules?.zones.every((zone) => lostZones.includes(zone));
+    const nowhereElse =
+      poolRules?.pinnedNode !== undefined || poolRules?.zones.every((zone) => lostZones.includes(zone));
     return [
       {
         pod,
-        empty: hasLocalStorage(pod.pool),
-        waits: pod.pool.bound || nowhereElse || (inLostZone && pod.pool.storage.value === 'zone'),
+        hasLostData: hasLocalStorage(pod.pool),
+        staysDown: pod.pool.isBoundToNode || nowhereElse || (inLostZone && pod.pool.storage.value === 'zone'),
       },
     ];
   });
@@ -40,8 +41,8 @@ export function drainedPods(
     .filter((pod) => positions.nodes.get(pod) === incident.drainedNode && !failed.some((down) => down.pod === pod))
     .map((pod) => ({
       pod,
-      empty: hasLocalStorage(pod.pool),
-      waits: pod.pool.bound || rules.byPool.get(pod.pool)?.node !== undefined,
+      hasLostData: hasLocalStorage(pod.pool),
+      staysDown: pod.pool.isBoundToNode || rules.byPool.get(pod.pool)?.pinnedNode !== undefined,
     }));
 }
 
@@ -54,9 +55,9 @@ export function refusedEvictions(
   { budgets }: SystemState,
   evicted: readonly DownPod[],
   failed: readonly DownPod[],
-): Map<Pod, Judgement> {
-  const refused = new Map<Pod, Judgement>();
-  const absent = failed.filter(({ waits, already }) => waits && already !== 'impaired');
+): Map<MemberPod, Judgement> {
+  const refused = new Map<MemberPod, Judgement>();
+  const absent = failed.filter(({ staysDown, alreadyDown }) => staysDown && alreadyDown !== 'impaired');
   for (const down of evicted) {
     const podBudgets = budgets.get(down.pod.pool) ?? [];
     const refuse = (reason: string, change: string) =>
@@ -72,26 +73,29 @@ export function refusedEvictions(
         `${podBudgets.length} PDBs select the same ${down.pod.pool.role}, and Kubernetes refuses to evict such a pod`,
         'change the selectors, so that each pod has one PDB',
       );
-    } else if (budget?.allowed === 0) {
+    } else if (budget?.allowedEvictions === 0) {
       refuse(
         `the PDB never allows the eviction of ${down.pod.pool.replicas === 1 ? 'the only' : 'a'} ${down.pod.pool.role}`,
         budget.change ?? 'set maxUnavailable: 1 in the PDB',
       );
-    } else if (budget && absent.filter(({ pod }) => budgets.get(pod.pool)?.includes(budget)).length >= budget.allowed) {
+    } else if (
+      budget &&
+      absent.filter(({ pod }) => budgets.get(pod.pool)?.includes(budget)).length >= budget.allowedEvictions
+    ) {
       refuse(...describeExhaustedBudget(absent[0]));
-    } else if (down.waits) {
+    } else if (down.staysDown) {
       absent.push(down);
     }
   }
   return refused;
 }
 
-function describeExhaustedBudget({ pod, already }: DownPod): [reason: string, change: string] {
+function describeExhaustedBudget({ pod, alreadyDown }: DownPod): [reason: string, change: string] {
   const later = 'drain the node when the lost pods run again';
-  if (already) return [`the PDB is used up by ${pod.name}, which is not Ready`, later];
+  if (alreadyDown) return [`the PDB is used up by ${pod.name}, which is not Ready`, later];
   return [
     'the PDB is used up by a pod that cannot run elsewhere',
-    pod.pool.bound ? 'require anti-affinity by kubernetes.io/hostname' : later,
+    pod.pool.isBoundToNode ? 'require anti-affinity by kubernetes.io/hostname' : later,
   ];
 }
 
@@ -104,13 +108,13 @@ export function permittedEvictions(
   const byPod = new Map(evicted.map((down) => [down.pod, down]));
   return podOrderings([...byPod.keys()]).map((order) => {
     const used = new Map<DisruptionBudget, number>();
-    const tryEvict = ({ pool }: Pod) => {
+    const tryEvict = ({ pool }: MemberPod) => {
       const [budget] = budgets.get(pool) ?? [];
       if (!budget || !hasReliableReadiness(pool)) return true;
       used.set(budget, (used.get(budget) ?? 0) + 1);
-      return (used.get(budget) as number) <= budget.allowed;
+      return (used.get(budget) as number) <= budget.allowedEvictions;
     };
-    for (const { pod, already } of failed) if (already !== 'impaired') tryEvict(pod);
+    for (const { pod, alreadyDown } of failed) if (alreadyDown !== 'impaired') tryEvict(pod);
     return order.filter(tryEvict).map((pod) => byPod.get(pod) as DownPod);
   });
 }
@@ -132,13 +136,15 @@ export function restartOutages(state: SystemState, pools: readonly Pool[]): Outa
     podsInPools(state, [pool])
       .filter((pod) => !state.unavailable.has(pod))
       .slice(0, pods)
-      .map((pod) => ({ pod, empty: pool.storage.value === 'pod', waits: false }));
+      .map((pod) => ({ pod, hasLostData: pool.storage.value === 'pod', staysDown: false }));
   const simultaneous = pools.flatMap((pool) =>
-    pool.restart.value === 'operator'
+    pool.restartBatchSize.value === 'operator'
       ? []
-      : stopFirstPods(pool, hasReliableReadiness(pool) ? pool.restart.value : pool.replicas),
+      : stopFirstPods(pool, hasReliableReadiness(pool) ? pool.restartBatchSize.value : pool.replicas),
   );
-  const sequential = pools.filter(({ restart }) => restart.value === 'operator').map((pool) => stopFirstPods(pool, 1));
+  const sequential = pools
+    .filter(({ restartBatchSize }) => restartBatchSize.value === 'operator')
+    .map((pool) => stopFirstPods(pool, 1));
   return (sequential.length > 0 ? sequential : [[]]).map((one) => ({
     cause: 'restart',
     down: [...simultaneous, ...one],
@@ -151,5 +157,5 @@ export function volumeLossOutages(state: SystemState, pools: readonly Pool[]): O
   const candidates = state.unavailable.size > 0 ? podsWithData : podsWithData.filter(({ ordinal }) => ordinal === 0);
   return candidates.length === 0
     ? [{ cause: 'crash', down: [] }]
-    : candidates.map((pod) => ({ cause: 'crash', down: [{ pod, empty: true, waits: false }] }));
+    : candidates.map((pod) => ({ cause: 'crash', down: [{ pod, hasLostData: true, staysDown: false }] }));
 }

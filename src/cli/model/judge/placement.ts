@@ -1,11 +1,11 @@
-import { Domain, DomainLimit, PoolRules, SchedulingRules } from './scheduling-rules';
+import { TopologyLevel, DomainLimit, PoolRules, SchedulingRules } from './scheduling-rules';
 import { Placement } from '../report';
-import { Pod, Pool } from '../system';
+import { MemberPod, Pool } from '../system';
 
 /** The node and the zone of each pod. */
 export interface PodPositions {
-  readonly nodes: ReadonlyMap<Pod, string>;
-  readonly zones: ReadonlyMap<Pod, string>;
+  readonly nodes: ReadonlyMap<MemberPod, string>;
+  readonly zones: ReadonlyMap<MemberPod, string>;
 }
 
 /** A zone, or a node in it, to fill with pods. */
@@ -16,9 +16,9 @@ export interface PlacementTarget {
 
 /** A placement that is built pod by pod within the rules. */
 export class PlacementBuilder implements PodPositions {
-  public readonly nodes = new Map<Pod, string>();
-  public readonly zones = new Map<Pod, string>();
-  private readonly counts: Record<Domain, Map<string, Map<Pool, number>>> = { node: new Map(), zone: new Map() };
+  public readonly nodes = new Map<MemberPod, string>();
+  public readonly zones = new Map<MemberPod, string>();
+  private readonly counts: Record<TopologyLevel, Map<string, Map<Pool, number>>> = { node: new Map(), zone: new Map() };
   private readonly zoneOfNode = new Map<string, string>();
   private lastNodeNumber = 0;
 
@@ -30,8 +30,8 @@ export class PlacementBuilder implements PodPositions {
   }
 
   /** Places a pod in the first target that the rules permit. Returns whether there is one. */
-  public tryPlaceInTarget(pod: Pod): boolean {
-    const { zones, node: pinned } = this.rulesOf(pod);
+  public tryPlaceInTarget(pod: MemberPod): boolean {
+    const { zones, pinnedNode: pinned } = this.rulesOf(pod);
     const target = this.targets.find(
       ({ zone, node }) =>
         zones.includes(zone) &&
@@ -43,10 +43,10 @@ export class PlacementBuilder implements PodPositions {
   }
 
   /** Places the other pods, each on another node, and outside of the targets if the rules permit it. */
-  public placeRemaining(pods: readonly Pod[]): this {
+  public placeRemaining(pods: readonly MemberPod[]): this {
     for (const pod of pods.filter((one) => !this.nodes.has(one))) {
       const { zones, limits } = this.rulesOf(pod);
-      const spreads = limits.filter(({ over, counted }) => over === 'zone' && counted.has(pod.pool));
+      const spreads = limits.filter(({ over, countedPodSets }) => over === 'zone' && countedPodSets.has(pod.pool));
       const cost = (zone: string) => [
         Number(!this.fits(pod, 'zone', zone)),
         spreads.reduce((sum, limit) => sum + this.countPods(limit, zone), 0),
@@ -62,24 +62,24 @@ export class PlacementBuilder implements PodPositions {
     return this;
   }
 
-  private rulesOf({ pool }: Pod): PoolRules {
+  private rulesOf({ pool }: MemberPod): PoolRules {
     return this.rules.byPool.get(pool) as PoolRules;
   }
 
-  private countPods({ over, counted }: DomainLimit, domain: string): number {
+  private countPods({ over, countedPodSets }: DomainLimit, domain: string): number {
     let sum = 0;
-    for (const [pool, pods] of this.counts[over].get(domain) ?? []) if (counted.has(pool)) sum += pods;
+    for (const [pool, pods] of this.counts[over].get(domain) ?? []) if (countedPodSets.has(pool)) sum += pods;
     return sum;
   }
 
-  private fits(pod: Pod, over: Domain, domain: string): boolean {
+  private fits(pod: MemberPod, over: TopologyLevel, domain: string): boolean {
     return this.rulesOf(pod).limits.every(
       (limit) => limit.over !== over || this.countPods(limit, domain) < limit.maxPods,
     );
   }
 
-  private place(pod: Pod, target: PlacementTarget): void {
-    const node = target.node ?? this.rulesOf(pod).node ?? this.unusedNode();
+  private place(pod: MemberPod, target: PlacementTarget): void {
+    const node = target.node ?? this.rulesOf(pod).pinnedNode ?? this.unusedNode();
     const zone = this.zoneOfNode.get(node) ?? target.zone;
     this.zoneOfNode.set(node, zone);
     this.nodes.set(pod, node);
@@ -101,19 +101,19 @@ export class PlacementBuilder implements PodPositions {
 }
 
 export function toPlacement({ nodes, zones }: PodPositions, allZones: readonly string[]): Placement {
-  const nodesByZone = new Map([...allZones, ...zones.values()].map((zone) => [zone, new Map<string, Pod[]>()]));
+  const nodesByZone = new Map([...allZones, ...zones.values()].map((zone) => [zone, new Map<string, MemberPod[]>()]));
   for (const [pod, node] of nodes) {
     const inZone = nodesByZone.get(zones.get(pod) as string);
     inZone?.set(node, [...(inZone.get(node) ?? []), pod]);
   }
-  const member = ({ name, pool }: Pod) => ({ name, group: pool.name, role: pool.role });
-  const node = ([name, pods]: [string, Pod[]]) => ({ name, members: pods.map(member) });
+  const member = ({ name, pool }: MemberPod) => ({ name, group: pool.name, role: pool.role });
+  const node = ([name, pods]: [string, MemberPod[]]) => ({ name, members: pods.map(member) });
   return { zones: [...nodesByZone].map(([name, inZone]) => ({ name, nodes: [...inZone].map(node) })) };
 }
 
-export function toPositions(placement: Placement, pods: readonly Pod[]): PodPositions {
+export function toPositions(placement: Placement, pods: readonly MemberPod[]): PodPositions {
   const byName = new Map(pods.map((pod) => [pod.name, pod]));
-  const [nodes, zones] = [new Map<Pod, string>(), new Map<Pod, string>()];
+  const [nodes, zones] = [new Map<MemberPod, string>(), new Map<MemberPod, string>()];
   for (const zone of placement.zones) {
     for (const node of zone.nodes) {
       for (const pod of node.members.flatMap(({ name }) => byName.get(name) ?? [])) {

@@ -10,20 +10,20 @@ import { DecidingField } from '../report';
 import { Pool, totalReplicas, PodSet } from '../system';
 import { decidingField } from '../words';
 
-export type Domain = 'node' | 'zone';
+export type TopologyLevel = 'node' | 'zone';
 
 /** A pod may only be placed in a domain with fewer than `maxPods` pods of the counted pools. */
 export interface DomainLimit {
-  readonly over: Domain;
+  readonly over: TopologyLevel;
   readonly maxPods: number;
-  readonly counted: Set<PodSet>;
+  readonly countedPodSets: Set<PodSet>;
   readonly field: DecidingField;
 }
 
 export interface PoolRules {
   readonly zones: readonly string[];
   /** The only node that the pods may use. */
-  readonly node?: string;
+  readonly pinnedNode?: string;
   readonly limits: DomainLimit[];
 }
 
@@ -72,7 +72,7 @@ export function readSchedulingRules(
         pool,
         {
           zones: permitted,
-          node: nodes?.length === 1 ? nodes[0] : undefined,
+          pinnedNode: nodes?.length === 1 ? nodes[0] : undefined,
           limits: spreadLimits(pool, permitted.length, select),
         },
       ];
@@ -82,7 +82,10 @@ export function readSchedulingRules(
   return { zones, byPool };
 }
 
-/** The cluster is assumed to have enough zones for pods that exclude each other. */
+/**
+ * Returns the number of zones that the cluster is assumed to have: at least one for each pod, if the pool's pods
+ * exclude each other by zone.
+ */
 function zonesNeeded(pool: Pool): number {
   const zoneTerms = antiAffinityTerms(pool).filter(
     (term) => domainOf(term) === 'zone' && selectorMatches(effectiveSelector(term, pool), pool.labels),
@@ -112,10 +115,10 @@ function antiAffinityTerms(pool: Pool): Fields[] {
 }
 
 /**
- * Pods in different regions are in different zones, and pods in different domains of any other kind are on different
- * nodes.
+ * Returns whether an anti-affinity term separates pods by zone or by node. Pods in different regions are in different
+ * zones, and pods in different domains of any other kind are on different nodes.
  */
-function domainOf({ topologyKey }: Fields): Domain {
+function domainOf({ topologyKey }: Fields): TopologyLevel {
   return isZoneKey(topologyKey) || scalarText(topologyKey)?.endsWith('/region') ? 'zone' : 'node';
 }
 
@@ -134,11 +137,11 @@ function effectiveSelector({ labelSelector, matchLabelKeys }: Fields, { labels }
  * Adds the limits of required anti-affinity to the rules. A term restricts both the pool that has it and the pools that
  * it selects.
  */
-function addAntiAffinity(over: Domain, rules: ReadonlyMap<Pool, PoolRules>): void {
+function addAntiAffinity(over: TopologyLevel, rules: ReadonlyMap<Pool, PoolRules>): void {
   const limits = new Map<Pool, DomainLimit>();
   const exclude = (pool: Pool, other: Pool, field: DecidingField) => {
-    limits.set(pool, limits.get(pool) ?? { over, maxPods: 1, counted: new Set(), field });
-    limits.get(pool)?.counted.add(other);
+    limits.set(pool, limits.get(pool) ?? { over, maxPods: 1, countedPodSets: new Set(), field });
+    limits.get(pool)?.countedPodSets.add(other);
   };
   for (const pool of rules.keys()) {
     const namespace = at(pool.source, 'metadata', 'namespace');
@@ -176,10 +179,10 @@ function spreadLimits(pool: Pool, zones: number, select: SelectPodSets): DomainL
       `maxSkew ${skew} by ${scalarText(topologyKey)}`,
     );
     // The skew is measured from 0 if a node is empty, or if there are fewer zones than minDomains.
-    if (topologyKey === HOSTNAME) return [{ over: 'node', maxPods: skew, counted: new Set(counted), field }];
+    if (topologyKey === HOSTNAME) return [{ over: 'node', maxPods: skew, countedPodSets: new Set(counted), field }];
     if (!isZoneKey(topologyKey)) return [];
     const maxPods =
       Number(scalarText(minDomains)) > zones ? skew : Math.floor((totalReplicas(counted) + (zones - 1) * skew) / zones);
-    return [{ over: 'zone', maxPods, counted: new Set(counted), field }];
+    return [{ over: 'zone', maxPods, countedPodSets: new Set(counted), field }];
   });
 }

@@ -3,7 +3,7 @@ import { PoolRules } from './scheduling-rules';
 import { podOrderings, podsInPools, SystemState } from './system-state';
 import { memoize } from '../../../core/manifests/lookups';
 import { Incident } from '../report';
-import { Pod, Pool } from '../system';
+import { MemberPod, Pool } from '../system';
 
 /** An incident in a placement. */
 export interface FailureScenario {
@@ -18,8 +18,8 @@ export interface FailureScenario {
 const MAX_PARTIAL_FILL_PODS = 5;
 
 /**
- * Caches the placements by target and pools. A lost node and a drained one share them, and so do parts with the same
- * pools.
+ * Caches the placements by target and pools. A lost node and a drained one share them, and so do conditions with the
+ * same pools.
  */
 const placementCache = memoize((_: SystemState) => new Map<string, PodPositions[]>());
 
@@ -61,7 +61,7 @@ function candidateZones(state: SystemState, pools: readonly Pool[], lostZones: r
 function fillTargets(
   { rules, pods }: SystemState,
   targets: readonly PlacementTarget[],
-  order: readonly Pod[],
+  order: readonly MemberPod[],
 ): PodPositions[] {
   const fullest = new PlacementBuilder(rules, targets);
   const podsInTargets = order.filter((pod) => fullest.tryPlaceInTarget(pod));
@@ -90,16 +90,16 @@ export function representativeZones({ rules }: SystemState, pools: readonly Pool
 
 /** Returns the nodes that pools are pinned to, and one arbitrary node for the other pools. */
 export function representativeNodes({ rules }: SystemState, pools: readonly Pool[]): string[] {
-  return [...new Set(pools.map((pool) => rules.byPool.get(pool)?.node ?? 'node-1'))];
+  return [...new Set(pools.map((pool) => rules.byPool.get(pool)?.pinnedNode ?? 'node-1'))];
 }
 
 /** Returns a permitted placement with as many pods as possible on the first node, and then in its zone. */
 export function mostCrowdedPositions({ rules, pods }: SystemState): PodPositions {
   const {
     zones: [zone],
-    node = 'node-1',
+    pinnedNode = 'node-1',
   } = rules.byPool.get(pods[0].pool) as PoolRules;
-  const builder = new PlacementBuilder(rules, [{ zone, node }, { zone }]);
+  const builder = new PlacementBuilder(rules, [{ zone, node: pinnedNode }, { zone }]);
   for (const pod of pods) builder.tryPlaceInTarget(pod);
   return builder.placeRemaining(pods);
 }

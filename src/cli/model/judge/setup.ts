@@ -1,10 +1,20 @@
 import { readSchedulingRules, SelectPodSets } from './scheduling-rules';
 import { SystemState } from './system-state';
 import { RunningPod } from '../live';
-import { statelessPart } from '../parts/stateless';
+import { statelessCondition } from '../conditions/stateless';
 import { hasKnownZones, runningPositions } from '../read/running';
 import { Judgement } from '../report';
-import { DisruptionBudget, SystemDesign, DownPod, Part, Pod, Pool, totalReplicas, System, PodSet } from '../system';
+import {
+  DisruptionBudget,
+  SystemDesign,
+  DownPod,
+  ServingCondition,
+  MemberPod,
+  Pool,
+  totalReplicas,
+  System,
+  PodSet,
+} from '../system';
 
 /** Larger systems are not judged, because the search for the worst placement places each pod several times. */
 const MAX_JUDGED_PODS = 1000;
@@ -19,7 +29,7 @@ export interface Surroundings {
 export function healthyState(
   { pools }: System,
   { select, budgets }: Surroundings,
-  pods: readonly Pod[] = declaredPods(pools),
+  pods: readonly MemberPod[] = declaredPods(pools),
 ): SystemState {
   const budgetsByPool = new Map(pools.map((pool) => [pool, [...pool.budgets, ...(budgets.get(pool) ?? [])]]));
   return { pods, rules: readSchedulingRules(pools, select), budgets: budgetsByPool, unavailable: new Map() };
@@ -33,15 +43,20 @@ export function runningState(
 ): SystemState {
   const down = pods
     .filter(({ name, isReady }) => !isReady || impaired.has(name))
-    .map((pod): DownPod => ({ pod, empty: false, waits: true, already: pod.isReady ? 'impaired' : 'not-ready' }));
+    .map((pod): DownPod => ({
+      pod,
+      hasLostData: false,
+      staysDown: true,
+      alreadyDown: pod.isReady ? 'impaired' : 'not-ready',
+    }));
   return {
     ...healthy,
     unavailable: new Map(down.map((one) => [one.pod, one])),
-    running: { positions: runningPositions(pods), hasZones: hasKnownZones(pods) },
+    runningPlacement: { positions: runningPositions(pods), hasZones: hasKnownZones(pods) },
   };
 }
 
-function declaredPods(pools: readonly Pool[]): Pod[] {
+function declaredPods(pools: readonly Pool[]): MemberPod[] {
   return pools.flatMap((pool) =>
     Array.from({ length: pool.replicas }, (_, ordinal) => ({
       name: `${podPrefix(pool, pools)}-${ordinal}`,
@@ -60,16 +75,19 @@ function podPrefix(pool: Pool, pools: readonly Pool[]): string {
 }
 
 /**
- * Returns the parts of a system, and one for each pool that it doesn't need, because such pods can still block a drain.
+ * Returns the conditions of a system, and one for each pool that it doesn't need, because such pods can still block a
+ * drain.
  */
-export function partsToJudge(system: System): SystemDesign['parts'] {
-  const needed = new Set(allParts(system).flatMap((part) => part.pools));
+export function conditionsToJudge(system: System): SystemDesign['conditions'] {
+  const needed = new Set(allConditions(system).flatMap((condition) => condition.pools));
   const others = system.pools.filter((pool) => !needed.has(pool) && pool.replicas > 0);
-  return [...system.parts, ...others.map((pool) => statelessPart([pool], 0))];
+  return [...system.conditions, ...others.map((pool) => statelessCondition([pool], 0))];
 }
 
-function allParts({ parts }: System): Part[] {
-  return parts.flatMap((part) => ('cases' in part ? part.cases.map((one) => one.part) : [part]));
+function allConditions({ conditions }: System): ServingCondition[] {
+  return conditions.flatMap((condition) =>
+    'cases' in condition ? condition.cases.map((one) => one.condition) : [condition],
+  );
 }
 
 /** Returns the reason why a system can't be judged at all. */
@@ -87,8 +105,8 @@ export function findReasonNotToJudge(system: System): Judgement | undefined {
       fields,
     };
   }
-  const needed = allParts(system);
-  if (needed.length > 0 && needed.every((part) => totalReplicas(part.pools) > 0)) return undefined;
+  const needed = allConditions(system);
+  if (needed.length > 0 && needed.every((condition) => totalReplicas(condition.pools) > 0)) return undefined;
   return {
     verdict: 'unknown',
     reason: 'the input defines no pods that hold its data',

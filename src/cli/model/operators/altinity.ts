@@ -10,10 +10,10 @@ import {
 } from './pools';
 import { Fields } from '../../../core/manifests/value';
 import { OperatorDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { Volume } from '../read/storage';
+import { quorumCondition } from '../conditions/quorum';
+import { DataVolume } from '../read/storage';
 import { SourcedValue, Pool } from '../system';
-import { CLICKHOUSE, tablesPart } from '../systems/clickhouse';
+import { CLICKHOUSE, tablesCondition } from '../systems/clickhouse';
 import { CLICKHOUSE_KEEPER } from '../systems/clickhouse-keeper';
 import { describeShards } from '../words';
 
@@ -36,9 +36,11 @@ export const ALTINITY: OperatorDefinition = {
     );
     const pools = shards.flat();
     if (resource.kind === 'ClickHouseKeeperInstallation') {
-      return [{ system: CLICKHOUSE_KEEPER, pools, parts: [quorumPart(pools)] }];
+      return [{ system: CLICKHOUSE_KEEPER, pools, conditions: [quorumCondition(pools)] }];
     }
-    return [{ system: CLICKHOUSE, form: describeShards(shards.length), pools, parts: shards.map(tablesPart) }];
+    return [
+      { system: CLICKHOUSE, form: describeShards(shards.length), pools, conditions: shards.map(tablesCondition) },
+    ];
   },
 };
 
@@ -75,7 +77,7 @@ function readShards(spec: SpecField, cluster: SpecField): Pool[][] {
   const managed = !/^(false|no|off|0|disabled?)$/i.test(cluster.at('pdbManaged').text ?? '');
   const maxUnavailable = cluster.at('pdbMaxUnavailable').count(1);
   const pools = withSharedBudget(hosts.flat(), () =>
-    managed ? { allowed: maxUnavailable.value, field: maxUnavailable.field } : undefined,
+    managed ? { allowedEvictions: maxUnavailable.value, field: maxUnavailable.field } : undefined,
   );
   return hosts.map((shard) => pools.splice(0, shard.length));
 }
@@ -98,7 +100,7 @@ function hostPool(
   const prefix = spec.source.apiVersion.split('/')[0];
   const operatorLabels = {
     app: 'chop',
-    [prefix.includes('keeper') ? 'chk' : 'chi']: spec.name,
+    [prefix.includes('keeper') ? 'chk' : 'chi']: spec.resourceName,
     cluster,
     shard,
     replica,
@@ -121,12 +123,12 @@ function hostPool(
     .at('templates.volumeClaimTemplates')
     .items.filter(({ map }) => [...mountNames, ...namedTemplates.map((one) => one?.map.name)].includes(map.name));
   return operatorPool({
-    name: `${spec.name}-${cluster}-${shard}-${replica}`,
+    name: `${spec.resourceName}-${cluster}-${shard}-${replica}`,
     role: 'server',
     replicas,
     labels: [spec.source.metadata?.labels, pod.at('metadata.labels').value, labels],
     scheduling: pod.at('spec'),
-    rules: pod
+    schedulingRules: pod
       .at('podDistribution')
       .items.reduce(
         (rules, one) => withPodDistribution(rules, one, prefix, labels),
@@ -137,8 +139,9 @@ function hostPool(
       zone: `add the podDistribution ShardAntiAffinity with topologyKey: ${ZONE_KEY}`,
     },
     volume:
-      findTemplate('volumeClaimTemplates', 'dataVolumeClaimTemplate', 'volumeClaimTemplate')?.at('spec').claim() ??
-      mountedDataVolume(spec, pod),
+      findTemplate('volumeClaimTemplates', 'dataVolumeClaimTemplate', 'volumeClaimTemplate')
+        ?.at('spec')
+        .claimVolume() ?? mountedDataVolume(spec, pod),
     demand: { pod: pod.at('spec').map, claims: claims.map((claim) => claim.at('spec').map) },
   });
 }
@@ -166,8 +169,11 @@ function withPodDistribution(rules: Fields, distribution: SpecField, prefix: str
   );
 }
 
-/** A pod template may mount a claim template or a volume by its name. */
-function mountedDataVolume(spec: SpecField, pod: SpecField): Volume {
+/**
+ * Returns the volume that a pod template mounts at ClickHouse's data folder. The mount may name a claim template or a
+ * volume.
+ */
+function mountedDataVolume(spec: SpecField, pod: SpecField): DataVolume {
   const mount = pod
     .at('spec.containers')
     .items.flatMap((container) => container.at('volumeMounts').items)
@@ -175,8 +181,8 @@ function mountedDataVolume(spec: SpecField, pod: SpecField): Volume {
   const findMounted = (list: SpecField) =>
     list.items.find((one) => mount !== undefined && one.at('name').text === mount.at('name').text);
   return (
-    findMounted(spec.at('templates.volumeClaimTemplates'))?.at('spec').claim() ??
+    findMounted(spec.at('templates.volumeClaimTemplates'))?.at('spec').claimVolume() ??
     findMounted(pod.at('spec.volumes'))?.volume() ??
-    spec.at('defaults.templates.dataVolumeClaimTemplate').ephemeral()
+    spec.at('defaults.templates.dataVolumeClaimTemplate').ephemeralVolume()
   );
 }

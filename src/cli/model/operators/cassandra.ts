@@ -12,7 +12,7 @@ import {
 import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { ManagedSystem, OperatorDefinition } from '../definition';
 import { Pool } from '../system';
-import { CASSANDRA, keyspacesPart, SCYLLA } from '../systems/cassandra';
+import { CASSANDRA, keyspacesCondition, SCYLLA } from '../systems/cassandra';
 
 const API_GROUP = 'cassandra.datastax.com';
 const DATACENTER = `${API_GROUP}/CassandraDatacenter`;
@@ -41,14 +41,14 @@ export const CASSANDRA_OPERATORS: OperatorDefinition = {
     ) {
       return [];
     }
-    const others =
+    const otherResources =
       resource.kind === 'K8ssandraCluster' ? inventory.belongingTo(resource, DATACENTER, owningClusterName) : [];
     const shared = resource.kind === 'K8ssandraCluster' ? spec.at('cassandra') : spec;
     const datacenters = (shared === spec ? [spec] : shared.at('datacenters').items).map((datacenter) =>
       rackPools(datacenter, shared, spec.at('medusa')),
     );
-    const parts = datacenters.map((racks) =>
-      keyspacesPart(racks, 'pool', resource, shared.at('config.cassandraYaml').settings),
+    const conditions = datacenters.map((racks) =>
+      keyspacesCondition(racks, 'pool', resource, shared.at('config.cassandraYaml').settings),
     );
     const [reaper, hasBackups] = [spec.at('reaper'), spec.at('medusa').isSet];
     const reapers = reaper.at('deploymentMode').text === 'SINGLE' ? 1 : datacenters.length;
@@ -63,10 +63,10 @@ export const CASSANDRA_OPERATORS: OperatorDefinition = {
         system: CASSANDRA,
         version: shared.map.serverVersion,
         pools: datacenters.flat(),
-        parts,
+        conditions,
         helpers,
         hasBackups,
-        others,
+        otherResources,
       },
     ];
   },
@@ -84,13 +84,13 @@ function owningClusterName(datacenter: KubeObject): string | undefined {
 function rackPools(datacenter: SpecField, shared: SpecField, medusa: SpecField): Pool[] {
   const inherited = (path: string) => datacenter.at(path).or(shared.at(path));
   const [name, size, pod] = [
-    datacenter.at('metadata.name').text ?? datacenter.name,
+    datacenter.at('metadata.name').text ?? datacenter.resourceName,
     datacenter.at('size').count(1),
     datacenter.at('podTemplateSpec'),
   ];
   const racks = inherited('racks').items.length > 0 ? inherited('racks').items : [datacenter.at('racks')];
   const selector = {
-    [`${API_GROUP}/cluster`]: datacenter.at('clusterName').text ?? datacenter.name,
+    [`${API_GROUP}/cluster`]: datacenter.at('clusterName').text ?? datacenter.resourceName,
     [`${API_GROUP}/datacenter`]: name,
   };
   const mayShare = inherited('allowMultipleNodesPerWorker').or(inherited('softPodAntiAffinity')).value === true;
@@ -122,12 +122,12 @@ function rackPools(datacenter: SpecField, shared: SpecField, medusa: SpecField):
         { [`${API_GROUP}/rack`]: rackName, 'app.kubernetes.io/name': 'cassandra' },
       ],
       scheduling: rack,
-      rules: mayShare ? rules : withAntiAffinity(rules, HOSTNAME_KEY, selector),
+      schedulingRules: mayShare ? rules : withAntiAffinity(rules, HOSTNAME_KEY, selector),
       advice: {
         node: "keep the operator's anti-affinity",
         zone: 'define three racks, each with nodeAffinityLabels for another zone',
       },
-      volume: inherited('storageConfig.cassandraDataVolumeClaimSpec').claim(),
+      volume: inherited('storageConfig.cassandraDataVolumeClaimSpec').claimVolume(),
       demand: podDemand(
         inherited('resources'),
         [inherited('storageConfig.cassandraDataVolumeClaimSpec').map],
@@ -143,22 +143,22 @@ function readScyllaCluster(spec: SpecField): ManagedSystem {
   const racks = withSharedBudget(
     spec.at('datacenter.racks').items.map((rack) =>
       operatorPool({
-        name: `${spec.name}-${datacenter}-${rack.at('name').text}`,
+        name: `${spec.resourceName}-${datacenter}-${rack.at('name').text}`,
         role: 'server',
         replicas: rack.at('members').count(0),
         labels: [
           {
             'app': 'scylla',
             'app.kubernetes.io/name': 'scylla',
-            'scylla/cluster': spec.name,
+            'scylla/cluster': spec.resourceName,
             'scylla/datacenter': datacenter,
             'scylla/rack': rack.map.name,
           },
         ],
         scheduling: rack.at('placement'),
-        rules: { affinity: rack.map.placement },
+        schedulingRules: { affinity: rack.map.placement },
         advice: { zone: 'define three racks, each with a node affinity for another zone' },
-        volume: rack.at('storage.storageClassName').claimOfClass(),
+        volume: rack.at('storage.storageClassName').volumeOfClass(),
         demand: {
           ...podDemand(rack.at('resources'), [
             rack.at('storage.capacity').sizedClaim(rack.at('storage.storageClassName')),
@@ -174,6 +174,6 @@ function readScyllaCluster(spec: SpecField): ManagedSystem {
     ...SCYLLA,
     version: spec.map.version,
     pools: racks,
-    parts: [keyspacesPart(racks, 'pool')],
+    conditions: [keyspacesCondition(racks, 'pool')],
   };
 }

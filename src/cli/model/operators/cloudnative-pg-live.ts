@@ -25,34 +25,38 @@ export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
       ready.map((member) =>
         member.pool.role === 'proxy'
           ? {
-              members: [member],
+              candidates: [member],
               script: healthCheckScript('pooler.sh'),
               args: [LOOPBACK_ADDRESS, `${name}-rw`],
-              seconds: 40,
+              timeoutSeconds: 40,
             }
           : instanceHealthCheck(member),
       ),
     faults: (results) => [...replicationFaults(results), ...results.outputs.flatMap(poolerFaults)],
   },
 
-  client(ready, { objects: [cluster] }) {
+  clientArguments(ready, { objects: [cluster] }) {
     const primary = ready.find(({ name }) => name === at(cluster, 'status', 'currentPrimary'));
     return execArguments(primary ?? ready[0], 'psql');
   },
 
   backups: { kinds: [BACKUP, SCHEDULED_BACKUP], read: readBackups },
-  pages: { ...POSTGRESQL_LIVE.pages, volume: `${PAGE}#postgresvolumefilling`, backup: `${PAGE}#postgresbackupold` },
+  runbooks: {
+    ...POSTGRESQL_LIVE.runbooks,
+    volume: `${PAGE}#postgresvolumefilling`,
+    backup: `${PAGE}#postgresbackupold`,
+  },
 };
 
 function replicationFaults({ system, outputs, isComplete }: CheckResults): Fault[] {
   const [cluster] = system.objects;
   const instances = outputs.filter(({ member }) => member.pool.role !== 'proxy');
   const primary = instances.find(({ member }) => member.name === at(cluster, 'status', 'currentPrimary'));
-  const page = `${PAGE}#postgresnoprimary`;
-  const faults = instances.flatMap((output) => instanceFaults(output, output === primary, page));
+  const runbook = `${PAGE}#postgresnoprimary`;
+  const faults = instances.flatMap((output) => instanceFaults(output, output === primary, runbook));
   if (faults.some(({ effect }) => effect === 'blocked')) return faults;
   if (!primary || (findFact(primary, 'role') !== 'primary' && !isReplicaSite(cluster))) {
-    return isComplete ? [...faults, { effect: 'blocked', text: 'no Ready instance is the primary', page }] : faults;
+    return isComplete ? [...faults, { effect: 'blocked', text: 'no Ready instance is the primary', runbook }] : faults;
   }
   const streaming = primary.facts.get('streaming') ?? [];
   const detached = instances
@@ -61,12 +65,12 @@ function replicationFaults({ system, outputs, isComplete }: CheckResults): Fault
       effect: 'impaired',
       member: member.name,
       text: 'does not stream from the primary',
-      page: `${PAGE}#postgresstandbymissing`,
+      runbook: `${PAGE}#postgresstandbymissing`,
     }));
   return [...faults, ...detached];
 }
 
-/** All instances of a site that follows another one are standbys. */
+/** Whether the Cluster follows another site. All its instances are then standbys. */
 function isReplicaSite(cluster: KubeObject): boolean {
   const { enabled, primary, self = objectNameOf(cluster).name } = at(cluster, 'spec', 'replica') ?? {};
   return enabled ?? (primary !== undefined && primary !== self);
@@ -76,7 +80,9 @@ function poolerFaults(output: CheckOutput): Fault[] {
   const host = findFact(output, 'unreachable');
   if (host === undefined) return [];
   const text = host === LOOPBACK_ADDRESS ? 'answers no client' : `gets no answer from ${host}`;
-  return [{ effect: 'impaired', member: output.member.name, text, page: `${PAGE}#connection-pooling-with-pgbouncer` }];
+  return [
+    { effect: 'impaired', member: output.member.name, text, runbook: `${PAGE}#connection-pooling-with-pgbouncer` },
+  ];
 }
 
 function readBackups(cluster: KubeObject, inventory: Inventory): Backups | undefined {
@@ -90,7 +96,7 @@ function readBackups(cluster: KubeObject, inventory: Inventory): Backups | undef
     schedule: { object, cron: String(object.spec?.schedule).replace(/^[^@\s]+ /, '') },
     runs: related(BACKUP).map(readBackupRun),
     archive: { error: archiving?.status === 'False' ? String(archiving.message) : undefined },
-    start: ['cnpg', 'backup', objectNameOf(cluster).name, '--method=plugin', plugin],
+    startArguments: ['cnpg', 'backup', objectNameOf(cluster).name, '--method=plugin', plugin],
   };
 }
 
@@ -103,5 +109,5 @@ const RUN_STATES: Readonly<Record<string, BackupRun['state']>> = {
 function readBackupRun(backup: KubeObject): BackupRun {
   const { phase, startedAt, error } = backup.status ?? {};
   const began = startedAt ?? backup.metadata.creationTimestamp;
-  return { name: objectNameOf(backup).name, began, state: RUN_STATES[phase] ?? 'running', error };
+  return { name: objectNameOf(backup).name, startedAt: began, state: RUN_STATES[phase] ?? 'running', error };
 }

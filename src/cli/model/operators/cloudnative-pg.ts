@@ -12,14 +12,14 @@ import {
 } from './pools';
 import { at, Fields, asMaps } from '../../../core/manifests/value';
 import { OperatorDefinition } from '../definition';
-import { failoverPart } from '../parts/primary';
-import { statelessPart } from '../parts/stateless';
-import { DisruptionBudget, HelperPods, Part, Pool } from '../system';
-import { commitsLocally, POSTGRESQL, manualFailoverPart } from '../systems/postgresql';
+import { failoverCondition } from '../conditions/primary';
+import { statelessCondition } from '../conditions/stateless';
+import { DisruptionBudget, HelperPods, ServingCondition, Pool } from '../system';
+import { commitsLocally, POSTGRESQL, manualFailoverCondition } from '../systems/postgresql';
 
 export const CLOUDNATIVE_PG: OperatorDefinition = {
   kinds: ['postgresql.cnpg.io/Cluster'],
-  related: ['postgresql.cnpg.io/Pooler'],
+  relatedKinds: ['postgresql.cnpg.io/Pooler'],
   live: CLOUDNATIVE_PG_LIVE,
   sources: ['replication', 'failover', 'kubernetes_upgrade', 'rolling_update', 'scheduling'].map(
     (page) => `https://github.com/cloudnative-pg/cloudnative-pg/blob/v1.30.0/docs/src/${page}.md`,
@@ -27,10 +27,10 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
 
   read(resource, inventory) {
     const spec = SpecField.of(resource, inventory);
-    const selector = { 'cnpg.io/cluster': spec.name, 'cnpg.io/podRole': 'instance' };
+    const selector = { 'cnpg.io/cluster': spec.resourceName, 'cnpg.io/podRole': 'instance' };
     const replicas = spec.at('instances').count(1);
     const instances = operatorPool({
-      name: spec.name,
+      name: spec.resourceName,
       role: 'instance',
       replicas,
       labels: [
@@ -38,17 +38,17 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
         selector,
         {
           'app.kubernetes.io/name': 'postgresql',
-          'app.kubernetes.io/instance': spec.name,
+          'app.kubernetes.io/instance': spec.resourceName,
           'app.kubernetes.io/component': 'database',
         },
       ],
       scheduling: spec,
-      rules: schedulingFields(spec, selector),
+      schedulingRules: schedulingFields(spec, selector),
       advice: {
         node: 'set affinity.podAntiAffinityType: required',
         zone: `set affinity.podAntiAffinityType: required and affinity.topologyKey: ${ZONE_KEY}`,
       },
-      volume: spec.at('storage').claim({
+      volume: spec.at('storage').claimVolume({
         ...spec.at('storage.pvcTemplate').map,
         ...(spec.at('storage.storageClass').isSet && { storageClassName: spec.at('storage.storageClass').value }),
       }),
@@ -58,22 +58,24 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
     const allPoolers = inventory.belongingTo(resource, 'postgresql.cnpg.io/Pooler', (pooler) =>
       at(pooler, 'spec', 'cluster', 'name'),
     );
-    const others = allPoolers.filter((pooler) => (at(pooler, 'spec', 'type') ?? 'rw') === 'rw');
+    const otherResources = allPoolers.filter((pooler) => (at(pooler, 'spec', 'type') ?? 'rw') === 'rw');
     const helpers = allPoolers
-      .filter((pooler) => !others.includes(pooler))
-      .map((reader) => poolerPool(SpecField.of(reader, inventory), spec.name));
+      .filter((pooler) => !otherResources.includes(pooler))
+      .map((reader) => poolerPool(SpecField.of(reader, inventory), spec.resourceName));
     const hasBackups =
       spec.at('backup').isSet || asMaps(spec.map.plugins).some(({ isWALArchiver }) => isWALArchiver === true);
-    const poolers = withoutEmptyPools(others.map((other) => poolerPool(SpecField.of(other, inventory), spec.name)));
+    const poolers = withoutEmptyPools(
+      otherResources.map((other) => poolerPool(SpecField.of(other, inventory), spec.resourceName)),
+    );
     const version = findVersionTag(spec.at('imageName')) ?? spec.at('imageCatalogRef.major').value;
-    const parts = [replicationPart(spec, instances), ...poolers.map((pool) => statelessPart([pool]))];
+    const conditions = [replicationCondition(spec, instances), ...poolers.map((pool) => statelessCondition([pool]))];
     return [
       {
         system: POSTGRESQL,
         version,
-        others,
+        otherResources,
         pools: [instances, ...poolers],
-        parts,
+        conditions,
         helpers,
         hasBackups,
         siteLoss: judgeSiteLoss(spec),
@@ -82,7 +84,10 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
   },
 };
 
-/** The operator's own anti-affinity is a preference by default. */
+/**
+ * Returns the scheduling fields that the operator gives to the instances. Its own anti-affinity is a preference by
+ * default.
+ */
 function schedulingFields(spec: SpecField, selector: Fields): Fields {
   const affinity = spec.at('affinity').map;
   const rules = {
@@ -95,35 +100,42 @@ function schedulingFields(spec: SpecField, selector: Fields): Fields {
     : rules;
 }
 
-/** One budget keeps the primary until the operator has switched over; another lets one replica go at a time. */
+/**
+ * Returns the operator's two PDBs as one budget. One protects the primary until the operator has switched over; the
+ * other allows the eviction of one replica at a time.
+ */
 function operatorBudget(spec: SpecField, instances: number): DisruptionBudget | undefined {
   const enabled = spec.at('enablePDB');
   return enabled.value === false
     ? undefined
-    : { allowed: instances > 1 ? 1 : 0, field: enabled.field, change: 'run more instances, or set enablePDB: false' };
+    : {
+        allowedEvictions: instances > 1 ? 1 : 0,
+        field: enabled.field,
+        change: 'run more instances, or set enablePDB: false',
+      };
 }
 
-function replicationPart(spec: SpecField, instances: Pool): Part {
-  if (instances.replicas < 2) return manualFailoverPart([instances], spec.at('postgresql.parameters').settings);
+function replicationCondition(spec: SpecField, instances: Pool): ServingCondition {
+  if (instances.replicas < 2) return manualFailoverCondition([instances], spec.at('postgresql.parameters').settings);
   const [synchronousSpec, method] = [spec.at('postgresql.synchronous'), spec.at('primaryUpdateMethod')];
   const number = synchronousSpec.at('number').or(spec.at('maxSyncReplicas'));
-  const synchronous = commitsLocally(spec.at('postgresql.parameters').settings)
+  const synchronousReplicas = commitsLocally(spec.at('postgresql.parameters').settings)
     ? 0
     : Math.min(number.count(0).value || 0, instances.replicas - 1);
-  const required = requiredStandbys(spec, synchronous);
+  const requiredReplicas = requiredStandbys(spec, synchronousReplicas);
   const quorum = synchronousSpec.at('failoverQuorum');
   const hasFailoverQuorum =
     quorum.value === true || at(spec.source, 'metadata', 'annotations', 'alpha.cnpg.io/failoverQuorum') === 'true';
-  return failoverPart([instances], {
-    synchronous,
-    required,
-    checked: hasFailoverQuorum ? true : { change: 'set postgresql.synchronous.failoverQuorum: true' },
+  return failoverCondition([instances], {
+    synchronousReplicas,
+    requiredReplicas,
+    safePromotion: hasFailoverQuorum ? true : { change: 'set postgresql.synchronous.failoverQuorum: true' },
     restartsInPlace:
       method.text === 'switchover'
         ? undefined
         : { change: 'set primaryUpdateMethod: switchover', fields: [method.field] },
     change: 'set postgresql.synchronous to method: any, number: 1, failoverQuorum: true, with three instances',
-    fields: [number.field, ...(synchronous > 0 ? [quorum.field] : [])],
+    fields: [number.field, ...(synchronousReplicas > 0 ? [quorum.field] : [])],
   });
 }
 
@@ -136,11 +148,11 @@ function requiredStandbys(spec: SpecField, synchronous: number): number {
 function poolerPool(spec: SpecField, cluster: string): Pool & HelperPods {
   const labels = [
     spec.at('template.metadata.labels').value,
-    { 'cnpg.io/poolerName': spec.name, 'cnpg.io/cluster': cluster, 'cnpg.io/podRole': 'pooler' },
+    { 'cnpg.io/poolerName': spec.resourceName, 'cnpg.io/cluster': cluster, 'cnpg.io/podRole': 'pooler' },
   ];
   const demand = { pod: spec.at('template.spec').map, claims: [] };
   const pool = operatorPool({
-    name: spec.name,
+    name: spec.resourceName,
     role: 'proxy',
     replicas: spec.at('instances').count(1),
     labels,
@@ -151,6 +163,6 @@ function poolerPool(spec: SpecField, cluster: string): Pool & HelperPods {
   return {
     ...pool,
     demand,
-    restart: { value: strategy.text === 'Recreate' ? pool.replicas : 0, field: strategy.field },
+    restartBatchSize: { value: strategy.text === 'Recreate' ? pool.replicas : 0, field: strategy.field },
   };
 }

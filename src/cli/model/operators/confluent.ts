@@ -3,13 +3,13 @@ import { stringifyJson } from '../../../core/manifests/json-text';
 import { objectNameOf } from '../../../core/manifests/kube-object';
 import { OperatorDefinition } from '../definition';
 import { isZoneKey } from '../judge/scheduling-rules';
-import { quorumPart } from '../parts/quorum';
+import { quorumCondition } from '../conditions/quorum';
 import { Pool } from '../system';
 import { KAFKA, kafkaDesign } from '../systems/kafka';
 import { ZOOKEEPER } from '../systems/zookeeper';
 
 const UNKNOWN_REPLICATION_FACTOR = {
-  missing: 'the operator chooses the replication factor',
+  missingInformation: 'the operator chooses the replication factor',
   change: 'set default.replication.factor in configOverrides.server',
 };
 
@@ -19,7 +19,7 @@ const UNKNOWN_REPLICATION_FACTOR = {
  */
 export const CONFLUENT: OperatorDefinition = {
   kinds: ['platform.confluent.io/Kafka', 'platform.confluent.io/Zookeeper'],
-  related: ['platform.confluent.io/KRaftController'],
+  relatedKinds: ['platform.confluent.io/KRaftController'],
   sources: [
     'https://docs.confluent.io/operator/current/co-schedule-workloads.html',
     'https://github.com/confluentinc/confluent-kubernetes-examples/tree/master/networking/external-access-static-host-based',
@@ -29,27 +29,27 @@ export const CONFLUENT: OperatorDefinition = {
     const spec = SpecField.of(resource, inventory);
     if (resource.kind === 'Zookeeper') {
       const servers = componentPool(spec, 'server');
-      return [{ system: ZOOKEEPER, pools: [servers], parts: [quorumPart([servers])] }];
+      return [{ system: ZOOKEEPER, pools: [servers], conditions: [quorumCondition([servers])] }];
     }
     const controller = inventory.findByName(
       'platform.confluent.io/KRaftController',
       spec.at('dependencies.kRaftController.clusterRef.name').value,
       resource,
     );
-    const others = controller ? [controller] : [];
+    const otherResources = controller ? [controller] : [];
     const [brokers, controllers] = [
       [componentPool(spec, 'broker')],
-      others.map((other) => componentPool(SpecField.of(other, inventory), 'controller')),
+      otherResources.map((other) => componentPool(SpecField.of(other, inventory), 'controller')),
     ];
-    const racks = spec.at('rackAssignment.nodeLabels').texts.some(isZoneKey);
+    const racksAreZones = spec.at('rackAssignment.nodeLabels').texts.some(isZoneKey);
     return [
       {
         system: KAFKA,
-        others,
+        otherResources,
         pools: [...brokers, ...controllers],
         ...kafkaDesign(brokers, controllers, spec.at('configOverrides.server').settings, {
-          racks,
-          unset: UNKNOWN_REPLICATION_FACTOR,
+          racksAreZones,
+          unknownFactor: UNKNOWN_REPLICATION_FACTOR,
         }),
       },
     ];
@@ -62,16 +62,19 @@ function componentPool(spec: SpecField, role: string): Pool {
   const clusterId = objectNameOf(spec.source).namespace ?? /"clusterId":"([^"]*)"/.exec(stringifyJson(pod.map))?.[1];
   const capacities = [spec.at('dataVolumeCapacity'), spec.at('logVolumeCapacity')].filter(({ isSet }) => isSet);
   return operatorPool({
-    name: spec.name,
+    name: spec.resourceName,
     role,
     replicas,
     labels: [
       pod.at('labels').value,
-      { 'app': spec.name, type, clusterId, 'platform.confluent.io/type': type, 'confluent-platform': 'true' },
+      { 'app': spec.resourceName, type, clusterId, 'platform.confluent.io/type': type, 'confluent-platform': 'true' },
     ],
     scheduling: pod,
-    rules: spec.map.oneReplicaPerNode === true ? withAntiAffinity(pod.map, HOSTNAME_KEY, { app: spec.name }) : pod.map,
-    volume: spec.at('storageClass.name').claimOfClass(),
+    schedulingRules:
+      spec.map.oneReplicaPerNode === true
+        ? withAntiAffinity(pod.map, HOSTNAME_KEY, { app: spec.resourceName })
+        : pod.map,
+    volume: spec.at('storageClass.name').volumeOfClass(),
     readiness: 'port',
     demand: podDemand(
       pod.at('resources'),

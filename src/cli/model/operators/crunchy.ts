@@ -1,9 +1,9 @@
 import { podDemand, operatorPool, withoutEmptyPools, SpecField, withSurgeRollout } from './pools';
 import { OperatorDefinition } from '../definition';
-import { statelessPart } from '../parts/stateless';
+import { statelessCondition } from '../conditions/stateless';
 import { Settings } from '../read/settings';
 import { DisruptionBudget } from '../system';
-import { patroniPart, POSTGRESQL } from '../systems/postgresql';
+import { patroniCondition, POSTGRESQL } from '../systems/postgresql';
 
 const API_GROUP = 'postgres-operator.crunchydata.com';
 
@@ -14,12 +14,12 @@ export const CRUNCHY: OperatorDefinition = {
 
   read(resource, inventory) {
     const spec = SpecField.of(resource, inventory);
-    const commonLabels = [spec.at('metadata.labels').value, { [`${API_GROUP}/cluster`]: spec.name }];
+    const commonLabels = [spec.at('metadata.labels').value, { [`${API_GROUP}/cluster`]: spec.resourceName }];
     const instances = withoutEmptyPools(
       spec.at('instances').items.map((set, i) => {
         const name = set.at('name').text || String(i).padStart(2, '0');
         return operatorPool({
-          name: `${spec.name}-${name}`,
+          name: `${spec.resourceName}-${name}`,
           role: 'instance',
           replicas: set.at('replicas').count(1),
           labels: [
@@ -28,7 +28,7 @@ export const CRUNCHY: OperatorDefinition = {
             { [`${API_GROUP}/instance-set`]: name, [`${API_GROUP}/data`]: 'postgres' },
           ],
           scheduling: set,
-          volume: set.at('dataVolumeClaimSpec').claim(),
+          volume: set.at('dataVolumeClaimSpec').claimVolume(),
           budget: operatorBudget(set),
           demand: {
             ...podDemand(
@@ -47,7 +47,7 @@ export const CRUNCHY: OperatorDefinition = {
         ? [
             withSurgeRollout(
               operatorPool({
-                name: `${spec.name}-pgbouncer`,
+                name: `${spec.resourceName}-pgbouncer`,
                 role: 'proxy',
                 replicas: proxy.at('replicas').count(1),
                 labels,
@@ -64,20 +64,23 @@ export const CRUNCHY: OperatorDefinition = {
         (path) => spec.at(path).settings,
       ),
     );
-    const parts = [patroniPart(instances, settings), ...proxies.map((pool) => statelessPart([pool]))];
+    const conditions = [patroniCondition(instances, settings), ...proxies.map((pool) => statelessCondition([pool]))];
     return [
       {
         system: POSTGRESQL,
         version: spec.map.postgresVersion,
         pools: [...instances, ...proxies],
-        parts,
+        conditions,
         hasBackups: spec.at('backups').isSet,
       },
     ];
   },
 };
 
-/** By default one pod must stay if there are several. */
+/**
+ * Returns the PDB that the operator creates for an instance set or for PgBouncer. By default one pod must stay if there
+ * are several.
+ */
 function operatorBudget(set: SpecField): DisruptionBudget | undefined {
   const pods = set.at('replicas').count(1).value;
   return pods > 1 || set.at('minAvailable').isSet ? set.budget(pods, { minAvailable: 1 }) : undefined;

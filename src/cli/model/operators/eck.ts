@@ -41,24 +41,24 @@ export const ECK: OperatorDefinition = {
 
 function nodeSetPool(set: SpecField): Pool {
   const [name, pod, zones] = [
-    `${set.name}-es-${set.at('name').text}`,
+    `${set.resourceName}-es-${set.at('name').text}`,
     set.at('podTemplate.spec'),
     set.at('zoneAwareness'),
   ];
   const roles = readNodeRoles(set.at('config').settings);
   const role = nodeRole(roles);
-  const selector = { [`${API_GROUP}/cluster-name`]: set.name, [`${API_GROUP}/statefulset-name`]: name };
+  const selector = { [`${API_GROUP}/cluster-name`]: set.resourceName, [`${API_GROUP}/statefulset-name`]: name };
   const roleLabels = Object.fromEntries(
     ['master', 'data'].map((one) => [`${API_GROUP}/node-${one}`, roles.includes(one)]),
   );
   const claim = set.at('volumeClaimTemplates').items.find((one) => one.at('metadata.name').text === DATA_VOLUME_NAME);
   const volume =
-    claim?.at('spec').claim() ??
+    claim?.at('spec').claimVolume() ??
     pod
       .at('volumes')
       .items.find((one) => one.at('name').text === DATA_VOLUME_NAME)
       ?.volume() ??
-    set.at('volumeClaimTemplates').claim({});
+    set.at('volumeClaimTemplates').claimVolume({});
   const hasDefaultClaim =
     !set.at('volumeClaimTemplates').isSet &&
     !pod.at('volumes').items.some((one) => one.at('name').text === DATA_VOLUME_NAME);
@@ -74,11 +74,11 @@ function nodeSetPool(set: SpecField): Pool {
       { 'common.k8s.elastic.co/type': 'elasticsearch' },
     ],
     scheduling: pod,
-    rules:
+    schedulingRules:
       zones.isSet && !pod.at('topologySpreadConstraints').isSet
         ? withNodeAffinity(withSpreadConstraint(pod.map, key, selector), key, zones.at('zones').texts)
         : pod.map,
-    volume: ELASTICSEARCH.stateless?.includes(role) ? undefined : volume,
+    volume: ELASTICSEARCH.statelessRoles?.includes(role) ? undefined : volume,
     demand: {
       pod: pod.map,
       claims: [
@@ -90,13 +90,13 @@ function nodeSetPool(set: SpecField): Pool {
 }
 
 /**
- * The default allows one eviction while the cluster is green, and none if it would stop the only master or data node of
- * several nodes.
+ * Returns the PDB that the operator creates. The default allows one eviction while the cluster is green, and none if it
+ * would stop the only master or data node of several nodes.
  */
 function operatorBudget(spec: SpecField, pools: readonly Pool[]): DisruptionBudget | undefined {
   if (spec.isSet) return spec.at('spec').isSet ? spec.at('spec').budget(totalReplicas(pools)) : undefined;
   const single =
     totalReplicas(pools) > 1 &&
     ['master', 'data node'].some((role) => totalReplicas(poolsWithRole(pools, 'server', role)) === 1);
-  return { allowed: single ? 0 : 1, field: spec.field, change: 'run three masters and two data nodes' };
+  return { allowedEvictions: single ? 0 : 1, field: spec.field, change: 'run three masters and two data nodes' };
 }

@@ -1,6 +1,6 @@
 import { operatorPool, SpecField } from './pools';
 import { OperatorDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
+import { quorumCondition } from '../conditions/quorum';
 import { ETCD } from '../systems/etcd';
 
 /** The operator creates no budget and no readiness probe. Without `storageSpec`, data is in the pod. */
@@ -12,19 +12,19 @@ export const ETCD_OPERATOR: OperatorDefinition = {
     const spec = SpecField.of(resource, inventory);
     const storage = spec.at('storageSpec');
     const members = operatorPool({
-      name: spec.name,
+      name: spec.resourceName,
       role: 'member',
       replicas: spec.at('size').count(1),
-      labels: [spec.at('podTemplate.metadata.labels').value, { app: spec.name, controller: spec.name }],
+      labels: [spec.at('podTemplate.metadata.labels').value, { app: spec.resourceName, controller: spec.resourceName }],
       scheduling: spec.at('podTemplate.spec'),
-      volume: storage.isSet ? storage.at('storageClassName').claimOfClass() : storage.ephemeral(),
+      volume: storage.isSet ? storage.at('storageClassName').volumeOfClass() : storage.ephemeralVolume(),
       demand: {
         pod: {},
         claims: storage.isSet ? [storage.at('volumeSizeRequest').sizedClaim(storage.at('storageClassName'))] : [],
       },
       readiness: 'started',
-      rollsAlone: true,
+      restartsIndependently: true,
     });
-    return [{ system: ETCD, version: spec.map.version, pools: [members], parts: [quorumPart([members])] }];
+    return [{ system: ETCD, version: spec.map.version, pools: [members], conditions: [quorumCondition([members])] }];
   },
 };

@@ -7,13 +7,13 @@ import { CASSANDRA_LIVE } from '../systems/cassandra-live';
 const [BACKUP, SCHEDULE] = ['MedusaBackup', 'MedusaBackupSchedule'].map((kind) => `medusa.k8ssandra.io/${kind}`);
 
 export const K8SSANDRA_LIVE: LiveDefinition = {
-  client([member], { objects: [cluster] }) {
+  clientArguments([member], { objects: [cluster] }) {
     const { name } = objectNameOf(cluster);
     const cqlsh = ['env', 'SSL_CERTFILE=/etc/tls/ca.crt', 'cqlsh', '--ssl', '-u', `${name}-superuser`, name];
     return ['exec', '-it', member.name, '-c', 'cassandra', '--', ...cqlsh];
   },
   backups: { kinds: [BACKUP, SCHEDULE], read: readBackups },
-  pages: { ...CASSANDRA_LIVE.pages, backup: 'docs/cassandra/k8ssandra.md#cassandrabackupold' },
+  runbooks: { ...CASSANDRA_LIVE.runbooks, backup: 'docs/cassandra/k8ssandra.md#cassandrabackupold' },
 };
 
 function readBackups(cluster: KubeObject, inventory: Inventory): Backups | undefined {
@@ -27,7 +27,7 @@ function readBackups(cluster: KubeObject, inventory: Inventory): Backups | undef
     .filter(({ status }) => asMaps(status.nodes).some(({ host }) => String(host).startsWith(`${name}-${name}-`)))
     .map((backup): BackupRun => ({
       name: objectNameOf(backup).name,
-      began: backup.status.startTime,
+      startedAt: backup.status.startTime,
       state: 'complete',
     }));
   return { schedule: { object, cron: String(object.spec?.cronSchedule) }, runs };

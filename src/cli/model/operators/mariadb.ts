@@ -1,9 +1,9 @@
 import { podDemand, HOSTNAME_KEY, withAntiAffinity, operatorPool, SpecField, findVersionTag } from './pools';
 import { OperatorDefinition } from '../definition';
-import { failoverPart } from '../parts/primary';
-import { quorumPart } from '../parts/quorum';
-import { Part, Pool } from '../system';
-import { GALERA_QUORUM, MARIADB, MYSQL, sourceReplicaPart } from '../systems/mysql';
+import { failoverCondition } from '../conditions/primary';
+import { quorumCondition } from '../conditions/quorum';
+import { ServingCondition, Pool } from '../system';
+import { GALERA_QUORUM, MARIADB, MYSQL, sourceReplicaCondition } from '../systems/mysql';
 
 /**
  * With Galera or replication, the operator's budget keeps half of the pods. It recovers Galera after a complete outage.
@@ -22,11 +22,11 @@ export const MARIADB_OPERATOR: OperatorDefinition = {
       spec.at('storage'),
       spec.at('podDisruptionBudget'),
     ];
-    const selector = { 'app.kubernetes.io/instance': spec.name };
+    const selector = { 'app.kubernetes.io/instance': spec.resourceName };
     const size = storage.at('size').or(storage.at('volumeClaimTemplate.resources.requests.storage'));
     const claims = storage.at('ephemeral').value === true ? [] : [size.sizedClaim(storage.at('storageClassName'))];
     const members = operatorPool({
-      name: spec.name,
+      name: spec.resourceName,
       role: galera ? 'member' : 'instance',
       replicas,
       labels: [
@@ -36,38 +36,40 @@ export const MARIADB_OPERATOR: OperatorDefinition = {
         { 'app.kubernetes.io/name': 'mariadb' },
       ],
       scheduling: spec,
-      rules:
+      schedulingRules:
         spec.at('affinity.antiAffinityEnabled').value === true && !spec.at('affinity.podAntiAffinity').isSet
           ? withAntiAffinity(spec.map, HOSTNAME_KEY, selector)
           : spec.map,
       advice: { node: 'set affinity.antiAffinityEnabled: true' },
       volume:
         storage.at('ephemeral').value === true
-          ? storage.at('ephemeral').ephemeral()
-          : storage.claim({ ...storage.map, ...storage.at('volumeClaimTemplate').map }),
+          ? storage.at('ephemeral').ephemeralVolume()
+          : storage.claimVolume({ ...storage.map, ...storage.at('volumeClaimTemplate').map }),
       demand: { ...podDemand(spec.at('resources'), claims), hasSidecars: galera || replicated },
       budget: galera || replicated || budget.isSet ? budget.budget(replicas.value, { minAvailable: '50%' }) : undefined,
     });
     const names = galera ? { engine: 'mariadb-galera', title: 'MariaDB Galera' } : MARIADB;
-    const part = topologyPart(spec, members, { galera, replicated: replicated && replicas.value > 1 });
-    return [{ system: MYSQL, ...names, version: findVersionTag(spec.at('image')), pools: [members], parts: [part] }];
+    const condition = topologyCondition(spec, members, { galera, replicated: replicated && replicas.value > 1 });
+    return [
+      { system: MYSQL, ...names, version: findVersionTag(spec.at('image')), pools: [members], conditions: [condition] },
+    ];
   },
 };
 
-function topologyPart(
+function topologyCondition(
   spec: SpecField,
   members: Pool,
   { galera, replicated }: Record<'galera' | 'replicated', boolean>,
-): Part {
-  if (galera) return galeraPart(spec, members);
-  return replicated ? replicationPart(spec.at('replication'), members) : sourceReplicaPart([members]);
+): ServingCondition {
+  if (galera) return galeraCondition(spec, members);
+  return replicated ? replicationCondition(spec.at('replication'), members) : sourceReplicaCondition([members]);
 }
 
-function galeraPart(spec: SpecField, members: Pool): Part {
+function galeraCondition(spec: SpecField, members: Pool): ServingCondition {
   const manual = spec.at('galera.recovery.enabled').value === false;
-  return quorumPart([members], {
+  return quorumCondition([members], {
     ...GALERA_QUORUM,
-    recovery: manual
+    manualRecovery: manual
       ? {
           step: 'a person must then choose the member that starts the cluster again',
           change: 'set galera.recovery.enabled: true',
@@ -76,16 +78,19 @@ function galeraPart(spec: SpecField, members: Pool): Part {
   });
 }
 
-/** Semi-synchronous replication is on by default. A primary without replicas continues after a timeout. */
-function replicationPart(spec: SpecField, members: Pool): Part {
+/**
+ * Returns the condition for a primary with replicas. Semi-synchronous replication is on by default. A primary without
+ * replicas continues after a timeout.
+ */
+function replicationCondition(spec: SpecField, members: Pool): ServingCondition {
   const [autoFailover, semiSync] = [
     spec.at('primary.autoFailover').or(spec.at('primary.automaticFailover')),
     spec.at('semiSyncEnabled'),
   ];
-  if (autoFailover.value === false) return sourceReplicaPart([members], [autoFailover.field]);
-  return failoverPart([members], {
-    synchronous: semiSync.value === false ? 0 : 1,
-    checked: { change: 'use Galera' },
+  if (autoFailover.value === false) return sourceReplicaCondition([members], [autoFailover.field]);
+  return failoverCondition([members], {
+    synchronousReplicas: semiSync.value === false ? 0 : 1,
+    safePromotion: { change: 'use Galera' },
     change: 'set replication.semiSyncEnabled: true',
     fields: [semiSync.field],
   });

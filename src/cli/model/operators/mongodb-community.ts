@@ -1,6 +1,6 @@
 import { operatorPool, withoutEmptyPools, SpecField } from './pools';
 import { OperatorDefinition } from '../definition';
-import { MONGODB, replicaSetPart } from '../systems/mongodb';
+import { MONGODB, replicaSetCondition } from '../systems/mongodb';
 
 /** The operator creates no budget and no anti-affinity. */
 export const MONGODB_COMMUNITY: OperatorDefinition = {
@@ -18,7 +18,10 @@ export const MONGODB_COMMUNITY: OperatorDefinition = {
           ?.at('spec').map ?? {},
     );
     const common = {
-      labels: [{ app: set.at('serviceName').text ?? `${spec.name}-svc` }, set.at('template.metadata.labels').value],
+      labels: [
+        { app: set.at('serviceName').text ?? `${spec.resourceName}-svc` },
+        set.at('template.metadata.labels').value,
+      ],
       scheduling: set.at('template.spec'),
       demand: { pod: set.at('template.spec').map, claims, hasSidecars: true },
     };
@@ -28,15 +31,25 @@ export const MONGODB_COMMUNITY: OperatorDefinition = {
     const pools = withoutEmptyPools([
       operatorPool({
         ...common,
-        name: spec.name,
+        name: spec.resourceName,
         role: 'member',
         replicas: spec.at('members').count(1),
-        volume: claim.at('spec').claim(),
+        volume: claim.at('spec').claimVolume(),
       }),
-      operatorPool({ ...common, name: `${spec.name}-arb`, role: 'arbiter', replicas: spec.at('arbiters').count(0) }),
+      operatorPool({
+        ...common,
+        name: `${spec.resourceName}-arb`,
+        role: 'arbiter',
+        replicas: spec.at('arbiters').count(0),
+      }),
     ]);
     return [
-      { system: MONGODB, version: spec.map.version, pools, parts: [replicaSetPart(pools, spec.at('version').text)] },
+      {
+        system: MONGODB,
+        version: spec.map.version,
+        pools,
+        conditions: [replicaSetCondition(pools, spec.at('version').text)],
+      },
     ];
   },
 };

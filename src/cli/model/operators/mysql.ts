@@ -1,7 +1,7 @@
 import { operatorPool, withoutEmptyPools, SpecField, withSurgeRollout } from './pools';
 import { OperatorDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { statelessPart } from '../parts/stateless';
+import { quorumCondition } from '../conditions/quorum';
+import { statelessCondition } from '../conditions/stateless';
 import { MYSQL } from '../systems/mysql';
 
 /**
@@ -19,27 +19,27 @@ export const MYSQL_OPERATOR: OperatorDefinition = {
       {
         component,
         'tier': 'mysql',
-        'mysql.oracle.com/cluster': spec.name,
+        'mysql.oracle.com/cluster': spec.resourceName,
         'app.kubernetes.io/name': name,
-        'app.kubernetes.io/instance': `mysql-innodbcluster-${spec.name}-${instance}`,
+        'app.kubernetes.io/instance': `mysql-innodbcluster-${spec.resourceName}-${instance}`,
       },
     ];
     const replicas = spec.at('instances').count(1);
     const members = operatorPool({
-      name: spec.name,
+      name: spec.resourceName,
       role: 'member',
       replicas,
       labels: labels(spec, 'mysqld', 'mysql-innodbcluster-mysql-server', 'mysql-server'),
       scheduling: spec.at('podSpec'),
-      volume: spec.at('datadirVolumeClaimTemplate').claim(),
+      volume: spec.at('datadirVolumeClaimTemplate').claimVolume(),
       demand: { pod: spec.at('podSpec').map, claims: [spec.at('datadirVolumeClaimTemplate').map], hasSidecars: true },
-      budget: { allowed: 1, field: replicas.field },
+      budget: { allowedEvictions: 1, field: replicas.field },
     });
     const router = spec.at('router');
     const routers = withoutEmptyPools([
       withSurgeRollout(
         operatorPool({
-          name: `${spec.name}-router`,
+          name: `${spec.resourceName}-router`,
           role: 'router',
           replicas: router.at('instances').count(router.isSet ? 1 : 0),
           labels: labels(router, 'mysqlrouter', 'mysql-router', 'router'),
@@ -48,9 +48,18 @@ export const MYSQL_OPERATOR: OperatorDefinition = {
         }),
       ),
     ]);
-    const parts = [quorumPart([members], { shrinks: true }), ...routers.map((pool) => statelessPart([pool]))];
+    const conditions = [
+      quorumCondition([members], { shrinksOnShutdown: true }),
+      ...routers.map((pool) => statelessCondition([pool])),
+    ];
     return [
-      { system: MYSQL, version: spec.map.version, form: 'with Group Replication', pools: [members, ...routers], parts },
+      {
+        system: MYSQL,
+        version: spec.map.version,
+        form: 'with Group Replication',
+        pools: [members, ...routers],
+        conditions,
+      },
     ];
   },
 };

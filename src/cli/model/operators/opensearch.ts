@@ -1,6 +1,6 @@
 import { podDemand, operatorPool, SpecField } from './pools';
 import { OperatorDefinition } from '../definition';
-import { Volume } from '../read/storage';
+import { DataVolume } from '../read/storage';
 import { ELASTICSEARCH, nodeRole, OPENSEARCH, searchClusterDesign } from '../systems/elasticsearch';
 
 /** The operator creates a budget only for a pool that enables it. */
@@ -19,16 +19,16 @@ export const OPENSEARCH_OPERATOR: OperatorDefinition = {
       ];
       const role = nodeRole(roles);
       const operatorLabels = ['opster.io', 'opensearch.org'].map((prefix) => ({
-        [`${prefix}/opensearch-cluster`]: spec.name,
+        [`${prefix}/opensearch-cluster`]: spec.resourceName,
         [`${prefix}/opensearch-nodepool`]: component,
       }));
       const pool = operatorPool({
-        name: `${spec.name}-${component}`,
+        name: `${spec.resourceName}-${component}`,
         role,
         replicas,
         labels: [set.at('labels').value, ...operatorLabels],
         scheduling: set,
-        volume: ELASTICSEARCH.stateless?.includes(role) ? undefined : readDataVolume(set.at('persistence')),
+        volume: ELASTICSEARCH.statelessRoles?.includes(role) ? undefined : readDataVolume(set.at('persistence')),
         demand: podDemand(
           set.at('resources'),
           hasClaim(set.at('persistence'))
@@ -60,6 +60,6 @@ function hasClaim(persistence: SpecField): boolean {
   return !persistence.at('emptyDir').isSet && !persistence.at('hostPath').isSet;
 }
 
-function readDataVolume(persistence: SpecField): Volume {
-  return hasClaim(persistence) ? persistence.at('pvc.storageClass').claimOfClass() : persistence.volume();
+function readDataVolume(persistence: SpecField): DataVolume {
+  return hasClaim(persistence) ? persistence.at('pvc.storageClass').volumeOfClass() : persistence.volume();
 }

@@ -3,9 +3,9 @@ import { majorityOf } from '../../../core/guarantees/arithmetic';
 import { at } from '../../../core/manifests/value';
 import { ManagedSystem, OperatorDefinition } from '../definition';
 import { Settings } from '../read/settings';
-import { Volume } from '../read/storage';
+import { DataVolume } from '../read/storage';
 import { SourcedValue, Pool } from '../system';
-import { REDIS, redisClusterPart, redisFixedPrimaryPart, redisFailoverPart } from '../systems/redis';
+import { REDIS, redisClusterCondition, redisFixedPrimaryCondition, redisFailoverCondition } from '../systems/redis';
 import { describeShards } from '../words';
 
 const GROUP = 'redis.redis.opstreelabs.in';
@@ -13,7 +13,7 @@ const GROUP = 'redis.redis.opstreelabs.in';
 /** The Redis operator by Opstree. Kubernetes restarts its StatefulSets, and each has a budget only if it is enabled. */
 export const OPSTREE: OperatorDefinition = {
   kinds: ['Redis', 'RedisReplication', 'RedisCluster'].map((kind) => `${GROUP}/${kind}`),
-  related: [`${GROUP}/RedisSentinel`],
+  relatedKinds: [`${GROUP}/RedisSentinel`],
   sources: ['https://github.com/OT-CONTAINER-KIT/redis-operator/tree/main/internal/k8sutils'],
 
   read(resource, inventory) {
@@ -22,22 +22,29 @@ export const OPSTREE: OperatorDefinition = {
     const common = { system: REDIS, version: findVersionTag(spec.at('kubernetesConfig.image')) };
     if (resource.kind === 'RedisCluster') return [{ ...common, ...readRedisCluster(spec, settings) }];
     const type = resource.kind === 'Redis' ? 'standalone' : 'replication';
-    const servers = statefulSetPool(spec, spec.name, type, type, spec.at('clusterSize').count(1), readDataVolume(spec));
+    const servers = statefulSetPool(
+      spec,
+      spec.resourceName,
+      type,
+      type,
+      spec.at('clusterSize').count(1),
+      readDataVolume(spec),
+    );
     if (servers.replicas < 2) {
-      return [{ ...common, pools: [servers], parts: [redisFixedPrimaryPart([servers], settings, false)] }];
+      return [{ ...common, pools: [servers], conditions: [redisFixedPrimaryCondition([servers], settings, false)] }];
     }
-    const others = inventory.belongingTo(resource, `${GROUP}/RedisSentinel`, (one) =>
+    const otherResources = inventory.belongingTo(resource, `${GROUP}/RedisSentinel`, (one) =>
       at(one, 'spec', 'redisSentinelConfig', 'redisReplicationName'),
     );
     const sentinelSpecs = [
-      ...others.map((other) => SpecField.of(other, inventory)),
+      ...otherResources.map((other) => SpecField.of(other, inventory)),
       ...(spec.at('sentinel').isSet ? [spec.at('sentinel')] : []),
     ];
     const sentinels = withoutEmptyPools(
       sentinelSpecs.map((one) =>
         statefulSetPool(
           one,
-          `${one.name}-sentinel`,
+          `${one.resourceName}-sentinel`,
           'sentinel',
           'sentinel',
           one.at('size').or(one.at('clusterSize')).count(3),
@@ -48,19 +55,24 @@ export const OPSTREE: OperatorDefinition = {
     // without Sentinels, the operator promotes a replica
     const voters = sentinels.length > 0 ? { pools: sentinels, needs } : undefined;
     return [
-      { ...common, others, pools: [servers, ...sentinels], parts: [redisFailoverPart([servers], settings, voters)] },
+      {
+        ...common,
+        otherResources,
+        pools: [servers, ...sentinels],
+        conditions: [redisFailoverCondition([servers], settings, voters)],
+      },
     ];
   },
 };
 
-function readRedisCluster(spec: SpecField, settings: Settings): Pick<ManagedSystem, 'form' | 'pools' | 'parts'> {
+function readRedisCluster(spec: SpecField, settings: Settings): Pick<ManagedSystem, 'form' | 'pools' | 'conditions'> {
   const [leaders, followers] = [
     ['redisLeader', 'leader'],
     ['redisFollower', 'follower'],
   ].map(([key, role]) =>
     statefulSetPool(
       spec.at(key),
-      `${spec.name}-${role}`,
+      `${spec.resourceName}-${role}`,
       'cluster',
       role,
       spec.at(`${key}.replicas`).or(spec.at('clusterSize')).count(3),
@@ -71,14 +83,14 @@ function readRedisCluster(spec: SpecField, settings: Settings): Pick<ManagedSyst
   return {
     form: describeShards(leaders.replicas),
     pools,
-    parts: [redisClusterPart(pools, leaders.replicas || 1, settings)],
+    conditions: [redisClusterCondition(pools, leaders.replicas || 1, settings)],
   };
 }
 
-function readDataVolume(spec: SpecField): Volume {
+function readDataVolume(spec: SpecField): DataVolume {
   const [claim, enabled] = [spec.at('storage.volumeClaimTemplate'), spec.at('persistenceEnabled')];
-  if (!claim.isSet) return claim.ephemeral();
-  return enabled.value === false ? enabled.ephemeral() : claim.at('spec').claim();
+  if (!claim.isSet) return claim.ephemeralVolume();
+  return enabled.value === false ? enabled.ephemeralVolume() : claim.at('spec').claimVolume();
 }
 
 function statefulSetPool(
@@ -87,7 +99,7 @@ function statefulSetPool(
   type: string,
   role: string,
   replicas: SourcedValue<number>,
-  volume?: Volume,
+  volume?: DataVolume,
 ): Pool {
   // the leaders and followers of a cluster inherit these fields
   const shared = type === 'cluster' ? spec.root : spec;
@@ -104,7 +116,7 @@ function statefulSetPool(
       claims,
       exporterSidecar(shared.at('redisExporter')),
     ),
-    rollsAlone: true,
+    restartsIndependently: true,
     budget:
       spec.at('pdb.enabled').value === true
         ? spec.at('pdb').budget(replicas.value, { minAvailable: majorityOf(replicas.value) })

@@ -10,12 +10,12 @@ import {
 } from './pools';
 import { Fields, asMaps } from '../../../core/manifests/value';
 import { ManagedSystem, OperatorDefinition } from '../definition';
-import { failoverPart } from '../parts/primary';
-import { QuorumOptions, quorumPart } from '../parts/quorum';
-import { statelessPart } from '../parts/stateless';
-import { Volume } from '../read/storage';
+import { failoverCondition } from '../conditions/primary';
+import { QuorumOptions, quorumCondition } from '../conditions/quorum';
+import { statelessCondition } from '../conditions/stateless';
+import { DataVolume } from '../read/storage';
 import { Pool, poolsWithRole } from '../system';
-import { MONGODB, replicaSetPart } from '../systems/mongodb';
+import { MONGODB, replicaSetCondition } from '../systems/mongodb';
 import { GALERA_QUORUM, MYSQL } from '../systems/mysql';
 
 /**
@@ -74,11 +74,11 @@ function readMongoDbCluster(spec: SpecField): ManagedSystem {
   const defaultWriteConcern = (pools: readonly Pool[]) =>
     spec.at('defaultRWConcern.writeConcern').text ??
     (sharded || poolsWithRole(pools, 'arbiter').length > 0 ? 'majority' : undefined);
-  const parts = [
-    ...sets.map((pools) => replicaSetPart(pools, version, defaultWriteConcern(pools))),
-    ...routers.map((pool) => statelessPart([pool])),
+  const conditions = [
+    ...sets.map((pools) => replicaSetCondition(pools, version, defaultWriteConcern(pools))),
+    ...routers.map((pool) => statelessCondition([pool])),
   ];
-  return { system: MONGODB, version, pools: [...sets.flat(), ...routers], parts };
+  return { system: MONGODB, version, pools: [...sets.flat(), ...routers], conditions };
 }
 
 function readXtraDbCluster(spec: SpecField): ManagedSystem {
@@ -100,11 +100,17 @@ function readXtraDbCluster(spec: SpecField): ManagedSystem {
     title: 'Percona XtraDB Cluster',
     version: findVersionTag(spec.at('pxc.image')),
     pools: [members, ...proxies],
-    parts: [quorumPart([members], { ...GALERA_QUORUM, ...manual }), ...proxies.map((pool) => statelessPart([pool]))],
+    conditions: [
+      quorumCondition([members], { ...GALERA_QUORUM, ...manual }),
+      ...proxies.map((pool) => statelessCondition([pool])),
+    ],
   };
 }
 
-/** This operator creates only the budgets that the resource defines, and has no default anti-affinity for proxies. */
+/**
+ * Reads a PerconaServerMySQL. Its operator creates only the PDBs that the resource defines, and has no default
+ * anti-affinity for proxies.
+ */
 function readMySqlCluster(spec: SpecField): ManagedSystem {
   const component = (section: SpecField, name: string, role: string, kind: string) =>
     componentPool(
@@ -123,22 +129,22 @@ function readMySqlCluster(spec: SpecField): ManagedSystem {
   const [type, autoRecovery] = [spec.at('mysql.clusterType'), spec.at('mysql.autoRecovery')];
   const replication =
     type.text === 'async'
-      ? failoverPart([members], { change: 'set mysql.clusterType: group-replication', fields: [type.field] })
-      : quorumPart([members], {
-          shrinks: true,
+      ? failoverCondition([members], { change: 'set mysql.clusterType: group-replication', fields: [type.field] })
+      : quorumCondition([members], {
+          shrinksOnShutdown: true,
           ...(autoRecovery.value !== true && manualRecovery(autoRecovery, 'mysql')),
         });
   return {
     system: MYSQL,
     version: findVersionTag(spec.at('mysql.image')),
     pools: [members, ...proxies],
-    parts: [replication, ...proxies.map((pool) => statelessPart([pool]))],
+    conditions: [replication, ...proxies.map((pool) => statelessCondition([pool]))],
   };
 }
 
 function manualRecovery(autoRecovery: SpecField, component: string): QuorumOptions {
   return {
-    recovery: {
+    manualRecovery: {
       step: 'a person must then choose the member that starts the cluster again',
       change: `set ${component}.autoRecovery: true`,
     },
@@ -153,7 +159,7 @@ function componentPool(
   componentLabels: Record<string, string>,
   defaults = { budget: true, apart: true },
 ): Pool {
-  const selector = { ...componentLabels, 'app.kubernetes.io/instance': spec.name };
+  const selector = { ...componentLabels, 'app.kubernetes.io/instance': spec.resourceName };
   const [advanced, key] = [
     spec.at('affinity.advanced'),
     spec.at('affinity.antiAffinityTopologyKey').text ?? (defaults.apart ? HOSTNAME_KEY : 'none'),
@@ -169,12 +175,12 @@ function componentPool(
   };
   const [replicas, budget] = [spec.at('size').count(role === 'arbiter' ? 1 : 3), spec.at('podDisruptionBudget')];
   return operatorPool({
-    name: `${spec.name}-${name}`,
+    name: `${spec.resourceName}-${name}`,
     role,
     replicas,
     labels: [spec.at('labels').value, selector],
     scheduling: spec,
-    rules: advanced.isSet || key === 'none' ? rules : withAntiAffinity(rules, key, selector),
+    schedulingRules: advanced.isSet || key === 'none' ? rules : withAntiAffinity(rules, key, selector),
     advice: {
       node: `set affinity.antiAffinityTopologyKey: ${HOSTNAME_KEY}`,
       zone: `set affinity.antiAffinityTopologyKey: ${ZONE_KEY}`,
@@ -188,8 +194,8 @@ function componentPool(
   });
 }
 
-function readDataVolume(spec: SpecField): Volume {
+function readDataVolume(spec: SpecField): DataVolume {
   return spec.at('persistentVolumeClaim').isSet || !spec.isSet
-    ? spec.at('persistentVolumeClaim').claim()
+    ? spec.at('persistentVolumeClaim').claimVolume()
     : spec.volume();
 }

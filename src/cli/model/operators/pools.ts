@@ -8,7 +8,7 @@ import { readBudget } from '../read/budgets';
 import { Inventory } from '../read/inventory';
 import { toLabels, scalarText } from '../read/selectors';
 import { Settings } from '../read/settings';
-import { readClaimVolume, readPodVolume, Volume, unboundVolume } from '../read/storage';
+import { readClaimVolume, readPodVolume, DataVolume, unboundVolume } from '../read/storage';
 import { parseCount } from '../read/workload';
 import { DecidingField } from '../report';
 import {
@@ -39,8 +39,7 @@ export class SpecField {
     public readonly value: unknown,
   ) {}
 
-  /** The name of the resource. */
-  public get name(): string {
+  public get resourceName(): string {
     return objectNameOf(this.source).name;
   }
 
@@ -49,6 +48,7 @@ export class SpecField {
     return SpecField.of(this.source, this.inventory);
   }
 
+  /** The object, path and value of this field, for a report. */
   public get field(): DecidingField {
     return decidingField(this.source, this.path, this.value);
   }
@@ -89,18 +89,19 @@ export class SpecField {
     return this.isSet || !other.isSet ? this : other;
   }
 
+  /** Reads the field as a number of pods: `fallback` if it is not set, and NaN if it is not a whole number. */
   public count(fallback: number): SourcedValue<number> {
     return { value: parseCount(this.value, fallback), field: this.field };
   }
 
-  /** Reads the field as the spec of a claim. */
-  public claim(spec: unknown = this.value): Volume {
+  /** Reads the field as the spec of a PVC, and returns the volume of that PVC. */
+  public claimVolume(spec: unknown = this.value): DataVolume {
     return readClaimVolume(this.source, this.path, spec, this.inventory);
   }
 
-  /** Reads the field as the name of a storage class. */
-  public claimOfClass(): Volume {
-    return this.claim({ storageClassName: this.value });
+  /** Reads the field as the name of a StorageClass, and returns the volume of a PVC of that class. */
+  public volumeOfClass(): DataVolume {
+    return this.claimVolume({ storageClassName: this.value });
   }
 
   /** Reads the field as the size of a claim, and returns the spec of that claim. */
@@ -109,12 +110,12 @@ export class SpecField {
   }
 
   /** Reads the field as an entry of a pod's `volumes`. */
-  public volume(): Volume {
+  public volume(): DataVolume {
     return readPodVolume(this.source, this.path, this.map, this.inventory);
   }
 
   /** Returns the volume of pods that lose their data when they are deleted. */
-  public ephemeral(): Volume {
+  public ephemeralVolume(): DataVolume {
     return unboundVolume(this.source, this.path, 'pod', this.isSet ? (this.text ?? 'emptyDir') : undefined);
   }
 
@@ -137,17 +138,17 @@ interface PoolOptions {
   /** The field with `affinity`, `nodeSelector` and `topologySpreadConstraints`. */
   readonly scheduling: SpecField;
   /** The scheduling fields, if the operator writes others than those in `scheduling`. */
-  readonly rules?: Fields;
+  readonly schedulingRules?: Fields;
   readonly advice?: PlacementAdvice;
-  /** The default is none. */
-  readonly volume?: Volume;
-  /** The default is `member`. */
+  /** The volume with the data. By default the pods have no data. */
+  readonly volume?: DataVolume;
+  /** What it means that a pod is Ready. The default is `member`. */
   readonly readiness?: Readiness;
   /**
    * Whether Kubernetes restarts the pods, independently of other pools. By default the operator restarts one pod at a
    * time.
    */
-  readonly rollsAlone?: boolean;
+  readonly restartsIndependently?: boolean;
   readonly budget?: DisruptionBudget;
   readonly demand: PodDemand;
 }
@@ -160,11 +161,11 @@ export function operatorPool(options: PoolOptions): Pool {
     replicas,
     labels,
     scheduling,
-    rules,
+    schedulingRules,
     advice,
     volume,
     readiness = 'member',
-    rollsAlone,
+    restartsIndependently,
     budget,
     demand,
   } = options;
@@ -176,11 +177,11 @@ export function operatorPool(options: PoolOptions): Pool {
     replicas: replicas.value,
     replicasField: replicas.field,
     labels: toLabels(...labels),
-    scheduling: { spec: rules ?? scheduling.map, path: scheduling.path, advice },
+    scheduling: { spec: schedulingRules ?? scheduling.map, path: scheduling.path, advice },
     ...(volume ?? unboundVolume(source, 'spec', 'none')),
     readiness: { value: readiness, field: decidingField(source, 'readiness probe', 'set by the operator') },
-    restart: {
-      value: rollsAlone ? 1 : 'operator',
+    restartBatchSize: {
+      value: restartsIndependently ? 1 : 'operator',
       field: decidingField(source, 'update strategy', 'set by the operator'),
     },
     budgets: budget ? [budget] : [],
@@ -210,7 +211,7 @@ export function helperPods(
   claims: readonly Fields[] = [],
 ): HelperPods[] {
   return component.isSet
-    ? [{ name: `${component.name}-${name}`, replicas, demand: podDemand(component.at('resources'), claims) }]
+    ? [{ name: `${component.resourceName}-${name}`, replicas, demand: podDemand(component.at('resources'), claims) }]
     : [];
 }
 
@@ -269,5 +270,5 @@ const MAX_POOLS = 100;
 
 /** Returns a pool that is a Deployment, which starts a new pod before it stops an old one. */
 export function withSurgeRollout(pool: Pool): Pool {
-  return { ...pool, restart: { ...pool.restart, value: 0 } };
+  return { ...pool, restartBatchSize: { ...pool.restartBatchSize, value: 0 } };
 }

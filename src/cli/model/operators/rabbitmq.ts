@@ -15,20 +15,20 @@ export const RABBITMQ_OPERATOR: OperatorDefinition = {
     const [template, size] = [spec.at('override.statefulSet.spec.template'), spec.at('persistence.storage')];
     const isEphemeral = /^0\D*$/.test(size.text ?? '');
     const nodes = operatorPool({
-      name: `${spec.name}-server`,
+      name: `${spec.resourceName}-server`,
       role: 'server',
       replicas: spec.at('replicas').count(1),
       labels: [
         {
-          'app.kubernetes.io/name': spec.name,
+          'app.kubernetes.io/name': spec.resourceName,
           'app.kubernetes.io/component': 'rabbitmq',
           'app.kubernetes.io/part-of': 'rabbitmq',
         },
         template.at('metadata.labels').value,
       ],
       scheduling: spec,
-      rules: { affinity: spec.map.affinity, ...template.at('spec').map },
-      volume: isEphemeral ? size.ephemeral() : spec.at('persistence.storageClassName').claimOfClass(),
+      schedulingRules: { affinity: spec.map.affinity, ...template.at('spec').map },
+      volume: isEphemeral ? size.ephemeralVolume() : spec.at('persistence.storageClassName').volumeOfClass(),
       demand: podDemand(
         spec.at('resources'),
         isEphemeral ? [] : [size.sizedClaim(spec.at('persistence.storageClassName'))],

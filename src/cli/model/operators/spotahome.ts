@@ -1,7 +1,7 @@
 import { podDemand, exporterSidecar, operatorPool, SpecField, findVersionTag } from './pools';
 import { OperatorDefinition } from '../definition';
-import { Volume } from '../read/storage';
-import { REDIS, redisFixedPrimaryPart, redisFailoverPart } from '../systems/redis';
+import { DataVolume } from '../read/storage';
+import { REDIS, redisFixedPrimaryCondition, redisFailoverCondition } from '../systems/redis';
 
 /**
  * The operator's budgets keep two servers and two Sentinels, or one of each with fewer than three servers. Data is in
@@ -19,16 +19,16 @@ export const SPOTAHOME: OperatorDefinition = {
       const [section, isServer] = [spec.at(component), component === 'redis'];
       const replicas = section.at('replicas').count(3);
       return operatorPool({
-        name: `${isServer ? 'rfr' : 'rfs'}-${spec.name}`,
+        name: `${isServer ? 'rfr' : 'rfs'}-${spec.resourceName}`,
         role: isServer ? 'server' : 'Sentinel',
         replicas,
         labels: [
           resource.metadata?.labels,
           {
-            'app.kubernetes.io/name': spec.name,
+            'app.kubernetes.io/name': spec.resourceName,
             'app.kubernetes.io/component': component,
             'app.kubernetes.io/part-of': 'redis-failover',
-            'redisfailovers.databases.spotahome.com/name': spec.name,
+            'redisfailovers.databases.spotahome.com/name': spec.resourceName,
           },
         ],
         scheduling: section,
@@ -45,16 +45,21 @@ export const SPOTAHOME: OperatorDefinition = {
       });
     });
     const { settings } = spec.at('redis.customConfig');
-    const part =
+    const condition =
       servers.replicas > 1
-        ? redisFailoverPart([servers], settings, { pools: [sentinels] })
-        : redisFixedPrimaryPart([servers], settings, false);
+        ? redisFailoverCondition([servers], settings, { pools: [sentinels] })
+        : redisFixedPrimaryCondition([servers], settings, false);
     return [
-      { system: REDIS, version: findVersionTag(spec.at('redis.image')), pools: [servers, sentinels], parts: [part] },
+      {
+        system: REDIS,
+        version: findVersionTag(spec.at('redis.image')),
+        pools: [servers, sentinels],
+        conditions: [condition],
+      },
     ];
   },
 };
 
-function serverVolume(claim: SpecField): Volume {
-  return claim.isSet ? claim.at('spec').claim() : claim.ephemeral();
+function serverVolume(claim: SpecField): DataVolume {
+  return claim.isSet ? claim.at('spec').claimVolume() : claim.ephemeralVolume();
 }

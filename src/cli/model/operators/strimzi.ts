@@ -4,9 +4,9 @@ import { memoize } from '../../../core/manifests/lookups';
 import { Fields, asMaps } from '../../../core/manifests/value';
 import { ManagedSystem, OperatorDefinition } from '../definition';
 import { isZoneKey } from '../judge/scheduling-rules';
-import { quorumPart } from '../parts/quorum';
+import { quorumCondition } from '../conditions/quorum';
 import { Inventory } from '../read/inventory';
-import { Volume } from '../read/storage';
+import { DataVolume } from '../read/storage';
 import { podSpecOf } from '../read/workload';
 import { DisruptionBudget, HelperPods, Pool, poolsWithRole } from '../system';
 import { COMBINED_ROLE, KAFKA, kafkaDesign, kafkaRole, Topic } from '../systems/kafka';
@@ -19,7 +19,7 @@ import { ZOOKEEPER } from '../systems/zookeeper';
  */
 export const STRIMZI: OperatorDefinition = {
   kinds: ['kafka.strimzi.io/Kafka'],
-  related: ['kafka.strimzi.io/KafkaNodePool', 'kafka.strimzi.io/KafkaTopic'],
+  relatedKinds: ['kafka.strimzi.io/KafkaNodePool', 'kafka.strimzi.io/KafkaTopic'],
   sources: ['https://strimzi.io/docs/operators/latest/deploying', 'https://github.com/strimzi/drain-cleaner'],
 
   read(resource, inventory) {
@@ -37,14 +37,14 @@ export const STRIMZI: OperatorDefinition = {
     );
     const topics = related('KafkaTopic').map((topic): Topic => ({
       replicas: topic.at('replicas').isSet ? topic.at('replicas').count(1) : undefined,
-      inSync: topic.at('config').settings.number('min.insync.replicas'),
+      minInSync: topic.at('config').settings.findNumber('min.insync.replicas'),
     }));
-    const racks = isZoneKey(spec.at('kafka.rack.topologyKey').value);
+    const racksAreZones = isZoneKey(spec.at('kafka.rack.topologyKey').value);
     const design = kafkaDesign(
       poolsWithRole(pools, 'broker', COMBINED_ROLE),
       poolsWithRole(pools, 'controller', COMBINED_ROLE),
       spec.at('kafka.config').settings,
-      { racks, topics },
+      { racksAreZones, topics },
     );
     const usesZooKeeper = spec.at('zookeeper').isSet && pools.every(({ role }) => role === 'broker');
     const managed = {
@@ -86,7 +86,7 @@ function operatorLabels(cluster: string, component: string): Record<string, stri
 function nodePool(cluster: SpecField, set: SpecField, usesDrainCleaner: boolean): Pool {
   const roles = set.at('roles').isSet ? set.at('roles').texts : ['broker'];
   const [broker, controller] = ['broker', 'controller'].map((role) => roles.includes(role));
-  const name = set.source === cluster.source ? 'kafka' : set.name;
+  const name = set.source === cluster.source ? 'kafka' : set.resourceName;
   const pod = set.at('template.pod').or(cluster.at('kafka.template.pod'));
   const poolLabels = {
     'strimzi.io/pool-name': name,
@@ -94,13 +94,13 @@ function nodePool(cluster: SpecField, set: SpecField, usesDrainCleaner: boolean)
     'strimzi.io/controller-role': controller,
   };
   return operatorPool({
-    name: `${cluster.name}-${name}`,
+    name: `${cluster.resourceName}-${name}`,
     role: kafkaRole({ broker, controller }),
     replicas: set.at('replicas').count(1),
     labels: [
       set.source.metadata?.labels,
       pod.at('metadata.labels').value,
-      operatorLabels(cluster.name, 'kafka'),
+      operatorLabels(cluster.resourceName, 'kafka'),
       poolLabels,
     ],
     scheduling: pod,
@@ -129,23 +129,23 @@ function claimSpecs(storage: SpecField): Fields[] {
     .map((volume) => volume.at('size').sizedClaim(volume.at('class')));
 }
 
-function readDataVolume(storage: SpecField): Volume {
+function readDataVolume(storage: SpecField): DataVolume {
   const volumes = volumesIn(storage);
   const ephemeral = volumes.find((volume) => volume.at('type').text === 'ephemeral');
-  return ephemeral ? ephemeral.at('type').ephemeral() : (volumes[0] ?? storage).at('class').claimOfClass();
+  return ephemeral ? ephemeral.at('type').ephemeralVolume() : (volumes[0] ?? storage).at('class').volumeOfClass();
 }
 
-/** One budget covers all pools. */
+/** Returns the one PDB that the operator creates for all pools of Kafka, or for ZooKeeper. */
 function operatorBudget(component: SpecField, pods: number, usesDrainCleaner: boolean): DisruptionBudget {
   const budget = component.at('template.podDisruptionBudget').budget(pods, { maxUnavailable: 1 });
   return usesDrainCleaner
-    ? { ...budget, allowed: 1 }
+    ? { ...budget, allowedEvictions: 1 }
     : { ...budget, change: 'add the Strimzi Drain Cleaner to the input, or set maxUnavailable: 1' };
 }
 
 function readZooKeeper(spec: SpecField, usesDrainCleaner: boolean): ManagedSystem {
-  const [name, pod] = [`${spec.name}-zookeeper`, spec.at('template.pod')];
-  const labels = [pod.at('metadata.labels').value, operatorLabels(spec.name, 'zookeeper')];
+  const [name, pod] = [`${spec.resourceName}-zookeeper`, spec.at('template.pod')];
+  const labels = [pod.at('metadata.labels').value, operatorLabels(spec.resourceName, 'zookeeper')];
   const [volume, demand] = [
     readDataVolume(spec.at('storage')),
     podDemand(spec.at('resources'), claimSpecs(spec.at('storage'))),
@@ -160,5 +160,5 @@ function readZooKeeper(spec: SpecField, usesDrainCleaner: boolean): ManagedSyste
     demand,
   });
   const pools = withSharedBudget([servers], (pods) => operatorBudget(spec, pods, usesDrainCleaner));
-  return { system: ZOOKEEPER, name, pools, parts: [quorumPart(pools)] };
+  return { system: ZOOKEEPER, name, pools, conditions: [quorumCondition(pools)] };
 }

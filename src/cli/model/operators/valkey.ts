@@ -13,7 +13,7 @@ import {
 } from './pools';
 import { Fields } from '../../../core/manifests/value';
 import { OperatorDefinition } from '../definition';
-import { REDIS, redisClusterPart, VALKEY } from '../systems/redis';
+import { REDIS, redisClusterCondition, VALKEY } from '../systems/redis';
 import { describeShards } from '../words';
 
 /** The operator's default budget allows one eviction in the cluster. It spreads no pods by default. */
@@ -34,22 +34,22 @@ export const VALKEY_OPERATOR: OperatorDefinition = {
     const shardIndices = poolIndices(shards);
     const pools = withSharedBudget(
       shardIndices.map((shard) => {
-        const selector = { 'valkey.io/cluster': spec.name, 'valkey.io/shard-index': shard };
+        const selector = { 'valkey.io/cluster': spec.resourceName, 'valkey.io/shard-index': shard };
         return operatorPool({
-          name: `${spec.name}-${shard}`,
+          name: `${spec.resourceName}-${shard}`,
           role: 'server',
           replicas: { field: replicas.field, value: shardIndices.length === shards.value ? replicas.value + 1 : NaN },
           labels: [spec.at('podMetadata.labels').value, selector, { 'app.kubernetes.io/name': 'valkey' }],
           scheduling,
-          rules: schedulingFields(scheduling, selector),
-          volume: persistence.isSet ? persistence.claim() : persistence.ephemeral(),
+          schedulingRules: schedulingFields(scheduling, selector),
+          volume: persistence.isSet ? persistence.claimVolume() : persistence.ephemeralVolume(),
           demand: podDemand(spec.at('resources'), claims, exporterSidecar(spec.at('exporter'), true)),
         });
       }),
       (pods) =>
         budget.at('mode').or(budget).text === 'Disabled' ? undefined : budget.budget(pods, { maxUnavailable: 1 }),
     );
-    const parts = [redisClusterPart(pools, shardIndices.length, spec.at('config').settings)];
+    const conditions = [redisClusterCondition(pools, shardIndices.length, spec.at('config').settings)];
     return [
       {
         system: REDIS,
@@ -57,16 +57,19 @@ export const VALKEY_OPERATOR: OperatorDefinition = {
         version: findVersionTag(spec.at('image')),
         form: describeShards(shardIndices.length),
         pools,
-        parts,
+        conditions,
       },
     ];
   },
 };
 
-/** Pinning gives the members of a shard the zones in turn, which spreads them. */
+/**
+ * Returns the scheduling fields that the operator gives to the pods of a shard. Zone pinning assigns the zones to these
+ * pods in turn, so it counts as a spread constraint.
+ */
 function schedulingFields(scheduling: SpecField, shard: Fields): Fields {
   const isRequired = (path: string) => scheduling.at(`${path}.mode`).text === 'Required';
-  const cluster = { 'valkey.io/cluster': scheduling.name };
+  const cluster = { 'valkey.io/cluster': scheduling.resourceName };
   let rules = scheduling.map;
   if (isRequired('node.spread.shard')) rules = withAntiAffinity(rules, HOSTNAME_KEY, shard);
   if (isRequired('node.spread.pods')) rules = withSpreadConstraint(rules, HOSTNAME_KEY, cluster);

@@ -1,8 +1,8 @@
 import { podDemand, operatorPool, withoutEmptyPools, SpecField, withSurgeRollout } from './pools';
 import { OperatorDefinition } from '../definition';
-import { statelessPart } from '../parts/stateless';
+import { statelessCondition } from '../conditions/stateless';
 import { Settings } from '../read/settings';
-import { patroniPart, POSTGRESQL } from '../systems/postgresql';
+import { patroniCondition, POSTGRESQL } from '../systems/postgresql';
 
 /**
  * The operator moves the primary off a cordoned node, also the only instance. Its budget covers only the primary.
@@ -22,16 +22,16 @@ export const ZALANDO: OperatorDefinition = {
       spec.at('sidecars').items.map((one) => [one.at('name').text, one.map.resources]),
     );
     const instances = operatorPool({
-      name: spec.name,
+      name: spec.resourceName,
       role: 'instance',
       replicas,
-      labels: [{ 'application': 'spilo', 'cluster-name': spec.name, 'team': spec.map.teamId }],
+      labels: [{ 'application': 'spilo', 'cluster-name': spec.resourceName, 'team': spec.map.teamId }],
       scheduling: spec,
-      rules: {
+      schedulingRules: {
         affinity: { nodeAffinity: spec.map.nodeAffinity },
         topologySpreadConstraints: spec.map.topologySpreadConstraints,
       },
-      volume: spec.at('volume.storageClass').claimOfClass(),
+      volume: spec.at('volume.storageClass').volumeOfClass(),
       demand: podDemand(
         spec.at('resources'),
         [spec.at('volume.size').sizedClaim(spec.at('volume.storageClass'))],
@@ -39,7 +39,8 @@ export const ZALANDO: OperatorDefinition = {
       ),
       // all standbys may go at once, which only matters if writes need one
       budget: {
-        allowed: spec.at('patroni.synchronous_mode_strict').value === true ? Math.max(1, replicas.value - 1) : 1,
+        allowedEvictions:
+          spec.at('patroni.synchronous_mode_strict').value === true ? Math.max(1, replicas.value - 1) : 1,
         field: replicas.field,
       },
       advice: {
@@ -54,14 +55,14 @@ export const ZALANDO: OperatorDefinition = {
         : [
             withSurgeRollout(
               operatorPool({
-                name: `${spec.name}-pooler`,
+                name: `${spec.resourceName}-pooler`,
                 role: 'proxy',
                 replicas: spec.at('connectionPooler.numberOfInstances').count(2),
                 labels: [
                   {
                     'application': 'db-connection-pooler',
-                    'cluster-name': spec.name,
-                    'connection-pooler': `${spec.name}-pooler`,
+                    'cluster-name': spec.resourceName,
+                    'connection-pooler': `${spec.resourceName}-pooler`,
                   },
                 ],
                 scheduling: spec.at('connectionPooler'),
@@ -76,7 +77,7 @@ export const ZALANDO: OperatorDefinition = {
         system: POSTGRESQL,
         version: spec.at('postgresql.version').value,
         pools: [instances, ...poolers],
-        parts: [patroniPart([instances], settings), ...poolers.map((pool) => statelessPart([pool]))],
+        conditions: [patroniCondition([instances], settings), ...poolers.map((pool) => statelessCondition([pool]))],
       },
     ];
   },

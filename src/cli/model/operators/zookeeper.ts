@@ -1,6 +1,6 @@
 import { podDemand, operatorPool, SpecField } from './pools';
 import { OperatorDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
+import { quorumCondition } from '../conditions/quorum';
 import { ZOOKEEPER } from '../systems/zookeeper';
 
 /** Pravega's operator. Its default anti-affinity is a preference. */
@@ -13,19 +13,19 @@ export const ZOOKEEPER_OPERATOR: OperatorDefinition = {
     const [type, maxUnavailable] = [spec.at('storageType'), spec.at('maxUnavailableReplicas').count(1)];
     const isEphemeral = type.text?.toLowerCase() === 'ephemeral';
     const servers = operatorPool({
-      name: spec.name,
+      name: spec.resourceName,
       role: 'server',
       replicas: spec.at('replicas').count(3),
       labels: [
         spec.at('labels').value,
         spec.at('pod.labels').value,
-        { app: spec.name, release: spec.name, kind: 'ZookeeperMember' },
+        { app: spec.resourceName, release: spec.resourceName, kind: 'ZookeeperMember' },
       ],
       scheduling: spec.at('pod'),
-      volume: isEphemeral ? type.ephemeral() : spec.at('persistence.spec').claim(),
+      volume: isEphemeral ? type.ephemeralVolume() : spec.at('persistence.spec').claimVolume(),
       demand: podDemand(spec.at('pod.resources'), isEphemeral ? [] : [spec.at('persistence.spec').map]),
-      budget: { allowed: maxUnavailable.value || 1, field: maxUnavailable.field },
+      budget: { allowedEvictions: maxUnavailable.value || 1, field: maxUnavailable.field },
     });
-    return [{ system: ZOOKEEPER, pools: [servers], parts: [quorumPart([servers])] }];
+    return [{ system: ZOOKEEPER, pools: [servers], conditions: [quorumCondition([servers])] }];
   },
 };

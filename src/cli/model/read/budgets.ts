@@ -15,7 +15,10 @@ export function readBudget(source: KubeObject, path: string, spec: unknown, pods
     at(spec, 'minAvailable') !== undefined && at(spec, 'maxUnavailable') === undefined
       ? 'minAvailable'
       : 'maxUnavailable';
-  return { allowed: evictionsAllowed(spec, pods) ?? 0, field: decidingField(source, `${path}.${key}`, at(spec, key)) };
+  return {
+    allowedEvictions: evictionsAllowed(spec, pods) ?? 0,
+    field: decidingField(source, `${path}.${key}`, at(spec, key)),
+  };
 }
 
 /** Returns the PodDisruptionBudgets of the input, by the pod sets that they select. */

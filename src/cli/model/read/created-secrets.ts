@@ -34,7 +34,8 @@ const SECRET_NAMES_BY_KIND: Readonly<Record<string, SecretNamesReader>> = {
 };
 
 /**
- * The Jobs of this library list the Secrets in their variables, and those of grants in the Role that may patch them.
+ * Returns the names of the Secrets that a Job of this library creates. They are listed in its variables or, for grants,
+ * in the Role that may patch them.
  */
 function secretsOfJob(job: KubeObject, inventory: Inventory): unknown[] {
   if (labelOf(job, MANAGED_BY_LABEL) !== MANAGED_BY_VALUE) return [];

@@ -8,7 +8,7 @@ import { PodNames } from './identity';
 import { findImageFamily, FoundFamily, Image, parseImage, serverVersionOf } from './image';
 import { Inventory } from './inventory';
 import { containerCommandLine, Settings } from './settings';
-import { isDurable, likelyDataMount, Mount, writableMounts, Volume, unboundVolume } from './storage';
+import { isDurable, likelyDataMount, Mount, writableMounts, DataVolume, unboundVolume } from './storage';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { Fields } from '../../../core/manifests/value';
 import { DataDefinition, FolderSettings, ServerIdentity, ImageLayout } from '../data-definition';
@@ -34,15 +34,15 @@ export interface ServerData {
   /** The folders that are known. If there are none, the data is assumed to be in `mount`. */
   readonly folders: readonly DataFolder[];
   /** The folder that the server probably uses, also if that is not known. */
-  readonly presumed?: string;
+  readonly presumedFolder?: string;
   /** The mount that holds the first folder, or probably does. */
   readonly mount?: Mount;
   readonly mounts: readonly Mount[];
   /** The least durable volume under a folder. */
-  readonly volume: Volume;
+  readonly volume: DataVolume;
   readonly identity?: ServerIdentity;
   /** The reason why a new pod can't start on the volume of the old one, and the change. */
-  readonly refusal?: Volume['misplaced'];
+  readonly refusal?: DataVolume['misplaced'];
 }
 
 /** A value that may be the folder. One that is not certain counts only if a durable volume holds it. */
@@ -73,9 +73,9 @@ export function readServerData(
     family?.certain === true &&
     !SHELL_COMMAND.test(containerCommandLine(container)) &&
     container.workingDir === undefined &&
-    settings.missing.length === 0;
+    settings.missingSources.length === 0;
   const candidates = definition.folders.map((folder, i): FolderCandidate[] => {
-    const configured = folderCandidates(folder, settings, definition.otherFiles);
+    const configured = folderCandidates(folder, settings, definition.ignoredFiles);
     const path = layout.folders[i];
     const field = decidingField(source, 'image', `${container.image}, which keeps the data in ${path}`);
     return path === undefined
@@ -95,7 +95,7 @@ export function readServerData(
     family,
     version,
     folders,
-    presumed: candidates[0][0]?.paths[0],
+    presumedFolder: candidates[0][0]?.paths[0],
     mount,
     mounts,
     volume,
@@ -104,15 +104,18 @@ export function readServerData(
   return volume.storage.value === 'pod' ? data : { ...data, ...effectOfNewPod(data, names, settings) };
 }
 
-/** A durable volume does not help a pod that looks for its data in another folder, or under another name. */
+/**
+ * Returns corrections for a server whose folder or name changes with each pod: its durable volume counts as ephemeral,
+ * or a new pod refuses to start.
+ */
 function effectOfNewPod(
   { folders, mount, volume, identity }: ServerData,
   names: PodNames,
   settings: Settings,
 ): Partial<Pick<ServerData, 'volume' | 'refusal'>> {
   const changingPart = (text: string) => names.findChangingPart(text, volume.storage.value === 'node');
-  const asEphemeral = (field: DecidingField, misplaced: Volume['misplaced']) => ({
-    volume: { storage: { value: 'pod' as const, field }, bound: false, misplaced },
+  const asEphemeral = (field: DecidingField, misplaced: DataVolume['misplaced']) => ({
+    volume: { storage: { value: 'pod' as const, field }, isBoundToNode: false, misplaced },
   });
   const places = folders.length > 0 ? folders : [{ path: '', field: volume.storage.field, mount }];
   for (const place of places) {
@@ -125,7 +128,7 @@ function effectOfNewPod(
   }
   const part = identity && changingPart(identity.value);
   if (!identity || !part) return {};
-  const unless = settings.missing.length > 0 ? ` (unless ${settings.missing.join(' or ')} sets it)` : '';
+  const unless = settings.missingSources.length > 0 ? ` (unless ${settings.missingSources.join(' or ')} sets it)` : '';
   const reason = `the data belongs to the ${identity.title} ${identity.value}${unless}, and the ${part} changes with each pod`;
   const problem = { reason, change: identity.change };
   return identity.effectOfRename === 'starts empty' ? asEphemeral(identity.field, problem) : { refusal: problem };
@@ -160,7 +163,7 @@ function folderCandidates(
   return [
     ...found.filter(({ origin }) => origin === 'command').map((one) => candidate(one, !ambiguous)),
     ...variables
-      .flatMap((name) => settings.exactVariable(name) ?? [])
+      .flatMap((name) => settings.findExactVariable(name) ?? [])
       .slice(0, 1)
       .map((one) => candidate(one, true)),
     ...found
@@ -210,18 +213,22 @@ function ephemeralFolderVolume(
   source: KubeObject,
   { path, field, mount, hiddenBy }: DataFolder,
   mounts: readonly Mount[],
-): Volume {
+): DataVolume {
   const storage = { value: 'pod' as const, field };
   if (mount && hiddenBy !== undefined && isDurable(mount)) {
     const reason = `the image has a temporary volume at ${hiddenBy}, which hides the volume at ${mount.path}`;
     return {
       storage,
-      bound: false,
+      isBoundToNode: false,
       misplaced: { reason, change: `mount the volume at ${hiddenBy}, after saving the data` },
     };
   }
   const unused = likelyDataMount(mounts.filter(isDurable));
   if (!unused) return mount?.volume ?? unboundVolume(source, 'volumeMounts', 'pod', `none for ${path}`);
   const reason = `the data is in ${path}, outside of the volume at ${unused.path}`;
-  return { storage, bound: false, misplaced: { reason, change: `mount a volume at ${path}, after saving the data` } };
+  return {
+    storage,
+    isBoundToNode: false,
+    misplaced: { reason, change: `mount a volume at ${path}, after saving the data` },
+  };
 }

@@ -8,15 +8,15 @@ import { readPodSet, WORKLOAD_KINDS } from './workload';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
 import { OPERATORS } from '../operators';
-import { changingIdentityParts } from '../parts/changing-identity';
-import { sharedFolderPart } from '../parts/shared-folder';
-import { statelessPart } from '../parts/stateless';
+import { changingIdentityConditions } from '../conditions/changing-identity';
+import { sharedFolderCondition } from '../conditions/shared-folder';
+import { statelessCondition } from '../conditions/stateless';
 import { System, PodSet } from '../system';
 
 export interface FoundSystems {
   readonly systems: System[];
   /** The templates of all pods, also of those that belong to no system. Budgets and spread constraints count them. */
-  readonly templates: PodSet[];
+  readonly podSets: PodSet[];
   readonly unjudged: UnjudgedObject[];
 }
 
@@ -25,13 +25,13 @@ export function findSystems(inventory: Inventory): FoundSystems {
     operator.kinds
       .flatMap((kind) => inventory.ofKind(kind))
       .flatMap((resource) =>
-        operator.read(resource, inventory).map(({ system, name, version, others = [], ...rest }): System => ({
+        operator.read(resource, inventory).map(({ system, name, version, otherResources = [], ...rest }): System => ({
           ...rest,
           name: name ?? objectNameOf(resource).name,
           engine: rest.engine ?? system.engine,
           title: rest.title ?? system.title,
           version: /\d+(\.\d+)?/.exec(scalarText(version) ?? '')?.[0],
-          objects: [resource, ...others],
+          objects: [resource, ...otherResources],
           sources: [...operator.sources, ...system.sources],
           live: operator.live,
         })),
@@ -47,11 +47,11 @@ export function findSystems(inventory: Inventory): FoundSystems {
     asMaps(at(object, 'metadata', 'ownerReferences')).some(({ kind, name }) =>
       owners.has(`${scalarText(kind)} ${objectNameOf(object).namespace} ${scalarText(name)}`),
     );
-  const podSets = inventory.objects
+  const workloadPodSets = inventory.objects
     .filter((object) => WORKLOAD_KINDS.includes(groupKindOf(object)) && !isOwned(object))
     .map((object) => readPodSet(object, inventory))
     .filter(({ replicas }) => replicas !== 0);
-  const servers = podSets.flatMap((template) => recognizeWorkload(template, inventory));
+  const servers = workloadPodSets.flatMap((template) => recognizeWorkload(template, inventory));
   const sharing = folderSharingByServer(servers);
   const systems = [
     ...groupIntoSystems(servers, inventory).map((one) => assembleSystem(one, sharing, inventory)),
@@ -61,7 +61,7 @@ export function findSystems(inventory: Inventory): FoundSystems {
   const known = new Set([...pools.map(({ source }) => source), ...systems.flatMap(({ objects }) => objects)]);
   return {
     systems,
-    templates: [...pools, ...podSets.filter(({ source }) => !known.has(source))],
+    podSets: [...pools, ...workloadPodSets.filter(({ source }) => !known.has(source))],
     unjudged: unjudgedObjects(inventory, new Set([...known, ...inventory.objects.filter(isOwned)])),
   };
 }
@@ -81,10 +81,10 @@ function assembleSystem(
   const [servers, proxies] = [false, true].map((wanted) =>
     workloads.filter(({ isProxy }) => isProxy === wanted).map(({ pool }) => pool),
   );
-  const { parts, form, engine = system.engine, title = system.title } = system.design(servers, inventory);
+  const { conditions, form, engine = system.engine, title = system.title } = system.design(servers, inventory);
   const pools = [...servers, ...proxies];
-  const sharedFolderParts = workloads.flatMap((server) =>
-    sharing.has(server) ? [sharedFolderPart(server, sharing.get(server) as FolderSharing)] : [],
+  const sharedFolderConditions = workloads.flatMap((server) =>
+    sharing.has(server) ? [sharedFolderCondition(server, sharing.get(server) as FolderSharing)] : [],
   );
   return {
     name: commonName(servers.map(({ name }) => name)),
@@ -95,11 +95,11 @@ function assembleSystem(
     version: image.startsWith(engine.slice(0, 4)) ? version : undefined,
     objects: pools.map(({ source }) => source),
     pools,
-    parts: [
-      ...parts,
-      ...sharedFolderParts,
-      ...workloads.flatMap(changingIdentityParts),
-      ...proxies.map((proxy) => statelessPart([proxy])),
+    conditions: [
+      ...conditions,
+      ...sharedFolderConditions,
+      ...workloads.flatMap(changingIdentityConditions),
+      ...proxies.map((proxy) => statelessCondition([proxy])),
     ],
     sources: system.sources,
     live: system.live,

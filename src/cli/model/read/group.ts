@@ -41,7 +41,7 @@ export function groupIntoSystems(workloads: readonly RecognizedServer[], invento
   const membersWithSameKey = (server: RecognizedServer) =>
     identityKeys(server).flatMap((name) => byKey.get(name)?.slice(0, 1) ?? []);
   for (const server of members) {
-    const peers = (server.system.peers ?? []).flatMap(
+    const peers = (server.system.peerSettings ?? []).flatMap(
       (name) => server.pool.settings.get(name)?.value.match(/(?<![\w.-])[a-z][a-z0-9-]*/g) ?? [],
     );
     for (const other of [...membersWithSameKey(server), ...membersAtHosts(server, peers)]) join(other, server);
@@ -52,16 +52,16 @@ export function groupIntoSystems(workloads: readonly RecognizedServer[], invento
   const proxies = new Map<PodSet, RecognizedServer>();
   for (const proxy of workloads.filter(({ isProxy }) => isProxy)) {
     const sameRelease =
-      proxy.pool.settings.missing.length > 0 || !/haproxy/.test(proxy.pool.image)
+      proxy.pool.settings.missingSources.length > 0 || !/haproxy/.test(proxy.pool.image)
         ? (byRelease.get(indexKey(proxy, 'release', releaseName(proxy))) ?? [])
         : [];
     const [served] = [
       ...membersWithSameKey(proxy),
-      ...membersAtHosts(proxy, proxy.pool.settings.hosts()),
+      ...membersAtHosts(proxy, proxy.pool.settings.possibleHosts()),
       ...sameRelease,
     ];
-    if (served && !proxies.has(proxy.template)) {
-      proxies.set(proxy.template, proxy);
+    if (served && !proxies.has(proxy.podSet)) {
+      proxies.set(proxy.podSet, proxy);
       join(served, proxy);
     }
   }
@@ -71,17 +71,17 @@ export function groupIntoSystems(workloads: readonly RecognizedServer[], invento
   ];
 }
 
-function indexKey({ system, template }: RecognizedServer, kind: string, value: string | undefined): string {
-  return [system.engine, objectNameOf(template.source).namespace, kind, value].join('\n');
+function indexKey({ system, podSet }: RecognizedServer, kind: string, value: string | undefined): string {
+  return [system.engine, objectNameOf(podSet.source).namespace, kind, value].join('\n');
 }
 
-function releaseName({ template: { labels } }: RecognizedServer): string | undefined {
+function releaseName({ podSet: { labels } }: RecognizedServer): string | undefined {
   return labels['app.kubernetes.io/instance'] ?? labels.release;
 }
 
 /** Returns keys that only the workloads of one system share. */
 function identityKeys(server: RecognizedServer): string[] {
-  const { labels } = server.template;
+  const { labels } = server.podSet;
   const application = labels['app.kubernetes.io/name'] ?? labels.app;
   return [
     indexKey(server, 'name', `${releaseName(server)} ${server.pool.name.replace(ROLE_SUFFIX, '')}`),
@@ -95,9 +95,9 @@ function hostNamesByMember(
   inventory: Inventory,
 ): Map<RecognizedServer, string[]> {
   const names = new Map(
-    members.map(({ template, pool }) => [
-      template,
-      [pool.name, scalarText(at(template.source, 'spec', 'serviceName')) ?? pool.name],
+    members.map(({ podSet, pool }) => [
+      podSet,
+      [pool.name, scalarText(at(podSet.source, 'spec', 'serviceName')) ?? pool.name],
     ]),
   );
   const select = selectorIndex([...names.keys()]);
@@ -107,7 +107,7 @@ function hostNamesByMember(
       for (const template of select(namespace, { matchLabels })) names.get(template)?.push(name);
     }
   }
-  return new Map(members.map((server) => [server, names.get(server.template) ?? []]));
+  return new Map(members.map((server) => [server, names.get(server.podSet) ?? []]));
 }
 
 /** Returns the name of the only workload, or the start that all names share. */

@@ -29,7 +29,7 @@ export function hasEnded(pod: KubeObject): boolean {
   return ['Succeeded', 'Failed'].includes(at(pod, 'status', 'phase'));
 }
 
-/** A Node that the input lacks, or that has no status, is assumed to work. */
+/** Whether a Node is not Ready. One that the input lacks, or that has no status, is assumed to work. */
 export function isNodeLost(node: KubeObject | undefined): boolean {
   return findCondition(node, 'Ready') !== undefined && !isConditionTrue(node, 'Ready');
 }

@@ -32,7 +32,7 @@ export class PodNames {
     private readonly settings: Settings,
   ) {}
 
-  /** The controller of a StatefulSet overwrites `hostname`. */
+  /** The host name of the pod. The controller of a StatefulSet overwrites the template's `hostname`. */
   public get hostname(): SourcedValue<string> {
     const { hostname, hostNetwork } = podSpecOf(this.workload);
     if (hostNetwork === true) return this.sourcedValue(NODE_NAME, 'spec.template.spec.hostNetwork', true);
@@ -49,7 +49,7 @@ export class PodNames {
     const source = asMaps(this.container.env).find((variable) => variable.name === name)?.valueFrom;
     const path = scalarText(at(source, 'fieldRef', 'fieldPath'));
     if (path !== undefined) return this.sourcedValue(at(FIELD_REFERENCES, path) ?? `<${path}>`, `env ${name}`, path);
-    const configured = this.settings.exactVariable(name);
+    const configured = this.settings.findExactVariable(name);
     if (configured) return { ...configured, value: this.resolve(configured.value, depth + 1) };
     return source && this.sourcedValue(`$${name}`, `env ${name}`, 'a reference');
   }

@@ -21,6 +21,7 @@ import { DataSign } from '../signs/sign';
 export interface UnjudgedObject {
   readonly object: KubeObject;
   readonly reason: string;
+  /** The user's next step: a clause that begins with a verb. */
   readonly next: string;
   readonly data: DataSign;
 }
@@ -76,7 +77,10 @@ export function unjudgedObjects(inventory: Inventory, judged: ReadonlySet<KubeOb
     .filter(({ data }) => data !== 'none');
 }
 
-/** Workloads and PVCs are always `likely`, because they are only reported if they have a sign of data. */
+/**
+ * Returns how likely it is that an object holds data. Workloads and PVCs are always `likely`, because they are only
+ * reported if they have a sign of data.
+ */
 function objectDataSign(object: KubeObject, inventory: Inventory): DataSign {
   if (RELEASE_KINDS.includes(groupKindOf(object))) return releaseDataSign(object, inventory);
   return isWorkload(object) || object.kind === 'PersistentVolumeClaim' ? 'likely' : resourceDataSign(object);
@@ -121,7 +125,8 @@ export function looksLikeDatabase(workload: KubeObject, inventory: Inventory): b
 }
 
 /**
- * The stream processors, connectors and exporters of this library keep their state in another system, or in a store.
+ * Whether a workload is one of this library that keeps its state in another system or in a store, as stream processors,
+ * connectors and exporters do.
  */
 function keepsStateElsewhere(workload: KubeObject, inventory: Inventory): boolean {
   if (!isLibraryObject(workload)) return false;
@@ -174,7 +179,10 @@ function explainWorkload(workload: KubeObject, inventory: Inventory): Explanatio
   return { reason: 'it has a PVC, but runs no known system', next: MANUAL_CHECK_HINT };
 }
 
-/** PVCs that were read from a cluster are not reported, because they belong to StatefulSets and operators. */
+/**
+ * Returns why a PVC that no workload mounts is not judged. PVCs that were read from a cluster are not reported, because
+ * they belong to StatefulSets and operators.
+ */
 function explainClaim(
   claim: KubeObject,
   inventory: Inventory,

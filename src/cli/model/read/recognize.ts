@@ -7,7 +7,7 @@ import { isDurable, likelyDataMount, writableMounts, unboundVolume } from './sto
 import { podSpecOf, readReadiness, readMinReplicas, readRestartBatchSize } from './workload';
 import { objectNameOf } from '../../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
-import { Server, ServerPool, SystemDefinition } from '../definition';
+import { ServerContainer, ServerPool, SystemDefinition } from '../definition';
 import { PodSet } from '../system';
 import { SYSTEMS } from '../systems';
 import { findOwnEngineDefinition } from '../systems/own-engine';
@@ -15,7 +15,7 @@ import { findOwnEngineDefinition } from '../systems/own-engine';
 /** A workload that runs a system, or a proxy that may belong to one. */
 export interface RecognizedServer {
   readonly system: SystemDefinition;
-  readonly template: PodSet;
+  readonly podSet: PodSet;
   readonly pool: ServerPool;
   readonly isProxy: boolean;
   readonly version?: string;
@@ -56,7 +56,7 @@ function findOwnEngineServer(template: PodSet, inventory: Inventory): Recognized
 export function recognizeServers(template: PodSet, inventory: Inventory): RecognizedServer[] {
   const containers = nonToolContainers(template);
   const firstImage = parseImage(containers[0]?.image).name;
-  const proxied = SYSTEMS.filter(({ proxies }) => proxies?.test(firstImage));
+  const proxied = SYSTEMS.filter(({ proxyImages }) => proxyImages?.test(firstImage));
   if (proxied.length > 0) {
     const server = readServer(template, containers[0], inventory);
     return proxied.map((system) => recognizedServer(system, template, containers[0], server, undefined, inventory));
@@ -84,7 +84,7 @@ const COMMON_PORTS = [8123, 8201, 8300, 9000, 9092, 9300];
 export function findSimilarSystem(template: PodSet): SystemDefinition | undefined {
   const containers = nonToolContainers(template)
     .map(readContainerSigns)
-    .filter(({ image }) => !/proxy/.test(image) && !SYSTEMS.some(({ proxies }) => proxies?.test(image)));
+    .filter(({ image }) => !/proxy/.test(image) && !SYSTEMS.some(({ proxyImages }) => proxyImages?.test(image)));
   const listens = ({ signs }: SystemDefinition, { ports }: ContainerSigns) =>
     ports.some((port) => signs.ports.includes(port) && !COMMON_PORTS.includes(port));
   const isServer = ({ images }: SystemDefinition, { image, command }: ContainerSigns) =>
@@ -140,7 +140,7 @@ function isServerOfSystem(
     return true;
   }
   // clients have the variables with the password, too, and their names often contain that of the system
-  const hasInitVariable = variables.some((one) => data.firstStart?.test(one));
+  const hasInitVariable = variables.some((one) => data.firstStartVariables?.test(one));
   const hasDataFolder = mountPaths.some(
     (path) => /^\/(var\/lib|bitnami|usr\/share)\//.test(path) && signs.name.test(path),
   );
@@ -155,7 +155,7 @@ function portsOf(container: Fields): number[] {
   return ports.filter((port) => typeof port === 'number');
 }
 
-function readServer({ source, labels }: PodSet, container: Fields, inventory: Inventory): Server {
+function readServer({ source, labels }: PodSet, container: Fields, inventory: Inventory): ServerContainer {
   const pod = podSpecOf(source);
   const roles = Object.entries(labels)
     .filter(([key]) => /(^|\/)(component|role)$/.test(key))
@@ -177,24 +177,26 @@ function readServer({ source, labels }: PodSet, container: Fields, inventory: In
   };
 }
 
-/** A container without a role is a proxy. */
+/**
+ * Builds the pool of a recognized container, and finds where it keeps its data. A container without a role is a proxy.
+ */
 function recognizedServer(
   system: SystemDefinition,
-  template: PodSet,
+  podSet: PodSet,
   container: Fields,
-  server: Server,
+  server: ServerContainer,
   role: string | undefined,
   inventory: Inventory,
 ): RecognizedServer {
-  const { source } = template;
-  const hasData = role !== undefined && !system.stateless?.includes(role);
+  const { source } = podSet;
+  const hasData = role !== undefined && !system.statelessRoles?.includes(role);
   const inMemory = hasData ? system.findInMemorySetting?.(server) : undefined;
   const data = hasData ? readServerData(system.data, source, container, server.settings, inventory) : undefined;
   const volume = inMemory
-    ? { storage: { value: 'pod' as const, field: inMemory }, bound: false, misplaced: system.inMemoryProblem }
+    ? { storage: { value: 'pod' as const, field: inMemory }, isBoundToNode: false, misplaced: system.inMemoryProblem }
     : (data?.volume ?? unboundVolume(source, 'spec.volumeClaimTemplates', 'none'));
   const pool: ServerPool = {
-    ...template,
+    ...podSet,
     ...server,
     ...volume,
     name: objectNameOf(source).name,
@@ -202,13 +204,13 @@ function recognizedServer(
     replicasField: readMinReplicas(source, inventory).field,
     scheduling: { spec: podSpecOf(source), path: 'spec.template.spec' },
     readiness: readReadiness(source, container),
-    restart: readRestartBatchSize(template, hasData, readReadiness(source, container).value),
+    restartBatchSize: readRestartBatchSize(podSet, hasData, readReadiness(source, container).value),
     budgets: [],
   };
   const version = system.images.test(server.image) ? server.version : undefined;
   return {
     system,
-    template,
+    podSet,
     pool,
     isProxy: role === undefined,
     version,

@@ -12,7 +12,7 @@ import { at, asMaps } from '../../../core/manifests/value';
 import { ZONE_LABEL } from '../../../core/platform/site';
 import { PodPositions } from '../judge/placement';
 import { RunningPod } from '../live';
-import { Pod, Pool, System } from '../system';
+import { MemberPod, Pool, System } from '../system';
 
 /** The zone of a node without a zone label. */
 const NO_ZONE = 'unknown';
@@ -31,7 +31,7 @@ function workloadKeys(pod: KubeObject): string[] {
   return owner ? numbered : [...numbered, `Deployment ${name.replace(/-\w+-\w+$/, '')}`];
 }
 
-/** The pods of Jobs are no members, although those of operators have the labels of members. */
+/** The Pods that no Job owns. The pods of an operator's Jobs have the labels of members, but are no members. */
 const nonJobPods = memoize((inventory: Inventory) =>
   inventory.ofKind('Pod').filter((pod) => asMaps(at(pod, 'metadata', 'ownerReferences'))[0]?.kind !== 'Job'),
 );
@@ -60,7 +60,7 @@ export function podsOfWorkload(
   return kind === 'Deployment' ? pods.filter((pod) => !hasEnded(pod)) : pods;
 }
 
-/** Most operators name the pods after the pool. The others are found by their labels. */
+/** Returns the Pods of a pool. Most operators name them after the pool; otherwise they are found by their labels. */
 function podsOfPool({ source, name, labels, demand }: Pool, inventory: Inventory): KubeObject[] {
   if (!demand) return podsOfWorkload(source, inventory);
   const named = ['StatefulSet', 'Deployment']
@@ -70,7 +70,10 @@ function podsOfPool({ source, name, labels, demand }: Pool, inventory: Inventory
   return podsByLabels(inventory)(objectNameOf(source).namespace, { matchLabels: labels }).map((pod) => pod.source);
 }
 
-/** A Pod without a status was written by hand, to describe a placement. */
+/**
+ * Whether a Pod is Ready, is not being deleted, and has a working node. A Pod without a status counts as Ready: it was
+ * written by hand, to describe a placement.
+ */
 export function isPodReady(pod: KubeObject, inventory: Inventory): boolean {
   if (pod.status === undefined) return true;
   return isConditionTrue(pod, 'Ready') && !isBeingDeleted(pod) && !isNodeLost(findNodeOfPod(pod, inventory));
@@ -109,7 +112,10 @@ function missingPodName(pool: Pool, ordinal: number): string {
   return `${pool.role} ${ordinal + 1} of ${pool.name}`;
 }
 
-/** Kubernetes copies the usual zone label to pods since version 1.35. */
+/**
+ * Returns the zone label of a pod's node, or that of the pod if the input lacks the node. Kubernetes copies the usual
+ * zone label to pods since version 1.35.
+ */
 function zoneOf(pod: KubeObject, label: string, inventory: Inventory): string | undefined {
   const node = findNodeOfPod(pod, inventory);
   return node ? (labelOf(node, label) ?? NO_ZONE) : labelOf(pod, label);
@@ -156,7 +162,7 @@ export function hasKnownZones(pods: readonly RunningPod[]): boolean {
 
 /** Returns the positions of the members that have a node. */
 export function runningPositions(pods: readonly RunningPod[]): PodPositions {
-  const [nodes, zones] = [new Map<Pod, string>(), new Map<Pod, string>()];
+  const [nodes, zones] = [new Map<MemberPod, string>(), new Map<MemberPod, string>()];
   for (const pod of pods) {
     if (pod.node === undefined) continue;
     nodes.set(pod, pod.node);

@@ -72,7 +72,10 @@ function lookUpInNamespace<Item>(
   return (namespace === undefined ? [key] : [`${key}\n${namespace}`, `${key}\n`]).map((one) => index.get(one) ?? []);
 }
 
-/** An object without a namespace gets the one in which it is applied, which is assumed to be that of the others. */
+/**
+ * Whether two namespaces count as equal. An object without a namespace gets the one in which it is applied, which is
+ * assumed to be that of the others.
+ */
 export function sharesNamespace(one: string | undefined, other: string | undefined): boolean {
   return one === undefined || other === undefined || one === other;
 }

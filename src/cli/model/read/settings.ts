@@ -3,7 +3,7 @@ import { scalarText } from './selectors';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { memoize } from '../../../core/manifests/lookups';
 import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value';
-import { SourcedValue, UncertainPart } from '../system';
+import { SourcedValue, UncertainCondition } from '../system';
 import { decidingField } from '../words';
 
 /** A text that may contain settings: a file, a script or a command line. */
@@ -111,7 +111,7 @@ export class Settings {
 
   /** Merges settings. If several define the same name, the first one wins. */
   public static merge(sources: readonly Settings[]): Settings {
-    const missing = new Set(sources.flatMap((one) => one.missing));
+    const missing = new Set(sources.flatMap((one) => one.missingSources));
     return new Settings(
       sources.flatMap((one) => one.variables),
       sources.flatMap((one) => one.texts),
@@ -123,11 +123,11 @@ export class Settings {
     private readonly variables: readonly Variable[],
     private readonly texts: readonly SettingsText[],
     /** The ConfigMaps and Secrets with configuration that the pod uses and the input lacks: `ConfigMap db`. */
-    public readonly missing: readonly string[],
+    public readonly missingSources: readonly string[],
   ) {}
 
   /** Returns the first of the variables that is set. */
-  public variable(...names: string[]): SourcedValue<string> | undefined {
+  public findVariable(...names: string[]): SourcedValue<string> | undefined {
     const found = names.flatMap((name) =>
       this.variables.filter((variable) => patternsForSetting(name).variable.test(variable.name)),
     )[0];
@@ -135,7 +135,7 @@ export class Settings {
   }
 
   /** Returns the variable with exactly this name. */
-  public exactVariable(name: string): SourcedValue<string> | undefined {
+  public findExactVariable(name: string): SourcedValue<string> | undefined {
     const found = this.variables.find((variable) => variable.name === name);
     return found && { value: found.text, field: decidingField(found.source, found.path, found.text) };
   }
@@ -152,7 +152,7 @@ export class Settings {
 
   /** Returns the first of the settings that is set. Values that a script computes are skipped. */
   public get(...names: string[]): SourcedValue<string> | undefined {
-    return this.variable(...names) ?? names.flatMap((name) => this.valuesInTexts(name).slice(0, 1))[0];
+    return this.findVariable(...names) ?? names.flatMap((name) => this.valuesInTexts(name).slice(0, 1))[0];
   }
 
   /** Returns the values of a setting in all texts. The last one in a text decides. */
@@ -169,13 +169,14 @@ export class Settings {
     );
   }
 
-  public number(...names: string[]): SourcedValue<number> | undefined {
+  /** Returns the first of the settings that is set, if its value is a whole number. */
+  public findNumber(...names: string[]): SourcedValue<number> | undefined {
     const found = this.get(...names);
     return found && /^\d+$/.test(found.value) ? { value: Number(found.value), field: found.field } : undefined;
   }
 
   /** Returns the setting if it is switched on. */
-  public enabled(...names: string[]): SourcedValue<string> | undefined {
+  public findEnabled(...names: string[]): SourcedValue<string> | undefined {
     const found = this.get(...names);
     return found && /^(true|yes|on|1)$/i.test(found.value) ? found : undefined;
   }
@@ -184,7 +185,7 @@ export class Settings {
    * Returns the first match in the names of variables or in the texts. The value is the first group, or the whole
    * match.
    */
-  public find(pattern: RegExp): SourcedValue<string> | undefined {
+  public findMatch(pattern: RegExp): SourcedValue<string> | undefined {
     for (const { source, path, text } of [
       ...this.variables.map((one) => ({ ...one, text: one.name })),
       ...this.texts,
@@ -196,7 +197,7 @@ export class Settings {
   }
 
   /** Returns all words that may be the first label of a host name. */
-  public hosts(): Set<string> {
+  public possibleHosts(): Set<string> {
     return new Set([...this.variables, ...this.texts].flatMap(({ text }) => text.match(/[a-z0-9][a-z0-9-]*/g) ?? []));
   }
 }
@@ -247,12 +248,12 @@ function patternsForSetting(name: string): { variable: RegExp; text: RegExp } {
  */
 export function explainMissingConfig(
   setting: string,
-  { missing }: Settings,
-): Pick<UncertainPart, 'missing' | 'change'> | undefined {
-  return missing.length === 0
+  { missingSources }: Settings,
+): Pick<UncertainCondition, 'missingInformation' | 'change'> | undefined {
+  return missingSources.length === 0
     ? undefined
     : {
-        missing: `${setting} may be set in ${missing.join(' or ')}, which the input lacks`,
-        change: `add ${missing.join(' and ')} to the input`,
+        missingInformation: `${setting} may be set in ${missingSources.join(' or ')}, which the input lacks`,
+        change: `add ${missingSources.join(' and ')} to the input`,
       };
 }

@@ -13,7 +13,7 @@ import { kindAndName } from '../words';
 
 export interface FolderSharing {
   /** Whether the servers overlap only while a Deployment replaces its pod. */
-  readonly inRestart: boolean;
+  readonly onlyDuringRestart: boolean;
   readonly reason: string;
   readonly change: string;
   readonly fields: readonly DecidingField[];
@@ -24,9 +24,9 @@ export const SEPARATE_CLAIMS_ADVICE = 'give each server its own PVC, with a Stat
 /** Returns the durable volume of a server, and the path of its data in that volume. */
 function findDataLocation({ data, pool }: RecognizedServer): { volume: string; path: string } | undefined {
   if (!data?.mount || pool.storage.value === 'pod') return undefined;
-  const { identity, subPath, path } = data.mount;
+  const { volumeId, subPath, path } = data.mount;
   return {
-    volume: identity,
+    volume: volumeId,
     path: posix.join('/', subPath, data.folders[0]?.path.slice(path.length) ?? '').replace(/(?<=.)\/$/, ''),
   };
 }
@@ -34,7 +34,7 @@ function findDataLocation({ data, pool }: RecognizedServer): { volume: string; p
 /** Returns the servers that share their folder, each with the cause. */
 export function folderSharingByServer(servers: readonly RecognizedServer[]): Map<RecognizedServer, FolderSharing> {
   const keyOf = (server: RecognizedServer) => {
-    const place = server.data?.mount?.shared ? findDataLocation(server) : undefined;
+    const place = server.data?.mount?.isSharedByPods ? findDataLocation(server) : undefined;
     return place
       ? [[objectNameOf(server.pool.source).namespace, server.system.engine, place.volume, place.path].join('\n')]
       : [];
@@ -51,7 +51,7 @@ export function folderSharingByServer(servers: readonly RecognizedServer[]): Map
 
 function findFolderSharing(server: RecognizedServer, other: RecognizedServer | undefined): FolderSharing | undefined {
   const {
-    pool: { source, replicas, replicasField, storage, restart },
+    pool: { source, replicas, replicasField, storage, restartBatchSize },
     data,
   } = server;
   const volume = findDataLocation(server)?.volume;
@@ -59,7 +59,7 @@ function findFolderSharing(server: RecognizedServer, other: RecognizedServer | u
   if (other) {
     const reason = `${kindAndName(other.pool.source)} keeps its data in the same folder of ${volume}`;
     return {
-      inRestart: false,
+      onlyDuringRestart: false,
       reason,
       change: 'give each server its own PVC',
       fields: [storage.field, other.pool.storage.field],
@@ -67,20 +67,22 @@ function findFolderSharing(server: RecognizedServer, other: RecognizedServer | u
   }
   // a folder such as /data/$(POD_NAME) is another one in each pod
   if (data?.folders.some(({ path }) => path.includes('$'))) return undefined;
-  if (replicas > 1 && data?.mount?.shared) {
+  if (replicas > 1 && data?.mount?.isSharedByPods) {
     const reason = `${replicas} pods keep their data in the same folder of ${volume}`;
-    return { inRestart: false, reason, change: SEPARATE_CLAIMS_ADVICE, fields: [storage.field, replicasField] };
+    return { onlyDuringRestart: false, reason, change: SEPARATE_CLAIMS_ADVICE, fields: [storage.field, replicasField] };
   }
   if (source.kind !== 'Deployment' || at(source, 'spec', 'strategy', 'type') === 'Recreate') return undefined;
   return {
-    inRestart: true,
+    onlyDuringRestart: true,
     reason: `the new pod starts while the old one still uses ${volume}`,
     change: 'set strategy.type: Recreate',
-    fields: [restart.field, storage.field],
+    fields: [restartBatchSize.field, storage.field],
   };
 }
 
 /** Returns what happens to the second server on a folder. */
 export function describeSharingEffect({ system }: RecognizedServer): string {
-  return system.data.unlocked ? 'on one node both servers write to the same files' : 'the second server cannot start';
+  return system.data.lacksFolderLock
+    ? 'on one node both servers write to the same files'
+    : 'the second server cannot start';
 }

@@ -14,7 +14,7 @@ import { Storage } from '../report';
 import { Pool } from '../system';
 import { decidingField } from '../words';
 
-export type Volume = Pick<Pool, 'storage' | 'bound' | 'misplaced'>;
+export type DataVolume = Pick<Pool, 'storage' | 'isBoundToNode' | 'misplaced'>;
 
 const STORAGE_CLASS = 'storage.k8s.io/StorageClass';
 
@@ -32,8 +32,8 @@ const REGIONAL_STORAGE = /\befs\b|nfs|filestore|file\.csi|azure-file|cephfs|regi
 const NON_DATA_PATH = /^\/(sys|proc|dev|etc|run|tmp$|var\/run|var\/log)|backup|\/logs?\/?$/;
 
 /** Returns a volume with the given kind of storage that does not bind its pod to a node. */
-export function unboundVolume(source: KubeObject, path: string, value: Storage, fieldValue?: string): Volume {
-  return { storage: { value, field: decidingField(source, path, fieldValue) }, bound: false };
+export function unboundVolume(source: KubeObject, path: string, value: Storage, fieldValue?: string): DataVolume {
+  return { storage: { value, field: decidingField(source, path, fieldValue) }, isBoundToNode: false };
 }
 
 const defaultClass = memoize((inventory: Inventory) =>
@@ -47,7 +47,7 @@ const volumesByClass = memoize((inventory: Inventory) =>
 );
 
 /** Returns the volume of a claim with this spec. */
-export function readClaimVolume(source: KubeObject, path: string, spec: unknown, inventory: Inventory): Volume {
+export function readClaimVolume(source: KubeObject, path: string, spec: unknown, inventory: Inventory): DataVolume {
   const name = scalarText(at(spec, 'storageClassName'));
   const storageClass = name === undefined ? defaultClass(inventory) : inventory.findByName(STORAGE_CLASS, name, source);
   const volume =
@@ -61,11 +61,11 @@ export function readClaimVolume(source: KubeObject, path: string, spec: unknown,
   if (volume && onNode) {
     return {
       storage: { value: 'node', field: decidingField(volume, `spec.${onNode}`, at(volume, 'spec', onNode, 'path')) },
-      bound: onNode === 'local',
+      isBoundToNode: onNode === 'local',
     };
   }
   if (!volume && LOCAL_PROVISIONER.test(provisioner ?? name ?? '')) {
-    return { storage: { value: 'node', field }, bound: true };
+    return { storage: { value: 'node', field }, isBoundToNode: true };
   }
   const singleReplica = Object.entries(toLabels(storageClass?.parameters)).find(
     ([key, value]) => REPLICA_COUNT_PARAMETER.test(key) && value === '1',
@@ -76,18 +76,18 @@ export function readClaimVolume(source: KubeObject, path: string, spec: unknown,
         value: 'node',
         field: decidingField(storageClass, `parameters.${singleReplica[0]}`, singleReplica[1]),
       },
-      bound: true,
+      isBoundToNode: true,
     };
   }
   const shared =
     [at(spec, 'accessModes')].flat().includes('ReadWriteMany') ||
     at(volume, 'spec', 'nfs') !== undefined ||
     REGIONAL_STORAGE.test([provisioner, ...Object.values(toLabels(storageClass?.parameters))].join(' '));
-  return { storage: { value: shared ? 'region' : 'zone', field }, bound: false };
+  return { storage: { value: shared ? 'region' : 'zone', field }, isBoundToNode: false };
 }
 
 /** Returns the volume of an entry in a pod's `volumes`. */
-export function readPodVolume(source: KubeObject, path: string, volume: Fields, inventory: Inventory): Volume {
+export function readPodVolume(source: KubeObject, path: string, volume: Fields, inventory: Inventory): DataVolume {
   const claim = at(volume, 'persistentVolumeClaim', 'claimName');
   if (claim !== undefined) {
     return readClaimVolume(source, path, inventory.findByName('PersistentVolumeClaim', claim, source)?.spec, inventory);
@@ -103,11 +103,11 @@ export interface Mount {
   readonly path: string;
   /** The folder of the volume that is mounted. Empty for the whole volume. */
   readonly subPath: string;
-  readonly volume: Volume;
+  readonly volume: DataVolume;
   /** The name of a durable volume, which does not depend on its name in the pod: `claim orders`. */
-  readonly identity: string;
+  readonly volumeId: string;
   /** Whether all pods of the workload mount the same folder. */
-  readonly shared: boolean;
+  readonly isSharedByPods: boolean;
 }
 
 /** Returns the mounts to which a container can write. */
@@ -128,13 +128,18 @@ export function writableMounts(source: KubeObject, container: Fields, inventory:
           { storageClassName: legacy, ...asMap(template.spec) },
           inventory,
         );
-        return [{ ...place, volume, identity: `claim template ${scalarText(name)}`, shared: false }];
+        return [{ ...place, volume, volumeId: `claim template ${scalarText(name)}`, isSharedByPods: false }];
       }
       const entry = asMaps(podSpecOf(source).volumes).find((one) => one.name === name);
       if (!entry) return [];
       const volume = readPodVolume(source, `spec.template.spec.volumes[${scalarText(name)}]`, entry, inventory);
       return [
-        { ...place, volume, identity: volumeIdentity(entry), shared: entry.hostPath === undefined && !subPathExpr },
+        {
+          ...place,
+          volume,
+          volumeId: volumeIdentity(entry),
+          isSharedByPods: entry.hostPath === undefined && !subPathExpr,
+        },
       ];
     });
 }

@@ -45,7 +45,10 @@ export function readPodSet(workload: KubeObject, inventory: Inventory): PodSet {
   };
 }
 
-/** A probe that runs a command or sends a request is assumed to pass only for a full member. */
+/**
+ * Returns what it means that a container is Ready. A probe that runs a command or sends a request is assumed to pass
+ * only for a full member.
+ */
 export function readReadiness(workload: KubeObject, container: Fields): SourcedValue<Readiness> {
   const kind = ['exec', 'httpGet', 'grpc', 'tcpSocket'].find(
     (key) => at(container, 'readinessProbe', key) !== undefined,
@@ -71,7 +74,7 @@ export function readRestartBatchSize(
   { source, replicas }: PodSet,
   hasData: boolean,
   readiness: Readiness,
-): Pool['restart'] {
+): Pool['restartBatchSize'] {
   const key = source.kind === 'Deployment' ? 'strategy' : 'updateStrategy';
   const strategy = asMap(at(source, 'spec', key));
   const field = decidingField(source, `spec.${key}`, at(source, 'spec', key));

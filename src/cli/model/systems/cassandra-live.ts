@@ -18,21 +18,21 @@ const MEMBER_DOWN_PAGE = `${PAGE}#cassandramemberdown`;
 export const CASSANDRA_LIVE: LiveDefinition = {
   deepHealth: {
     checks: (ready) =>
-      ready.map((member) => ({ members: [member], script: healthCheckScript('cassandra.sh'), seconds: 95 })),
+      ready.map((member) => ({ candidates: [member], script: healthCheckScript('cassandra.sh'), timeoutSeconds: 95 })),
     faults: (results) => [...results.outputs.flatMap(memberFaults), ...ringFaults(results)],
   },
-  client: ([member]) => execArguments(member, 'cqlsh'),
-  pages: { volume: `${PAGE}#cassandravolumefilling`, job: `${PAGE}#cassandrajobfailed` },
+  clientArguments: ([member]) => execArguments(member, 'cqlsh'),
+  runbooks: { volume: `${PAGE}#cassandravolumefilling`, job: `${PAGE}#cassandrajobfailed` },
 };
 
 function memberFaults(output: CheckOutput): Fault[] {
   const baseFault = { effect: 'impaired', member: output.member.name } as const;
   const volume = findVolumeFault(output);
-  if (volume) return [{ ...baseFault, text: volume, page: CASSANDRA_LIVE.pages.volume }];
+  if (volume) return [{ ...baseFault, text: volume, runbook: CASSANDRA_LIVE.runbooks.volume }];
   const error = findFact(output, 'silent');
   return error === undefined
     ? []
-    : [{ ...baseFault, text: `does not answer nodetool${error && `: ${error}`}`, page: MEMBER_DOWN_PAGE }];
+    : [{ ...baseFault, text: `does not answer nodetool${error && `: ${error}`}`, runbook: MEMBER_DOWN_PAGE }];
 }
 
 /**
@@ -56,7 +56,7 @@ function ringFaults({ outputs, members, inventory }: CheckResults): Fault[] {
   const connected = views.filter(({ others, down }) => down.length < others.length);
   return ready.flatMap((member): Fault[] => {
     const fault = (effect: Fault['effect'], text: string) => [
-      { effect, member: member.name, text, page: MEMBER_DOWN_PAGE },
+      { effect, member: member.name, text, runbook: MEMBER_DOWN_PAGE },
     ];
     const ownView = views.find((view) => view.member === member);
     if (ownView && ownView.others.length > 0 && !connected.includes(ownView)) {

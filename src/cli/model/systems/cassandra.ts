@@ -1,11 +1,11 @@
 import { CASSANDRA_LIVE } from './cassandra-live';
 import { annotationOf, KubeObject } from '../../../core/manifests/kube-object';
 import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/annotations/member-state';
-import { bitnamiFamily, imageFamily, officialFamily } from '../data-definition';
-import { Server, splitBy, SystemDefinition } from '../definition';
-import { replicatedDataPart, ReplicatedDataOptions } from '../parts/replicated-data';
+import { bitnamiFamily, singleFolderFamily, officialFamily } from '../data-definition';
+import { ServerContainer, splitBy, SystemDefinition } from '../definition';
+import { replicatedDataCondition, ReplicatedDataOptions } from '../conditions/replicated-data';
 import { Settings } from '../read/settings';
-import { SourcedValue, decidingFields, UncertainPart, Part, Pool } from '../system';
+import { SourcedValue, decidingFields, UncertainCondition, ServingCondition, Pool } from '../system';
 import { decidingField } from '../words';
 
 /** Cassandra and ScyllaDB. */
@@ -26,29 +26,29 @@ export const CASSANDRA: SystemDefinition = {
     ],
     families: [
       officialFamily(['library/cassandra'], '/var/lib/cassandra'),
-      imageFamily("K8ssandra's image", ['k8ssandra/cass-management-api'], '/var/lib/cassandra'),
-      imageFamily('the image of ScyllaDB', ['scylladb/scylla'], '/var/lib/scylla', 'scylladb'),
+      singleFolderFamily("K8ssandra's image", ['k8ssandra/cass-management-api'], '/var/lib/cassandra'),
+      singleFolderFamily('the image of ScyllaDB', ['scylladb/scylla'], '/var/lib/scylla', 'scylladb'),
       bitnamiFamily(['cassandra'], '/bitnami/cassandra/data'),
       bitnamiFamily(['scylladb'], '/bitnami/scylladb/data', 'scylladb'),
     ],
-    firstStart: /^CASSANDRA_(CLUSTER_NAME|DC|DATACENTER|RACK|NUM_TOKENS|USER|PASSWORD(_FILE)?)$/,
+    firstStartVariables: /^CASSANDRA_(CLUSTER_NAME|DC|DATACENTER|RACK|NUM_TOKENS|USER|PASSWORD(_FILE)?)$/,
   },
   live: CASSANDRA_LIVE,
-  peers: ['seeds'],
+  peerSettings: ['seeds'],
   roleOf: () => 'server',
 
   design(nodes) {
-    const datacenters = splitBy(nodes, ({ settings }) => settings.variable('dc', 'datacenter')?.value ?? '');
-    const parts = datacenters.map((pools) => {
+    const datacenters = splitBy(nodes, ({ settings }) => settings.findVariable('dc', 'datacenter')?.value ?? '');
+    const conditions = datacenters.map((pools) => {
       const [{ source, settings }] = pools;
-      return keyspacesPart(pools, rackLayout(pools, source), source, settings);
+      return keyspacesCondition(pools, rackLayout(pools, source), source, settings);
     });
-    return { parts, ...(nodes[0].image.startsWith('scylla') && SCYLLA) };
+    return { conditions, ...(nodes[0].image.startsWith('scylla') && SCYLLA) };
   },
 };
 
-function rackLayout(pools: readonly Server[], source: KubeObject): ReplicatedDataOptions['racks'] {
-  const poolsAreRacks = new Set(pools.map((pool) => pool.settings.variable('rack')?.value)).size === pools.length;
+function rackLayout(pools: readonly ServerContainer[], source: KubeObject): ReplicatedDataOptions['racks'] {
+  const poolsAreRacks = new Set(pools.map((pool) => pool.settings.findVariable('rack')?.value)).size === pools.length;
   const zonesAreRacks = readFixedAnnotation(source, 'racks')?.value.includes(' ');
   if (zonesAreRacks) return 'zone';
   return poolsAreRacks ? 'pool' : undefined;
@@ -65,21 +65,21 @@ function readFixedAnnotation(source: KubeObject, name: string): SourcedValue<str
 }
 
 /**
- * The nodes of one datacenter. A keyspace has no default for its copies, so they are only known if this library has
- * declared the cluster in `source`. Clients are assumed to use a quorum, unless such a cluster accepts writes to one
- * copy.
+ * Returns the condition for the keyspaces of one datacenter. A keyspace has no default replication factor, so it is
+ * only known if this library has declared the cluster in `source`. Clients are assumed to use a quorum, unless such a
+ * cluster accepts writes to one copy.
  */
-export function keyspacesPart(
+export function keyspacesCondition(
   pools: readonly Pool[],
   racks: ReplicatedDataOptions['racks'],
   source?: KubeObject,
   settings?: Settings,
-): Part | UncertainPart {
-  const tokenRangesPart = (replicationFactor: number, overrides: Partial<ReplicatedDataOptions> = {}) =>
-    replicatedDataPart(pools, {
-      of: 'token range',
+): ServingCondition | UncertainCondition {
+  const tokenRangesCondition = (replicationFactor: number, overrides: Partial<ReplicatedDataOptions> = {}) =>
+    replicatedDataCondition(pools, {
+      unit: 'token range',
       copies: replicationFactor,
-      needs: 'majority',
+      requiredCopies: 'majority',
       acknowledgedBy: 'majority',
       racks,
       change: 'give each keyspace 3 copies',
@@ -93,23 +93,26 @@ export function keyspacesPart(
     ];
     const fields = decidingFields(declared, disallowedLevels);
     if (replicationFactor === 1 || /\bLOCAL_ONE\b/.test(disallowedLevels?.value ?? '')) {
-      return tokenRangesPart(replicationFactor, { fields });
+      return tokenRangesCondition(replicationFactor, { fields });
     }
     return {
-      missing: 'clients choose how many copies acknowledge a write',
+      missingInformation: 'clients choose how many copies acknowledge a write',
       change: 'check that clients write with a quorum, then accept the finding; or declare keepsAcknowledgedWrites',
       cases: [
-        { when: 'with ONE', part: tokenRangesPart(replicationFactor, { needs: 1, acknowledgedBy: 1, fields }) },
-        { when: 'with QUORUM', part: tokenRangesPart(replicationFactor, { fields }) },
+        {
+          when: 'with ONE',
+          condition: tokenRangesCondition(replicationFactor, { requiredCopies: 1, acknowledgedBy: 1, fields }),
+        },
+        { when: 'with QUORUM', condition: tokenRangesCondition(replicationFactor, { fields }) },
       ],
     };
   }
   return {
-    missing: 'clients set the copies of each keyspace',
+    missingInformation: 'clients set the copies of each keyspace',
     change: 'check that each keyspace has 3 copies and that clients use a quorum, then accept the finding',
     cases: [
-      { when: 'with one copy', part: tokenRangesPart(1) },
-      { when: 'with three and QUORUM', part: tokenRangesPart(3) },
+      { when: 'with one copy', condition: tokenRangesCondition(1) },
+      { when: 'with three and QUORUM', condition: tokenRangesCondition(3) },
     ],
   };
 }

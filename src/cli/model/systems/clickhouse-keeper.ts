@@ -1,6 +1,6 @@
-import { bitnamiFamily, imageFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { bitnamiFamily, singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
+import { quorumCondition } from '../conditions/quorum';
 
 export const CLICKHOUSE_KEEPER: SystemDefinition = {
   engine: 'clickhouse-keeper',
@@ -13,10 +13,10 @@ export const CLICKHOUSE_KEEPER: SystemDefinition = {
   data: {
     folders: [{ pattern: /\blog_storage_path(?:>|: *["']?)([^\s"'<]+)/ }],
     families: [
-      imageFamily(OFFICIAL_IMAGE, ['clickhouse/clickhouse-keeper']),
+      singleFolderFamily(OFFICIAL_IMAGE, ['clickhouse/clickhouse-keeper']),
       bitnamiFamily(['clickhouse-keeper'], '/bitnami/clickhouse-keeper'),
     ],
   },
   roleOf: () => 'server',
-  design: (servers) => ({ parts: [quorumPart(servers)] }),
+  design: (servers) => ({ conditions: [quorumCondition(servers)] }),
 };

@@ -1,7 +1,7 @@
 import { bitnamiFamily, officialFamily } from '../data-definition';
 import { ServerPool, splitBy, SystemDefinition } from '../definition';
-import { replicatedDataPart } from '../parts/replicated-data';
-import { UncertainPart, Pool } from '../system';
+import { replicatedDataCondition } from '../conditions/replicated-data';
+import { UncertainCondition, Pool } from '../system';
 import { describeShards } from '../words';
 
 export const CLICKHOUSE: SystemDefinition = {
@@ -28,32 +28,37 @@ export const CLICKHOUSE: SystemDefinition = {
 
   design(servers) {
     const shards = splitBy(servers, shardOf);
-    return { form: describeShards(shards.length), parts: shards.map(tablesPart) };
+    return { form: describeShards(shards.length), conditions: shards.map(tablesCondition) };
   },
 };
 
 function shardOf({ settings, labels, name }: ServerPool): string {
-  return settings.variable('shard.id')?.value ?? labels.shard ?? /shard-?\d+/.exec(name)?.[0] ?? '';
+  return settings.findVariable('shard.id')?.value ?? labels.shard ?? /shard-?\d+/.exec(name)?.[0] ?? '';
 }
 
 /**
- * The servers of one shard. Only replicated table engines have copies, and an insert waits for them only with
- * insert_quorum.
+ * Returns the condition for the tables of one shard. Only replicated table engines have copies, and an insert waits for
+ * them only with insert_quorum.
  */
-export function tablesPart(pools: readonly Pool[]): UncertainPart {
-  const table = { of: 'table', change: 'use replicated tables with insert_quorum' };
+export function tablesCondition(pools: readonly Pool[]): UncertainCondition {
+  const table = { unit: 'table', change: 'use replicated tables with insert_quorum' };
   return {
-    missing: 'clients choose the engine of each table',
+    missingInformation: 'clients choose the engine of each table',
     change: 'check that the tables are replicated and written with insert_quorum, then accept the finding',
     cases: [
-      { when: 'with MergeTree', part: replicatedDataPart(pools, { ...table, copies: 1 }) },
+      { when: 'with MergeTree', condition: replicatedDataCondition(pools, { ...table, copies: 1 }) },
       {
         when: 'with ReplicatedMergeTree',
-        part: replicatedDataPart(pools, { ...table, copies: Infinity, acknowledgedBy: 1 }),
+        condition: replicatedDataCondition(pools, { ...table, copies: Infinity, acknowledgedBy: 1 }),
       },
       {
         when: 'with insert_quorum',
-        part: replicatedDataPart(pools, { ...table, copies: Infinity, needs: 'majority', acknowledgedBy: 'majority' }),
+        condition: replicatedDataCondition(pools, {
+          ...table,
+          copies: Infinity,
+          requiredCopies: 'majority',
+          acknowledgedBy: 'majority',
+        }),
       },
     ],
   };

@@ -1,6 +1,6 @@
-import { imageFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
 import { mergedSettings, SystemDefinition } from '../definition';
-import { replicatedDataPart } from '../parts/replicated-data';
+import { replicatedDataCondition } from '../conditions/replicated-data';
 
 export const COCKROACHDB: SystemDefinition = {
   engine: 'cockroachdb',
@@ -10,21 +10,21 @@ export const COCKROACHDB: SystemDefinition = {
   signs: { name: /cockroach/, ports: [26257], command: /\bcockroach start/ },
   data: {
     folders: [{ pattern: /--store[= ](?:path=)?([^\s"',]+)/ }],
-    families: [imageFamily(OFFICIAL_IMAGE, ['cockroachdb/cockroach'], '/cockroach/cockroach-data')],
-    firstStart: /^COCKROACH_(DATABASE|USER|PASSWORD)$/,
+    families: [singleFolderFamily(OFFICIAL_IMAGE, ['cockroachdb/cockroach'], '/cockroach/cockroach-data')],
+    firstStartVariables: /^COCKROACH_(DATABASE|USER|PASSWORD)$/,
   },
-  peers: ['join'],
+  peerSettings: ['join'],
   roleOf: () => 'server',
 
   /** A range has three replicas by default, spread over the localities. */
   design(nodes) {
-    const racks = mergedSettings(nodes).find(/--locality[= ]\S*zone=/) ? 'zone' : undefined;
+    const racks = mergedSettings(nodes).findMatch(/--locality[= ]\S*zone=/) ? 'zone' : undefined;
     return {
-      parts: [
-        replicatedDataPart(nodes, {
-          of: 'range',
+      conditions: [
+        replicatedDataCondition(nodes, {
+          unit: 'range',
           copies: 3,
-          needs: 'majority',
+          requiredCopies: 'majority',
           acknowledgedBy: 'majority',
           racks,
           change: 'keep three replicas of each range',

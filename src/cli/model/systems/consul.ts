@@ -1,6 +1,6 @@
 import { bitnamiFamily, officialFamily } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
+import { quorumCondition } from '../conditions/quorum';
 
 export const CONSUL: SystemDefinition = {
   engine: 'consul',
@@ -16,6 +16,6 @@ export const CONSUL: SystemDefinition = {
     ],
   },
   roleOf: ({ names, settings }) =>
-    /\bservers?\b/.test(names) || settings.find(/bootstrap[-_]expect|\s-server\b/i) ? 'server' : undefined,
-  design: (servers) => ({ parts: [quorumPart(servers)] }),
+    /\bservers?\b/.test(names) || settings.findMatch(/bootstrap[-_]expect|\s-server\b/i) ? 'server' : undefined,
+  design: (servers) => ({ conditions: [quorumCondition(servers)] }),
 };

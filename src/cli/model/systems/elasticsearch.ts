@@ -1,8 +1,8 @@
-import { bitnamiFamily, imageFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { bitnamiFamily, singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
 import { mergedSettings, splitBy, SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { replicatedDataPart } from '../parts/replicated-data';
-import { statelessPart } from '../parts/stateless';
+import { quorumCondition } from '../conditions/quorum';
+import { replicatedDataCondition } from '../conditions/replicated-data';
+import { statelessCondition } from '../conditions/stateless';
 import { Settings } from '../read/settings';
 import { SystemDesign, Pool } from '../system';
 
@@ -29,19 +29,19 @@ export const ELASTICSEARCH: SystemDefinition = {
       },
     ],
     families: [
-      imageFamily(
+      singleFolderFamily(
         OFFICIAL_IMAGE,
         ['library/elasticsearch', 'elasticsearch/elasticsearch', 'elasticsearch/elasticsearch-oss'],
         '/usr/share/elasticsearch/data',
       ),
-      imageFamily(OFFICIAL_IMAGE, ['opensearchproject/opensearch'], '/usr/share/opensearch/data', 'opensearch'),
+      singleFolderFamily(OFFICIAL_IMAGE, ['opensearchproject/opensearch'], '/usr/share/opensearch/data', 'opensearch'),
       bitnamiFamily(['elasticsearch'], '/bitnami/elasticsearch/data'),
       bitnamiFamily(['opensearch'], '/bitnami/opensearch/data', 'opensearch'),
     ],
-    firstStart: /^OPENSEARCH_INITIAL_ADMIN_PASSWORD$/,
+    firstStartVariables: /^OPENSEARCH_INITIAL_ADMIN_PASSWORD$/,
   },
-  peers: ['discovery.seed.hosts', 'cluster.hosts', 'discovery.zen.ping.unicast.hosts'],
-  stateless: ['coordinating node', 'other node'],
+  peerSettings: ['discovery.seed.hosts', 'cluster.hosts', 'discovery.zen.ping.unicast.hosts'],
+  statelessRoles: ['coordinating node', 'other node'],
   roleOf: ({ settings }) => nodeRole(readNodeRoles(settings)),
 
   design(nodes) {
@@ -58,10 +58,12 @@ export const ELASTICSEARCH: SystemDefinition = {
 
 export const OPENSEARCH = { engine: 'opensearch', title: 'OpenSearch' };
 
-/** A node without the setting has all roles. */
+/** Returns the roles in a node's settings. A node without the setting has all roles. */
 export function readNodeRoles(settings: Settings): string[] {
   const listed =
-    settings.variable('is.dedicated.node')?.value === 'no' ? undefined : settings.get('node.roles', 'node.type')?.value;
+    settings.findVariable('is.dedicated.node')?.value === 'no'
+      ? undefined
+      : settings.get('node.roles', 'node.type')?.value;
   if (listed !== undefined && listed !== '-') {
     return listed.match(/\w+/g)?.filter((role) => role !== 'coordinating') ?? [];
   }
@@ -77,7 +79,10 @@ export function nodeRole(roles: readonly string[]): string {
   return roles.length === 0 ? 'coordinating node' : 'other node';
 }
 
-/** An index has one replica by default, in the same data tier, and accepts writes while one copy is left. */
+/**
+ * Returns the conditions for the data tiers, the masters and the coordinating nodes. An index has one replica by
+ * default, in the same data tier, and accepts writes while one copy is left.
+ */
 export function searchClusterDesign(
   nodes: readonly { pool: Pool; roles: readonly string[] }[],
   isZoneAware: boolean,
@@ -96,17 +101,17 @@ export function searchClusterDesign(
     poolsWhere((roles) => roles.length === 0),
   ];
   return {
-    parts: [
+    conditions: [
       ...distinctTiers.map((pools) =>
-        replicatedDataPart(pools, {
-          of: 'shard',
+        replicatedDataCondition(pools, {
+          unit: 'shard',
           copies: 2,
           racks: isZoneAware ? 'zone' : undefined,
           change: 'keep one replica of each index',
         }),
       ),
-      ...(masters.length > 0 ? [quorumPart(masters)] : []),
-      ...(coordinators.length > 0 ? [statelessPart(coordinators)] : []),
+      ...(masters.length > 0 ? [quorumCondition(masters)] : []),
+      ...(coordinators.length > 0 ? [statelessCondition(coordinators)] : []),
     ],
   };
 }

@@ -1,7 +1,7 @@
-import { bitnamiFamily, imageFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
+import { bitnamiFamily, singleFolderFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { startDeadlockParts } from '../parts/start-order';
+import { quorumCondition } from '../conditions/quorum';
+import { startDeadlockConditions } from '../conditions/start-order';
 
 /** Probes that make a linearizable read. */
 const QUORUM_PROBE = /endpoint health|^\/(health|readyz)$/;
@@ -24,12 +24,12 @@ export const ETCD: SystemDefinition = {
     ],
     // the default is <name>.etcd in the working directory
     families: [
-      imageFamily(OFFICIAL_IMAGE, ['coreos/etcd', 'etcd-development/etcd'], '/default.etcd'),
+      singleFolderFamily(OFFICIAL_IMAGE, ['coreos/etcd', 'etcd-development/etcd'], '/default.etcd'),
       bitnamiFamily(['etcd'], '/bitnami/etcd/data'),
     ],
-    firstStart: /^ETCD_(INITIAL_CLUSTER_TOKEN|ROOT_PASSWORD)$/,
+    firstStartVariables: /^ETCD_(INITIAL_CLUSTER_TOKEN|ROOT_PASSWORD)$/,
   },
-  peers: ['initial.cluster'],
+  peerSettings: ['initial.cluster'],
   roleOf: ({ command }) => (/\b(grpc-proxy|gateway) start\b/.test(command) ? undefined : 'member'),
-  design: (servers) => ({ parts: [quorumPart(servers), ...startDeadlockParts(servers, QUORUM_PROBE)] }),
+  design: (servers) => ({ conditions: [quorumCondition(servers), ...startDeadlockConditions(servers, QUORUM_PROBE)] }),
 };

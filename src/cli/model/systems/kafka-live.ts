@@ -20,19 +20,19 @@ export const KAFKA_LIVE: LiveDefinition = {
     checks: (ready) =>
       Object.entries({ quorum: 'controller', partitions: 'broker' })
         .map(([subject, role]) => ({
-          members: membersWithRole(role, ready).slice(0, MAX_MEMBERS_TRIED),
+          candidates: membersWithRole(role, ready).slice(0, MAX_MEMBERS_TRIED),
           script: healthCheckScript('kafka.sh'),
           args: [subject],
-          seconds: 110,
+          timeoutSeconds: 110,
         }))
-        .filter(({ members }) => members.length > 0),
+        .filter(({ candidates }) => candidates.length > 0),
     faults: (results) => [...partitionFaults(results), ...quorumFaults(results)],
   },
-  client: (ready) => execArguments(membersWithRole('broker', ready)[0] ?? ready[0], 'bash', '-c', LIST_TOPICS),
-  pages: { volume: `${PAGE}#kafkavolumefull`, job: `${PAGE}#kafkajobfailed` },
+  clientArguments: (ready) => execArguments(membersWithRole('broker', ready)[0] ?? ready[0], 'bash', '-c', LIST_TOPICS),
+  runbooks: { volume: `${PAGE}#kafkavolumefull`, job: `${PAGE}#kafkajobfailed` },
 };
 
-/** A member may have both roles. */
+/** Returns the brokers or the controllers. A member may have both roles. */
 function membersWithRole(role: string, members: readonly RunningPod[]): RunningPod[] {
   return members.filter(({ pool }) => pool.role.includes(role));
 }
@@ -70,7 +70,7 @@ function partitionFaults(results: CheckResults): Fault[] {
   const isolated = findIsolatedLeader(underMinIsr, ready);
   if (isolated) {
     const text = `is the only in-sync replica of ${names}, although the others are Ready; they refuse writes`;
-    return [{ effect: 'blocked', member: isolated.name, text, page: `${PAGE}#kafkabrokerisolated` }];
+    return [{ effect: 'blocked', member: isolated.name, text, runbook: `${PAGE}#kafkabrokerisolated` }];
   }
   const lagging = groupByKeys(readPartitions(results, 'under-replicated'), (partition) => partition.lagging);
   const faults = ready.flatMap((broker): Fault[] => {
@@ -78,14 +78,17 @@ function partitionFaults(results: CheckResults): Fault[] {
     const text = `is missing from the in-sync replicas (ISR) of ${formatCount(partitions, 'partition')}`;
     return partitions === 0
       ? []
-      : [{ effect: 'impaired', member: broker.name, text, page: `${PAGE}#kafkaunderreplicated` }];
+      : [{ effect: 'impaired', member: broker.name, text, runbook: `${PAGE}#kafkaunderreplicated` }];
   });
   if (underMinIsr.length === 0) return faults;
   const text = `too few replicas are in sync for writes to ${names}`;
-  return [{ effect: 'blocked', text, page: `${PAGE}#kafkaunderminisr` }, ...faults];
+  return [{ effect: 'blocked', text, runbook: `${PAGE}#kafkaunderminisr` }, ...faults];
 }
 
-/** A leader that the other brokers don't reach removes them from its ISRs, so that they seem to be at fault. */
+/**
+ * Returns the broker that is the only in-sync replica of all these partitions although the others are Ready. A leader
+ * that the other brokers don't reach removes them from its ISRs, so that they seem to be at fault.
+ */
 function findIsolatedLeader(underMinIsr: readonly Partition[], ready: readonly RunningPod[]): RunningPod | undefined {
   const byId = new Map(ready.map((broker) => [nodeIdOf(broker), broker]));
   const remaining = new Set(underMinIsr.flatMap(({ inSync }) => inSync));
@@ -107,6 +110,6 @@ function quorumFaults(results: CheckResults): Fault[] {
       effect: 'impaired',
       member: name,
       text: 'does not follow the active controller',
-      page: `${PAGE}#kafkametadatalag`,
+      runbook: `${PAGE}#kafkametadatalag`,
     }));
 }

@@ -3,9 +3,9 @@ import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { at, asMaps } from '../../../core/manifests/value';
 import { bitnamiFamily, OFFICIAL_IMAGE, officialFamily, settingPattern } from '../data-definition';
-import { Server, mergedSettings, SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { replicatedDataPart } from '../parts/replicated-data';
+import { ServerContainer, mergedSettings, SystemDefinition } from '../definition';
+import { quorumCondition } from '../conditions/quorum';
+import { replicatedDataCondition } from '../conditions/replicated-data';
 import { Inventory } from '../read/inventory';
 import { sharesNamespace, scalarText } from '../read/selectors';
 import { explainMissingConfig, containerCommandLine, Settings } from '../read/settings';
@@ -14,8 +14,8 @@ import {
   SystemDesign,
   SourcedValue,
   decidingFields,
-  UncertainPart,
-  Part,
+  UncertainCondition,
+  ServingCondition,
   Pool,
   totalReplicas,
   poolsWithRole,
@@ -65,10 +65,10 @@ export const KAFKA: SystemDefinition = {
       },
       bitnamiFamily(['kafka'], '/bitnami/kafka/data'),
     ],
-    firstStart: /^KAFKA_(CFG_)?(NODE|BROKER)_ID$/,
+    firstStartVariables: /^KAFKA_(CFG_)?(NODE|BROKER)_ID$/,
   },
   live: KAFKA_LIVE,
-  peers: ['controller.quorum.voters', 'controller.quorum.bootstrap.servers'],
+  peerSettings: ['controller.quorum.voters', 'controller.quorum.bootstrap.servers'],
 
   roleOf(server) {
     if (
@@ -86,13 +86,13 @@ export const KAFKA: SystemDefinition = {
     // without other brokers, controllers whose roles were not found are brokers, too
     const brokers = poolsWithRole(servers, 'broker', COMBINED_ROLE);
     const settings = mergedSettings([...poolsWithRole(servers, 'controller'), ...brokers]);
-    const racks = settings.find(/broker[._]rack/i) !== undefined;
+    const racksAreZones = settings.findMatch(/broker[._]rack/i) !== undefined;
     return kafkaDesign(
       brokers.length > 0 ? brokers : servers,
       poolsWithRole(servers, 'controller', COMBINED_ROLE),
       settings,
       {
-        racks,
+        racksAreZones,
         topics: topicsOfJobs(servers[0], inventory),
       },
     );
@@ -108,9 +108,9 @@ export function kafkaRole({ broker, controller }: Record<'broker' | 'controller'
  * Returns a text that contains the server's `process.roles`. If brokers and controllers share a ConfigMap, their names
  * decide.
  */
-function readProcessRoles({ settings, names }: Server): string {
+function readProcessRoles({ settings, names }: ServerContainer): string {
   const valuesInFiles = new Set(settings.valuesInTexts('process.roles').map(({ value }) => value));
-  const configured = settings.variable('process.roles')?.value;
+  const configured = settings.findVariable('process.roles')?.value;
   if (configured !== undefined) return configured;
   if (valuesInFiles.size === 1) return [...valuesInFiles][0];
   return /\bbrokers?\b/.test(names) ? 'broker' : names;
@@ -119,7 +119,7 @@ function readProcessRoles({ settings, names }: Server): string {
 /** A topic that a manifest declares. */
 export interface Topic {
   readonly replicas?: SourcedValue<number>;
-  readonly inSync?: SourcedValue<number>;
+  readonly minInSync?: SourcedValue<number>;
 }
 
 const INSTANCE = 'app.kubernetes.io/instance';
@@ -156,7 +156,7 @@ function topicsOfJobs({ source, labels }: Pool, inventory: Inventory): Topic[] {
       return [
         ...[...table.matchAll(/^(\S+) \d+ (\d+)(.*)$/gm)].map(([, name, replicas, config]) => ({
           replicas: sourcedNumber(`copies of topic ${name}`, replicas),
-          inSync: sourcedNumber(
+          minInSync: sourcedNumber(
             `min.insync.replicas of topic ${name}`,
             /min\.insync\.replicas=(\d+)/.exec(config)?.[1],
           ),
@@ -171,15 +171,15 @@ function topicsOfJobs({ source, labels }: Pool, inventory: Inventory): Topic[] {
 
 interface KafkaOptions {
   /** Whether the rack of a broker is its zone. */
-  readonly racks: boolean;
+  readonly racksAreZones: boolean;
   readonly topics?: readonly Topic[];
   /** The reason why a replication factor that is not in the settings may differ from Kafka's default. */
-  readonly unset?: Pick<UncertainPart, 'missing' | 'change'>;
+  readonly unknownFactor?: Pick<UncertainCondition, 'missingInformation' | 'change'>;
 }
 
 /**
- * Producers use acks=all, their default. Topics that clients create have default.replication.factor copies, by
- * default 1.
+ * Returns the conditions for the topics, the consumer offsets and the controller quorum. Producers are assumed to use
+ * acks=all, their default. Topics that clients create have default.replication.factor copies, by default 1.
  */
 export function kafkaDesign(
   brokers: readonly Pool[],
@@ -187,45 +187,56 @@ export function kafkaDesign(
   settings: Settings,
   options: KafkaOptions,
 ): SystemDesign {
-  const { racks, topics = [], unset = explainMissingConfig('the replication factor', settings) } = options;
+  const {
+    racksAreZones,
+    topics = [],
+    unknownFactor = explainMissingConfig('the replication factor', settings),
+  } = options;
   const [factor, inSync, offsets] = [
     'default.replication.factor',
     'min.insync.replicas',
     'offsets.topic.replication.factor',
-  ].map((name) => settings.number(name));
-  const partitionsPart = (unit: string, replicas: number, needs: number, change: string, fields: Part['fields'] = []) =>
-    replicatedDataPart(brokers, {
-      of: unit,
+  ].map((name) => settings.findNumber(name));
+  const conditionitionsCondition = (
+    unit: string,
+    replicas: number,
+    requiredCopies: number,
+    change: string,
+    fields: ServingCondition['fields'] = [],
+  ) =>
+    replicatedDataCondition(brokers, {
+      unit,
       copies: replicas,
-      needs,
-      racks: racks ? 'zone' : undefined,
+      requiredCopies,
+      racks: racksAreZones ? 'zone' : undefined,
       change,
       fields,
     });
   const change = 'set default.replication.factor=3 and min.insync.replicas=2';
   const cases = [
-    { when: 'with one copy', part: partitionsPart('partition', 1, 1, change) },
-    { when: 'with three', part: partitionsPart('partition', 3, inSync?.value ?? 2, change) },
+    { when: 'with one copy', condition: conditionitionsCondition('partition', 1, 1, change) },
+    { when: 'with three', condition: conditionitionsCondition('partition', 3, inSync?.value ?? 2, change) },
   ];
   const fields = [...settingField(brokers, 'default.replication.factor', factor), ...decidingFields(inSync)];
   const onlyDeclared = topics.length > 0 && settings.get('auto.create.topics.enable')?.value === 'false';
-  const autoCreatedPart =
-    !factor && unset && totalReplicas(brokers) > 1
-      ? { ...unset, cases }
-      : partitionsPart('partition', factor?.value ?? 1, inSync?.value ?? 1, change, fields);
-  const distinctTopics = new Map(topics.map((topic) => [`${topic.replicas?.value} ${topic.inSync?.value}`, topic]));
-  const declaredParts = [...distinctTopics.values()].map(({ replicas = factor, inSync: topicInSync = inSync }): Part =>
-    partitionsPart(
-      'partition',
-      replicas?.value ?? 1,
-      topicInSync?.value ?? 1,
-      'give the topic 3 replicas and min.insync.replicas=2',
-      decidingFields(replicas, topicInSync),
-    ),
+  const autoCreatedCondition =
+    !factor && unknownFactor && totalReplicas(brokers) > 1
+      ? { ...unknownFactor, cases }
+      : conditionitionsCondition('partition', factor?.value ?? 1, inSync?.value ?? 1, change, fields);
+  const distinctTopics = new Map(topics.map((topic) => [`${topic.replicas?.value} ${topic.minInSync?.value}`, topic]));
+  const declaredConditions = [...distinctTopics.values()].map(
+    ({ replicas = factor, minInSync: topicInSync = inSync }): ServingCondition =>
+      conditionitionsCondition(
+        'partition',
+        replicas?.value ?? 1,
+        topicInSync?.value ?? 1,
+        'give the topic 3 replicas and min.insync.replicas=2',
+        decidingFields(replicas, topicInSync),
+      ),
   );
-  const offsetsPart =
+  const offsetsCondition =
     offsets &&
-    partitionsPart(
+    conditionitionsCondition(
       'partition of the consumer offsets',
       offsets.value,
       inSync?.value ?? 1,
@@ -233,11 +244,11 @@ export function kafkaDesign(
       [offsets.field],
     );
   return {
-    parts: [
-      ...(onlyDeclared ? [] : [autoCreatedPart]),
-      ...declaredParts,
-      ...(offsetsPart ? [{ ...offsetsPart, copies: undefined }] : []),
-      ...(controllers.length > 0 ? [quorumPart(controllers)] : []),
+    conditions: [
+      ...(onlyDeclared ? [] : [autoCreatedCondition]),
+      ...declaredConditions,
+      ...(offsetsCondition ? [{ ...offsetsCondition, copies: undefined }] : []),
+      ...(controllers.length > 0 ? [quorumCondition(controllers)] : []),
     ],
   };
 }

@@ -1,8 +1,8 @@
 import { bitnamiFamily, OFFICIAL_IMAGE } from '../data-definition';
 import { ServerPool, SystemDefinition } from '../definition';
-import { replicatedDataPart } from '../parts/replicated-data';
+import { replicatedDataCondition } from '../conditions/replicated-data';
 import { claimTemplatesOf } from '../read/workload';
-import { decidingFields, Part } from '../system';
+import { decidingFields, ServingCondition } from '../system';
 
 export const MINIO: SystemDefinition = {
   engine: 'minio',
@@ -21,29 +21,29 @@ export const MINIO: SystemDefinition = {
     ],
   },
   roleOf: ({ command }) => (/\bgateway\b/.test(command) ? undefined : 'server'),
-  design: (servers) => ({ parts: servers.map(erasureSetPart) }),
+  design: (servers) => ({ conditions: servers.map(erasureSetCondition) }),
 };
 
 const MAX_DRIVES_PER_SET = 16;
 
 /**
- * An erasure set has up to 16 drives, evenly from the servers. Data is lost with more drives than its parity.
- * Writes need the drives for data, and one more if half of the set is parity.
+ * Returns the condition for the erasure sets of a pool. A set has up to 16 drives, evenly from the servers. Data is
+ * lost with more drives than its parity. Writes need the drives for data, and one more if half of the set is parity.
  */
-function erasureSetPart(pool: ServerPool): Part {
+function erasureSetCondition(pool: ServerPool): ServingCondition {
   const { replicas, settings, source } = pool;
   const drives = replicas * Math.max(1, claimTemplatesOf(source).length);
   const sizes = Array.from({ length: MAX_DRIVES_PER_SET }, (_, i) => MAX_DRIVES_PER_SET - i);
   const size = sizes.find((n) => drives % n === 0 && (n % replicas === 0 || replicas % n === 0)) ?? 1;
-  const storageClass = settings.variable('storage.class.standard');
+  const storageClass = settings.findVariable('storage.class.standard');
   const parity = Number(/^EC:(\d+)$/.exec(storageClass?.value ?? '')?.[1] ?? Math.min(4, Math.floor(size / 2)));
   const servers = Math.min(replicas, size);
   const serversFor = (spare: number) => Math.floor(spare / (size / servers));
-  const needs = servers - serversFor(parity * 2 === size ? parity - 1 : parity);
-  return replicatedDataPart([pool], {
-    of: 'erasure set',
+  const requiredCopies = servers - serversFor(parity * 2 === size ? parity - 1 : parity);
+  return replicatedDataCondition([pool], {
+    unit: 'erasure set',
     copies: servers,
-    needs,
+    requiredCopies,
     acknowledgedBy: serversFor(parity) + 1,
     change: 'use at least 4 servers, so that objects have parity',
     fields: decidingFields(storageClass),

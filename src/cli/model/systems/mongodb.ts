@@ -1,11 +1,11 @@
 import { majorityOf } from '../../../core/guarantees/arithmetic';
 import { majorOf } from '../../../core/props/version';
-import { bitnamiFamily, imageFamily, officialFamily, settingPattern } from '../data-definition';
+import { bitnamiFamily, singleFolderFamily, officialFamily, settingPattern } from '../data-definition';
 import { ServerPool, splitBy, SystemDefinition } from '../definition';
-import { failoverPart, fixedPrimaryPart } from '../parts/primary';
-import { quorumPart } from '../parts/quorum';
-import { statelessPart } from '../parts/stateless';
-import { UncertainPart, Part, Pool, totalReplicas, poolsWithRole } from '../system';
+import { failoverCondition, fixedPrimaryCondition } from '../conditions/primary';
+import { quorumCondition } from '../conditions/quorum';
+import { statelessCondition } from '../conditions/stateless';
+import { UncertainCondition, ServingCondition, Pool, totalReplicas, poolsWithRole } from '../system';
 
 export const MONGODB: SystemDefinition = {
   engine: 'mongodb',
@@ -17,29 +17,29 @@ export const MONGODB: SystemDefinition = {
     folders: [{ variables: ['MONGODB_DATA_DIR'], pattern: settingPattern('db[pP]ath') }],
     families: [
       officialFamily(['library/mongo'], '/data/db'),
-      imageFamily(
+      singleFolderFamily(
         "MongoDB's image",
         ['mongodb/mongodb-community-server', 'mongodb/mongodb-enterprise-server'],
         '/data/db',
       ),
-      imageFamily("Percona's image", ['percona/percona-server-mongodb'], '/data/db'),
+      singleFolderFamily("Percona's image", ['percona/percona-server-mongodb'], '/data/db'),
       bitnamiFamily(['mongodb', 'mongodb-sharded'], '/bitnami/mongodb/data/db'),
     ],
-    firstStart:
+    firstStartVariables:
       /^(MONGO_INITDB_(ROOT_USERNAME|ROOT_PASSWORD|DATABASE)|MONGODB_(ROOT_USER|ROOT_PASSWORD|USERNAME|PASSWORD|DATABASE))(_FILE)?$/,
   },
-  peers: ['initial.primary.host', 'cfg.primary.host', 'mongos.host', 'configdb'],
-  stateless: ['arbiter', 'router'],
+  peerSettings: ['initial.primary.host', 'cfg.primary.host', 'mongos.host', 'configdb'],
+  statelessRoles: ['arbiter', 'router'],
 
   roleOf({ names, command, settings }) {
     if (
-      settings.variable('sharding.mode')?.value === 'mongos' ||
+      settings.findVariable('sharding.mode')?.value === 'mongos' ||
       /(^|[\s/])mongos(\s|$)/.test(command) ||
       /\bmongos\b/.test(names)
     ) {
       return 'router';
     }
-    return settings.variable('replica.set.mode')?.value === 'arbiter' || /\barb(iter)?\b/.test(names)
+    return settings.findVariable('replica.set.mode')?.value === 'arbiter' || /\barb(iter)?\b/.test(names)
       ? 'arbiter'
       : 'member';
   },
@@ -50,19 +50,19 @@ export const MONGODB: SystemDefinition = {
       poolsWithRole(servers, 'member', 'arbiter'),
       (pool) => findReplicaSetName(pool) ?? `workload ${pool.name}`,
     ).filter((pools) => poolsWithRole(pools, 'member').length > 0);
-    const parts = sets.map((pools) =>
+    const conditions = sets.map((pools) =>
       findReplicaSetName(pools[0]) === undefined && totalReplicas(pools) > 1
-        ? possibleReplicaSetPart(pools)
-        : replicaSetPart(pools, versionOf(pools)),
+        ? possibleReplicaSetCondition(pools)
+        : replicaSetCondition(pools, versionOf(pools)),
     );
-    return { parts: [...parts, ...(routers.length > 0 ? [statelessPart(routers)] : [])] };
+    return { conditions: [...conditions, ...(routers.length > 0 ? [statelessCondition(routers)] : [])] };
   },
 };
 
 function findReplicaSetName({ settings, sidecars }: ServerPool): string | undefined {
   return (
     settings.get('replica.set.name', 'replSet', 'replSetName')?.value ??
-    (settings.find(/--replSet\b/) || /mongo.*sidecar/.test(sidecars) ? '' : undefined)
+    (settings.findMatch(/--replSet\b/) || /mongo.*sidecar/.test(sidecars) ? '' : undefined)
   );
 }
 
@@ -71,17 +71,17 @@ function versionOf([{ image, version }]: readonly ServerPool[]): string | undefi
   return MONGODB.images.test(image) ? version : undefined;
 }
 
-function standalonePart(pools: readonly Pool[]): Part {
-  return fixedPrimaryPart(pools, { change: 'run a replica set of three members' });
+function standaloneCondition(pools: readonly Pool[]): ServingCondition {
+  return fixedPrimaryCondition(pools, { change: 'run a replica set of three members' });
 }
 
-function possibleReplicaSetPart(pools: readonly ServerPool[]): UncertainPart {
+function possibleReplicaSetCondition(pools: readonly ServerPool[]): UncertainCondition {
   return {
-    missing: 'no setting in the input names a replica set',
+    missingInformation: 'no setting in the input names a replica set',
     change: 'add the configuration to the input, or start the members with --replSet',
     cases: [
-      { when: 'as separate servers', part: standalonePart(pools) },
-      { when: 'as a replica set', part: replicaSetPart(pools, versionOf(pools)) },
+      { when: 'as separate servers', condition: standaloneCondition(pools) },
+      { when: 'as a replica set', condition: replicaSetCondition(pools, versionOf(pools)) },
     ],
   };
 }
@@ -90,14 +90,19 @@ function possibleReplicaSetPart(pools: readonly ServerPool[]): UncertainPart {
 const FIRST_MAJORITY_VERSION = 5;
 
 /**
- * The default write concern is a majority. It is 1 in old versions, and if there is an arbiter and the members with
- * data are no more than a majority. `concern` is the default that an operator sets instead.
+ * Returns the condition for a replica set, which depends on its default write concern. That is a majority, but 1 in old
+ * versions, and if there is an arbiter and the members with data are no more than a majority. `concern` is the default
+ * that an operator sets instead.
  */
-export function replicaSetPart(pools: readonly Pool[], version: string | undefined, concern?: string): Part {
+export function replicaSetCondition(
+  pools: readonly Pool[],
+  version: string | undefined,
+  concern?: string,
+): ServingCondition {
   const members = pools.filter(({ role }) => role !== 'arbiter');
-  if (totalReplicas(members) === 1) return standalonePart(members);
+  if (totalReplicas(members) === 1) return standaloneCondition(members);
   const [majority, hasArbiter] = [majorityOf(totalReplicas(pools)), members.length < pools.length];
-  const withoutMajority = (change: string) => failoverPart(members, { voters: { pools }, change });
+  const withoutMajority = (change: string) => failoverCondition(members, { voters: { pools }, change });
   if (concern !== undefined) {
     if (Number(concern) < majority) return withoutMajority('set the default write concern to majority');
   } else if (majorOf(version ?? '') < FIRST_MAJORITY_VERSION) {
@@ -107,11 +112,11 @@ export function replicaSetPart(pools: readonly Pool[], version: string | undefin
   } else if (hasArbiter && totalReplicas(members) <= majority) {
     return withoutMajority(`${REPLACE_ARBITER_ADVICE}, so that the default write concern is a majority`);
   }
-  if (!hasArbiter) return quorumPart(pools);
-  return failoverPart(members, {
+  if (!hasArbiter) return quorumCondition(pools);
+  return failoverCondition(members, {
     voters: { pools },
-    synchronous: majority - 1,
-    required: majority - 1,
+    synchronousReplicas: majority - 1,
+    requiredReplicas: majority - 1,
     change: REPLACE_ARBITER_ADVICE,
   });
 }

@@ -1,8 +1,8 @@
-import { bitnamiFamily, imageFamily, officialFamily, settingPattern } from '../data-definition';
-import { isNamedReplica, groupByPrimary, Server, mergedSettings, SystemDefinition } from '../definition';
-import { fixedPrimaryPart } from '../parts/primary';
-import { quorumPart } from '../parts/quorum';
-import { decidingFields, Part, Pool } from '../system';
+import { bitnamiFamily, singleFolderFamily, officialFamily, settingPattern } from '../data-definition';
+import { isNamedReplica, groupByPrimary, ServerContainer, mergedSettings, SystemDefinition } from '../definition';
+import { fixedPrimaryCondition } from '../conditions/primary';
+import { quorumCondition } from '../conditions/quorum';
+import { decidingFields, ServingCondition, Pool } from '../system';
 
 /** MySQL and MariaDB, also with Galera or Group Replication. */
 export const MYSQL: SystemDefinition = {
@@ -27,8 +27,8 @@ export const MYSQL: SystemDefinition = {
     families: [
       officialFamily(['library/mysql'], '/var/lib/mysql'),
       officialFamily(['library/mariadb'], '/var/lib/mysql', 'mariadb'),
-      imageFamily("Oracle's image", ['mysql/mysql-server', 'mysql/community-server'], '/var/lib/mysql'),
-      imageFamily(
+      singleFolderFamily("Oracle's image", ['mysql/mysql-server', 'mysql/community-server'], '/var/lib/mysql'),
+      singleFolderFamily(
         "Percona's image",
         ['library/percona', 'percona/percona-server', 'percona/percona-xtradb-cluster'],
         '/var/lib/mysql',
@@ -36,14 +36,14 @@ export const MYSQL: SystemDefinition = {
       bitnamiFamily(['mysql'], '/bitnami/mysql/data'),
       bitnamiFamily(['mariadb', 'mariadb-galera'], '/bitnami/mariadb/data', 'mariadb'),
     ],
-    firstStart: /^(MYSQL|MARIADB)_(ROOT_PASSWORD|ROOT_HOST|PASSWORD|USER|DATABASE)(_FILE)?$/,
+    firstStartVariables: /^(MYSQL|MARIADB)_(ROOT_PASSWORD|ROOT_HOST|PASSWORD|USER|DATABASE)(_FILE)?$/,
   },
-  proxies: /^(proxysql\d?|maxscale|mysql-router|community-router|haproxy)$/,
-  peers: ['master.host'],
+  proxyImages: /^(proxysql\d?|maxscale|mysql-router|community-router|haproxy)$/,
+  peerSettings: ['master.host'],
 
   roleOf(server) {
     if (findClusterType(server)) return 'member';
-    const mode = server.settings.variable('replication.mode')?.value;
+    const mode = server.settings.findVariable('replication.mode')?.value;
     if (mode) return /master|primary/.test(mode) ? 'primary' : 'replica';
     return isNamedReplica(server) ? 'replica' : 'instance';
   },
@@ -54,23 +54,27 @@ export const MYSQL: SystemDefinition = {
     if (!cluster) {
       return {
         ...names,
-        parts: groupByPrimary(servers).map((pools) =>
-          sourceReplicaPart(pools, decidingFields(pools[0].settings.variable('replication.mode'))),
+        conditions: groupByPrimary(servers).map((pools) =>
+          sourceReplicaCondition(pools, decidingFields(pools[0].settings.findVariable('replication.mode'))),
         ),
       };
     }
-    const forced = mergedSettings(servers).enabled('force.safetobootstrap');
+    const forced = mergedSettings(servers).findEnabled('force.safetobootstrap');
     const step = forced
       ? 'the first member is forced to bootstrap, so a person must check that it has the last writes'
       : 'a person must then choose the member that starts the cluster again';
-    const recovery = { step, change: 'use an operator that recovers the cluster' };
+    const manualRecovery = { step, change: 'use an operator that recovers the cluster' };
     if (cluster === 'group') {
-      return { ...names, form: 'with Group Replication', parts: [quorumPart(servers, { shrinks: true, recovery })] };
+      return {
+        ...names,
+        form: 'with Group Replication',
+        conditions: [quorumCondition(servers, { shrinksOnShutdown: true, manualRecovery })],
+      };
     }
     return {
       engine: `${names.engine}-galera`,
       title: `${names.title} Galera`,
-      parts: [quorumPart(servers, { ...GALERA_QUORUM, recovery })],
+      conditions: [quorumCondition(servers, { ...GALERA_QUORUM, manualRecovery })],
     };
   },
 };
@@ -78,23 +82,26 @@ export const MYSQL: SystemDefinition = {
 export const MARIADB = { engine: 'mariadb', title: 'MariaDB' };
 
 /** Galera sends each write to all members before it commits. A member that shuts down leaves the cluster. */
-export const GALERA_QUORUM = { writesToAll: true, shrinks: true };
+export const GALERA_QUORUM = { writesToAll: true, shrinksOnShutdown: true };
 
-export function sourceReplicaPart(pools: readonly Pool[], fields: Part['fields'] = []): Part {
-  return fixedPrimaryPart(pools, { fields, change: 'run three members with Galera or Group Replication' });
+export function sourceReplicaCondition(
+  pools: readonly Pool[],
+  fields: ServingCondition['fields'] = [],
+): ServingCondition {
+  return fixedPrimaryCondition(pools, { fields, change: 'run three members with Galera or Group Replication' });
 }
 
 const [GALERA_PORT, GROUP_PORT] = [4567, 33061];
 
-function findClusterType({ image, ports, settings }: Server): 'galera' | 'group' | undefined {
+function findClusterType({ image, ports, settings }: ServerContainer): 'galera' | 'group' | undefined {
   if (
     /galera|xtradb/.test(image) ||
     ports.includes(GALERA_PORT) ||
-    settings.find(/GALERA_CLUSTER_ADDRESS|wsrep[-_]cluster[-_]address/)
+    settings.findMatch(/GALERA_CLUSTER_ADDRESS|wsrep[-_]cluster[-_]address/)
   ) {
     return 'galera';
   }
-  return ports.includes(GROUP_PORT) || settings.find(/group[-_]replication[-_]group[-_](name|seeds)/)
+  return ports.includes(GROUP_PORT) || settings.findMatch(/group[-_]replication[-_]group[-_](name|seeds)/)
     ? 'group'
     : undefined;
 }

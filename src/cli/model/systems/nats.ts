@@ -1,9 +1,9 @@
 import { at } from '../../../core/manifests/value';
-import { BITNAMI_IMAGE, imageFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
+import { BITNAMI_IMAGE, singleFolderFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
 import { mergedSettings, SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { replicatedDataPart } from '../parts/replicated-data';
-import { statelessPart } from '../parts/stateless';
+import { quorumCondition } from '../conditions/quorum';
+import { replicatedDataCondition } from '../conditions/replicated-data';
+import { statelessCondition } from '../conditions/stateless';
 import { explainMissingConfig } from '../read/settings';
 import { parseCount } from '../read/workload';
 import { decidingField } from '../words';
@@ -20,10 +20,10 @@ export const NATS: SystemDefinition = {
   data: {
     folders: [{ pattern: settingPattern('store_dir|sd') }],
     families: [
-      imageFamily(OFFICIAL_IMAGE, ['library/nats'], '/tmp/nats'),
-      imageFamily(BITNAMI_IMAGE, ['bitnami/nats']),
+      singleFolderFamily(OFFICIAL_IMAGE, ['library/nats'], '/tmp/nats'),
+      singleFolderFamily(BITNAMI_IMAGE, ['bitnami/nats']),
     ],
-    cache: true,
+    mayBeCache: true,
   },
   roleOf: () => 'server',
 
@@ -34,30 +34,30 @@ export const NATS: SystemDefinition = {
       .ofKind('jetstream.nats.io/Stream')
       .map((stream) => ({ stream, replicas: parseCount(at(stream, 'spec', 'replicas'), 1) || 1 }))
       .sort((a, b) => a.replicas - b.replicas);
-    const streams = replicatedDataPart(servers, {
-      of: 'stream',
+    const streams = replicatedDataCondition(servers, {
+      unit: 'stream',
       copies: leastReplicated?.replicas ?? 1,
-      needs: 'majority',
+      requiredCopies: 'majority',
       acknowledgedBy: 'majority',
       change: 'create each stream with 3 replicas',
       fields: leastReplicated ? [decidingField(leastReplicated.stream, 'spec.replicas', leastReplicated.replicas)] : [],
     });
     const durable = servers.some(({ storage }) => storage.value !== 'pod');
-    if (durable || settings.find(/\bjetstream["']?\s*[:={]|(^|\s)--?(js|jetstream)\b/)) {
-      return { parts: [streams, quorumPart(servers)] };
+    if (durable || settings.findMatch(/\bjetstream["']?\s*[:={]|(^|\s)--?(js|jetstream)\b/)) {
+      return { conditions: [streams, quorumCondition(servers)] };
     }
     const missingConfig = explainMissingConfig('JetStream', settings);
     return {
-      parts: [
+      conditions: [
         missingConfig
           ? {
               ...missingConfig,
               cases: [
-                { when: 'with it', part: streams },
-                { when: 'without it', part: statelessPart(servers) },
+                { when: 'with it', condition: streams },
+                { when: 'without it', condition: statelessCondition(servers) },
               ],
             }
-          : statelessPart(servers),
+          : statelessCondition(servers),
       ],
     };
   },

@@ -4,12 +4,12 @@ import { Domain, LossEffect, Takeover } from '../../../core/plan';
 import { GROUPS_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { COMPONENT_LABEL, NAME_LABEL } from '../../../render/builtin/names';
 import { ServerPool, SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { replicatedDataPart } from '../parts/replicated-data';
-import { statelessPart } from '../parts/stateless';
+import { quorumCondition } from '../conditions/quorum';
+import { replicatedDataCondition } from '../conditions/replicated-data';
+import { statelessCondition } from '../conditions/stateless';
 import { DeclaredGroup, readDeclaredGroups } from '../read/declared-groups';
 import { DecidingField } from '../report';
-import { Part, totalReplicas } from '../system';
+import { ServingCondition, totalReplicas } from '../system';
 import { decidingField } from '../words';
 
 /*
@@ -32,48 +32,56 @@ export function findOwnEngineDefinition(workload: KubeObject): SystemDefinition 
     images: MATCHES_NOTHING,
     signs: { name: MATCHES_NOTHING, ports: [], command: MATCHES_NOTHING },
     data: { folders: [{}], families: [] },
-    stateless: groups.some(({ holdsState }) => holdsState) ? [] : [role],
+    statelessRoles: groups.some(({ holdsState }) => holdsState) ? [] : [role],
     roleOf: () => role,
-    design: (servers) => ({ parts: declaredParts(servers), form: 'as its engine declares' }),
+    design: (servers) => ({ conditions: declaredConditions(servers), form: 'as its engine declares' }),
   };
 }
 
-function declaredParts(servers: readonly ServerPool[]): Part[] {
+function declaredConditions(servers: readonly ServerPool[]): ServingCondition[] {
   const groups = new Map<string, { group: DeclaredGroup; members: ServerPool[] }>();
   for (const server of servers) {
     for (const group of readDeclaredGroups(server.source)) {
       groups.set(group.name, { group, members: [...(groups.get(group.name)?.members ?? []), server] });
     }
   }
-  return [...groups.values()].flatMap(({ group, members }) => partsOfGroup(group, members));
+  return [...groups.values()].flatMap(({ group, members }) => conditionsOfGroup(group, members));
 }
 
-function partsOfGroup(group: DeclaredGroup, members: ServerPool[]): Part[] {
+function conditionsOfGroup(group: DeclaredGroup, members: ServerPool[]): ServingCondition[] {
   const { holdsState, votes, servesWith, acknowledgedBy = group.copies } = group;
   const declared = `${group.name}: ${group.copies} copies, serves with ${servesWith}, acknowledged by ${acknowledgedBy}`;
   const fields = [decidingField(members[0].source, `metadata.annotations['${GROUPS_ANNOTATION}']`, declared)];
   const needsAll = group.takeover === Takeover.SAME_POD || group.lossOfOne !== LossEffect.NOTHING;
-  const needs = needsAll ? group.copies : servesWith;
-  if (!holdsState) return [statelessPart(members, needs)];
+  const requiredCopies = needsAll ? group.copies : servesWith;
+  if (!holdsState) return [statelessCondition(members, requiredCopies)];
 
   const majority = majorityOf(group.copies);
-  const isQuorum = votes && group.copies >= totalReplicas(members) && needs === majority && acknowledgedBy >= majority;
-  if (isQuorum) return [quorumPart(members, { writesToAll: group.acknowledgedBy === group.copies, fields })];
+  const isQuorum =
+    votes && group.copies >= totalReplicas(members) && requiredCopies === majority && acknowledgedBy >= majority;
+  if (isQuorum) return [quorumCondition(members, { writesToAll: group.acknowledgedBy === group.copies, fields })];
 
-  const replicated = replicatedDataPart(members, {
-    of: 'piece of data',
+  const replicated = replicatedDataCondition(members, {
+    unit: 'piece of data',
     copies: group.copies,
-    needs,
+    requiredCopies,
     acknowledgedBy,
     racks: group.spreadOver === Domain.ZONE ? 'zone' : undefined,
     change: 'let the engine keep more copies',
     fields,
   });
-  return group.electsStale ? [replicated, staleLeaderPart(members, acknowledgedBy, fields)] : [replicated];
+  return group.electsStale ? [replicated, staleLeaderCondition(members, acknowledgedBy, fields)] : [replicated];
 }
 
-/** If all copies with a write crash, another one takes over without it, even if their disks remain. */
-function staleLeaderPart(members: ServerPool[], acknowledgedBy: number, fields: DecidingField[]): Part {
+/**
+ * Returns the condition for an engine that may elect a stale copy: if all copies with a write crash, another one takes
+ * over without it, even if their disks remain.
+ */
+function staleLeaderCondition(
+  members: ServerPool[],
+  acknowledgedBy: number,
+  fields: DecidingField[],
+): ServingCondition {
   return {
     pools: members,
     fields,

@@ -14,7 +14,7 @@ import {
 const ALERTS_PAGE = 'docs/postgresql/alerts.md';
 
 export function instanceHealthCheck(member: RunningPod): HealthCheck {
-  return { members: [member], script: healthCheckScript('postgresql.sh'), seconds: 70 };
+  return { candidates: [member], script: healthCheckScript('postgresql.sh'), timeoutSeconds: 70 };
 }
 
 /** Returns the faults of one instance. Those of the primary block writes. */
@@ -23,20 +23,22 @@ export function instanceFaults(output: CheckOutput, isPrimary: boolean, noAnswer
   const volume = findVolumeFault(output);
   if (volume) {
     const alert = output.facts.has('stalled-seconds') ? 'postgresdiskstalled' : 'postgresvolumefilling';
-    return [{ ...baseFault, text: volume, page: `${ALERTS_PAGE}#${alert}` }];
+    return [{ ...baseFault, text: volume, runbook: `${ALERTS_PAGE}#${alert}` }];
   }
   if (!output.facts.has('role')) {
     const error = findFact(output, 'silent');
-    return [{ ...baseFault, text: `answers no query${error ? `: ${error}` : ''}`, page: noAnswerPage }];
+    return [{ ...baseFault, text: `answers no query${error ? `: ${error}` : ''}`, runbook: noAnswerPage }];
   }
   if (Number(findFact(output, 'free-connections')) <= 0) {
-    const page = `${ALERTS_PAGE}#postgresconnectionsnearlimit`;
-    return [{ ...baseFault, effect: 'warning', text: 'refuses new clients, because all connections are used', page }];
+    const runbook = `${ALERTS_PAGE}#postgresconnectionsnearlimit`;
+    return [
+      { ...baseFault, effect: 'warning', text: 'refuses new clients, because all connections are used', runbook },
+    ];
   }
   const waiting = Number(findFact(output, 'waiting-commits'));
   if (waiting > 0) {
-    const page = 'docs/postgresql/cloudnative-pg.md#postgrescommitswait';
-    return [{ ...baseFault, text: `has ${formatCount(waiting, 'commit')} that no standby confirms`, page }];
+    const runbook = 'docs/postgresql/cloudnative-pg.md#postgrescommitswait';
+    return [{ ...baseFault, text: `has ${formatCount(waiting, 'commit')} that no standby confirms`, runbook }];
   }
   return [];
 }
@@ -48,8 +50,8 @@ export const POSTGRESQL_LIVE: LiveDefinition = {
     faults: ({ outputs }) =>
       outputs.flatMap((output) => instanceFaults(output, true, 'docs/postgresql/README.md#when-the-server-hangs')),
   },
-  client: ([server]) => execArguments(server, 'psql'),
-  pages: {
+  clientArguments: ([server]) => execArguments(server, 'psql'),
+  runbooks: {
     volume: `${ALERTS_PAGE}#postgresvolumefilling`,
     job: `${ALERTS_PAGE}#postgresjobfailed`,
     backup: `${ALERTS_PAGE}#postgresbackupold`,

@@ -1,7 +1,7 @@
-import { imageFamily, ServerIdentity, OFFICIAL_IMAGE } from '../data-definition';
+import { singleFolderFamily, ServerIdentity, OFFICIAL_IMAGE } from '../data-definition';
 import { mergedSettings, SystemDefinition } from '../definition';
-import { replicatedDataPart } from '../parts/replicated-data';
-import { statelessPart } from '../parts/stateless';
+import { replicatedDataCondition } from '../conditions/replicated-data';
+import { statelessCondition } from '../conditions/stateless';
 import { PodNames } from '../read/identity';
 import { explainMissingConfig, Settings } from '../read/settings';
 import { decidingFields, poolsWithRole } from '../system';
@@ -20,10 +20,10 @@ export const PULSAR: SystemDefinition = {
       { variables: ['PULSAR_PREFIX_journalDirectories', 'journalDirectories', 'journalDirectory'] },
       { variables: ['PULSAR_PREFIX_ledgerDirectories', 'ledgerDirectories'] },
     ],
-    families: [imageFamily(OFFICIAL_IMAGE, ['apachepulsar/pulsar', 'apachepulsar/pulsar-all'], '/pulsar/data')],
+    families: [singleFolderFamily(OFFICIAL_IMAGE, ['apachepulsar/pulsar', 'apachepulsar/pulsar-all'], '/pulsar/data')],
     identity: { variables: ID_SETTINGS.flatMap(variableNames), read: readBookieId },
   },
-  stateless: ['broker', 'proxy'],
+  statelessRoles: ['broker', 'proxy'],
 
   roleOf({ names, command }) {
     const role =
@@ -40,27 +40,27 @@ export const PULSAR: SystemDefinition = {
     const [bookies, brokers, proxies] = ['bookie', 'broker', 'proxy'].map((role) => poolsWithRole(servers, role));
     const settings = mergedSettings(brokers);
     const [ackQuorum, ensemble] = ['managedLedgerDefaultAckQuorum', 'managedLedgerDefaultEnsembleSize'].map((name) =>
-      settings.number(name),
+      settings.findNumber(name),
     );
-    const ledgersPart = (number: number) =>
-      replicatedDataPart(bookies, {
-        of: 'ledger',
+    const ledgersCondition = (number: number) =>
+      replicatedDataCondition(bookies, {
+        unit: 'ledger',
         copies: number,
         change: 'set the ensemble, the write quorum and the ack quorum to 2',
         fields: decidingFields(ackQuorum),
       });
     const missingConfig = ackQuorum ? undefined : explainMissingConfig('the number of copies', settings);
-    const storagePart = missingConfig
+    const storageCondition = missingConfig
       ? {
           ...missingConfig,
           cases: [
-            { when: 'with one copy', part: ledgersPart(1) },
-            { when: 'with two', part: ledgersPart(2) },
+            { when: 'with one copy', condition: ledgersCondition(1) },
+            { when: 'with two', condition: ledgersCondition(2) },
           ],
         }
-      : ledgersPart(ackQuorum?.value ?? 2);
-    const stateless = [brokers, proxies].filter((pools) => pools.length > 0).map((pools) => statelessPart(pools));
-    return { parts: [storagePart, statelessPart(bookies, ensemble?.value ?? 2), ...stateless] };
+      : ledgersCondition(ackQuorum?.value ?? 2);
+    const stateless = [brokers, proxies].filter((pools) => pools.length > 0).map((pools) => statelessCondition(pools));
+    return { conditions: [storageCondition, statelessCondition(bookies, ensemble?.value ?? 2), ...stateless] };
   },
 };
 
@@ -69,13 +69,13 @@ function variableNames(setting: string): string[] {
 }
 
 /**
- * A bookie is named after its IP address by default. It writes that id into its folders, and does not start with
+ * Returns the id of a bookie, by default its IP address. It writes that id into its folders, and does not start with
  * another one.
  * Source: https://github.com/apache/bookkeeper/blob/master/conf/bk_server.conf
  */
 function readBookieId(names: PodNames, settings: Settings): ServerIdentity | undefined {
-  const bookieCommand = settings.find(/\bpulsar bookie\b/);
-  if (!bookieCommand || settings.missing.length > 0) return undefined;
+  const bookieCommand = settings.findMatch(/\bpulsar bookie\b/);
+  if (!bookieCommand || settings.missingSources.length > 0) return undefined;
   const [id, address, useHostname] = ID_SETTINGS.map(
     (setting) => variableNames(setting).flatMap((name) => names.variable(name) ?? [])[0] ?? settings.get(setting),
   );
@@ -83,7 +83,7 @@ function readBookieId(names: PodNames, settings: Settings): ServerIdentity | und
     useHostname?.value === 'true' ? names.hostname : { value: names.address, field: bookieCommand.field };
   const configured = [id, address].find((setting) => setting?.value);
   // a script may compute either
-  if (!configured && settings.find(/\b(bookieId|advertisedAddress)=["']?\$/)) return undefined;
+  if (!configured && settings.findMatch(/\b(bookieId|advertisedAddress)=["']?\$/)) return undefined;
   return {
     ...(configured ?? byDefault),
     title: 'bookie id',

@@ -7,9 +7,9 @@ import {
   settingPattern,
 } from '../data-definition';
 import { mergedSettings, SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { replicatedDataPart } from '../parts/replicated-data';
-import { startDeadlockParts } from '../parts/start-order';
+import { quorumCondition } from '../conditions/quorum';
+import { replicatedDataCondition } from '../conditions/replicated-data';
+import { startDeadlockConditions } from '../conditions/start-order';
 import { PodNames } from '../read/identity';
 import { Settings } from '../read/settings';
 import { SystemDesign, decidingFields, Pool } from '../system';
@@ -42,24 +42,24 @@ export const RABBITMQ: SystemDefinition = {
       bitnamiFamily(['rabbitmq'], '/bitnami/rabbitmq/mnesia'),
     ],
     identity: { variables: NAME_VARIABLES, read: readNodeName },
-    firstStart: /^RABBITMQ_DEFAULT_(USER|PASS|VHOST)$/,
+    firstStartVariables: /^RABBITMQ_DEFAULT_(USER|PASS|VHOST)$/,
   },
   roleOf: () => 'server',
 
   design(servers) {
     const settings = mergedSettings(servers);
     return {
-      parts: [
-        ...queuesDesign(servers, settings).parts,
-        ...(settings.enabled('force.boot') ? [] : startDeadlockParts(servers, BOOT_COMPLETE_PROBE)),
+      conditions: [
+        ...queuesDesign(servers, settings).conditions,
+        ...(settings.findEnabled('force.boot') ? [] : startDeadlockConditions(servers, BOOT_COMPLETE_PROBE)),
       ],
     };
   },
 };
 
 /**
- * The data is in a subfolder with the node name, which is `rabbit@<hostname>` by default. In a folder that
- * RABBITMQ_MNESIA_DIR fixes, a node with another name waits for the former one.
+ * Returns the RabbitMQ node name, by default `rabbit@<hostname>`. The data is in a subfolder with that name. In a
+ * folder that RABBITMQ_MNESIA_DIR fixes, a node with another name waits for the former one.
  * Sources: https://hub.docker.com/_/rabbitmq, https://github.com/helm/charts/pull/247,
  * https://github.com/bitnami/bitnami-docker-rabbitmq/pull/23
  */
@@ -77,7 +77,7 @@ function readNodeName(names: PodNames, settings: Settings, family?: ImageFamily)
     title: 'node name',
     value: hasHost ? name : `${name}@${names.hostname.value}`,
     field: (configured ?? names.hostname).field,
-    effectOfRename: settings.exactVariable('RABBITMQ_MNESIA_DIR') ? 'refuses to start' : 'starts empty',
+    effectOfRename: settings.findExactVariable('RABBITMQ_MNESIA_DIR') ? 'refuses to start' : 'starts empty',
     change: hasHost
       ? 'give the node name a host that stays, such as localhost, after exporting the definitions and draining the queues'
       : 'set a hostname for the pod or use a StatefulSet, after exporting the definitions and draining the queues',
@@ -89,50 +89,50 @@ const BOOT_COMPLETE_PROBE =
   /api\/(health|aliveness)|check_(running|local_alarms|port_connectivity|virtual_hosts)|node_health_check|\bstatus\b/;
 
 /**
- * A queue is classic by default, with one copy. A quorum queue has three. Before version 4, a policy can mirror classic
- * queues.
+ * Returns the conditions for the default queue type. A queue is classic by default, with one copy. A quorum queue has
+ * three. Before version 4, a policy can mirror classic queues.
  */
 export function queuesDesign(pools: readonly Pool[], settings: Settings): SystemDesign {
   const type = settings.get('default.queue.type');
   const change = 'set default_queue_type = quorum';
   if (type?.value === 'quorum') {
-    const size = settings.number('quorum.queue.initial.cluster.size');
+    const size = settings.findNumber('quorum.queue.initial.cluster.size');
     return {
-      parts: [
-        replicatedDataPart(pools, {
-          of: 'quorum queue',
+      conditions: [
+        replicatedDataCondition(pools, {
+          unit: 'quorum queue',
           copies: size?.value ?? 3,
-          needs: 'majority',
+          requiredCopies: 'majority',
           acknowledgedBy: 'majority',
           change: 'give each queue 3 members',
           fields: decidingFields(type, size),
         }),
-        quorumPart(pools),
+        quorumCondition(pools),
       ],
     };
   }
-  const classic = replicatedDataPart(pools, {
-    of: 'classic queue',
+  const classic = replicatedDataCondition(pools, {
+    unit: 'classic queue',
     copies: 1,
     change,
     fields: settingField(pools, 'default_queue_type', type),
   });
   const policy = settings.get('ha-mode');
-  if (!policy) return { parts: [classic] };
-  const mirrored = replicatedDataPart(pools, {
-    of: 'mirrored queue',
-    copies: policy.value === 'all' ? Infinity : (settings.number('ha-params')?.value ?? 2),
+  if (!policy) return { conditions: [classic] };
+  const mirrored = replicatedDataCondition(pools, {
+    unit: 'mirrored queue',
+    copies: policy.value === 'all' ? Infinity : (settings.findNumber('ha-params')?.value ?? 2),
     change,
     fields: decidingFields(policy),
   });
   return {
-    parts: [
+    conditions: [
       {
-        missing: 'a policy mirrors the queues that match its pattern, and only before RabbitMQ 4',
+        missingInformation: 'a policy mirrors the queues that match its pattern, and only before RabbitMQ 4',
         change,
         cases: [
-          { when: 'for other queues', part: classic },
-          { when: 'for mirrored queues', part: mirrored },
+          { when: 'for other queues', condition: classic },
+          { when: 'for mirrored queues', condition: mirrored },
         ],
       },
     ],

@@ -1,13 +1,20 @@
 import { VALKEY_LIVE } from './valkey-live';
 import { memoize } from '../../../core/manifests/lookups';
 import { at } from '../../../core/manifests/value';
-import { bitnamiFamily, imageFamily, officialFamily } from '../data-definition';
-import { isNamedReplica, groupByPrimary, Server, ServerPool, mergedSettings, SystemDefinition } from '../definition';
-import { failoverPart, FailoverOptions, fixedPrimaryPart } from '../parts/primary';
-import { replicatedDataPart } from '../parts/replicated-data';
+import { bitnamiFamily, singleFolderFamily, officialFamily } from '../data-definition';
+import {
+  isNamedReplica,
+  groupByPrimary,
+  ServerContainer,
+  ServerPool,
+  mergedSettings,
+  SystemDefinition,
+} from '../definition';
+import { failoverCondition, FailoverOptions, fixedPrimaryCondition } from '../conditions/primary';
+import { replicatedDataCondition } from '../conditions/replicated-data';
 import { Inventory } from '../read/inventory';
 import { explainMissingConfig, Settings } from '../read/settings';
-import { SourcedValue, decidingFields, UncertainPart, Part, Pool, totalReplicas } from '../system';
+import { SourcedValue, decidingFields, UncertainCondition, ServingCondition, Pool, totalReplicas } from '../system';
 import { describeShards, settingField } from '../words';
 
 /** Redis, and the servers that replicate like it. */
@@ -34,19 +41,19 @@ export const REDIS: SystemDefinition = {
     families: [
       officialFamily(['library/redis'], '/data'),
       officialFamily(['valkey/valkey', 'valkey/valkey-bundle'], '/data', 'valkey'),
-      imageFamily('the image of Redis Stack', ['redis/redis-stack', 'redis/redis-stack-server'], '/data'),
-      imageFamily('the image of KeyDB', ['eqalpha/keydb'], '/data', 'keydb'),
+      singleFolderFamily('the image of Redis Stack', ['redis/redis-stack', 'redis/redis-stack-server'], '/data'),
+      singleFolderFamily('the image of KeyDB', ['eqalpha/keydb'], '/data', 'keydb'),
       bitnamiFamily(['redis', 'redis-cluster'], '/bitnami/redis/data'),
       bitnamiFamily(['valkey', 'valkey-cluster'], '/bitnami/valkey/data', 'valkey'),
     ],
-    otherFiles: /sentinel/,
-    unlocked: true,
-    cache: true,
+    ignoredFiles: /sentinel/,
+    lacksFolderLock: true,
+    mayBeCache: true,
   },
-  proxies: /^(haproxy|predixy|twemproxy)$/,
+  proxyImages: /^(haproxy|predixy|twemproxy)$/,
   live: VALKEY_LIVE,
-  peers: ['master.host', 'primary.host', 'replicaof', 'slaveof'],
-  stateless: ['Sentinel'],
+  peerSettings: ['master.host', 'primary.host', 'replicaof', 'slaveof'],
+  statelessRoles: ['Sentinel'],
 
   roleOf(server) {
     const { image, names, command, sidecars, settings } = server;
@@ -55,14 +62,16 @@ export const REDIS: SystemDefinition = {
       !/(redis|valkey)-server\s(?!.*--sentinel)/.test(command);
     if (image.endsWith('-sentinel') || startsSentinel || /^\S*sentinel\S* /.test(names)) return 'Sentinel';
     if (/sentinel/.test(sidecars) || isClusterMode(server)) return 'server';
-    const mode = settings.variable('replication.mode')?.value;
+    const mode = settings.findVariable('replication.mode')?.value;
     if (mode) return /master|primary/.test(mode) ? 'primary' : 'replica';
     return /--(replicaof|slaveof)\s/.test(command) || isNamedReplica(server) ? 'replica' : 'server';
   },
 
   findInMemorySetting({ settings }) {
     const save = settings.get('save');
-    return save?.value === '' && !hasAppendOnlyFile(settings) && settings.missing.length === 0 ? save.field : undefined;
+    return save?.value === '' && !hasAppendOnlyFile(settings) && settings.missingSources.length === 0
+      ? save.field
+      : undefined;
   },
 
   inMemoryProblem: {
@@ -78,20 +87,23 @@ export const REDIS: SystemDefinition = {
     if (servers.some(isClusterMode)) {
       // unless the settings say otherwise, six servers or more are assumed to be pairs
       const replicas =
-        settings.number('cluster.replicas')?.value ?? (totalReplicas(servers) >= 2 * MIN_CLUSTER_PRIMARIES ? 1 : 0);
+        settings.findNumber('cluster.replicas')?.value ?? (totalReplicas(servers) >= 2 * MIN_CLUSTER_PRIMARIES ? 1 : 0);
       const shards = Math.max(1, Math.floor(totalReplicas(servers) / (replicas + 1)));
-      return { ...names, form: describeShards(shards), parts: [redisClusterPart(servers, shards, settings)] };
+      return { ...names, form: describeShards(shards), conditions: [redisClusterCondition(servers, shards, settings)] };
     }
     if (sentinels.length === 0 || totalReplicas(servers) < 2) {
-      return { ...names, parts: groupByPrimary(servers).map((pools) => partWithoutSentinel(pools, inventory)) };
+      return {
+        ...names,
+        conditions: groupByPrimary(servers).map((pools) => conditionWithoutSentinel(pools, inventory)),
+      };
     }
     const quorum =
-      settings.number('sentinel.quorum', 'quorum')?.value ??
-      Number(settings.find(/sentinel monitor \S+ \S+ \S+ (\d+)/)?.value ?? 0);
+      settings.findNumber('sentinel.quorum', 'quorum')?.value ??
+      Number(settings.findMatch(/sentinel monitor \S+ \S+ \S+ (\d+)/)?.value ?? 0);
     return {
       ...names,
       form: 'with Sentinel',
-      parts: [redisFailoverPart(servers, settings, { pools: sentinels, needs: quorum })],
+      conditions: [redisFailoverCondition(servers, settings, { pools: sentinels, needs: quorum })],
     };
   },
 };
@@ -105,13 +117,13 @@ const ACCEPT_ASYNC_LOSS_ADVICE = 'accept this loss: no setting makes replication
 
 const CLUSTER_BUS_PORT = 16379;
 
-function isClusterMode({ image, ports, settings }: Server): boolean {
-  const setting = settings.enabled('cluster.enabled') ?? settings.find(/--cluster-(announce|config-file)/);
+function isClusterMode({ image, ports, settings }: ServerContainer): boolean {
+  const setting = settings.findEnabled('cluster.enabled') ?? settings.findMatch(/--cluster-(announce|config-file)/);
   return image.endsWith('-cluster') || ports.includes(CLUSTER_BUS_PORT) || setting !== undefined;
 }
 
 function hasAppendOnlyFile(settings: Settings): boolean {
-  return settings.enabled('aof.enabled', 'appendonly') !== undefined;
+  return settings.findEnabled('aof.enabled', 'appendonly') !== undefined;
 }
 
 /**
@@ -120,8 +132,8 @@ function hasAppendOnlyFile(settings: Settings): boolean {
  */
 function usesDefaults({ image, settings, command }: ServerPool): boolean {
   const repackaged =
-    settings.find(/^(BITNAMI_|ALLOW_EMPTY_PASSWORD|(REDIS|VALKEY)_REPLICATION_MODE)/) ??
-    (command === '' && settings.variable('password'));
+    settings.findMatch(/^(BITNAMI_|ALLOW_EMPTY_PASSWORD|(REDIS|VALKEY)_REPLICATION_MODE)/) ??
+    (command === '' && settings.findVariable('password'));
   return /^(redis|valkey)$/.test(image) && !repackaged && (command === '' || /^--|-server\b/.test(command));
 }
 
@@ -135,35 +147,42 @@ const podsWithOwnService = memoize(
 );
 
 /**
- * Several equal servers may be a cluster if their configuration is missing, unless a Service leads only to the first
- * one.
+ * Returns the condition for servers without Sentinels: a fixed primary. If their configuration is missing, several
+ * equal servers may also be in cluster mode, unless a Service leads only to the first one.
  */
-function partWithoutSentinel(pools: readonly ServerPool[], inventory: Inventory): Part | UncertainPart {
+function conditionWithoutSentinel(
+  pools: readonly ServerPool[],
+  inventory: Inventory,
+): ServingCondition | UncertainCondition {
   const [{ name, role, replicas }] = pools;
   const settings = mergedSettings(pools);
-  const part = redisFixedPrimaryPart(pools, settings, usesDefaults(pools[0]));
+  const condition = redisFixedPrimaryCondition(pools, settings, usesDefaults(pools[0]));
   const hasFixedPrimary =
     podsWithOwnService(inventory).has(`${name}-0`) && !podsWithOwnService(inventory).has(`${name}-1`);
   const missingConfig =
     role === 'server' && replicas > 1 && !hasFixedPrimary ? explainMissingConfig('cluster mode', settings) : undefined;
-  const cluster = redisClusterPart(pools, Math.max(1, Math.floor(replicas / 2)), settings);
+  const cluster = redisClusterCondition(pools, Math.max(1, Math.floor(replicas / 2)), settings);
   return missingConfig
     ? {
         ...missingConfig,
         cases: [
-          { when: 'without it', part },
-          { when: 'with it', part: cluster },
+          { when: 'without it', condition },
+          { when: 'with it', condition: cluster },
         ],
       }
-    : part;
+    : condition;
 }
 
 function readMinReplicasToWrite(settings: Settings): SourcedValue<number> | undefined {
-  return settings.number('min.replicas.to.write', 'min.slaves.to.write');
+  return settings.findNumber('min.replicas.to.write', 'min.slaves.to.write');
 }
 
-/** A primary that nothing replaces. */
-export function redisFixedPrimaryPart(pools: readonly Pool[], settings: Settings, hasDefaultSettings: boolean): Part {
+/** Returns the condition for a primary without failover. */
+export function redisFixedPrimaryCondition(
+  pools: readonly Pool[],
+  settings: Settings,
+  hasDefaultSettings: boolean,
+): ServingCondition {
   const [appendOnly, save, required] = [
     settings.get('aof.enabled', 'appendonly'),
     settings.get('save'),
@@ -171,11 +190,11 @@ export function redisFixedPrimaryPart(pools: readonly Pool[], settings: Settings
   ];
   const hasOnlySnapshots =
     !hasAppendOnlyFile(settings) &&
-    settings.missing.length === 0 &&
+    settings.missingSources.length === 0 &&
     (hasDefaultSettings || appendOnly !== undefined || save !== undefined);
-  return fixedPrimaryPart(pools, {
-    followsEmpty: true,
-    required: Math.min(required?.value ?? 0, totalReplicas(pools) - 1),
+  return fixedPrimaryCondition(pools, {
+    replicasCopyEmptyPrimary: true,
+    requiredReplicas: Math.min(required?.value ?? 0, totalReplicas(pools) - 1),
     unflushedLoss: hasOnlySnapshots
       ? {
           reason: 'the writes since the last snapshot are only in memory',
@@ -184,38 +203,38 @@ export function redisFixedPrimaryPart(pools: readonly Pool[], settings: Settings
         }
       : undefined,
     change: `run ${totalReplicas(pools) < 3 ? 'three servers with a Sentinel beside each' : 'a Sentinel beside each server'}, if a failover after a crash may lose the last writes`,
-    afterCrash: 'accept this: Sentinel shortens the outage, but a failover may lose the last writes',
-    afterDataLoss:
+    adviceAfterCrash: 'accept this: Sentinel shortens the outage, but a failover may lose the last writes',
+    adviceAfterDataLoss:
       'accept this only for a cache: with three servers and a Sentinel beside each, a failover keeps all but the last writes',
-    fields: decidingFields(settings.variable('replication.mode'), required),
+    fields: decidingFields(settings.findVariable('replication.mode'), required),
   });
 }
 
-/** A primary that Sentinels or an operator replace. */
-export function redisFailoverPart(
+/** Returns the condition for a primary that Sentinels or an operator replace. */
+export function redisFailoverCondition(
   pools: readonly Pool[],
   settings: Settings,
   voters?: FailoverOptions['voters'],
-): Part {
+): ServingCondition {
   const required = readMinReplicasToWrite(settings);
-  return failoverPart(pools, {
+  return failoverCondition(pools, {
     voters,
-    required: required?.value,
+    requiredReplicas: required?.value,
     change: ACCEPT_ASYNC_LOSS_ADVICE,
     fields: decidingFields(required),
   });
 }
 
-/** Cluster mode. */
-export function redisClusterPart(pools: readonly Pool[], shards: number, settings: Settings): Part {
+/** Returns the condition for servers in cluster mode. */
+export function redisClusterCondition(pools: readonly Pool[], shards: number, settings: Settings): ServingCondition {
   if (totalReplicas(pools) < 2 * shards) {
-    return replicatedDataPart(pools, { of: 'slot', copies: 1, change: 'run a replica for each shard' });
+    return replicatedDataCondition(pools, { unit: 'slot', copies: 1, change: 'run a replica for each shard' });
   }
   const required = readMinReplicasToWrite(settings);
-  return failoverPart(pools, {
+  return failoverCondition(pools, {
     shards,
-    required: required?.value,
+    requiredReplicas: required?.value,
     change: ACCEPT_ASYNC_LOSS_ADVICE,
-    fields: decidingFields(settings.enabled('cluster.enabled'), required),
+    fields: decidingFields(settings.findEnabled('cluster.enabled'), required),
   });
 }

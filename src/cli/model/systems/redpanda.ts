@@ -1,7 +1,7 @@
 import { officialFamily, settingPattern } from '../data-definition';
 import { mergedSettings, SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { replicatedDataPart } from '../parts/replicated-data';
+import { quorumCondition } from '../conditions/quorum';
+import { replicatedDataCondition } from '../conditions/replicated-data';
 import { explainMissingConfig } from '../read/settings';
 import { decidingFields } from '../system';
 
@@ -17,29 +17,32 @@ export const REDPANDA: SystemDefinition = {
   data: {
     folders: [{ pattern: settingPattern('data_directory') }],
     families: [officialFamily(['redpandadata/redpanda', 'vectorized/redpanda'], '/var/lib/redpanda/data')],
-    firstStart: /^RP_BOOTSTRAP_USER$/,
+    firstStartVariables: /^RP_BOOTSTRAP_USER$/,
   },
   roleOf: () => 'broker',
 
   design(brokers) {
     const settings = mergedSettings(brokers);
-    const factor = settings.number('default.topic.replications');
-    const partitionsPart = (replicas: number) =>
-      replicatedDataPart(brokers, {
-        of: 'partition',
+    const factor = settings.findNumber('default.topic.replications');
+    const conditionitionsCondition = (replicas: number) =>
+      replicatedDataCondition(brokers, {
+        unit: 'partition',
         copies: replicas,
-        needs: 'majority',
+        requiredCopies: 'majority',
         acknowledgedBy: 'majority',
         change: 'set default_topic_replications: 3',
         fields: decidingFields(factor),
       });
     const missingConfig = factor ? undefined : explainMissingConfig('the replication factor', settings);
     const cases = [
-      { when: 'with one copy', part: partitionsPart(1) },
-      { when: 'with three', part: partitionsPart(3) },
+      { when: 'with one copy', condition: conditionitionsCondition(1) },
+      { when: 'with three', condition: conditionitionsCondition(3) },
     ];
     return {
-      parts: [missingConfig ? { ...missingConfig, cases } : partitionsPart(factor?.value ?? 1), quorumPart(brokers)],
+      conditions: [
+        missingConfig ? { ...missingConfig, cases } : conditionitionsCondition(factor?.value ?? 1),
+        quorumCondition(brokers),
+      ],
     };
   },
 };

@@ -16,35 +16,38 @@ const ALERTS_PAGE = 'docs/valkey/alerts.md';
 export const VALKEY_LIVE: LiveDefinition = {
   deepHealth: {
     checks: (ready) =>
-      ready.map((member) => ({ members: [member], script: healthCheckScript('valkey.sh'), seconds: 80 })),
+      ready.map((member) => ({ candidates: [member], script: healthCheckScript('valkey.sh'), timeoutSeconds: 80 })),
     faults: (results) => [...writeFaults(results), ...results.outputs.flatMap(memberFaults)],
   },
 
-  client([member]) {
+  clientArguments([member]) {
     const program = parseImage(member.object?.spec.containers[0].image).name === 'redis' ? 'redis-cli' : 'valkey-cli';
     const throughProxy = ['--tls', '--cacert', '/etc/tls/ca.crt', '-p', '6380'];
     return execArguments(member, program, ...(member.pool.replicas > 1 ? throughProxy : ['-s', '/tmp/valkey.sock']));
   },
 
-  pages: {
+  runbooks: {
     volume: `${ALERTS_PAGE}#valkeyvolumefilling`,
     job: `${ALERTS_PAGE}#valkeyjobfailed`,
     backup: `${ALERTS_PAGE}#valkeybackupold`,
   },
 };
 
-/** A deposed primary keeps its role for a while, so writes work if any primary accepts them. */
+/**
+ * Returns a fault if no primary accepts writes. There may be several, because a deposed primary keeps its role for a
+ * while.
+ */
 function writeFaults({ outputs, isComplete }: CheckResults): Fault[] {
   const primaries = outputs.filter((output) => findFact(output, 'role') === 'master');
   if (!isComplete || primaries.some((output) => findWriteRefusal(output) === undefined)) return [];
   if (primaries.length === 0) {
     return [
-      { effect: 'blocked', text: 'no Ready server answers as the primary', page: `${ALERTS_PAGE}#valkeynoprimary` },
+      { effect: 'blocked', text: 'no Ready server answers as the primary', runbook: `${ALERTS_PAGE}#valkeynoprimary` },
     ];
   }
   const [primary] = primaries;
   const text = `refuses writes: ${findWriteRefusal(primary)}`;
-  return [{ effect: 'blocked', member: primary.member.name, text, page: `${ALERTS_PAGE}#valkeywritesrefused` }];
+  return [{ effect: 'blocked', member: primary.member.name, text, runbook: `${ALERTS_PAGE}#valkeywritesrefused` }];
 }
 
 function findWriteRefusal(primary: CheckOutput): string | undefined {
@@ -57,8 +60,8 @@ function findWriteRefusal(primary: CheckOutput): string | undefined {
 }
 
 function memberFaults(output: CheckOutput): Fault[] {
-  const impaired = (text: string, page: string): Fault[] => [
-    { effect: 'impaired', member: output.member.name, text, page },
+  const impaired = (text: string, runbook: string): Fault[] => [
+    { effect: 'impaired', member: output.member.name, text, runbook },
   ];
   const volume = findVolumeFault(output);
   const [sentinel, proxy] = [findFact(output, 'sentinel'), findFact(output, 'proxy')];

@@ -1,9 +1,9 @@
-import { imageFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
 import { mergedSettings, SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
-import { statelessPart } from '../parts/stateless';
+import { quorumCondition } from '../conditions/quorum';
+import { statelessCondition } from '../conditions/stateless';
 import { explainMissingConfig } from '../read/settings';
-import { Part } from '../system';
+import { ServingCondition } from '../system';
 
 /** Vault and OpenBao. */
 export const VAULT: SystemDefinition = {
@@ -25,48 +25,51 @@ export const VAULT: SystemDefinition = {
         repositories: ['hashicorp/vault', 'hashicorp/vault-enterprise', 'library/vault'],
         layout: { folders: [], volumes: ['/vault/file'] },
       },
-      imageFamily('the image of OpenBao', ['openbao/openbao'], undefined, 'openbao'),
+      singleFolderFamily('the image of OpenBao', ['openbao/openbao'], undefined, 'openbao'),
     ],
   },
   roleOf: ({ names, command }) => (/\bagent\b/.test(`${names} ${command}`) ? undefined : 'server'),
 
   design(servers) {
     const settings = mergedSettings(servers);
-    const development = settings.find(/\s-dev\b|^VAULT_DEV_/);
-    const backend = settings.find(/\bstorage\s+"(\w+)"/)?.value;
+    const development = settings.findMatch(/\s-dev\b|^VAULT_DEV_/);
+    const backend = settings.findMatch(/\bstorage\s+"(\w+)"/)?.value;
     const external =
       backend === undefined
         ? !development && servers.every(({ storage }) => storage.value === 'pod')
         : !['raft', 'file', 'inmem'].includes(backend);
-    const part = external ? statelessPart(servers) : quorumPart(servers);
+    const condition = external ? statelessCondition(servers) : quorumCondition(servers);
     const names = servers[0].image === 'openbao' ? { engine: 'openbao', title: 'OpenBao' } : {};
-    if (development ?? settings.find(/\bseal"?\s*:?\s*\{?\s*"(?!shamir)\w+"|^VAULT_SEAL_TYPE$/)) {
-      return { ...names, parts: [part] };
+    if (development ?? settings.findMatch(/\bseal"?\s*:?\s*\{?\s*"(?!shamir)\w+"|^VAULT_SEAL_TYPE$/)) {
+      return { ...names, conditions: [condition] };
     }
     const missingConfig = explainMissingConfig('the seal', settings);
     return {
       ...names,
-      parts: [
+      conditions: [
         missingConfig
           ? {
               ...missingConfig,
               cases: [
-                { when: 'without auto-unseal', part: withManualUnseal(part) },
-                { when: 'with it', part },
+                { when: 'without auto-unseal', condition: withManualUnseal(condition) },
+                { when: 'with it', condition },
               ],
             }
-          : withManualUnseal(part),
+          : withManualUnseal(condition),
       ],
     };
   },
 };
 
-/** A server that starts again is sealed until a person enters the keys. */
-function withManualUnseal(part: Part): Part {
+/**
+ * Returns the condition with each pause turned into `stops-until-repaired`, because a restarted server is sealed until
+ * a person enters the keys.
+ */
+function withManualUnseal(condition: ServingCondition): ServingCondition {
   return {
-    ...part,
+    ...condition,
     judge(outage) {
-      const outcome = part.judge(outage);
+      const outcome = condition.judge(outage);
       return outcome.verdict === 'pauses'
         ? {
             verdict: 'stops-until-repaired',

@@ -1,6 +1,6 @@
 import { bitnamiFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorumPart } from '../parts/quorum';
+import { quorumCondition } from '../conditions/quorum';
 
 const CONFLUENT_FOLDERS = ['/var/lib/zookeeper/data', '/var/lib/zookeeper/log'];
 
@@ -36,9 +36,9 @@ export const ZOOKEEPER: SystemDefinition = {
       },
       bitnamiFamily(['zookeeper'], '/bitnami/zookeeper/data'),
     ],
-    firstStart: /^ZOO_MY_ID$/,
+    firstStartVariables: /^ZOO_MY_ID$/,
   },
-  peers: ['zoo.servers'],
+  peerSettings: ['zoo.servers'],
   roleOf: () => 'server',
-  design: (servers) => ({ parts: [quorumPart(servers)] }),
+  design: (servers) => ({ conditions: [quorumCondition(servers)] }),
 };

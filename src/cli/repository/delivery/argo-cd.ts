@@ -7,7 +7,7 @@ import { lstatSync } from 'fs';
 import { join, posix } from 'path';
 import { FolderIndex, globMatcher, relativePosixPath, PathReference } from './folders';
 import { nonEmptyString } from './owner';
-import { ChartSource, KustomizeSource, Source, UNKNOWN_SOURCE } from './source';
+import { HelmSource, KustomizeSource, OwnerSource, UNKNOWN_SOURCE } from './source';
 import { mergeHelmValues, parseHelmValues, withHelmValue } from './values';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { MANIFEST_FILE_NAME } from '../../../core/manifests/read/folder';
@@ -39,7 +39,7 @@ export function applicationPaths(application: KubeObject): PathReference[] {
   return [...folders, ...valueFolders];
 }
 
-export function applicationSources(application: KubeObject, folders: FolderIndex): Source[] {
+export function applicationSources(application: KubeObject, folders: FolderIndex): OwnerSource[] {
   return declaredSources(application)
     .filter(({ ref, path, chart }) => ref === undefined || path !== undefined || chart !== undefined)
     .map((declared) => {
@@ -52,7 +52,7 @@ function destinationNamespace(application: KubeObject): string | undefined {
   return nonEmptyString(at(application, 'spec', 'destination', 'namespace'));
 }
 
-function resolveSource(declared: Fields, application: KubeObject, folders: FolderIndex): Source {
+function resolveSource(declared: Fields, application: KubeObject, folders: FolderIndex): OwnerSource {
   if (at(declared, 'plugin') !== undefined) return UNKNOWN_SOURCE;
   const folder = declared.chart ? undefined : folders.findFolder({ url: declared.repoURL, path: declared.path });
   if (folder === undefined) {
@@ -66,7 +66,7 @@ function resolveSource(declared: Fields, application: KubeObject, folders: Folde
   return source.helm || source.kustomize ? UNKNOWN_SOURCE : directorySource({}, folder, folders);
 }
 
-/** Argo CD Image Updater commits such files. */
+/** Reads the files in a folder that override an Application's source. Argo CD Image Updater commits them. */
 function readSourceOverrides(folder: string, application: string): Fields[] {
   return ['.argocd-source.yaml', `.argocd-source-${posix.basename(application)}.yaml`]
     .map((name) => join(folder, name))
@@ -74,7 +74,7 @@ function readSourceOverrides(folder: string, application: string): Fields[] {
     .map((file) => parseHelmValues(readTextFile(file)) ?? {});
 }
 
-function directorySource({ recurse, include, exclude }: Fields, folder: string, folders: FolderIndex): Source {
+function directorySource({ recurse, include, exclude }: Fields, folder: string, folders: FolderIndex): OwnerSource {
   const [isIncluded, isExcluded] = [globMatcher(include || '*', true), globMatcher(exclude, true)];
   const files = folders.filesBelow(folder).filter((file) => {
     const path = relativePosixPath(folder, file);
@@ -119,7 +119,7 @@ function valueFilesOf(source: Fields): string[] {
   return stringItems(at(source, 'helm', 'valueFiles'));
 }
 
-/** `$values/a.yaml` is in the source with `ref: values`. */
+/** Returns the repository and path of a values file. `$values/a.yaml` is in the source with `ref: values`. */
 function resolveValueFile(file: string, source: Fields, sources: readonly Fields[]): PathReference & { path: string } {
   const [, ref, path] = /^\$([^/]+)\/(.*)/.exec(file) ?? [];
   if (ref !== undefined) return { url: sources.find((other) => other.ref === ref)?.repoURL, path };
@@ -133,7 +133,7 @@ function chartSource(
   application: KubeObject,
   folders: FolderIndex,
   folder?: string,
-): ChartSource {
+): HelmSource {
   const helm = asMap(source.helm);
   const files = valueFilesOf(source).map((name) => {
     const file = folders.findFile(resolveValueFile(name, source, declaredSources(application)));
@@ -159,8 +159,8 @@ function chartSource(
     },
     valueFiles: files.flatMap((one) => (one.file !== undefined && one.values ? one.file : [])),
     lacksValues: unread.length > 0 || !inline || asMaps(helm.fileParameters).length > 0,
-    skipsDefinitions: helm.skipCrds === true,
-    inlineValues: (merged) => {
+    skipsCrds: helm.skipCrds === true,
+    writeValuesIntoOwner: (merged) => {
       declared.helm = {
         ...helm,
         valuesObject: merged,

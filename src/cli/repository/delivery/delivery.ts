@@ -10,7 +10,7 @@ import { kustomizationPath, kustomizationSource, requiredReferences, releaseSour
 import { FolderIndex, relativePosixPath, PathReference } from './folders';
 import { addDeployed, Controller, declareOwner, Owner, ownerKey, formatOwner } from './owner';
 import { DeployedSource, SourceRenderer } from './renderer';
-import { ChartSource, Source, OwnerContext } from './source';
+import { HelmSource, OwnerSource, OwnerContext } from './source';
 import { mergeHelmValues, parseHelmValues } from './values';
 import { annotationOf, objectKeyOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys } from '../../../core/manifests/lookups';
@@ -48,23 +48,26 @@ interface InputObject {
   readonly environment: string;
 }
 
-export class Delivery {
+/**
+ * Finds the owners in a repository, such as Applications and HelmReleases, and renders the objects that each deploys.
+ */
+export class OwnerGraph {
   public readonly owners: Owner[] = [];
   public readonly deployments: DeployedSource[] = [];
   public readonly notes: Note[] = [];
   /** The real paths of the files that owners read. */
-  public readonly files = new Set<string>();
+  public readonly filesRead = new Set<string>();
   /** The number of sources that were not rendered, by `sourceKey`. */
-  public readonly gaps = new Map<string, number>();
+  public readonly unrenderedCounts = new Map<string, number>();
   private readonly inputByName: Map<string, InputObject[]>;
   private readonly deployed = new Map<string, KubeObject>();
   /** The manifests of owners that deploy themselves. */
   private readonly selfDeployed = new Map<KubeObject, Owner>();
   /** The environment in which the root of each owner was found. */
-  private readonly roots = new Map<Owner, string>();
+  private readonly rootEnvironments = new Map<Owner, string>();
   private pending: Owner[] = [];
 
-  /** `unfollowed`: the keys of `gaps` that are not to be rendered. */
+  /** `unfollowed`: the keys of `unrenderedCounts` whose sources are not to be rendered. */
   public constructor(
     private readonly environments: readonly Environment[],
     private readonly folders: FolderIndex,
@@ -95,13 +98,13 @@ export class Delivery {
     for (const root of roots) this.addOwner(root.object, root.environment, homeClusterOf(root));
     this.deployPending();
     for (const { object, environment } of candidates.filter((candidate) => !roots.includes(candidate))) {
-      if (this.files.has(realSourceFile(object))) continue;
+      if (this.filesRead.has(realSourceFile(object))) continue;
       this.addOwner(object, environment, undefined);
       this.deployPending();
     }
     // the merged chart values were written into the owner's first manifest, so copy them to the one that it deploys
-    for (const [manifest, { charts, object }] of this.selfDeployed) {
-      if (charts.length > 0) Object.assign(manifest, { spec: object.spec });
+    for (const [manifest, { unrenderedReleases, object }] of this.selfDeployed) {
+      if (unrenderedReleases.length > 0) Object.assign(manifest, { spec: object.spec });
     }
   }
 
@@ -136,7 +139,7 @@ export class Delivery {
       .flatMap((folder) => {
         const files = this.folders.filesBelow(folder).map((file) => realpathSync(file));
         const parts = this.tree.inInclusionOrder([...new Set(files.map((file) => dirname(file)))]);
-        return [...files, ...parts.flatMap(({ resources }) => resources)];
+        return [...files, ...parts.flatMap(({ resourceFiles }) => resourceFiles)];
       });
   }
 
@@ -157,21 +160,24 @@ export class Delivery {
       parent,
       home,
       cluster,
-      objects: [],
+      deployedObjects: [],
       folders: [],
-      charts: [],
-      isFollowed: false,
+      unrenderedReleases: [],
+      isFullyRendered: false,
     };
     declareOwner(object, owner);
-    this.roots.set(owner, root);
+    this.rootEnvironments.set(owner, root);
     this.owners.push(owner);
     if (this.owners.length <= MAX_OWNERS && ancestorsOf(parent).length < MAX_OWNER_DEPTH) this.pending.push(owner);
   }
 
-  /** Owners wait for their ConfigMaps, which another owner may deploy. */
+  /**
+   * Renders the sources of all pending owners. Those that lack a referenced ConfigMap come last, because another owner
+   * may deploy it.
+   */
   private deployPending(): void {
     while (this.pending.length > 0) {
-      const ready = this.pending.filter((owner) => this.isReady(owner));
+      const ready = this.pending.filter((owner) => this.hasRequiredObjects(owner));
       const parents = this.pending.filter(({ controller }) => controller !== 'Helm');
       const next = new Set([ready, parents, this.pending].find((owners) => owners.length > 0));
       this.pending = this.pending.filter((owner) => !next.has(owner));
@@ -183,7 +189,7 @@ export class Delivery {
     }
   }
 
-  private isReady({ object, home }: Owner): boolean {
+  private hasRequiredObjects({ object, home }: Owner): boolean {
     return requiredReferences(object).every(({ kind, name, namespace }) =>
       this.deployed.has(`${home} ${kind} ${namespace ?? objectNameOf(object).namespace} ${name}`),
     );
@@ -204,36 +210,36 @@ export class Delivery {
   private expandApplicationSet(set: Owner): void {
     const key = ownerKey(set);
     const applications = this.unfollowed.has(key) ? undefined : generateApplications(set.object, this.folders);
-    this.countGap(key, applications === undefined);
+    this.countUnrendered(key, applications === undefined);
     if (applications === undefined) {
       // so that a comparison shows a renamed folder
       Object.assign(set.object, { selectedPaths: selectedPaths(at(set.object, 'spec', 'generators'), this.folders) });
       return;
     }
-    const origins = originsOf(set.object).map((origin) => ({ ...origin, isWhole: true }));
+    const origins = originsOf(set.object).map((origin) => ({ ...origin, lacksFieldLines: true }));
     for (const application of applications) setOrigins(application, origins);
-    set.isFollowed = true;
+    set.isFullyRendered = true;
     const { name } = origins[0].file;
     this.recordDeployment({ owner: set, objects: applications, files: [], folder: dirname(name), renderedFrom: name });
   }
 
-  private sourcesOf(owner: Owner): Source[] {
-    const context = this.ownerContext(this.roots.get(owner) as string, owner.home);
+  private sourcesOf(owner: Owner): OwnerSource[] {
+    const context = this.ownerContext(this.rootEnvironments.get(owner) as string, owner.home);
     if (owner.controller === 'Argo CD') return applicationSources(owner.object, this.folders);
     return [(owner.controller === 'Flux' ? kustomizationSource : releaseSource)(owner.object, context)];
   }
 
   private deploy(owner: Owner): void {
     const complete = this.sourcesOf(owner).map((source) => this.deploySource(source, owner));
-    owner.isFollowed = !complete.includes(false);
+    owner.isFullyRendered = !complete.includes(false);
   }
 
-  /** Returns whether all objects of the source are known. */
-  private deploySource(source: Source, owner: Owner): boolean {
+  /** Renders a source and records its objects. Returns whether all of them are known. */
+  private deploySource(source: OwnerSource, owner: Owner): boolean {
     const key = sourceKey(source, owner);
     const result = this.unfollowed.has(key) ? undefined : this.renderer.render(source, owner);
     const isRendered = result !== undefined && !('error' in result);
-    this.countGap(key, !isRendered);
+    this.countUnrendered(key, !isRendered);
     if (isRendered) this.recordDeployment(result);
     else if (result) this.noteNotFollowed(owner, result.error);
     if (source.type !== 'chart') return isRendered;
@@ -242,21 +248,24 @@ export class Delivery {
     return isRendered && !source.lacksValues;
   }
 
-  private addUnrendered({ folder, release, valueFiles, inlineValues }: ChartSource, owner: Owner): void {
+  private addUnrendered({ folder, release, valueFiles, writeValuesIntoOwner }: HelmSource, owner: Owner): void {
     const defaults =
       folder === undefined ? [] : [join(folder, 'values.yaml')].filter((file) => this.folders.hasFile(file));
     const values = mergeHelmValues(
       ...defaults.map((file) => parseHelmValues(readTextFile(file)) ?? {}),
       release.values,
     );
-    owner.charts.push({ ...release, values });
-    inlineValues(values);
+    owner.unrenderedReleases.push({ ...release, values });
+    writeValuesIntoOwner(values);
     const files = [...defaults, ...valueFiles].map((name) => ({ name, text: readTextFile(name) }));
-    setOrigins(owner.object, [...originsOf(owner.object), ...files.map((file) => ({ file, line: 1, isWhole: true }))]);
+    setOrigins(owner.object, [
+      ...originsOf(owner.object),
+      ...files.map((file) => ({ file, line: 1, lacksFieldLines: true })),
+    ]);
   }
 
-  private countGap(key: string, isGap: boolean): void {
-    this.gaps.set(key, (this.gaps.get(key) ?? 0) + Number(isGap));
+  private countUnrendered(key: string, isUnrendered: boolean): void {
+    this.unrenderedCounts.set(key, (this.unrenderedCounts.get(key) ?? 0) + Number(isUnrendered));
   }
 
   private noteNotFollowed(owner: Owner, error: string): void {
@@ -265,7 +274,7 @@ export class Delivery {
   }
 
   private markAsRead(files: readonly string[]): void {
-    for (const file of files) this.files.add(realpathSync(file));
+    for (const file of files) this.filesRead.add(realpathSync(file));
   }
 
   private recordDeployment(deployment: DeployedSource): void {
@@ -277,7 +286,7 @@ export class Delivery {
       const { namespace, name } = objectNameOf(object);
       addDeployed(owner, object);
       this.deployed.set(`${owner.cluster} ${object.kind} ${namespace} ${name}`, object);
-      if (isOwner(object)) this.addOwner(object, this.roots.get(owner) as string, owner.cluster, owner);
+      if (isOwner(object)) this.addOwner(object, this.rootEnvironments.get(owner) as string, owner.cluster, owner);
     }
   }
 }
@@ -287,7 +296,7 @@ function ancestorsOf(owner: Owner | undefined): Owner[] {
 }
 
 /** Returns a key for a source that stays the same when its path or version changes. */
-function sourceKey(source: Source, owner: Owner): string {
+function sourceKey(source: OwnerSource, owner: Owner): string {
   const isRemoteChart = source.type === 'chart' && source.folder === undefined;
   return `${ownerKey(owner)} ${isRemoteChart ? source.release.chart : ''}`;
 }

@@ -7,7 +7,7 @@
 import { join, posix } from 'path';
 import { FolderIndex, relativePosixPath, PathReference } from './folders';
 import { nonEmptyString } from './owner';
-import { ChartSource, Source, OwnerContext, UNKNOWN_SOURCE } from './source';
+import { HelmSource, OwnerSource, OwnerContext, UNKNOWN_SOURCE } from './source';
 import { substituteVariables, Variables } from './substitution';
 import { mergeHelmValues, parseHelmValues, withHelmValue } from './values';
 import { stringifyJson } from '../../../core/manifests/json-text';
@@ -41,7 +41,7 @@ export function kustomizationPath(kustomization: KubeObject, context: OwnerConte
   return { url, path: at(kustomization, 'spec', 'path') };
 }
 
-export function kustomizationSource(kustomization: KubeObject, context: OwnerContext): Source {
+export function kustomizationSource(kustomization: KubeObject, context: OwnerContext): OwnerSource {
   const { folders } = context;
   const spec = asMap(kustomization.spec);
   const reference = kustomizationPath(kustomization, context);
@@ -51,7 +51,7 @@ export function kustomizationSource(kustomization: KubeObject, context: OwnerCon
   );
   if (folder === undefined) return UNKNOWN_SOURCE;
   const variables = readPostBuildVariables(kustomization, context);
-  const finish = (object: KubeObject) =>
+  const postProcess = (object: KubeObject) =>
     withMetadata(substituteVariables(object, variables), asMap(spec.commonMetadata));
   const { targetNamespace: namespace, namePrefix, nameSuffix } = spec;
   const overlay = {
@@ -60,12 +60,15 @@ export function kustomizationSource(kustomization: KubeObject, context: OwnerCon
     fields: { namespace, namePrefix, nameSuffix, ...patchesOf(spec) },
   };
   if (changesNothing(overlay) && overlay.resources.every((resource) => folders.hasFile(resource))) {
-    return { type: 'manifests', folder, files: overlay.resources, finish };
+    return { type: 'manifests', folder, files: overlay.resources, postProcess };
   }
-  return { type: 'kustomization', folder, overlay, finish };
+  return { type: 'kustomization', folder, overlay, postProcess };
 }
 
-/** Without a kustomization, Flux takes all YAML files, and the subfolders that have one. */
+/**
+ * Returns the resources that Flux builds for a folder: the folder itself if it has a kustomization, otherwise all YAML
+ * files and the subfolders that have one.
+ */
 function resourcesIn(folder: string, folders: FolderIndex): string[] {
   const hasKustomization = (path: string) => KUSTOMIZATION_NAMES.some((name) => folders.hasFile(join(path, name)));
   const resources = folders.filesBelow(folder).flatMap((file) => {
@@ -123,7 +126,7 @@ export function releaseTargetOf(helmRelease: KubeObject): { name: string; namesp
   };
 }
 
-export function releaseSource(helmRelease: KubeObject, context: OwnerContext): ChartSource {
+export function releaseSource(helmRelease: KubeObject, context: OwnerContext): HelmSource {
   const spec = asMap(helmRelease.spec);
   const { chart, version, url, valuesFiles } = readChartReference(helmRelease, context);
   const { folders } = context;
@@ -149,9 +152,9 @@ export function releaseSource(helmRelease: KubeObject, context: OwnerContext): C
     },
     valueFiles,
     lacksValues: unread.length > 0 || valueFiles.length < files.length || fileValues.includes(undefined),
-    skipsDefinitions: at(spec, 'install', 'crds') === 'Skip',
+    skipsCrds: at(spec, 'install', 'crds') === 'Skip',
     postRenderers: asMaps(spec.postRenderers).map(({ kustomize }) => patchesOf(asMap(kustomize))),
-    inlineValues: (merged) =>
+    writeValuesIntoOwner: (merged) =>
       Object.assign(spec, { values: merged, valuesFrom: unread.length > 0 ? unread : undefined }),
   };
 }

@@ -21,17 +21,17 @@ export interface Owner {
   readonly home?: string;
   /** The cluster of its objects. */
   readonly cluster?: string;
-  readonly objects: KubeObject[];
+  readonly deployedObjects: KubeObject[];
   /** The folders of the input that it deploys. */
   readonly folders: string[];
-  /** The charts that could not be rendered. */
-  readonly charts: Release[];
-  /** Whether `objects` are all that it deploys. */
-  isFollowed: boolean;
+  /** The releases whose charts could not be rendered. */
+  readonly unrenderedReleases: ChartRelease[];
+  /** Whether `deployedObjects` are all that it deploys. */
+  isFullyRendered: boolean;
 }
 
 /** An installation of a chart. */
-export interface Release {
+export interface ChartRelease {
   readonly chart: string;
   readonly version?: string;
   /** The charts that it depends on, if it is in the repository. */
@@ -60,7 +60,7 @@ export function declareOwner(object: KubeObject, owner: Owner): void {
 }
 
 export function addDeployed(owner: Owner, object: KubeObject): void {
-  owner.objects.push(object);
+  owner.deployedObjects.push(object);
   DEPLOYING_OWNERS.set(object, owner);
 }
 

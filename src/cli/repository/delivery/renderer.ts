@@ -6,7 +6,7 @@ import { readFileSync } from 'fs';
 import { dirname, join } from 'path';
 import { Owner } from './owner';
 import { PulledCharts } from './pulled-charts';
-import { ChartSource, KustomizeSource, ManifestsSource, Source } from './source';
+import { HelmSource, KustomizeSource, ManifestsSource, OwnerSource } from './source';
 import { isClusterScoped } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { decodeLikeKubectl } from '../../../core/manifests/read/encoding';
@@ -35,14 +35,14 @@ export class SourceRenderer {
     private readonly pulled: PulledCharts,
   ) {}
 
-  /** Returns undefined for a source that is not in the input. */
-  public render(source: Source, owner: Owner): DeployedSource | RenderFailure | undefined {
+  /** Renders a source as its owner would apply it. Returns undefined for a source that is not in the input. */
+  public render(source: OwnerSource, owner: Owner): DeployedSource | RenderFailure | undefined {
     if (source.type === 'unknown') return undefined;
     const rendered = this.renderObjects(source);
     if (!rendered || 'error' in rendered) return rendered;
-    const ownerOrigins = originsOf(owner.object).map((origin) => ({ ...origin, isWhole: true }));
+    const ownerOrigins = originsOf(owner.object).map((origin) => ({ ...origin, lacksFieldLines: true }));
     const objects = rendered.objects.map((object) => {
-      const finished = withDefaultNamespace(source.finish?.(object) ?? object, source.namespace);
+      const finished = withDefaultNamespace(source.postProcess?.(object) ?? object, source.namespace);
       setOrigins(finished, source.type === 'manifests' ? originsOf(object) : [...originsOf(object), ...ownerOrigins]);
       return finished;
     });
@@ -59,14 +59,14 @@ export class SourceRenderer {
   }
 
   private renderObjects(
-    source: ManifestsSource | KustomizeSource | ChartSource,
+    source: ManifestsSource | KustomizeSource | HelmSource,
   ): RenderResult | RenderFailure | undefined {
     if (source.type === 'manifests') return { objects: source.files.flatMap(readFileObjects), files: source.files };
     if (source.type === 'chart') return this.renderChart(source);
     return buildOverlay(source.overlay, this.inputs, this.tree, this.rendering.outputs);
   }
 
-  private renderChart(source: ChartSource): RenderResult | RenderFailure | undefined {
+  private renderChart(source: HelmSource): RenderResult | RenderFailure | undefined {
     const chart = source.folder ?? this.pulled.find(source.release.chart, source.release.version);
     if (chart === undefined) return undefined;
     let rendered = renderRelease(chart, source, this.inputs, this.pulled, this.rendering);
@@ -80,12 +80,12 @@ export class SourceRenderer {
   }
 }
 
-/** A file that can't be read is reported with the plain manifests. */
+/** Returns the objects of a file, or none if it can't be parsed. `PlainManifests` reports that error. */
 function readFileObjects(name: string): KubeObject[] {
   const file = { name, text: decodeLikeKubectl(readFileSync(name)).text };
   try {
-    return readObjects(file).objects.map(({ object, line, isItem }) => {
-      setOrigins(object, [{ file, line, isWhole: isItem }]);
+    return readObjects(file).objects.map(({ object, line, isListItem }) => {
+      setOrigins(object, [{ file, line, lacksFieldLines: isListItem }]);
       return object;
     });
   } catch (error) {

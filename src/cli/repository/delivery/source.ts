@@ -3,7 +3,7 @@
  */
 
 import { FolderIndex } from './folders';
-import { Release } from './owner';
+import { ChartRelease } from './owner';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { Fields } from '../../../core/manifests/value';
 import { Overlay } from '../overlay';
@@ -19,7 +19,7 @@ interface SourceBase {
   /** The namespace of objects that name none. */
   readonly namespace?: string;
   /** Changes an object after it is rendered. */
-  finish?(object: KubeObject): KubeObject;
+  postProcess?(object: KubeObject): KubeObject;
 }
 
 export interface ManifestsSource extends SourceBase {
@@ -34,22 +34,22 @@ export interface KustomizeSource extends SourceBase {
   readonly overlay: Overlay;
 }
 
-export interface ChartSource extends SourceBase {
+export interface HelmSource extends SourceBase {
   readonly type: 'chart';
   /** Undefined for a chart that is not in the input. */
   readonly folder?: string;
-  readonly release: Release;
+  readonly release: ChartRelease;
   readonly valueFiles: readonly string[];
   /** Whether some values are not in the input. */
   readonly lacksValues: boolean;
-  readonly skipsDefinitions: boolean;
+  readonly skipsCrds: boolean;
   /** The fields of the kustomizations that change the output, in their order. */
   readonly postRenderers?: readonly Fields[];
   /**
    * Replaces the references to values in the owner's manifest with the merged values, so that a comparison shows their
    * changes.
    */
-  inlineValues(values: Fields): void;
+  writeValuesIntoOwner(values: Fields): void;
 }
 
 /** A folder of another repository, or the input of a plugin. */
@@ -57,6 +57,6 @@ export interface UnknownSource {
   readonly type: 'unknown';
 }
 
-export type Source = ManifestsSource | KustomizeSource | ChartSource | UnknownSource;
+export type OwnerSource = ManifestsSource | KustomizeSource | HelmSource | UnknownSource;
 
 export const UNKNOWN_SOURCE: UnknownSource = { type: 'unknown' };

@@ -17,7 +17,7 @@ export function mergeHelmValues(...layers: Fields[]): Fields {
   return Object.fromEntries(merged);
 }
 
-/** Returns undefined for a text that is no YAML. */
+/** Parses a values file, and merges its documents. Returns undefined for a text that is no YAML. */
 export function parseHelmValues(text: string): Fields | undefined {
   const documents = readYaml(text);
   return documents.some(({ error }) => error)

@@ -1,6 +1,6 @@
 import { Scenarios } from './scenarios';
 import { Html, html } from '../../command/html';
-import { Incident, Member, MemberGroup, PlacedNode, Placement, Storage } from '../../model/report';
+import { Incident, Member, PoolReport, PlacedNode, Placement, Storage } from '../../model/report';
 
 const STORAGE_LABELS: Readonly<Record<Storage, string>> = {
   region: 'data on a volume that all zones can mount',
@@ -14,7 +14,7 @@ const STORAGE_LABELS: Readonly<Record<Storage, string>> = {
 const COLOUR_COUNT = 5;
 
 /** The zones, nodes and members of one of the placements, with a button for each incident. */
-export function placementPicture(index: number, groups: readonly MemberGroup[], scenarios: Scenarios): Html {
+export function placementPicture(index: number, groups: readonly PoolReport[], scenarios: Scenarios): Html {
   const button = (verb: string, target: string, incident: Incident) =>
     html`<button type="button" data-scenario="${scenarios.add(incident, index)}" aria-pressed="false" aria-label="${verb} ${target}">${verb}</button>`;
 
@@ -43,7 +43,7 @@ export function placementPicture(index: number, groups: readonly MemberGroup[], 
 }
 
 /** The legend of the picture. */
-export function groupList(groups: readonly MemberGroup[]): Html {
+export function groupList(groups: readonly PoolReport[]): Html {
   return html`<ul class="groups" aria-label="Groups of members">${groups.map(
     ({ name, object, role, replicas, storage }) => html`<li>
     ${groupIcon(groups, name)}<span><b>${replicas} × ${role}</b> <code>${object}</code>, ${STORAGE_LABELS[storage]}</span>
@@ -55,7 +55,7 @@ export function groupList(groups: readonly MemberGroup[]): Html {
  * The symbol of a group's members: a disk, a dashed disk for data that is deleted with the pod, or a hexagon without
  * data.
  */
-function groupIcon(groups: readonly MemberGroup[], group: string): Html {
+function groupIcon(groups: readonly PoolReport[], group: string): Html {
   const index = groups.findIndex(({ name }) => name === group);
   const { storage } = groups[index];
   const shape =

@@ -93,7 +93,10 @@ function siteLossBlock({ siteLoss: judgement }: SystemReport): Html | false {
   );
 }
 
-/** The script copies the elements of this template, so that it never turns a string into markup. */
+/**
+ * Renders the result of an incident as a `<template>`. The page's script copies its elements, so that it never turns a
+ * string into markup.
+ */
 function outcomeTemplate(result: ScenarioResult): Html {
   const worst =
     result.worst &&

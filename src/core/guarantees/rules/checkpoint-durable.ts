@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { Failure, GroupPlan, LossEffect, WorkloadPlan } from '../../plan';
 import { componentsOf, countGroupMembers } from '../groups';
 import { DECLARE_CHECKPOINTS, describeGroupPods } from '../words';
@@ -18,7 +18,7 @@ export const CHECKPOINT_DURABLE: RuleDefinition = {
       .flatMap((group) => validateCheckpoints(plan, group)),
 };
 
-function validateCheckpoints(plan: WorkloadPlan, group: GroupPlan): Finding[] {
+function validateCheckpoints(plan: WorkloadPlan, group: GroupPlan): RuleViolation[] {
   const { progress } = group;
   if (!progress) return [];
   if (progress.everySeconds === undefined) {

@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ComponentPlan, GroupPlan, LossEffect, SitePlan } from '../../plan';
 import { groupsOf, makesLastCheckpoint } from '../groups';
 
@@ -35,12 +35,15 @@ function losesWorkOnInterruption({ lossOfOne, progress, holdsState }: GroupPlan)
   return progress !== undefined && !(progress.keptOutside && progress.everySeconds !== undefined);
 }
 
-/** If the last checkpoint is incomplete, each removal of a node costs the work since the previous checkpoint. */
+/**
+ * Reports pods that need longer for their last checkpoint than an interruption leaves them. Each removal of a node then
+ * costs the work since the previous checkpoint.
+ */
 function validateLastCheckpointTime(
   { platform, interruptible }: SitePlan,
   { name, farewell }: ComponentPlan,
   group: GroupPlan,
-): Finding[] {
+): RuleViolation[] {
   const { noticeSeconds = Infinity } = interruptible ?? {};
   const { stopSeconds = 0, killedAfterSeconds = Infinity } = farewell ?? {};
   const availableSeconds = Math.min(noticeSeconds, killedAfterSeconds);

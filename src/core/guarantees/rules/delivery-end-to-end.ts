@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { Delivery, FlowDirection, FlowEnd, FlowPlan, WorkloadPlan } from '../../plan';
 import { durableCheckpoints } from '../groups';
 import { formatEnumConstant, DECLARE_CHECKPOINTS } from '../words';
@@ -29,7 +29,7 @@ function flowsInDirection(plan: WorkloadPlan, direction: FlowDirection): FlowPla
   return (plan.flows ?? []).filter((flow) => flow.direction === direction);
 }
 
-function validateUpstreams(plan: WorkloadPlan): Finding[] {
+function validateUpstreams(plan: WorkloadPlan): RuleViolation[] {
   return flowsInDirection(plan, FlowDirection.IN).flatMap(({ name, upstream }) => [
     ...(upstream?.losesWrites
       ? [
@@ -51,7 +51,7 @@ function validateUpstreams(plan: WorkloadPlan): Finding[] {
   ]);
 }
 
-function validateReplayableSources(plan: WorkloadPlan): Finding[] {
+function validateReplayableSources(plan: WorkloadPlan): RuleViolation[] {
   return flowsInDirection(plan, FlowDirection.IN)
     .filter(({ end }) => end !== FlowEnd.REPLAYABLE)
     .map(({ name }) => ({
@@ -61,7 +61,7 @@ function validateReplayableSources(plan: WorkloadPlan): Finding[] {
     }));
 }
 
-function validateDurableSinks(plan: WorkloadPlan): Finding[] {
+function validateDurableSinks(plan: WorkloadPlan): RuleViolation[] {
   return flowsInDirection(plan, FlowDirection.OUT)
     .filter(({ losesWrites }) => losesWrites)
     .map(({ name }) => ({
@@ -70,7 +70,7 @@ function validateDurableSinks(plan: WorkloadPlan): Finding[] {
     }));
 }
 
-function validateCheckpoints(plan: WorkloadPlan): Finding[] {
+function validateCheckpoints(plan: WorkloadPlan): RuleViolation[] {
   if (findSlowestCheckpoints(plan) !== undefined) return [];
   return [
     {
@@ -105,14 +105,14 @@ interface CheckpointTiming {
 }
 
 /**
- * A transaction is open until the next checkpoint completes. If the work fails at that time, it is committed only after
- * the restart.
+ * Returns the longest time that a transaction stays open: until the next checkpoint completes. If the work fails at
+ * that time, the transaction is committed only after the restart.
  */
 function maxOpenTransactionSeconds({ every, takes, resumes }: CheckpointTiming): number {
   return every + takes + resumes;
 }
 
-function validateExactlyOnceSinks(plan: WorkloadPlan): Finding[] {
+function validateExactlyOnceSinks(plan: WorkloadPlan): RuleViolation[] {
   if (plan.promise.delivery !== Delivery.EXACTLY_ONCE) return [];
   const sinks = flowsInDirection(plan, FlowDirection.OUT);
   if (sinks.length === 0) {
@@ -126,7 +126,7 @@ function validateExactlyOnceSinks(plan: WorkloadPlan): Finding[] {
   return sinks.flatMap((flow) => validateExactlyOnceSink(flow, findSlowestCheckpoints(plan)));
 }
 
-function validateExactlyOnceSink(flow: FlowPlan, checkpoints: CheckpointTiming | undefined): Finding[] {
+function validateExactlyOnceSink(flow: FlowPlan, checkpoints: CheckpointTiming | undefined): RuleViolation[] {
   const { name, end, transactionSeconds, longestTransactionSeconds } = flow;
   if (end !== FlowEnd.TRANSACTIONAL && end !== FlowEnd.IDEMPOTENT) {
     return [
@@ -166,7 +166,10 @@ function validateExactlyOnceSink(flow: FlowPlan, checkpoints: CheckpointTiming |
   return [];
 }
 
-/** Rounds up to whole minutes, if the sink allows that. */
+/**
+ * Returns a hint with a sufficient transaction timeout, in whole minutes if the sink allows that. Undefined if the
+ * sink's limit is too low.
+ */
 function suggestLongerTransactions(checkpoints: CheckpointTiming, sinkLimitSeconds = Infinity): string | undefined {
   const minSeconds = maxOpenTransactionSeconds(checkpoints) + 1;
   const roundedSeconds = Math.ceil(minSeconds / 60) * 60;

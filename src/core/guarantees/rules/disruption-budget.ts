@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { GroupPlan, WorkloadPlan } from '../../plan';
 import { componentsOf, redundantGroups, replicatesData, countGroupMembers } from '../groups';
 import { formatCount } from '../words';
@@ -23,7 +23,7 @@ function budgetsOfComponent(plan: WorkloadPlan, component: string) {
   return plan.budgets.filter((budget) => budget.components.includes(component));
 }
 
-function validateDrainsComplete(plan: WorkloadPlan): Finding[] {
+function validateDrainsComplete(plan: WorkloadPlan): RuleViolation[] {
   const withoutEvictions = plan.budgets
     .filter((budget) => budget.maxUnavailable < 1)
     .map((budget) => ({
@@ -40,7 +40,7 @@ function validateDrainsComplete(plan: WorkloadPlan): Finding[] {
 }
 
 /** Reports components without a PDB: drains may evict all of their pods at once. */
-function validateBudgetsExist(plan: WorkloadPlan): Finding[] {
+function validateBudgetsExist(plan: WorkloadPlan): RuleViolation[] {
   const needingBudget = new Set(redundantGroups(plan).flatMap((group) => componentsOf(plan, group)));
   return [...needingBudget]
     .filter((component) => budgetsOfComponent(plan, component.name).length === 0)
@@ -50,7 +50,7 @@ function validateBudgetsExist(plan: WorkloadPlan): Finding[] {
     }));
 }
 
-function validateEvictionLimits(plan: WorkloadPlan): Finding[] {
+function validateEvictionLimits(plan: WorkloadPlan): RuleViolation[] {
   return redundantGroups(plan).flatMap((group) => {
     // Pods in two PDBs can't be evicted. validateDrainsComplete() reports them.
     if (group.components.some((name) => budgetsOfComponent(plan, name).length > 1)) {
@@ -85,7 +85,10 @@ function budgetsOfGroup(plan: WorkloadPlan, group: GroupPlan) {
   return plan.budgets.filter((budget) => budget.components.some((name) => group.components.includes(name)));
 }
 
-/** The worst case: all evictions that the budgets allow hit this group. */
+/**
+ * Returns how many pods of a group can be evicted at once in the worst case, in which all evictions that its PDBs allow
+ * hit this group.
+ */
 function maxConcurrentEvictions(plan: WorkloadPlan, group: GroupPlan): number {
   return budgetsOfGroup(plan, group).reduce((sum, budget) => {
     const pods = componentsOf(plan, group)
@@ -96,8 +99,8 @@ function maxConcurrentEvictions(plan: WorkloadPlan, group: GroupPlan): number {
 }
 
 /**
- * All drained members may hold copies of the same piece of data. In groups of interchangeable pods, each pod counts as
- * a copy.
+ * Returns the number of copies from which evictions are subtracted, because all drained members may hold copies of the
+ * same piece of data. In groups of interchangeable pods, each pod counts as a copy.
  */
 function totalCopies(plan: WorkloadPlan, group: GroupPlan): number {
   return replicatesData(group) ? group.copies : countGroupMembers(plan, group);

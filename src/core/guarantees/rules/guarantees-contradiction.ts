@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ConflictPlan } from '../../plan';
 
 export const GUARANTEES_CONTRADICTION: RuleDefinition = {
@@ -12,7 +12,7 @@ export const GUARANTEES_CONTRADICTION: RuleDefinition = {
 /** The value that renderers report for a patched field that no rule reads. */
 const PATCHED = 'a patch';
 
-function conflictFinding({ setting, got, expected, guarantee }: ConflictPlan): Finding {
+function conflictFinding({ setting, got, expected, guarantee }: ConflictPlan): RuleViolation {
   if (got === PATCHED) {
     return {
       setting,

@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ComponentPlan, Domain, Failure, WorkloadPlan } from '../../plan';
 import { evenShare } from '../arithmetic';
 import { componentsOf, redundantGroups, replicatesData } from '../groups';
@@ -63,7 +63,7 @@ function requiredPlacementLimits(plan: WorkloadPlan): PlacementLimits[] {
     });
 }
 
-function validateNodePlacement(component: ComponentPlan, maxPerNode: number): Finding[] {
+function validateNodePlacement(component: ComponentPlan, maxPerNode: number): RuleViolation[] {
   const cap = hardPlacementLimit(component, Domain.HOST);
   if (cap !== undefined && cap <= maxPerNode) {
     return [];
@@ -76,7 +76,7 @@ function validateNodePlacement(component: ComponentPlan, maxPerNode: number): Fi
   ];
 }
 
-function validateZonePlacement(plan: WorkloadPlan): Finding[] {
+function validateZonePlacement(plan: WorkloadPlan): RuleViolation[] {
   const zoneCount = plan.site.zones.length;
   if (zoneCount < 2) {
     return [

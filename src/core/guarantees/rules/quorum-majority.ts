@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { Failure, GroupPlan, WorkloadPlan } from '../../plan';
 import { evenShare, majorityOf, toleratedFailures } from '../arithmetic';
 import { componentsOf, redundantGroups, countGroupMembers } from '../groups';
@@ -17,7 +17,7 @@ export const QUORUM_MAJORITY: RuleDefinition = {
   check: (plan) => [...validateQuorumIsMajority(plan), ...validateMajoritySurvives(plan)],
 };
 
-function validateQuorumIsMajority(plan: WorkloadPlan): Finding[] {
+function validateQuorumIsMajority(plan: WorkloadPlan): RuleViolation[] {
   return plan.groups
     .filter((group) => group.votes && group.servesWith !== majorityOf(group.copies))
     .map((group) => ({
@@ -28,7 +28,7 @@ function validateQuorumIsMajority(plan: WorkloadPlan): Finding[] {
     }));
 }
 
-function validateMajoritySurvives(plan: WorkloadPlan): Finding[] {
+function validateMajoritySurvives(plan: WorkloadPlan): RuleViolation[] {
   const survives = plan.promise.survives;
   // With fewer than two known zones placement/domains reports the problem.
   if (survives === Failure.NONE || (survives === Failure.ZONE && plan.site.zones.length < 2)) {

@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { BackupPlan, PromisePlan, WorkloadPlan } from '../../plan';
 import { durableCheckpointIntervals } from '../groups';
 import { DECLARE_CHECKPOINTS } from '../words';
@@ -22,7 +22,7 @@ export const RECOVERY_PROVIDED: RuleDefinition = {
 function validateBackupObjectives(
   { recoveryPointSeconds = Infinity, recoveryTimeSeconds = Infinity }: PromisePlan,
   backup: BackupPlan,
-): Finding[] {
+): RuleViolation[] {
   return [
     ...(backup.losesSeconds <= recoveryPointSeconds
       ? []
@@ -43,7 +43,7 @@ function validateBackupObjectives(
   ];
 }
 
-function validateRecoveryPoint(plan: WorkloadPlan): Finding[] {
+function validateRecoveryPoint(plan: WorkloadPlan): RuleViolation[] {
   const rpoSeconds = plan.promise.recoveryPointSeconds;
   const intervals = durableCheckpointIntervals(plan);
   if (rpoSeconds === undefined) return [];

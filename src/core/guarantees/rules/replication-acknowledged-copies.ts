@@ -44,7 +44,10 @@ export const REPLICATION_ACKNOWLEDGED_COPIES: RuleDefinition = {
       : [],
 };
 
-/** With 2n + 1 copies, n + 1 can acknowledge a write while n are lost. */
+/**
+ * Returns a hint how to keep acknowledged writes when `lost` copies are destroyed. With 2n + 1 copies, n + 1 can
+ * acknowledge a write while n are lost.
+ */
 function suggestFix(plan: WorkloadPlan, group: GroupPlan, lost: number): string {
   const acknowledge = `make writes wait for ${formatCount(lost + 1, 'copy', 'copies')}`;
   const needed = 2 * lost + 1;

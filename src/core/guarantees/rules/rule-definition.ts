@@ -1,7 +1,7 @@
 import { WorkloadPlan } from '../../plan';
 
 /** A violation of a rule. */
-export interface Finding {
+export interface RuleViolation {
   /**
    * The problem as one sentence with the numbers. It speaks of pods and props, because users don't see the groups of a
    * plan.
@@ -30,5 +30,5 @@ export interface RuleDefinition {
   /** The source of the rule: title and address, or the reason why it holds by definition. */
   readonly source: string;
   /** Returns all violations of the plan. */
-  check(plan: WorkloadPlan): Finding[];
+  check(plan: WorkloadPlan): RuleViolation[];
 }

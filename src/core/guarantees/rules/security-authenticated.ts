@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { Credentials, EndpointPlan, WorkloadPlan } from '../../plan';
 import { clientFacingEndpoints } from '../groups';
 
@@ -13,7 +13,7 @@ export const SECURITY_AUTHENTICATED: RuleDefinition = {
   check: (plan) => [...clientFacingEndpoints(plan).flatMap(validateEndpoint), ...validateExistingServer(plan)],
 };
 
-function validateEndpoint({ name, credentials, passwordOnly }: EndpointPlan): Finding[] {
+function validateEndpoint({ name, credentials, passwordOnly }: EndpointPlan): RuleViolation[] {
   if (credentials === Credentials.NONE) {
     return [
       {
@@ -26,7 +26,7 @@ function validateEndpoint({ name, credentials, passwordOnly }: EndpointPlan): Fi
   return passwordOnly ? [{ problem, change: 'remove acceptsPasswordOnly' }] : [];
 }
 
-function validateExistingServer({ existing, principals = [] }: WorkloadPlan): Finding[] {
+function validateExistingServer({ existing, principals = [] }: WorkloadPlan): RuleViolation[] {
   if (existing === undefined || existing.hasOtherLogins) return [];
   const anonymous = principals.find(({ credentials }) => credentials === Credentials.NONE);
   if (anonymous === undefined) return [];

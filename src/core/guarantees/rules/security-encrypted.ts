@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { WorkloadPlan } from '../../plan';
 import { clientFacingEndpoints } from '../groups';
 
@@ -11,7 +11,7 @@ export const SECURITY_ENCRYPTED: RuleDefinition = {
   check: (plan) => [...validateEndpoints(plan), ...validateExistingServer(plan), ...validateTasks(plan)],
 };
 
-function validateEndpoints(plan: WorkloadPlan): Finding[] {
+function validateEndpoints(plan: WorkloadPlan): RuleViolation[] {
   return clientFacingEndpoints(plan)
     .filter((endpoint) => !endpoint.encrypted)
     .map((endpoint) => ({
@@ -20,7 +20,7 @@ function validateEndpoints(plan: WorkloadPlan): Finding[] {
     }));
 }
 
-function validateTasks({ tasks }: WorkloadPlan): Finding[] {
+function validateTasks({ tasks }: WorkloadPlan): RuleViolation[] {
   return tasks.flatMap(({ name, destinations = [] }) =>
     destinations
       .filter(({ plaintext }) => plaintext)
@@ -31,7 +31,7 @@ function validateTasks({ tasks }: WorkloadPlan): Finding[] {
   );
 }
 
-function validateExistingServer({ existing }: WorkloadPlan): Finding[] {
+function validateExistingServer({ existing }: WorkloadPlan): RuleViolation[] {
   if (existing?.encrypted !== false) return [];
   const change = 'enable TLS on the server, and write ca instead of plaintext';
   return [{ problem: 'connections to the server are not encrypted', change }];

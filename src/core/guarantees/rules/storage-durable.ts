@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ComponentLife, ComponentPlan } from '../../plan';
 import { groupsOf } from '../groups';
 
@@ -16,7 +16,7 @@ export const STORAGE_DURABLE: RuleDefinition = {
       : [],
 };
 
-function validateVolumes(component: ComponentPlan): Finding[] {
+function validateVolumes(component: ComponentPlan): RuleViolation[] {
   if (component.life !== ComponentLife.MEMBER) {
     return [
       {

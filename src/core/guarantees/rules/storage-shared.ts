@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ClaimAccess, ClaimPlan, WorkloadPlan } from '../../plan';
 
 export const STORAGE_SHARED: RuleDefinition = {
@@ -43,7 +43,7 @@ function findUnsupportedAccessMode(
   { site }: WorkloadPlan,
   { name, access, bytes, storageClass: declaredClass }: ClaimPlan,
   pods: number,
-): Finding | undefined {
+): RuleViolation | undefined {
   const storageClass = declaredClass ?? site.storageClass;
   if (bytes === undefined || access !== ClaimAccess.MANY_NODES) return undefined;
   if (storageClass === undefined || !site.storage?.oneNode.includes(storageClass)) return undefined;

@@ -1,4 +1,4 @@
-import { Finding, RuleDefinition } from './rule-definition';
+import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ComponentLife, ComponentPlan, UpdateOrder, WorkloadPlan } from '../../plan';
 import { componentsOf, groupsOf, redundantGroups, replicatesData } from '../groups';
 import { formatEnumConstant, describeGroupPods } from '../words';
@@ -35,7 +35,7 @@ function rollingComponents(plan: WorkloadPlan): ComponentPlan[] {
   return rolled.filter(({ name }) => groups.some(({ components }) => components.includes(name)));
 }
 
-function validateUpdateOrder(plan: WorkloadPlan, component: ComponentPlan): Finding[] {
+function validateUpdateOrder(plan: WorkloadPlan, component: ComponentPlan): RuleViolation[] {
   const holdsState = groupsOf(plan, component).some((group) => group.holdsState);
   const maySurge = component.life === ComponentLife.STATELESS && !holdsState;
   if (component.update.order === UpdateOrder.SERIAL || (component.update.order === UpdateOrder.SURGE && maySurge)) {
@@ -49,7 +49,7 @@ function validateUpdateOrder(plan: WorkloadPlan, component: ComponentPlan): Find
   ];
 }
 
-function validateReadinessProbe(component: ComponentPlan): Finding[] {
+function validateReadinessProbe(component: ComponentPlan): RuleViolation[] {
   if (component.gate) {
     return [];
   }
@@ -61,7 +61,7 @@ function validateReadinessProbe(component: ComponentPlan): Finding[] {
   ];
 }
 
-function validateGracefulShutdown(component: ComponentPlan): Finding[] {
+function validateGracefulShutdown(component: ComponentPlan): RuleViolation[] {
   if (component.farewell || component.life !== ComponentLife.MEMBER) {
     return [];
   }
@@ -73,8 +73,11 @@ function validateGracefulShutdown(component: ComponentPlan): Finding[] {
   ];
 }
 
-/** If a template changes, all components of a group roll at the same time, each one pod at a time. */
-function validateConcurrentRollouts(plan: WorkloadPlan): Finding[] {
+/**
+ * Reports groups that have too few copies during an update. If a template changes, all components of a group roll at
+ * the same time, each one pod at a time.
+ */
+function validateConcurrentRollouts(plan: WorkloadPlan): RuleViolation[] {
   return redundantGroups(plan)
     .filter(replicatesData)
     .flatMap((group) => {

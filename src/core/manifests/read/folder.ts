@@ -114,7 +114,7 @@ function listFilesRecursively(folder: string, namePattern: RegExp, seen: Set<str
     });
 }
 
-/** Returns undefined for a path that leads nowhere, such as a link to itself. */
+/** Returns the status of a file or folder, or undefined for a path that leads nowhere, such as a link to itself. */
 export function tryStat(path: string): Stats | undefined {
   try {
     return statSync(path);

@@ -28,8 +28,8 @@ export interface Manifests {
 export interface LocatedObject {
   readonly object: KubeObject;
   readonly line: number;
-  /** Whether the document is a list of objects. */
-  readonly isItem: boolean;
+  /** Whether the object is an item of a document with a list of objects. */
+  readonly isListItem: boolean;
 }
 
 export interface FileContent {
@@ -103,7 +103,8 @@ export function readObjects({ name: file, text, replaced }: ManifestFile): FileC
   )) {
     for (const object of flattenLists(value)) {
       const problem = findSkipReason(object);
-      if (problem === undefined) content.objects.push({ object: object as KubeObject, line, isItem: object !== value });
+      if (problem === undefined)
+        content.objects.push({ object: object as KubeObject, line, isListItem: object !== value });
       else skip(line, problem, object);
     }
   }

@@ -17,7 +17,8 @@ export function readStandardInput(maxBytes: number): Buffer | undefined {
 }
 
 /**
- * Repeats the read if the parent process, such as npx, made the pipe non-blocking. Windows reports the end as an error.
+ * Reads standard input into a buffer, and returns the number of bytes, or 0 at the end. It repeats the read if the
+ * parent process, such as npx, made the pipe non-blocking. Windows reports the end as an error.
  */
 function readChunk(chunk: Buffer): number {
   for (;;) {

@@ -75,7 +75,7 @@ function firstLine(message: string): string {
 /** The value of a document as kubectl reads it: aliases are copied, merges are resolved, and all keys are texts. */
 class NodeReader {
   public readonly remarks: TextRemark[] = [];
-  private readonly targets = new Map<Alias, Node>();
+  private readonly aliasTargets = new Map<Alias, Node>();
   /** The aliases that contain the current node. */
   private readonly enclosingAliases = new Set<Alias>();
   private valueCount = 0;
@@ -98,7 +98,7 @@ class NodeReader {
       if (target === undefined) {
         throw new InvalidYamlError(`alias *${node.source} without an anchor &${node.source} before it`, offsetOf(node));
       }
-      this.targets.set(node, target);
+      this.aliasTargets.set(node, target);
     } else if (isScalar(node) || isMap(node) || isSeq(node)) {
       if (node.anchor !== undefined) anchors.set(node.anchor, node);
       if (isScalar(node)) return this.checkText(node, inBrackets);
@@ -151,12 +151,15 @@ class NodeReader {
       throw new InvalidYamlError(`anchor &${alias.source} that contains an alias of itself`, offsetOf(alias));
     }
     this.enclosingAliases.add(alias);
-    const value = read(this.targets.get(alias)!);
+    const value = read(this.aliasTargets.get(alias)!);
     this.enclosingAliases.delete(alias);
     return value;
   }
 
-  /** Later keys replace earlier ones, also those that `<<` adds. */
+  /**
+   * Adds the entries of a node to a map, and returns that map. Later keys replace earlier ones, also those that `<<`
+   * adds.
+   */
   private fillMap(map: Fields, node: YAMLMap): Fields {
     const seenKeys = new Set<string>();
     for (const { key, value } of node.items) {
@@ -182,7 +185,7 @@ class NodeReader {
 
   private merge(map: Fields, node: unknown): void {
     this.countValue();
-    if (isAlias(node) && isMap(this.targets.get(node))) {
+    if (isAlias(node) && isMap(this.aliasTargets.get(node))) {
       this.followAlias(node, (target) => this.fillMap(map, target as YAMLMap));
     } else if (isMap(node)) {
       this.fillMap(map, node);

@@ -162,8 +162,8 @@ function parseDocument(
 }
 
 /**
- * The complete parser needs much time and memory before it fails on such a text. The margin is for brackets in texts
- * and comments.
+ * Whether brackets or list items are nested far beyond the limit. The complete parser needs much time and memory before
+ * it fails on such a text. The margin is for brackets in strings and comments.
  */
 function hasTooManyOpenBrackets(text: string): boolean {
   let depth = 0;

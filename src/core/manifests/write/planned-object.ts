@@ -24,7 +24,7 @@ export class PlannedObject extends PlainObject {
   }
 
   /** The name without the hash of a late name. It is known immediately. */
-  public get plainName(): string {
+  public get nameWithoutHash(): string {
     return this.manifest.metadata!.name!;
   }
 
@@ -52,7 +52,7 @@ export class PlannedObject extends PlainObject {
    * Takes the spec of a manifest that was rendered again, and its name, which may contain a hash. This is no patch,
    * because the plan has changed too.
    */
-  public replace({ metadata, spec }: ApiObjectProps): void {
+  public replaceSpecAndName({ metadata, spec }: ApiObjectProps): void {
     Object.assign(this.manifest, { metadata, spec });
     for (const named of [this, this.metadata]) Object.defineProperty(named, 'name', { value: metadata!.name });
   }

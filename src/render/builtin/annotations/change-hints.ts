@@ -12,12 +12,12 @@ export const WAITS_FOR_ANNOTATION = 'cdk8s-data/waits-for';
 /** The ConfigMaps that the task creates. */
 export const CREATED_CONFIG_MAPS_ANNOTATION = 'cdk8s-data/leaves';
 
-/** Annotations of objects that can't be changed. */
+/** Returns the annotation for an immutable object that says what to declare so that a change takes effect. */
 export function changeHintAnnotation({ update }: ComponentPlan): Record<string, string> {
   return update.asks === undefined ? {} : { [CHANGE_HINT_ANNOTATION]: update.asks };
 }
 
-/** Annotations of objects that own pods. */
+/** Returns the annotation that lists the ConfigMaps that a component's pods wait for and that a task creates. */
 export function waitsForAnnotation({ configs = [] }: ComponentPlan): Record<string, string> {
   return nameListAnnotation(
     WAITS_FOR_ANNOTATION,
@@ -25,7 +25,7 @@ export function waitsForAnnotation({ configs = [] }: ComponentPlan): Record<stri
   );
 }
 
-/** Annotations of a task's Job. */
+/** Returns the annotation for a task's Job that lists the ConfigMaps that it creates. */
 export function createdConfigMapsAnnotation({ leaves = [] }: TaskPlan): Record<string, string> {
   return nameListAnnotation(CREATED_CONFIG_MAPS_ANNOTATION, leaves);
 }

@@ -9,7 +9,10 @@ import { partName, selectorLabels } from '../names';
 import { podTemplate } from '../pods/pod';
 import { claimTemplate, durableVolumes } from '../volumes/volumes';
 
-/** The retention policy of claims applies to the whole StatefulSet. */
+/**
+ * Renders whether the PVCs outlive a deletion or a scale-in.
+ * @throws if the volumes differ in `retain`, because the policy applies to the whole StatefulSet
+ */
 function pvcRetentionPolicy(
   path: string,
   component: ComponentPlan,
@@ -32,9 +35,10 @@ function pvcRetentionPolicy(
 }
 
 /**
- * With a partition, pods that are created during a rolling update get the new template. Otherwise they get the old one,
- * whose files may be deleted, or which may be the reason why the pod is down (newVersionedStatefulSetPod in
- * pkg/controller/statefulset/stateful_set_utils.go of Kubernetes).
+ * Renders a rolling update, with `partition: 0` for common files and guarded rollouts. With a partition, pods that are
+ * created during the update get the new template. Otherwise they get the old one, whose files may be deleted, or which
+ * may be the reason why the pod is down (newVersionedStatefulSetPod in pkg/controller/statefulset/stateful_set_utils.go
+ * of Kubernetes).
  */
 function updateStrategy(plan: WorkloadPlan, component: ComponentPlan): k8s.StatefulSetUpdateStrategy {
   const needsPartition = plan.commonFiles !== undefined || component.guardedRollout;

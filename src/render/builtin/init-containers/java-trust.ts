@@ -22,7 +22,7 @@ const MEMORY_BYTES = 192 * MIB;
 interface JavaTrust {
   readonly volumes: k8s.Volume[];
   readonly mounts: k8s.VolumeMount[];
-  readonly containers: k8s.Container[];
+  readonly initContainers: k8s.Container[];
 }
 
 /**
@@ -35,7 +35,7 @@ export function javaTrustVariables({ javaAuthorities = [] }: ComponentPlan): Rec
 
 /** Renders the init container, its volumes, and the mount of the main container. */
 export function javaTrust({ javaAuthorities = [], image, resources }: ComponentPlan): JavaTrust {
-  if (javaAuthorities.length === 0) return { volumes: [], mounts: [], containers: [] };
+  if (javaAuthorities.length === 0) return { volumes: [], mounts: [], initContainers: [] };
   const mount: k8s.VolumeMount = { name: JAVA_TRUST, mountPath: FOLDER };
   const container: k8s.Container = {
     name: JAVA_TRUST,
@@ -53,5 +53,5 @@ export function javaTrust({ javaAuthorities = [], image, resources }: ComponentP
     volumeMounts: [mount, ...javaAuthorities.map(secretMount)],
   };
   const volumes = [memoryVolume(JAVA_TRUST), ...javaAuthorities.map(secretVolume)];
-  return { volumes, mounts: [{ ...mount, readOnly: true }], containers: [container] };
+  return { volumes, mounts: [{ ...mount, readOnly: true }], initContainers: [container] };
 }

@@ -18,7 +18,7 @@ const FOLDER = '/run/account';
 interface PasswdEntry {
   readonly volumes: k8s.Volume[];
   readonly mounts: k8s.VolumeMount[];
-  readonly containers: k8s.Container[];
+  readonly initContainers: k8s.Container[];
 }
 
 /** Renders the entry, if the component's programs look up their user and the platform assigns the id. */
@@ -26,13 +26,13 @@ export function passwdEntry(
   { admission }: SitePlan,
   { userName, image, resources }: Pick<ComponentPlan, 'userName' | 'image' | 'resources'>,
 ): PasswdEntry {
-  if (userName === undefined || !admission?.assignsUsers) return { volumes: [], mounts: [], containers: [] };
+  if (userName === undefined || !admission?.assignsUsers) return { volumes: [], mounts: [], initContainers: [] };
   // The first entry with an id or a name wins. After a restart of the node, the container writes the file again.
   const script = `echo "${userName}:x:$UID:0::/tmp:/bin/false" | cat - /etc/passwd > ${FOLDER}/passwd`;
   return {
     volumes: [memoryVolume(ACCOUNT)],
     mounts: [{ name: ACCOUNT, mountPath: '/etc/passwd', subPath: 'passwd', readOnly: true }],
-    containers: [
+    initContainers: [
       {
         name: ACCOUNT,
         image,

@@ -24,15 +24,15 @@ interface FailureRules extends Pick<
   'attempts' | 'fatalExitCodes' | 'uncountedExitCodes' | 'countsEvictions'
 > {
   /** Exit codes that count even if the pod was evicted. */
-  readonly counted?: number[];
+  readonly alwaysCountedExitCodes?: number[];
 }
 
 /**
  * Returns how the failures of a component's pods count, including the exit codes of the scripts that start its command.
  */
 export function componentFailureRules(component: ComponentPlan): FailureRules {
-  const { fatal, counted } = failingExitCodes(component);
-  return { ...component.finish, fatalExitCodes: fatal, counted };
+  const { fatal, counted: alwaysCountedExitCodes } = failingExitCodes(component);
+  return { ...component.finish, fatalExitCodes: fatal, alwaysCountedExitCodes };
 }
 
 /** Renders how failures count. By default, an eviction is not a failure of the work. */
@@ -46,7 +46,7 @@ export function failurePolicy(
     attempts,
     fatalExitCodes = [],
     uncountedExitCodes: uncounted = [],
-    counted = [],
+    alwaysCountedExitCodes = [],
     countsEvictions,
   } = failureRules;
   const invalidCode = [...fatalExitCodes, ...uncounted].find(
@@ -88,7 +88,7 @@ export function failurePolicy(
     backoffLimit: attempts ?? DEFAULT_BACKOFF_LIMIT,
     podFailurePolicy: {
       rules: [
-        ...exitCodeRules('Count', counted),
+        ...exitCodeRules('Count', alwaysCountedExitCodes),
         {
           action: countsEvictions ? 'Count' : 'Ignore',
           onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }],

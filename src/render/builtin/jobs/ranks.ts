@@ -56,7 +56,7 @@ export function rankVariables(plan: WorkloadPlan, component: ComponentPlan): Ran
   };
 }
 
-/** Returns the names of these variables. */
+/** Returns the names of the variables that the ranks and their roles declare. */
 export function rankVariableNames({ ranks }: ComponentPlan): string[] {
   const environments = [ranks?.environment, ...(ranks?.roles ?? []).map(({ environment }) => environment)];
   return [...new Set(environments.flatMap((variables) => Object.keys(variables ?? {})))];

@@ -36,7 +36,7 @@ function detectsFullTmp({ finish, temporaryBytes }: ComponentPlan): boolean {
 
 /**
  * Returns the exit codes that fail the job, and those that count as a failure even if the pod was evicted, including
- * the codes of these scripts.
+ * the codes of run.sh and its helper scripts.
  */
 export function failingExitCodes(component: ComponentPlan): { fatal: number[]; counted: number[] } {
   const fatal = [
@@ -60,7 +60,7 @@ export function commandWithRunScript(component: ComponentPlan): string[] | undef
   return ['sh', '-c', scripts.map(plainScriptText).join(''), 'run', ...component.command!];
 }
 
-/** Returns the environment variables of these scripts. */
+/** Returns the environment variables of run.sh and its helper scripts. */
 export function runScriptVariables(plan: WorkloadPlan, component: ComponentPlan): Record<string, string> {
   if (!needsRunScript(component)) return {};
   const { copiedVariables, temporaryBytes } = component;

@@ -74,7 +74,7 @@ export function denyIngressPolicy(plan: WorkloadPlan, task: string): k8s.Network
   };
 }
 
-/** Allows only declared connections. */
+/** Renders the ingress policy of a component, which allows only declared connections. */
 export function networkPolicy(
   path: string,
   plan: WorkloadPlan,

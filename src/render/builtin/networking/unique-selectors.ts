@@ -33,8 +33,8 @@ export function withUniqueSelectors(path: string, plan: WorkloadPlan, services: 
 }
 
 /**
- * The instance and the component identify the pods among those of this library, because the names of their objects
- * consist of both.
+ * Returns different selectors for the same pods. The instance and the component identify the pods among those of this
+ * library, because the names of their objects consist of both.
  */
 function equivalentSelectors(original: Selector): Selector[] {
   const managed: Selector = { ...original, [MANAGED_BY_LABEL]: MANAGED_BY_VALUE };

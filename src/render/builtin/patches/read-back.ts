@@ -186,7 +186,10 @@ function reportHeadlessConflicts(
   }
 }
 
-/** Nodes of a training job find each other by DNS name. Without these fields they would wait forever. */
+/**
+ * Returns a conflict for each patched field of the headless Service that DNS names need. Without these names, the nodes
+ * of a training job would wait for each other forever.
+ */
 function rankDnsConflicts(service: k8s.Service | undefined): ConflictPlan[] {
   if (!service) return [];
   const expected: k8s.Service['spec'] = { clusterIP: 'None', publishNotReadyAddresses: true };
@@ -200,7 +203,10 @@ function rankDnsConflicts(service: k8s.Service | undefined): ConflictPlan[] {
     }));
 }
 
-/** Clients must reach members with data even if they are not ready. */
+/**
+ * Reports exposed Services of single members that omit unready pods. Clients must reach members with data even if they
+ * are not ready.
+ */
 function reportExposureConflicts(
   plan: WorkloadPlan,
   component: ComponentPlan,
@@ -266,7 +272,10 @@ function isZero(value: number | string): boolean {
 
 // ---- container
 
-/** Another command may be correct, but it can't be checked. The guarantees depend on the engine's command. */
+/**
+ * Reports a patched readiness probe or preStop hook. Another command may be correct, but it can't be checked, and the
+ * guarantees depend on the engine's command.
+ */
 function reportCommandConflicts(
   component: ComponentPlan,
   owner: PodOwner,
@@ -338,7 +347,7 @@ function readResources(
   };
 }
 
-/** A probe only equals the planned one if it has the same command or URL. */
+/** Reads a probe back into a plan. Returns undefined unless it runs a command or requests the planned URL. */
 function readProbe(planned: CheckPlan | undefined, probe: k8s.Probe | undefined): CheckPlan | undefined {
   const hasPlannedUrl = probe?.httpGet && planned?.http && isSameHttpTarget(planned.http, probe.httpGet);
   if (!probe?.exec && !hasPlannedUrl) return undefined;

@@ -36,7 +36,7 @@ export function unverifiablePatchConflicts(objects: PlannedObject[], scheduled: 
         .filter((part) => !isNewVariable(part, before))
         .filter((part) => comparableJson(before[part]) !== comparableJson(after[part]))
         .map((part) => ({
-          setting: `${object.kind} ${object.plainName}: ${part}`,
+          setting: `${object.kind} ${object.nameWithoutHash}: ${part}`,
           got: 'a patch',
           expected: "the rendered value, because the rules can't check others",
           guarantee: 'the guarantees',
@@ -44,12 +44,18 @@ export function unverifiablePatchConflicts(objects: PlannedObject[], scheduled: 
     });
 }
 
-/** The engine's scripts don't depend on variables that it does not set, which `pods.environment` can add too. */
+/**
+ * Whether a field is an environment variable that a patch has added. The engine's scripts don't depend on such
+ * variables, which `pods.environment` can add too.
+ */
 function isNewVariable(part: string, before: ProtectedFields): boolean {
   return part.startsWith('env ') && !(part in before);
 }
 
-/** Alerts and dashboards belong to no component, and guarantees don't depend on them. */
+/**
+ * Whether guarantees may depend on an object. They don't on the ConfigMaps of alerts and dashboards, which belong to no
+ * component.
+ */
 function affectsGuarantees(object: PlannedObject): boolean {
   return object.kind !== 'ConfigMap' || object.metadata.getLabel(COMPONENT_LABEL) !== undefined;
 }

@@ -25,7 +25,10 @@ export function exclusiveLabels(plan: WorkloadPlan, { exclusiveBy }: ComponentPl
   return exclusiveBy === undefined ? {} : { [EXCLUSIVE_LABEL]: exclusiveLabelValue(plan) };
 }
 
-/** `topologyKey`: the node label that names the group. */
+/**
+ * Renders the affinity that keeps the workload's pods in one group of nodes, and those of other exclusive workloads out
+ * of it. `topologyKey`: the node label that names the group.
+ */
 export function exclusiveAffinity(plan: WorkloadPlan, topologyKey: string): k8s.Affinity {
   const thisWorkload: k8s.LabelSelector = { matchLabels: { [EXCLUSIVE_LABEL]: exclusiveLabelValue(plan) } };
   const otherWorkloads: k8s.LabelSelector = {

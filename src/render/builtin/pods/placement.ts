@@ -85,7 +85,10 @@ function podAntiAffinity(
   };
 }
 
-/** The first pod may start on any node, because it matches its own term. */
+/**
+ * Renders the affinity that keeps pods in one topology domain or on one node. The first pod may start on any node,
+ * because it matches its own term.
+ */
 function podAffinity(
   plan: WorkloadPlan,
   { name, togetherBy }: ComponentPlan,
@@ -140,7 +143,10 @@ function nonSpotNodeTerms({ interruptible }: SitePlan): k8s.NodeSelectorRequirem
     : platformRequirements.map((label) => [label, karpenter]);
 }
 
-/** `labels`: the selector of the pods, if they are not labelled by this library. */
+/**
+ * Renders the node affinity, pod affinity and anti-affinity of a component. `labels`: the selector of the pods, if they
+ * are not labelled by this library.
+ */
 export function affinity(
   plan: WorkloadPlan,
   component: ComponentPlan,

@@ -51,8 +51,8 @@ import {
 } from '../volumes/volumes';
 
 /**
- * A pod keeps the files that it started with. So a changed file changes the pod template, unless the plan excludes the
- * file.
+ * The annotation with the hash of a pod's files. A pod keeps the files that it started with, so a changed file must
+ * change the pod template, unless the plan excludes the file.
  */
 const FILES_ANNOTATION = 'cdk8s-data/files';
 
@@ -60,7 +60,7 @@ export function hasPermissions(component: ComponentPlan): boolean {
   return (component.permissions ?? []).length > 0;
 }
 
-/** Memory request and limit are equal. */
+/** Renders the requests and limits of a container. The memory request equals the limit. */
 export function resourceRequirements(plan: ResourcePlan): k8s.ResourceRequirements {
   const memory = byteQuantity(plan.memoryBytes);
   const disk = plan.diskBytes === undefined ? {} : { 'ephemeral-storage': byteQuantity(plan.diskBytes) };
@@ -235,8 +235,8 @@ export function podTemplate(path: string, plan: WorkloadPlan, component: Compone
   const helpers = [
     ...volumeCheckContainers(plan.site, component),
     ...copyContainers,
-    ...trust.containers,
-    ...passwd.containers,
+    ...trust.initContainers,
+    ...passwd.initContainers,
   ];
   checkContainerNames(path, component, helpers);
   const initContainers = prepared ? [prepareContainer(path, plan, component), ...helpers] : helpers;

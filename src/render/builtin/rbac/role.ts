@@ -115,7 +115,7 @@ function clusterRoleAndBinding(
   component: ComponentPlan,
   name: string,
   rules: k8s.PolicyRule[],
-  others: ComponentPlan[] = [],
+  otherSubjects: ComponentPlan[] = [],
 ): RbacObject[] {
   const roleMetadata: k8s.ObjectMeta = { name, labels: componentLabels(plan, component.name) };
   return [
@@ -130,7 +130,7 @@ function clusterRoleAndBinding(
       kind: 'ClusterRoleBinding',
       metadata: roleMetadata,
       roleRef: { apiGroup: RBAC_API_GROUP, kind: 'ClusterRole', name },
-      subjects: [component, ...others].map((one) => ({
+      subjects: [component, ...otherSubjects].map((one) => ({
         kind: 'ServiceAccount',
         name: serviceAccountName(plan, one.name),
         namespace: plan.namespaceName,

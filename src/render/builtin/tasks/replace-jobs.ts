@@ -16,7 +16,10 @@ interface JobReplacement {
   readonly permissions: PermissionPlan[];
 }
 
-/** `exclusiveTask`: a task of the Job, whose ConfigMap names the Job that was applied last. */
+/**
+ * Returns the variables, scripts and permissions with which a Job deletes the Jobs of other declarations.
+ * `exclusiveTask`: a task of the Job, whose ConfigMap names the Job that was applied last.
+ */
 export function jobReplacement(plan: WorkloadPlan, job: string, exclusiveTask: string = job): JobReplacement {
   const configMapName = currentJobConfigMapName(plan, exclusiveTask);
   return {

@@ -99,7 +99,10 @@ function mergeTaskEnvironments(path: string, job: string, tasks: TaskPlan[]): Re
   return variables;
 }
 
-/** Keeps two different files with the same name, so that the renderer reports them. */
+/**
+ * Removes files that are equal in name and content. Different files with the same name stay, so that the renderer
+ * reports them.
+ */
 function distinctFiles(files: FilePlan[]): FilePlan[] {
   return files.filter(
     (file, i) => files.findIndex(({ name, content }) => name === file.name && content === file.content) === i,

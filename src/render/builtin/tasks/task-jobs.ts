@@ -29,12 +29,12 @@ export class TaskJobs {
   >();
   private readonly tasksWithEgressPolicy = new Set<string>();
 
-  /** `members`: the labels of the pods that tasks connect to. */
+  /** `memberLabels`: the labels of the pods that tasks connect to. */
   constructor(
     private readonly path: string,
     private readonly plan: WorkloadPlan,
     private readonly rendered: RenderedObjects,
-    private readonly members = [workloadPodLabels(plan)],
+    private readonly memberLabels = [workloadPodLabels(plan)],
   ) {}
 
   /** The task of each Job, including later declarations. */
@@ -143,7 +143,7 @@ export class TaskJobs {
     return job;
   }
 
-  /** A scheduled task and a one-shot task of the same name share their policy. */
+  /** Adds the egress policy of a task. A scheduled task and a one-shot task of the same name share it. */
   private addEgress(name: string): void {
     if (this.tasksWithEgressPolicy.has(name)) return;
     this.tasksWithEgressPolicy.add(name);
@@ -151,7 +151,7 @@ export class TaskJobs {
       taskEgressSource(
         this.plan,
         this.all.filter((task) => task.name === name),
-        this.members,
+        this.memberLabels,
       );
     for (const manifest of egressPolicy(this.plan, connections)) this.rendered.add(manifest);
   }

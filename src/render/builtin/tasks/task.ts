@@ -37,7 +37,7 @@ const CONTAINER = 'task';
  * https://kubernetes.io/docs/reference/labels-annotations-taints/#batch-kubernetes-io-job-name
  */
 const JOB_NAME_FIELD_PATH = "metadata.labels['batch.kubernetes.io/job-name']";
-const CURRENT_TASK = 'CURRENT_TASK';
+const OWN_JOB_NAME_VARIABLE = 'CURRENT_TASK';
 
 export function taskHasPermissions(task: TaskPlan): boolean {
   return (task.permissions ?? []).length > 0;
@@ -48,7 +48,7 @@ export function taskConfigMapData(path: string, task: TaskPlan): Record<string, 
   return orNone(configMapData(path, `task ${task.name}`, task.files));
 }
 
-/** Returns the names of the exclusive tasks in a Job. */
+/** Returns the names of those tasks in a Job of which only the newest version may run. */
 export function exclusiveTasks(task: TaskPlan | SharedTask): string[] {
   if (!task.exclusive) return [];
   return 'exclusiveTasks' in task ? task.exclusiveTasks : [task.name];
@@ -62,8 +62,13 @@ export function serviceAccountOwner(plan: WorkloadPlan, task: TaskPlan): string 
   return taskHasPermissions(task) || task.identity ? task.name : (plan.commonFiles ?? task.name);
 }
 
-/** Renders the spec of a task's Job. `scripts`: the name of the ConfigMap with its scripts. */
-export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, scripts: string): k8s.JobSpec {
+/** Renders the spec of a task's Job. */
+export function taskJobSpec(
+  path: string,
+  plan: WorkloadPlan,
+  task: TaskPlan,
+  scriptsConfigMapName: string,
+): k8s.JobSpec {
   const part = `task ${task.name}`;
   if (task.command.length === 0) {
     refuse({ path, what: `command of ${part}`, got: 'none', expected: 'a command', change: 'set command' });
@@ -88,14 +93,16 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
     ...mergeEnvVars(path, part, environment, pod?.environment),
     ...secretVariables.map(secretVariable),
     ...addedSecretVariables(pod),
-    ...(task.exclusive ? [{ name: CURRENT_TASK, valueFrom: { fieldRef: { fieldPath: JOB_NAME_FIELD_PATH } } }] : []),
+    ...(task.exclusive
+      ? [{ name: OWN_JOB_NAME_VARIABLE, valueFrom: { fieldRef: { fieldPath: JOB_NAME_FIELD_PATH } } }]
+      : []),
   ];
-  if (env.filter(({ name }) => name === CURRENT_TASK).length > 1) {
+  if (env.filter(({ name }) => name === OWN_JOB_NAME_VARIABLE).length > 1) {
     refuse({
       path,
-      what: `environment variable ${CURRENT_TASK} of ${part}`,
+      what: `environment variable ${OWN_JOB_NAME_VARIABLE} of ${part}`,
       problem: 'it must not be set, because the library sets it to the name of the Job',
-      change: `remove ${CURRENT_TASK}`,
+      change: `remove ${OWN_JOB_NAME_VARIABLE}`,
     });
   }
   const memory = byteQuantity(task.memoryBytes);
@@ -106,7 +113,9 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
     memoryVolume('run'),
     temporaryVolume(task.temporaryBytes),
     ...(scratch ? [scratchVolume(plan.site, scratch)] : []),
-    ...(task.files.length > 0 ? [{ name: 'files', configMap: { name: scripts, defaultMode: 0o555 } }] : []),
+    ...(task.files.length > 0
+      ? [{ name: 'files', configMap: { name: scriptsConfigMapName, defaultMode: 0o555 } }]
+      : []),
     ...(task.exclusive
       ? [
           {
@@ -179,7 +188,7 @@ export function taskJobSpec(path: string, plan: WorkloadPlan, task: TaskPlan, sc
           },
         ],
         enableServiceLinks: false,
-        initContainers: orNone([...borrowed.map((file) => copyFileContainer(task, file)), ...passwd.containers]),
+        initContainers: orNone([...borrowed.map((file) => copyFileContainer(task, file)), ...passwd.initContainers]),
         restartPolicy: 'Never',
         securityContext: podSecurity(path, plan.site, part, task.user),
         serviceAccountName: serviceAccountName(plan, serviceAccountOwner(plan, task)),

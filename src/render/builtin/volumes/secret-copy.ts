@@ -18,10 +18,8 @@ export interface SecretCopy {
   readonly targetName?: string;
   /** The name of the Role and its binding in the namespace of the original. */
   readonly roleName: string;
-  /** The namespace of the original. */
-  readonly from: string;
-  /** The namespace of the copy. */
-  readonly to: string;
+  readonly sourceNamespace: string;
+  readonly targetNamespace: string;
   /** The name of the original. Empty if the copy has only `ca.crt`. */
   readonly secretName: string;
   /** The only keys of the copy, each with its key in the original. By default all keys are copied. */
@@ -38,11 +36,21 @@ export interface SecretCopy {
  * and the request in the target namespace. https://external-secrets.io/latest/provider/kubernetes
  */
 export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBinding)[]; target: Manifest[] } {
-  const { name, targetName = name, roleName, from, to, secretName, keys, trustSecretName, refreshMinutes } = copy;
+  const {
+    name,
+    targetName = name,
+    roleName,
+    sourceNamespace,
+    targetNamespace,
+    secretName,
+    keys,
+    trustSecretName,
+    refreshMinutes,
+  } = copy;
   const labels = { 'app.kubernetes.io/managed-by': 'cdk8s-data' };
   const [sourceMetadata, targetMetadata]: k8s.ObjectMeta[] = [
-    { name: roleName, namespace: from, labels },
-    { name, namespace: to, labels },
+    { name: roleName, namespace: sourceNamespace, labels },
+    { name, namespace: targetNamespace, labels },
   ];
   const resourceNames = [...new Set([secretName, trustSecretName].flatMap((one) => one || []))];
   const copiesAllKeys = secretName !== '' && keys === undefined;
@@ -59,7 +67,7 @@ export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBind
         kind: 'RoleBinding',
         metadata: sourceMetadata,
         roleRef: { apiGroup: RBAC_API_GROUP, kind: 'Role', name: roleName },
-        subjects: [{ kind: 'ServiceAccount', name, namespace: to }],
+        subjects: [{ kind: 'ServiceAccount', name, namespace: targetNamespace }],
       },
     ],
     target: [
@@ -77,7 +85,7 @@ export function secretCopy(copy: SecretCopy): { source: (k8s.Role | k8s.RoleBind
           provider: {
             kubernetes: {
               auth: { serviceAccount: { name } },
-              remoteNamespace: from,
+              remoteNamespace: sourceNamespace,
               server: {
                 url: 'kubernetes.default',
                 caProvider: { type: 'ConfigMap', name: 'kube-root-ca.crt', key: 'ca.crt' },

@@ -96,7 +96,10 @@ function sharedVolume({ name, claim }: SharedVolumePlan, allMounts: SharedVolume
   return { name, persistentVolumeClaim: { claimName: claim, readOnly: isReadOnly || undefined } };
 }
 
-/** With the type `Directory`, the pod waits for the folder, and the kubelet creates no empty one. */
+/**
+ * Renders a hostPath volume. With the type `Directory`, the pod waits for the folder, and the kubelet creates no empty
+ * one.
+ */
 export function nodeFolderVolume({ name, source }: NodeFolderPlan): k8s.Volume {
   return { name, hostPath: { path: source, type: 'Directory' } };
 }
@@ -203,7 +206,7 @@ export function ephemeralVolumes(component: ComponentPlan): VolumePlan[] {
   return (component.volumes ?? []).filter((volume) => !volume.durable);
 }
 
-/** The API server rejects volumes with the same name and mounts with the same path. */
+/** @throws if two volumes have the same name or two mounts the same path, which the API server rejects */
 export function checkUniqueMounts(
   path: string,
   part: string,

@@ -74,7 +74,10 @@ function userChanges(before: KeyspacesAndUsers, after: KeyspacesAndUsers): Chang
   });
 }
 
-/** Manifests don't show whether the previous setup Job has created the keyspaces. */
+/**
+ * Reports a new `restore` as ignored if the cluster has declared keyspaces before. Manifests don't show whether the
+ * previous setup Job has created the keyspaces.
+ */
 function addedRestoreChanges(
   { keyspaces }: KeyspacesAndUsers,
   before: DeclaredSystem,
@@ -119,7 +122,10 @@ function disallowedLevelChanges(before: DeclaredSystem, after: DeclaredSystem): 
     : [];
 }
 
-/** The setting is in the members' file, or in the resource of the operator. */
+/**
+ * Returns the consistency levels with which writes are refused. The setting is in the members' file, or in the resource
+ * of the operator.
+ */
 function readDisallowedLevels(system: DeclaredSystem): string[] {
   const line = findFile(system, 'cassandra.yaml')
     ?.split('\n')
@@ -137,7 +143,10 @@ function findFile({ files }: DeclaredSystem, name: string): string | undefined {
   return Object.values(files).find((each) => name in each)?.[name];
 }
 
-/** Returns nothing if a person has edited the file so that it can't be read. */
+/**
+ * Parses the setup task's contents.json. Returns undefined if it is missing, or a person has edited it so that it can't
+ * be read.
+ */
 function readKeyspacesAndUsers(system: DeclaredSystem): KeyspacesAndUsers | undefined {
   const hasLists = (map: object) =>
     Object.values(map).every((list) => Array.isArray(list) && list.every((each) => typeof each === 'string'));

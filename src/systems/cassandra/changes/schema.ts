@@ -37,7 +37,7 @@ export function schemaChanges(keyspace: string, previous: string[], next: string
   ];
 }
 
-/** Only the first definition of a subject takes effect. */
+/** Returns the first definition of each table, type, index and column. Only that one takes effect. */
 function firstDefinitions(statements: Statement[]): Map<string, string> {
   const allDefinitions = statements.flatMap(({ definitions }) => definitions);
   return new Map(
@@ -117,7 +117,10 @@ function tableNames(statements: Statement[]): string[] {
   return [...new Set(statements.flatMap(({ table }) => table ?? []))];
 }
 
-/** All statements run again with each change, so a low value is in effect again until a later statement corrects it. */
+/**
+ * Reports a low value of a table's option that a later statement raises. All statements run again with each change, so
+ * a low value is in effect again until a later statement corrects it.
+ */
 function overriddenLimitChanges(previous: Statement[], next: Statement[]): SchemaChange[] {
   return tableNames(next).flatMap((table) =>
     LIMITS.flatMap(({ option, isLower, effect }) => {
@@ -133,7 +136,10 @@ function overriddenLimitChanges(previous: Statement[], next: Statement[]): Schem
   );
 }
 
-/** A table keeps an option if the statement that has set it is removed, as in a revert. */
+/**
+ * Reports a removed `ALTER TABLE` that has set one of the `LIMITS`. A table keeps an option if the statement that has
+ * set it is removed, as in a revert.
+ */
 function removedLimitChanges(previous: Statement[], next: Statement[]): SchemaChange[] {
   const remainingTables = tableNames(previous).filter(
     (table) => isCreatedIn(next, table) || !isCreatedIn(previous, table),

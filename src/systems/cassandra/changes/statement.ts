@@ -16,6 +16,7 @@ export interface Statement {
   readonly definitions: Definition[];
   /** The table that it creates or alters. */
   readonly table?: string;
+  /** Whether it is a `CREATE` statement, and no `ALTER`. */
   readonly creates: boolean;
   /** The options of that table that have whole numbers. */
   readonly options: Record<string, number>;
@@ -23,7 +24,10 @@ export interface Statement {
 
 const TOKEN = /'(?:[^']|'')*'|"(?:[^"]|"")*"|\$\$[^]*?\$\$|\/\*[^]*?\*\/|(?:--|\/\/).*|\w+|\S/g;
 
-/** Names without quotes are not case-sensitive, so quotes around a lower-case name make no difference. */
+/**
+ * Splits CQL into tokens, without comments and with words in lower case. Names without quotes are not case-sensitive,
+ * so quotes around a lower-case name make no difference.
+ */
 function tokenize(cql: string): string[] {
   return (cql.match(TOKEN) ?? [])
     .filter((token) => !/^(\/\*|--|\/\/)/.test(token))

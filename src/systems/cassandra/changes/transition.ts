@@ -1,9 +1,12 @@
-import { UpgradeProblem, Transition } from '../../../core/changes/transition';
+import { UpgradeProblem, UpgradeValidator } from '../../../core/changes/transition';
 import { compareMinors, majorOf, minorOf } from '../../../core/props/version';
 import { TESTED_CASSANDRA_MINORS } from '../cassandra-version';
 
-/** A member can't read the files of a newer minor version, and a major version reads only those of the one before. */
-export const cassandraTransition: Transition = ({ version: from }, { version: to }) => {
+/**
+ * Reports downgrades, skipped major versions and untested upgrades. A member can't read the files of a newer minor
+ * version, and a major version reads only those of the one before.
+ */
+export const cassandraTransition: UpgradeValidator = ({ version: from }, { version: to }) => {
   const objection = (expected: string, change: string): UpgradeProblem[] => [
     { got: `version ${from} -> ${to}`, expected, change },
   ];

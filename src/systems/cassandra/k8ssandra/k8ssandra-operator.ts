@@ -56,7 +56,7 @@ export class K8ssandraOperator extends InstalledOperator implements IClusterOper
           watched,
           environment: {},
           controllers: {},
-          values: (inherited) => k8ssandraValues(request, { ...props, ...inherited }, watched),
+          chartValues: (inherited) => k8ssandraValues(request, { ...props, ...inherited }, watched),
         };
       },
       props.certManager,

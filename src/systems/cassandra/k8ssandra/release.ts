@@ -31,40 +31,43 @@ const PLURALS = {
  */
 export const K8SSANDRA: CatalogueEntry = {
   name: 'k8ssandra-operator',
-  construct: 'K8ssandraOperator',
+  constructName: 'K8ssandraOperator',
   sources: [{ since: '1.32.0', minKubernetesMinor: 21 }],
-  alsoUnlisted: true,
+  allowsVendoredOperator: true,
   chart: {
     repository: 'https://helm.k8ssandra.io/stable',
     name: 'k8ssandra-operator',
-    resources: ['resources', 'cass-operator.resources'],
-    fixedIds: [
+    resourcePaths: ['resources', 'cass-operator.resources'],
+    fixedIdPaths: [
       'securityContext.runAsGroup',
       'securityContext.runAsUser',
       'cass-operator.securityContext.runAsGroup',
       'cass-operator.securityContext.runAsUser',
     ],
   },
-  definitions: Object.entries(PLURALS)
+  crdNames: Object.entries(PLURALS)
     .flatMap(([group, plurals]) => plurals.map((plural) => `${plural}.${group}`))
     .sort(),
-  writtenAs: { 'k8ssandraclusters.k8ssandra.io': 'v1alpha1', 'medusabackupschedules.medusa.k8ssandra.io': 'v1alpha1' },
+  apiVersionByCrd: {
+    'k8ssandraclusters.k8ssandra.io': 'v1alpha1',
+    'medusabackupschedules.medusa.k8ssandra.io': 'v1alpha1',
+  },
   needsCertManager: true,
   // the chart starts both without --leader-elect
   controllers: [
     { name: 'k8ssandra-operator', mayHaveReplicas: false },
     { name: 'cass-operator', mayHaveReplicas: false },
   ],
-  watchedByChart: true,
+  hasChartWatchValues: true,
   ports: [
     { number: 9443, from: 'API server', to: 'both operators: webhooks' },
     { number: 8080, from: 'operator', to: 'members: management API; Reaper' },
     { number: 50051, from: 'operator', to: 'members: Medusa' },
   ],
-  choosesImages: { 'k8ssandra.io/K8ssandraCluster': 'Reaper, Medusa, the logger and the init containers' },
-  deleting: [
+  chosenImagesByKind: { 'k8ssandra.io/K8ssandraCluster': 'Reaper, Medusa, the logger and the init containers' },
+  deletionEffects: [
     'the CRD of K8ssandraClusters or of CassandraDatacenters: every cluster is deleted, and its PVCs too unless `retain` is set',
     'the operators: running members continue, but no pod is created and no restarted member starts Cassandra; a cluster that is deleted later waits for its finalizer',
   ],
-  proven: ['1.32.5'],
+  testedVersions: ['1.32.5'],
 };

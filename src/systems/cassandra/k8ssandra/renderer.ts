@@ -41,7 +41,7 @@ export function k8ssandraRenderer(
         problem: "the operator's image configuration has the pull policy of its containers",
         change: 'remove it, and set the policy in that configuration',
       });
-      const operating: OperatorBehavior = {
+      const behavior: OperatorBehavior = {
         name,
         duties: [],
         allowsJobs: true,
@@ -50,7 +50,7 @@ export function k8ssandraRenderer(
         volumes: OPERATOR_VOLUMES,
         egress: (policy) => withPruneProtection(plan, policy),
       };
-      return new CustomWorkload(scope, plan, operating, [
+      return new CustomWorkload(scope, plan, behavior, [
         ...[
           ...clusterNetworkPolicies(plan, operator.namespaceName),
           ...serviceAccounts(plan),

@@ -93,7 +93,10 @@ function describeRestart(before: KubeObject, after: KubeObject): string {
     : (RESTART_BY_UPGRADE_MODE[readUpgradeMode(after)] ?? 'the operator restarts the job');
 }
 
-/** The operator reads `initialSavepointPath` only at the first deployment, and when the nonce changes. */
+/**
+ * Reports the effect of `initialSavepointPath` and its nonce on the job's state. The operator reads the path only at
+ * the first deployment, and when the nonce changes.
+ */
 function initialSavepointChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const fields = [INITIAL_PATH, REDEPLOY_NONCE];
   if (isRedeployed(before, after)) {
@@ -113,7 +116,10 @@ function initialSavepointChanges(before: KubeObject, after: KubeObject): Consequ
   return [{ effect: Effect.IGNORED, path: INITIAL_PATH, remedy }];
 }
 
-/** The operator rejects a change between the modes `native` and `standalone`: DefaultValidator.validateSpecChange. */
+/**
+ * Reports a change between the modes `native` and `standalone`, which the operator rejects:
+ * DefaultValidator.validateSpecChange.
+ */
 function deploymentModeChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const [previous, next] = [before, after].map((object) => at(object, 'spec', 'mode') ?? 'native');
   if (previous === next) return [];
@@ -160,7 +166,8 @@ function statelessModeChanges(before: KubeObject, after: KubeObject, restarts: b
 }
 
 /**
- * An explicit maximum parallelism must be equal to that of the state: Checkpoints.loadAndValidateCheckpoint in Flink.
+ * Reports a changed maximum parallelism. An explicit value must be equal to that of the state:
+ * Checkpoints.loadAndValidateCheckpoint in Flink.
  */
 function maxParallelismChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const path = [...CONFIGURATION, 'pipeline.max-parallelism'];

@@ -100,9 +100,9 @@ export class FlinkOperator extends InstalledOperator implements IStreamOperator 
       props,
       (request) => {
         const watched = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
-        const values = (inherited: InheritedProps) =>
+        const chartValues = (inherited: InheritedProps) =>
           flinkOperatorValues(request, { ...props, ...inherited }, watched, resources);
-        return { watched, environment: {}, controllers: {}, needsCertManager: props.webhook ?? true, values };
+        return { watched, environment: {}, controllers: {}, needsCertManager: props.webhook ?? true, chartValues };
       },
       props.certManager,
     );

@@ -9,33 +9,33 @@ import { CatalogueEntry } from '../../../operators/vendor/entry';
  */
 export const FLINK_OPERATOR: CatalogueEntry = {
   name: 'flink-operator',
-  construct: 'FlinkOperator',
+  constructName: 'FlinkOperator',
   sources: [{ since: '1.15.0', minKubernetesMinor: 27 }],
   // downloads.apache.org removes a release when a newer one is published; the archive keeps it, with the same chart
   chart: {
     repository: 'https://archive.apache.org/dist/flink/flink-kubernetes-operator-{version}',
     name: 'flink-kubernetes-operator',
-    resources: ['operatorPod.resources', 'operatorPod.webhook.resources'],
-    fixedIds: ['podSecurityContext.runAsGroup', 'podSecurityContext.runAsUser'],
+    resourcePaths: ['operatorPod.resources', 'operatorPod.webhook.resources'],
+    fixedIdPaths: ['podSecurityContext.runAsGroup', 'podSecurityContext.runAsUser'],
   },
-  definitions: [
+  crdNames: [
     'flinkbluegreendeployments.flink.apache.org',
     'flinkdeployments.flink.apache.org',
     'flinksessionjobs.flink.apache.org',
     'flinkstatesnapshots.flink.apache.org',
   ],
-  writtenAs: { 'flinkdeployments.flink.apache.org': 'v1beta1' },
+  apiVersionByCrd: { 'flinkdeployments.flink.apache.org': 'v1beta1' },
   needsCertManager: true,
   controllers: [{ name: 'flink-kubernetes-operator', mayHaveReplicas: true }],
-  watchedByChart: true,
+  hasChartWatchValues: true,
   ports: [
     { number: 9443, from: 'API server', to: 'operator: webhook' },
     { number: 8081, from: 'operator', to: 'JobManagers: REST' },
   ],
-  deleting: [
+  deletionEffects: [
     'a CRD or a FlinkDeployment: its jobs and their high-availability metadata are deleted. Checkpoints stay if they are retained on cancellation, which StreamProcessor configures; a savepoint is taken first only if kubernetes.operator.job.savepoint-on-deletion is true',
     'the operator: jobs continue; a FlinkDeployment that is deleted later waits for its finalizer, so delete FlinkDeployments first',
     'only the webhook server: no FlinkDeployment can be created or changed',
   ],
-  proven: ['1.15.0'],
+  testedVersions: ['1.15.0'],
 };

@@ -28,8 +28,8 @@ export function parseStatements(script: string): string[] {
 }
 
 /**
- * Returns the script. Only Flink can check its syntax. @throws if it does not fit a processor, which is one job with
- * declared settings
+ * Checks that an SQL script fits a processor, and returns it unchanged. Only Flink can check its syntax.
+ * @throws if it is empty, starts several jobs, or changes settings that must be declared
  */
 export function checkStatements(path: string, script: string): string {
   const statements = typeof script === 'string' && !script.includes('\0') ? parseStatements(script) : [];

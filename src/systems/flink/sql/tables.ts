@@ -60,8 +60,9 @@ function topicTables({ name: processor, flows }: StreamRequest, server: FlowServ
 }
 
 /**
- * A first run starts at the offsets of the group, and fails if there are none, unless `auto.offset.reset` is set.
- * `scan.startup.mode` would not do, because the connector `upsert-kafka` refuses it.
+ * Returns the table options for reading a topic. A first run starts at the offsets of the group, and fails if there are
+ * none, unless `auto.offset.reset` is set. `scan.startup.mode` can't be used, because the connector `upsert-kafka`
+ * refuses it.
  */
 function sourceOptions(group: string): Record<string, string> {
   return {
@@ -72,8 +73,8 @@ function sourceOptions(group: string): Record<string, string> {
 }
 
 /**
- * Each sink needs another prefix, or the sinks abort each other's transactions. Without these options, a sink writes at
- * least once.
+ * Returns the table options for writing exactly once, if a flow uses transactions. Without them a sink writes at least
+ * once. Each sink needs another `idPrefix`, or the sinks abort each other's transactions.
  */
 function transactionOptions(idPrefix: string, flows: FlowPlan[]): Record<string, string> {
   const seconds = flows.find(({ transactionSeconds }) => transactionSeconds !== undefined)?.transactionSeconds;

@@ -13,9 +13,9 @@ import { STATE_VOLUME, WORKER } from '../identity';
 interface Members {
   readonly system: DeclaredSystem;
   readonly pods: number;
-  readonly threads: number;
+  readonly threadsPerPod: number;
   readonly suspended: boolean;
-  readonly template: unknown;
+  readonly podTemplate: unknown;
 }
 
 /** Returns the effects of scaling, and of restarts that move tasks. */
@@ -41,9 +41,9 @@ function readMembers(system: DeclaredSystem): Members | undefined {
   return {
     system,
     pods: members,
-    threads: Number(readStreamsSetting(system, 'num.stream.threads')),
+    threadsPerPod: Number(readStreamsSetting(system, 'num.stream.threads')),
     suspended,
-    template: JSON.parse(template),
+    podTemplate: JSON.parse(template),
   };
 }
 
@@ -58,14 +58,15 @@ function describeRemovedClaims(previous: Members, next: Members): string {
     : `the PVCs ${claim(next.pods)} to ${claim(previous.pods - 1)}`;
 }
 
+/** Reports a change that scales the processor and restarts its pods at the same time. */
 function scaleWithRestartChanges(previous: Members, next: Members): ProcessorChange[] {
   if (previous.pods === next.pods) return [];
   // a single pod always has other settings than several pods, and no placement, so only the images are compared
   const comparedPart = previous.pods === 1 || next.pods === 1 ? readImages : withoutPlacement;
-  if (JSON.stringify(comparedPart(previous.template)) === JSON.stringify(comparedPart(next.template))) return [];
+  if (JSON.stringify(comparedPart(previous.podTemplate)) === JSON.stringify(comparedPart(next.podTemplate))) return [];
   const remedy =
     `pods would restart during the rebalance, which then waits up to ${formatSessionTimeout(previous)} for each of them, and no pod can commit meanwhile. ` +
-    `Scale in a separate change: parallelism: ${previous.pods * next.threads} keeps the number of pods`;
+    `Scale in a separate change: parallelism: ${previous.pods * next.threadsPerPod} keeps the number of pods`;
   return [{ effect: Effect.PREREQUISITE_MISSING, path: ['pods'], was: previous.pods, is: next.pods, remedy }];
 }
 
@@ -73,7 +74,10 @@ function readImages(template: unknown): unknown[] {
   return asMaps(at(template, 'spec', 'containers')).map(({ image }) => image);
 }
 
-/** The placement of a program without stores depends on the number of pods. */
+/**
+ * Removes affinity and topology spread from a pod template, because in a program without stores they depend on the
+ * number of pods.
+ */
 function withoutPlacement(template: unknown): unknown {
   return {
     ...asMap(template),
@@ -100,7 +104,10 @@ function scaleInChanges(previous: Members, next: Members): ProcessorChange[] {
   ];
 }
 
-/** Kubernetes deletes the claims of a scale-in together with their pods, and a suspended processor has none. */
+/**
+ * Reports the PVCs that a scale-in of a suspended processor leaves behind. Kubernetes deletes PVCs together with their
+ * pods, and a suspended processor has no pods.
+ */
 function orphanedClaimChanges(previous: Members, next: Members): ProcessorChange[] {
   if (next.pods >= previous.pods || !hasStateStores(previous.system)) return [];
   const remedy = `delete ${describeRemovedClaims(previous, next)}, which Kubernetes keeps for a suspended processor. Pods that are added later would find outdated stores there`;
@@ -108,9 +115,11 @@ function orphanedClaimChanges(previous: Members, next: Members): ProcessorChange
 }
 
 function fewerThreadsChanges(previous: Members, next: Members): ProcessorChange[] {
-  if (!(next.threads < previous.threads)) return [];
+  if (!(next.threadsPerPod < previous.threadsPerPod)) return [];
   const remedy = `the tasks of the removed threads pause for ${formatSessionTimeout(previous)}`;
-  return [{ effect: Effect.RESTARTED, path: ['threadsPerPod'], was: previous.threads, is: next.threads, remedy }];
+  return [
+    { effect: Effect.RESTARTED, path: ['threadsPerPod'], was: previous.threadsPerPod, is: next.threadsPerPod, remedy },
+  ];
 }
 
 function instanceIdChanges(previous: Members, next: Members): ProcessorChange[] {

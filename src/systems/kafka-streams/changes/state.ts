@@ -35,6 +35,9 @@ export function processorRenameChanges(before: DeclaredSystem, added: DeclaredSy
   return [{ effect: Effect.STATE_LOST, path: [], remedy }];
 }
 
+/**
+ * Reports source topics that move to another cluster, or whose number of partitions changes under a program with state.
+ */
 function sourceChanges(before: DeclaredSystem, after: DeclaredSystem): ProcessorChange[] {
   const [from, to] = [before, after].map((system) => readProcessorProperties(system, SOURCES_FILE));
   const [formerCluster, cluster] = [from, to].map((sources) => [...sources.keys()][0]?.split('/')[0]);
@@ -63,8 +66,8 @@ function sourceChanges(before: DeclaredSystem, after: DeclaredSystem): Processor
 }
 
 /**
- * Another host name of a declared cluster means another cluster. An external cluster may have several names, so it may
- * be the same one.
+ * Returns the finding for another host name in `bootstrap.servers`. For a declared cluster it means another cluster. An
+ * external cluster may have several names, so it may be the same one.
  */
 function bootstrapAddressChange(
   before: string | undefined,

@@ -1,11 +1,11 @@
-import { ACCEPT_LOSS_HINT, BROKER_RETENTION_KEYS, recordLosses, hasRetentionChange, Settings } from './retention';
+import { ACCEPT_LOSS_HINT, BROKER_RETENTION_KEYS, recordLosses, hasRetentionChange, KafkaSettings } from './retention';
 import { formatCount } from '../../../core/guarantees/words';
 
 /** The settings of a cluster that define how long records are kept. */
 export interface ClusterSettings {
-  readonly brokers: Settings;
+  readonly brokers: KafkaSettings;
   /** The settings of each topic, by its name. */
-  readonly topics: ReadonlyMap<string, Settings>;
+  readonly topics: ReadonlyMap<string, KafkaSettings>;
 }
 
 /** A changed broker setting that deletes records of topics without their own setting. */
@@ -14,6 +14,7 @@ interface BrokerLoss {
   readonly remedy: string;
 }
 
+/** Returns the changed retention settings of the brokers, if they delete records of topics that inherit them. */
 export function brokerRetentionLosses(before: ClusterSettings, after: ClusterSettings): BrokerLoss[] {
   const changed = BROKER_RETENTION_KEYS.filter((key) => before.brokers[key] !== after.brokers[key]);
   if (changed.length === 0) return [];

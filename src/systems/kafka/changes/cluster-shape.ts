@@ -1,5 +1,5 @@
 import { ClusterContents } from './contents';
-import { Settings } from './retention';
+import { KafkaSettings } from './retention';
 import { Effect } from '../../../core/changes/known-kind';
 import { DeclaredSystem, SystemChange } from '../../../core/changes/system-change';
 import { EXTERNAL_LISTENER, INTERNAL_LISTENER } from '../server/listeners';
@@ -16,7 +16,9 @@ const NEW_CLUSTER_REMEDY = 'create a second cluster and move the data';
  * Kafka's own, keep theirs.
  */
 export function replicationFactorChanges(previous: ClusterContents, next: ClusterContents): ClusterChange[] {
-  const [before, after] = [previous, next].map(({ brokers }) => Number(brokers['offsets.topic.replication.factor']));
+  const [before, after] = [previous, next].map(({ brokerSettings }) =>
+    Number(brokerSettings['offsets.topic.replication.factor']),
+  );
   if (!(before < 3 && after >= 3)) return [];
   const keptCopies =
     before === 1
@@ -29,13 +31,17 @@ export function replicationFactorChanges(previous: ClusterContents, next: Cluste
 }
 
 /** Returns the security protocol of each listener. */
-function readListenerProtocols(brokers: Settings): Map<string, string> {
+function readListenerProtocols(brokers: KafkaSettings): Map<string, string> {
   const pairs = String(brokers['listener.security.protocol.map'] ?? '').split(',');
   return new Map(pairs.map((pair) => pair.split(':') as [string, string]));
 }
 
+/**
+ * Reports listener changes that break connections: TLS is turned on or off, or external access is removed or gets
+ * another type of authentication.
+ */
 export function listenerChanges(previous: ClusterContents, next: ClusterContents): ClusterChange[] {
-  const [before, after] = [previous, next].map(({ brokers }) => readListenerProtocols(brokers));
+  const [before, after] = [previous, next].map(({ brokerSettings }) => readListenerProtocols(brokerSettings));
   const protocolChange = (listener: string, prop: string, remedy: string) => [
     { path: [prop], was: before.get(listener), is: after.get(listener), effect: Effect.CLIENTS_BROKEN, remedy },
   ];

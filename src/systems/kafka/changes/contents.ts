@@ -1,26 +1,29 @@
 import { Acl } from './acls';
-import { Settings } from './retention';
+import { KafkaSettings } from './retention';
 import { DeclaredSystem } from '../../../core/changes/system-change';
 
 interface DeclaredTopic {
   readonly partitions: number;
   readonly replicas: number;
-  readonly settings: Settings;
+  readonly settings: KafkaSettings;
 }
 
 /** The topics, users and settings of a cluster, as its Jobs and brokers receive them. */
 export interface ClusterContents {
   readonly topics: Map<string, DeclaredTopic>;
   /** The ACLs of each principal. */
-  readonly users: Map<string, Acl[]>;
-  readonly revoked: string[];
+  readonly aclsByPrincipal: Map<string, Acl[]>;
+  readonly revokedPrincipals: string[];
   /** The topics of an existing cluster that the Job treats as its own. */
-  readonly adopted: string[];
+  readonly adoptedTopics: string[];
   /** Settings that apply to every topic without its own setting. */
-  readonly brokers: Settings;
+  readonly brokerSettings: KafkaSettings;
 }
 
-/** Reads the variables that tasks.ts and live-settings.ts write. In release 7a4735d several Jobs had them. */
+/**
+ * Reads the topics, ACLs and broker settings of a cluster from `server.properties` and from the Job variables that
+ * tasks.ts and live-settings.ts write. In release 7a4735d several Jobs had these variables.
+ */
 export function readClusterContents({ workloads, files }: DeclaredSystem): ClusterContents {
   // a long list is in ConfigMaps, under the name of its variable
   const sources = workloads.flatMap(({ environment, configMaps }) => [
@@ -28,13 +31,13 @@ export function readClusterContents({ workloads, files }: DeclaredSystem): Clust
     ...configMaps.map((name) => files[name] ?? {}),
   ]);
   const readRecords = (variable: string) => sources.flatMap((source) => nonEmptyLines(source[variable]));
-  const users = new Map<string, Acl[]>(readRecords('PRINCIPALS').map((principal) => [principal, []]));
+  const aclsByPrincipal = new Map<string, Acl[]>(readRecords('PRINCIPALS').map((principal) => [principal, []]));
   for (const record of readRecords('ACLS')) {
     // a principal may contain spaces
     const [, operation, type, pattern, name, principal] = /^(\S+) (\S+) (\S+) (\S+) (.+)$/.exec(record) ?? [];
     if (principal !== undefined) {
-      users.set(principal, [
-        ...(users.get(principal) ?? []),
+      aclsByPrincipal.set(principal, [
+        ...(aclsByPrincipal.get(principal) ?? []),
         { operation, type, name, prefixed: pattern === 'PREFIXED' },
       ]);
     }
@@ -54,10 +57,10 @@ export function readClusterContents({ workloads, files }: DeclaredSystem): Clust
         ];
       }),
     ),
-    users,
-    revoked: readRecords('REVOKED'),
-    adopted: readRecords('ADOPTED_TOPICS'),
-    brokers: parseSettings([...brokerProperties, ...readRecords('SETTINGS')]),
+    aclsByPrincipal,
+    revokedPrincipals: readRecords('REVOKED'),
+    adoptedTopics: readRecords('ADOPTED_TOPICS'),
+    brokerSettings: parseSettings([...brokerProperties, ...readRecords('SETTINGS')]),
   };
 }
 
@@ -68,6 +71,6 @@ function nonEmptyLines(text = ''): string[] {
     .filter((line) => line !== '');
 }
 
-function parseSettings(pairs: string[]): Settings {
+function parseSettings(pairs: string[]): KafkaSettings {
   return Object.fromEntries(pairs.map((pair) => [pair.split('=')[0], pair.slice(pair.indexOf('=') + 1)]));
 }

@@ -19,8 +19,8 @@ export function adoptionChanges(previous: DeclaredSystem, next: DeclaredSystem):
   const { namespace, name } = next;
   const [before, after] = [readClusterContents(previous), readClusterContents(next)];
   const accessLoss = 'on a cluster that leaves topics without ACLs open, clients without a grant lose their access';
-  const adopted = after.adopted
-    .filter((topic) => !before.adopted.includes(topic))
+  const adopted = after.adoptedTopics
+    .filter((topic) => !before.adoptedTopics.includes(topic))
     .flatMap((topic): SystemChange[] => {
       const settings = Object.keys(after.topics.get(topic)?.settings ?? {});
       const effects = [

@@ -53,24 +53,28 @@ function runsBrokers({ workloads }: DeclaredSystem): boolean {
 }
 
 /**
- * Such a Job manages the users. Topics and settings are in the operator's resources, and their changes are reported
- * with those kinds.
+ * Whether an operator runs the cluster while a Job of this library manages its users. Topics and settings are then in
+ * the operator's resources, and their changes are reported with those kinds.
  */
 function hasJobsBesideOperator({ workloads, resources }: DeclaredSystem): boolean {
   return resources.Kafka !== undefined && workloads.length > 0;
 }
 
-/** The brokers' settings, for topics that don't have their own. */
+/** Reports broker settings that shorten the retention or lower the batch size limit of topics that inherit them. */
 function brokerSettingChanges(before: ClusterContents, after: ClusterContents): ChangeInCluster[] {
   const settingChange = (effect: Effect, key: string, remedy: string) => ({
     kind: 'KafkaCluster',
     path: ['config', key],
-    was: before.brokers[key],
-    is: after.brokers[key],
+    was: before.brokerSettings[key],
+    is: after.brokerSettings[key],
     effect,
     remedy,
   });
-  const sizeRemedy = describeLowerBrokerLimit(before.brokers, after.brokers, clusterSettings(before).topics.values());
+  const sizeRemedy = describeLowerBrokerLimit(
+    before.brokerSettings,
+    after.brokerSettings,
+    clusterSettings(before).topics.values(),
+  );
   return [
     ...brokerRetentionLosses(clusterSettings(before), clusterSettings(after)).map(({ key, remedy }) =>
       settingChange(Effect.RETENTION_SHORTENED, key, remedy),
@@ -79,8 +83,8 @@ function brokerSettingChanges(before: ClusterContents, after: ClusterContents): 
   ];
 }
 
-function clusterSettings({ brokers, topics }: ClusterContents): ClusterSettings {
-  return { brokers, topics: new Map([...topics].map(([name, { settings }]) => [name, settings])) };
+function clusterSettings({ brokerSettings, topics }: ClusterContents): ClusterSettings {
+  return { brokers: brokerSettings, topics: new Map([...topics].map(([name, { settings }]) => [name, settings])) };
 }
 
 const DELETE_TOPIC_REMEDY = 'When no client needs them any more, delete the topic with kafka-topics.sh --delete';
@@ -113,8 +117,8 @@ function topicChanges(
     const settingChange = (effect: Effect, key: string, remedy: string) =>
       topicChange(effect, ['config', key], remedy, former.settings[key], topic.settings[key]);
     const [before, after] = [
-      { topic: former.settings, brokers: previous.brokers },
-      { topic: topic.settings, brokers: next.brokers },
+      { topic: former.settings, brokers: previous.brokerSettings },
+      { topic: topic.settings, brokers: next.brokerSettings },
     ];
     const sizeRemedy = describeLowerTopicLimit(before, after);
     return [
@@ -145,19 +149,25 @@ function topicChanges(
   });
 }
 
-/** topics.sh refuses before it changes anything, and tasks.sh continues with the other tasks. */
+/**
+ * The effect of a topic change that the Job can't apply. topics.sh refuses before it changes anything, and tasks.sh
+ * continues with the other tasks.
+ */
 const TOPIC_JOB_FAILS =
   'The Job fails, and creates or changes no topic of this cluster until this change is reverted; it still updates users and ACLs';
 
-/** Also used for the topics of an operator. */
+/** The effect of adding partitions to a topic, with built-in objects and with an operator. */
 export const MORE_PARTITIONS_EFFECT =
   'records with the same key go to another partition from now on, so that consumers may read them out of order';
 
-/** `removesAcls`: whether the Job itself removes the ACLs of a principal that is no longer declared. */
+/**
+ * Reports users that lose ACLs, and users that are removed but not revoked. `removesAcls`: whether the Job itself
+ * removes the ACLs of a principal that is no longer declared.
+ */
 function userChanges(before: ClusterContents, after: ClusterContents, removesAcls: boolean): ChangeInCluster[] {
-  return [...before.users].flatMap(([principal, previousAcls]): ChangeInCluster[] => {
+  return [...before.aclsByPrincipal].flatMap(([principal, previousAcls]): ChangeInCluster[] => {
     const user = { kind: 'KafkaUser', name: parseUserName(principal) };
-    const acls = after.users.get(principal) ?? (removesAcls ? [] : undefined);
+    const acls = after.aclsByPrincipal.get(principal) ?? (removesAcls ? [] : undefined);
     if (acls) {
       return lostAccesses(previousAcls, acls).map((lost) => ({
         ...user,
@@ -167,7 +177,7 @@ function userChanges(before: ClusterContents, after: ClusterContents, removesAcl
         remedy: describeLostAccess(lost),
       }));
     }
-    if (after.revoked.includes(principal)) return [];
+    if (after.revokedPrincipals.includes(principal)) return [];
     return [
       {
         ...user,

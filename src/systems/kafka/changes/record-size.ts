@@ -1,4 +1,4 @@
-import { TopicAndBrokerSettings, Settings } from './retention';
+import { TopicAndBrokerSettings, KafkaSettings } from './retention';
 import { formatMiBOrGiB } from '../../../core/guarantees/words';
 
 /*
@@ -23,11 +23,14 @@ export function describeLowerTopicLimit(
     : describeLowerLimit(readMaxBatchBytes(before), readMaxBatchBytes(after));
 }
 
-/** Returns the same for a changed setting of the brokers, for topics without their own setting. */
+/**
+ * Describes what happens to producers if the brokers lower the batch size limit. Returns undefined if it is not lower,
+ * or if each topic has its own limit.
+ */
 export function describeLowerBrokerLimit(
-  before: Settings,
-  after: Settings,
-  topics: Iterable<Settings>,
+  before: KafkaSettings,
+  after: KafkaSettings,
+  topics: Iterable<KafkaSettings>,
 ): string | undefined {
   if ([...topics].every((topic) => topic[TOPIC_MAX_BATCH_KEY] !== undefined)) return undefined;
   return describeLowerLimit(
@@ -49,7 +52,7 @@ function describeLowerLimit(before: number, after: number): string | undefined {
   );
 }
 
-/** Kafka's default is 12 bytes more than 1 MiB. */
+/** Formats a batch size limit. Large ones are rounded, because Kafka's default is 12 bytes more than 1 MiB. */
 function formatBatchSize(limit: number): string {
   return limit < 2 ** 20 / 10 ? `${limit} bytes` : formatMiBOrGiB(limit);
 }

@@ -7,7 +7,7 @@ import { formatMiBOrGiB, formatCount } from '../../../core/guarantees/words';
  */
 
 /** The settings of a topic, or of the brokers. */
-export type Settings = Readonly<Record<string, unknown>>;
+export type KafkaSettings = Readonly<Record<string, unknown>>;
 
 /** The settings of topics and of brokers that define how long records are kept. */
 const TOPIC_RETENTION_KEYS = ['cleanup.policy', 'retention.bytes', 'retention.ms'];
@@ -21,8 +21,8 @@ export const BROKER_RETENTION_KEYS = [
 
 /** A topic, and the settings of the brokers, which apply if the topic has none. */
 export interface TopicAndBrokerSettings {
-  readonly topic: Settings;
-  readonly brokers: Settings;
+  readonly topic: KafkaSettings;
+  readonly brokers: KafkaSettings;
 }
 
 /** Records that are deleted after a change. */
@@ -34,6 +34,9 @@ interface RecordLoss {
   readonly safeValue: string;
 }
 
+/**
+ * Returns the ways in which changed settings delete records of a topic: compaction, or a lower limit of age or size.
+ */
 export function recordLosses(before: TopicAndBrokerSettings, after: TopicAndBrokerSettings): RecordLoss[] {
   const [previous, next] = [readRetention(before), readRetention(after)];
   const policyCause = { key: 'cleanup.policy', safeValue: previous.policy };
@@ -48,19 +51,19 @@ export function recordLosses(before: TopicAndBrokerSettings, after: TopicAndBrok
           },
         ]
       : []),
-    ...(next.milliseconds < previous.milliseconds
+    ...(next.maxAgeMs < previous.maxAgeMs
       ? [
           {
-            ...limitCause('retention.ms', previous.milliseconds),
-            description: `Kafka deletes all records that are older than ${formatTimeLimit(next.milliseconds)} (before: ${formatTimeLimit(previous.milliseconds)})`,
+            ...limitCause('retention.ms', previous.maxAgeMs),
+            description: `Kafka deletes all records that are older than ${formatTimeLimit(next.maxAgeMs)} (before: ${formatTimeLimit(previous.maxAgeMs)})`,
           },
         ]
       : []),
-    ...(next.bytes < previous.bytes
+    ...(next.maxBytes < previous.maxBytes
       ? [
           {
-            ...limitCause('retention.bytes', previous.bytes),
-            description: `Kafka deletes the oldest records of each partition that is larger than ${formatMiBOrGiB(next.bytes)} (before: ${formatSizeLimit(previous.bytes)})`,
+            ...limitCause('retention.bytes', previous.maxBytes),
+            description: `Kafka deletes the oldest records of each partition that is larger than ${formatMiBOrGiB(next.maxBytes)} (before: ${formatSizeLimit(previous.maxBytes)})`,
           },
         ]
       : []),
@@ -68,7 +71,7 @@ export function recordLosses(before: TopicAndBrokerSettings, after: TopicAndBrok
 }
 
 /** Whether a topic's own settings change how long its records are kept. */
-export function hasRetentionChange(before: Settings, after: Settings): boolean {
+export function hasRetentionChange(before: KafkaSettings, after: KafkaSettings): boolean {
   return TOPIC_RETENTION_KEYS.some((key) => before[key] !== after[key]);
 }
 
@@ -94,8 +97,8 @@ interface Retention {
   readonly compacts: boolean;
   readonly deletes: boolean;
   /** Infinity if nothing is deleted by age, NaN if the value is not a number. */
-  readonly milliseconds: number;
-  readonly bytes: number;
+  readonly maxAgeMs: number;
+  readonly maxBytes: number;
 }
 
 function readRetention({ topic, brokers }: TopicAndBrokerSettings): Retention {
@@ -106,12 +109,12 @@ function readRetention({ topic, brokers }: TopicAndBrokerSettings): Retention {
     policy,
     compacts: policies.includes('compact'),
     deletes,
-    milliseconds: deletes ? parseLimit(topic['retention.ms'] ?? readBrokerRetentionMs(brokers)) : Infinity,
-    bytes: deletes ? parseLimit(topic['retention.bytes'] ?? brokers['log.retention.bytes'] ?? -1) : Infinity,
+    maxAgeMs: deletes ? parseLimit(topic['retention.ms'] ?? readBrokerRetentionMs(brokers)) : Infinity,
+    maxBytes: deletes ? parseLimit(topic['retention.bytes'] ?? brokers['log.retention.bytes'] ?? -1) : Infinity,
   };
 }
 
-function readBrokerRetentionMs(brokers: Settings): unknown {
+function readBrokerRetentionMs(brokers: KafkaSettings): unknown {
   const { 'log.retention.ms': ms, 'log.retention.minutes': minutes, 'log.retention.hours': hours = 168 } = brokers;
   return ms ?? (minutes === undefined ? Number(hours) * HOUR : Number(minutes) * MINUTE);
 }

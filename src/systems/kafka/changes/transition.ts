@@ -1,4 +1,4 @@
-import { UpgradeProblem, Software } from '../../../core/changes/transition';
+import { UpgradeProblem, SoftwareVersions } from '../../../core/changes/transition';
 import { minorOf, versionNumbers } from '../../../core/props/version';
 
 /*
@@ -18,7 +18,8 @@ const NEWEST_DOCUMENTED = [4, 4];
 
 type Version = number[];
 
-export function kafkaTransition(from: Software, to: Software): UpgradeProblem[] {
+/** Returns the reasons why Kafka does not support a change of its binary or metadata version. */
+export function kafkaTransition(from: SoftwareVersions, to: SoftwareVersions): UpgradeProblem[] {
   const texts = [
     from.version,
     to.version,
@@ -47,7 +48,7 @@ function parseVersion(text: string): Version | undefined {
 }
 
 /** Returns the metadata version that new members with these binaries use, such as `4.3`. */
-function defaultMetadataVersion({ version }: Software): string {
+function defaultMetadataVersion({ version }: SoftwareVersions): string {
   return minorOf(version);
 }
 
@@ -64,8 +65,8 @@ function validateUpgradePath(
   before: Version,
   after: Version,
   metadataBefore: Version,
-  from: Software,
-  to: Software,
+  from: SoftwareVersions,
+  to: SoftwareVersions,
 ): UpgradeProblem[] {
   if (compareCommonParts(after, before) <= 0) return [];
   const got = `version ${from.version} -> ${to.version}`;
@@ -112,8 +113,8 @@ function validateUpgradePath(
 function validateBinaryVersion(
   after: Version,
   metadataBefore: Version,
-  from: Software,
-  to: Software,
+  from: SoftwareVersions,
+  to: SoftwareVersions,
 ): UpgradeProblem[] {
   if (compareCommonParts(after, metadataBefore) >= 0) return [];
   const metadataVersion = from.stateVersion ?? defaultMetadataVersion(from);
@@ -131,8 +132,8 @@ function validateMetadataVersion(
   after: Version,
   metadataBefore: Version,
   metadataAfter: Version,
-  from: Software,
-  to: Software,
+  from: SoftwareVersions,
+  to: SoftwareVersions,
 ): UpgradeProblem[] {
   if (
     from.stateVersion === undefined ||

@@ -38,6 +38,7 @@ export interface ClientConnection {
   readonly tls: boolean;
   /** The subfolder with `ca.crt`. Undefined if the client trusts the public CAs. */
   readonly caFolder?: 'user' | 'trust';
+  /** The SASL login with a password. It names the file with the password, and never contains the password itself. */
   readonly password?: PasswordLogin;
   /** The files in `user/` with a client certificate. */
   readonly certificate?: { readonly certificateKey: string; readonly privateKeyKey: string };
@@ -112,8 +113,8 @@ export function clientPropertiesWithOptions(
 }
 
 /**
- * Returns properties that Spring passes on unchanged. It has an escape character only since version 6.2, so the dollar
- * sign is the default value of a property that nothing sets.
+ * Escapes `${` in all values, so that Spring passes them on unchanged. Spring has an escape character only since
+ * version 6.2, so the dollar sign is the default value of a property that nothing sets.
  */
 export function withSpringEscapes(properties: Record<string, string>): Record<string, string> {
   const escapeValue = (value: string) => value.replace(/\$\{/g, () => '${cdk8s-data.dollar:$}{');

@@ -9,14 +9,16 @@ import { formatMessage, refuse } from '../../../core/guarantees/message';
 
 /** Refuses a client whose consumer group another processor uses. */
 export function checkGroupIsUnused(client: FlowClient, others: KafkaFlowClient[]): void {
-  const group = client.group ?? client.name;
-  const other = others.find((one) => one.group === group && (client.internalTopics || one.client.internalTopics));
+  const group = client.consumerGroup ?? client.name;
+  const other = others.find(
+    (one) => one.group === group && (client.createsInternalTopics || one.client.createsInternalTopics),
+  );
   if (!other) return;
   refuse({
     path: client.path,
     what: 'reads',
     problem: `${other.client.path} also uses the consumer group '${group}', so each of the two programs would get only some of the partitions`,
-    change: `give ${client.internalTopics ? client.path : other.client.path} another applicationId`,
+    change: `give ${client.createsInternalTopics ? client.path : other.client.path} another applicationId`,
   });
 }
 
@@ -26,7 +28,7 @@ export function checkGroupIsUnused(client: FlowClient, others: KafkaFlowClient[]
  */
 export function sharedPrefixWarnings(clients: KafkaFlowClient[], topicNames: string[]): string[] {
   return clients
-    .filter(({ client, user }) => client.internalTopics && user)
+    .filter(({ client, user }) => client.createsInternalTopics && user)
     .flatMap(({ client, group }) => {
       const prefix = `${group}-`;
       const covered = [
@@ -34,7 +36,7 @@ export function sharedPrefixWarnings(clients: KafkaFlowClient[], topicNames: str
           .filter((name) => name.startsWith(prefix) && !/-(changelog|repartition)$/.test(name))
           .map((name) => `the topic '${name}'`),
         ...clients
-          .filter((other) => other.client.internalTopics && other.group.startsWith(prefix))
+          .filter((other) => other.client.createsInternalTopics && other.group.startsWith(prefix))
           .map((other) => `the internal topics of ${other.client.path}`),
       ];
       return covered.length === 0

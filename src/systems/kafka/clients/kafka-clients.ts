@@ -21,12 +21,12 @@ import { ClusterName, crossNamespaceName } from '../../../workloads/cluster/clie
  */
 export interface KafkaFacts {
   /** The version of Kafka's image for Kafka Connect workers. */
-  readonly version: string;
+  readonly imageVersion: string;
   readonly promise: PromisePlan;
   /** The broker settings that are declared in the props. */
   readonly brokerSettings: Record<string, string>;
   /** The default replication factor. */
-  readonly copies: number;
+  readonly defaultReplicationFactor: number;
   readonly operator?: IClusterOperator;
   /** False for a declared plaintext cluster. */
   readonly hasUsers: boolean;
@@ -41,7 +41,7 @@ export interface KafkaFacts {
 export class KafkaClients {
   private readonly topics = new Map<string, KafkaTopic>();
   /** The names of the topics by their names in metrics. */
-  private readonly metricNames = new Map<string, string>();
+  private readonly topicsByMetricName = new Map<string, string>();
   private readonly flowClients = new Map<string, KafkaFlowClient>();
   private readonly warnOnce = createWarnOnce();
 
@@ -69,7 +69,7 @@ export class KafkaClients {
   /** Adds a topic with checked options. */
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
     const { path } = this.cluster.node;
-    const { brokerSettings, copies, existing, promise } = this.facts;
+    const { brokerSettings, defaultReplicationFactor, existing, promise } = this.facts;
     if (this.topics.has(name)) {
       refuse({
         path,
@@ -80,7 +80,7 @@ export class KafkaClients {
     }
     // Topic.hasCollision: metric names contain underscores instead of dots
     const metricName = name.replace(/\./g, '_');
-    const collidingTopic = this.metricNames.get(metricName);
+    const collidingTopic = this.topicsByMetricName.get(metricName);
     if (collidingTopic) {
       refuse({
         path,
@@ -96,9 +96,9 @@ export class KafkaClients {
       connectWorkload: (workload, grant, group) => this.grant(workload, grant, group),
       clientOf: (client) => this.clientOf(client),
     };
-    const topic = KafkaTopic._of(context, name, options, options.replicationFactor ?? copies);
+    const topic = KafkaTopic._of(context, name, options, options.replicationFactor ?? defaultReplicationFactor);
     this.topics.set(name, topic);
-    this.metricNames.set(metricName, name);
+    this.topicsByMetricName.set(metricName, name);
     return topic;
   }
 
@@ -146,9 +146,13 @@ export class KafkaClients {
         configMapName,
         client,
         user,
-        secrets: user && users.clients.copies.provideSecrets(place, user),
+        secrets: user && users.clients.secretCopies.provideSecrets(place, user),
         properties: clientProperties(facts.connectionOf(user)),
-        cluster: { serverSettings: facts.brokerSettings, copies: facts.copies, survives: facts.promise.survives },
+        cluster: {
+          serverSettings: facts.brokerSettings,
+          copies: facts.defaultReplicationFactor,
+          survives: facts.promise.survives,
+        },
         mountPath: users.clients.mountPath,
       },
     );
@@ -157,13 +161,17 @@ export class KafkaClients {
     return flowClient;
   }
 
-  /** On built-in objects, the Secret of a user's certificate has the CA too. */
+  /**
+   * Returns the path of the CA certificate in the containers of a user. On built-in objects, the Secret of a user's
+   * certificate contains it.
+   */
   public caFile(user: KafkaUser): string {
     this.users.checkBelongsToCluster('caFile(user)', user);
     const { folder, caFolder = 'trust' } = this.facts.connectionOf(user);
     return `${folder}/${caFolder}/ca.crt`;
   }
 
+  /** Returns the environment variables of a grant, and the values for its Secret. */
   private grantConnection(
     user: KafkaUser,
     caFile: string,

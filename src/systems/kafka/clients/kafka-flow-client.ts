@@ -38,11 +38,11 @@ export class KafkaFlowClient extends Construct {
   public readonly group: string;
   public readonly transactionalIdPrefix: string;
   /** The part of a connection that is the same for all topics. */
-  public readonly common: Pick<FlowConnection, 'secrets' | 'configs' | 'server'>;
-  private readonly partitions: Record<string, number> = {};
-  private readonly config: ConfigMap;
+  public readonly sharedConnection: Pick<FlowConnection, 'secrets' | 'configs' | 'server'>;
+  private readonly partitionsBySourceTopic: Record<string, number> = {};
+  private readonly configMap: ConfigMap;
   private consumes = false;
-  private produces?: { transactionSeconds?: number };
+  private producerOptions?: { transactionSeconds?: number };
 
   constructor(
     scope: Construct,
@@ -52,19 +52,19 @@ export class KafkaFlowClient extends Construct {
     super(scope, id);
     const { client, clusterName, configMapName: name, user, mountPath } = props;
     this.user = user;
-    this.group = client.group ?? client.name;
+    this.group = client.consumerGroup ?? client.name;
     this.transactionalIdPrefix = `${this.group}-`;
-    if (client.internalTopics) user?._allowInternalTopics(`${this.group}-`);
-    this.config = new ConfigMap(this, 'config', {
+    if (client.createsInternalTopics) user?._allowInternalTopics(`${this.group}-`);
+    this.configMap = new ConfigMap(this, 'config', {
       metadata: { name, namespace: client.namespaceName },
       data: { 'client.properties': propertiesFile(props.properties) },
     });
-    this.common = {
+    this.sharedConnection = {
       server: {
         system: 'kafka',
         name: clusterName,
         clientSettings: props.properties,
-        partitions: this.partitions,
+        partitions: this.partitionsBySourceTopic,
         ...props.cluster,
       },
       configs: [{ name: `kafka-${clusterName}-config`, configMapName: name, path: `${mountPath}/config` }],
@@ -72,14 +72,14 @@ export class KafkaFlowClient extends Construct {
     };
   }
 
-  /** The workload. */
+  /** The stream processor or Kafka Connect that this client connects. */
   public get client(): FlowClient {
     return this.props.client;
   }
 
   /** Adds the settings for reading a topic: the processor's consumer group, and only committed records. */
   public readonly configureConsumer = (topicName: string, partitions: number): void => {
-    this.partitions[topicName] = partitions;
+    this.partitionsBySourceTopic[topicName] = partitions;
     if (this.consumes) return;
     this.consumes = true;
     const { acks: _, ...properties } = this.props.properties;
@@ -92,7 +92,7 @@ export class KafkaFlowClient extends Construct {
 
   /** Adds the settings for writing, with the transaction timeout if it writes in transactions. */
   public readonly configureProducer = (transactionSeconds?: number): void => {
-    const previous = this.produces;
+    const previous = this.producerOptions;
     if (previous === undefined) this.addProperties('producer', () => this.producerProperties());
     if (
       previous?.transactionSeconds !== undefined &&
@@ -106,22 +106,22 @@ export class KafkaFlowClient extends Construct {
         change: `write Sink.transactional(topic, { timeout: Duration.seconds(${Math.max(previous.transactionSeconds, transactionSeconds)}) }) for each of them`,
       });
     }
-    this.produces = { ...previous, ...withoutUndefined({ transactionSeconds }) };
+    this.producerOptions = { ...previous, ...withoutUndefined({ transactionSeconds }) };
   };
 
   /** Adds the files of a role. They are written at synthesis, when all sinks are declared. */
   private addProperties(role: string, properties: () => Record<string, string>): void {
     const { shadedPackage } = this.props.client;
-    this.config.addData(`${role}.properties`, Lazy.any({ produce: () => propertiesFile(properties()) }));
+    this.configMap.addData(`${role}.properties`, Lazy.any({ produce: () => propertiesFile(properties()) }));
     if (shadedPackage === undefined) return;
-    this.config.addData(
+    this.configMap.addData(
       `${role}-shaded.properties`,
       Lazy.any({ produce: () => propertiesFile(withShadedClassNames(properties(), shadedPackage)) }),
     );
   }
 
   private producerProperties(): Record<string, string> {
-    const seconds = this.produces?.transactionSeconds;
+    const seconds = this.producerOptions?.transactionSeconds;
     return {
       ...this.props.properties,
       ...(seconds !== undefined && { 'transaction.timeout.ms': String(seconds * 1000) }),

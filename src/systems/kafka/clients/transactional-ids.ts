@@ -19,7 +19,7 @@ export function transactionalIdWarnings(path: string, users: KafkaUser[], client
       .map((acl) => ({ user, acl })),
   );
   // sharedPrefixWarnings() reports an overlap between two Kafka Streams applications
-  const isStreams = ({ user }: AclHolder) => processors.get(user)?.internalTopics;
+  const isStreams = ({ user }: AclHolder) => processors.get(user)?.createsInternalTopics;
 
   const warnings = new Map<string, string>();
   for (const holder of holders) {

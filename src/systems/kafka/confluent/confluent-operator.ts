@@ -67,7 +67,7 @@ export class ConfluentOperator extends InstalledOperator implements IClusterOper
         environment: {},
         controllers: {},
         chartVersion,
-        values: (inherited) => confluentValues(request, { ...props, ...inherited }, watched),
+        chartValues: (inherited) => confluentValues(request, { ...props, ...inherited }, watched),
       };
     });
     registerInstalledOperator(this, this);

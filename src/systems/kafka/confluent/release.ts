@@ -20,15 +20,15 @@ export const CHART_VERSIONS: Readonly<Record<string, string>> = { '3.4.0': '0.20
  */
 export const CONFLUENT: CatalogueEntry = {
   name: 'confluent',
-  construct: 'ConfluentOperator',
+  constructName: 'ConfluentOperator',
   sources: [{ since: '3.4.0', minKubernetesMinor: 28 }],
-  alsoUnlisted: true,
+  allowsVendoredOperator: true,
   chart: {
     repository: 'https://packages.confluent.io/helm',
     name: 'confluent-for-kubernetes',
-    resources: ['resources'],
+    resourcePaths: ['resources'],
   },
-  definitions: [
+  crdNames: [
     'clusterlinks',
     'cmfrestclasses',
     'confluentrolebindings',
@@ -52,22 +52,22 @@ export const CONFLUENT: CatalogueEntry = {
     'usmagents',
     'zookeepers',
   ].map((plural) => `${plural}.${GROUP}`),
-  writtenAs: Object.fromEntries(
+  apiVersionByCrd: Object.fromEntries(
     ['kafkarestclasses', 'kafkas', 'kafkatopics', 'kraftcontrollers'].map((plural) => [
       `${plural}.${GROUP}`,
       'v1beta1',
     ]),
   ),
   controllers: [{ name: 'confluent-operator', mayHaveReplicas: true }],
-  watchedByChart: true,
+  hasChartWatchValues: true,
   ports: [
     { number: 8090, from: 'operator', to: 'brokers: Admin REST API' },
     { number: 7777, from: 'operator', to: 'brokers and controllers: Jolokia' },
     { number: 7778, from: 'monitoring', to: 'operator: metrics' },
   ],
-  deleting: [
+  deletionEffects: [
     'a CRD: every cluster and topic of its kind is deleted; volumes stay only if their StorageClass has reclaimPolicy: Retain',
     'the operator: clusters continue, but renewed certificates are not loaded; a KafkaTopic that is deleted later waits for its finalizer, so delete topics first',
   ],
-  proven: ['3.4.0'],
+  testedVersions: ['3.4.0'],
 };

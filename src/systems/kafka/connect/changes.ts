@@ -77,7 +77,9 @@ function readConnectors({ workloads, files }: DeclaredSystem): Map<string, Field
   );
 }
 
-/** Returns no settings if the file is not valid JSON, because a patch may have broken it. */
+/**
+ * Parses the settings of a connector. Returns none if the file is not valid JSON, because a patch may have broken it.
+ */
 function parseConnectorFile(text: string): Fields {
   try {
     return asMap(JSON.parse(text));

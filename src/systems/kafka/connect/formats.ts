@@ -8,7 +8,7 @@ import { warn } from '../../../core/guarantees/message';
 type Settings = Record<string, string>;
 
 /** The construct and the call that declare a connector, for messages. */
-export interface CallSite {
+export interface ConnectorCall {
   readonly path: string;
   readonly what: string;
 }
@@ -69,7 +69,7 @@ export function effectiveConverters(workers: Settings, connector: Settings): Set
  * Adds the options with which converters and transforms keep a null, unless they are set. Debezium puts the default of
  * each column into the schema, and they would replace a NULL by it, when they write and when they read.
  */
-export function withNullsPreserved(call: CallSite, settings: Settings): Settings {
+export function withNullsPreserved(call: ConnectorCall, settings: Settings): Settings {
   const options: Settings = {};
   for (const converter of CONVERTER_KEYS) {
     if (JSON_CLASS_PATTERN.test(settings[converter])) options[`${converter}.${REPLACE_NULL_OPTION}`] = 'false';
@@ -102,6 +102,10 @@ export function withExplicitConverters(workers: Settings, connector: Settings): 
   return { ...settings, ...effectiveConverters(workers, connector) };
 }
 
+/**
+ * Returns the names of a connector's converter options that Kafka ignores, because the connector names no class for
+ * that converter.
+ */
 function ignoredOptions(connector: Settings): string[] {
   const inherited = CONVERTER_KEYS.filter((converter) => !(converter in connector));
   return inherited.flatMap((converter) => Object.keys(selectConverter(connector, converter)));
@@ -113,7 +117,7 @@ function describeFormat(settings: Settings, converter: string): string {
 }
 
 /** Warns if the workers have a format that a capture with this `config` neither uses nor overrides. */
-export function warnOfSkippedConverter(call: CallSite, workers: Settings, config: Settings): void {
+export function warnOfSkippedConverter(call: ConnectorCall, workers: Settings, config: Settings): void {
   const skipped = CONVERTER_KEYS.find(
     (converter) =>
       describeFormat(workers, converter) !== PLAIN_JSON &&
@@ -129,7 +133,7 @@ export function warnOfSkippedConverter(call: CallSite, workers: Settings, config
 
 /** Warns of formats with which a connector can't work. `captures`: those that it reads. */
 export function warnOfIncompatibleFormats(
-  call: CallSite,
+  call: ConnectorCall,
   workers: Settings,
   connector: Settings,
   captures: CapturedFormat[],
@@ -142,7 +146,7 @@ export function warnOfIncompatibleFormats(
   }
 }
 
-function warnOfIgnoredOptions(call: CallSite, workers: Settings, connector: Settings): void {
+function warnOfIgnoredOptions(call: ConnectorCall, workers: Settings, connector: Settings): void {
   for (const name of ignoredOptions(connector).filter((option) => connector[option] !== workers[option])) {
     const converter = name.split('.', 2).join('.');
     warn({
@@ -154,7 +158,7 @@ function warnOfIgnoredOptions(call: CallSite, workers: Settings, connector: Sett
   }
 }
 
-function warnOfFormatMismatch(call: CallSite, sinkSettings: Settings, captures: CapturedFormat[]): void {
+function warnOfFormatMismatch(call: ConnectorCall, sinkSettings: Settings, captures: CapturedFormat[]): void {
   // With schema.content, the converter adds a schema to plain JSON.
   const parsingConverters = CONVERTER_KEYS.filter(
     (name) => !RAW_CLASS_PATTERN.test(sinkSettings[name]) && !(`${name}.schema.content` in sinkSettings),
@@ -173,7 +177,7 @@ function warnOfFormatMismatch(call: CallSite, sinkSettings: Settings, captures: 
   }
 }
 
-function warnOfJdbcSinkInput(call: CallSite, sinkSettings: Settings, captures: CapturedFormat[]): void {
+function warnOfJdbcSinkInput(call: ConnectorCall, sinkSettings: Settings, captures: CapturedFormat[]): void {
   if (captures.some(({ hasPlaceholders }) => hasPlaceholders)) {
     warn({
       ...call,

@@ -85,13 +85,13 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     this.namespaceName = requireChartNamespace(this);
     const { operator, existing, promise: kafkaGuarantees } = kafka._clients.facts;
     // Workers with the same group would run and delete each other's connectors, and others use an existing cluster too.
-    const group = existing ? `${this.namespaceName}.${name}` : name;
+    const workerGroup = existing ? `${this.namespaceName}.${name}` : name;
     this.onStrimzi = operator?.operatorName === STRIMZI.name;
     this.podLabels = this.onStrimzi
       ? connectPodLabels(name)
       : { [NAME_LABEL]: SYSTEM, [INSTANCE_LABEL]: name, [COMPONENT_LABEL]: WORKER };
     const grantee = registerJobGrantee(this, this.namespaceName, name);
-    const declared = this.resolveRequest(props, group);
+    const declared = this.resolveRequest(props, workerGroup);
     const delivery = declared.promise.delivery!;
     const flowClient = {
       path,
@@ -104,8 +104,8 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     };
     const clientOf = (cluster: IKafkaCluster) => cluster._clients.clientOf(flowClient);
     const client = clientOf(kafka);
-    this.addInternalTopics(kafka, group, client.user);
-    const request = (this.workersRequest = withResolvedTokens(this, { ...declared, kafka: client.common }));
+    this.addInternalTopics(kafka, workerGroup, client.user);
+    const request = (this.workersRequest = withResolvedTokens(this, { ...declared, kafka: client.sharedConnection }));
     const plan = workersPlan(request);
     const renderer = this.onStrimzi ? strimziConnectRenderer(request, operator!, client.user) : BUILTIN_RENDERER;
     const naming = {
@@ -121,19 +121,19 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     this.context = {
       scope: this,
       connectName: name,
-      group,
+      workerGroup,
       namespaceName: this.namespaceName,
-      replicas: request.replicas,
+      workerCount: request.replicas,
       exactlyOnce: delivery === Delivery.EXACTLY_ONCE,
       keepsAcknowledgedWrites: kafkaGuarantees.keepsAcknowledgedWrites,
       kafka,
-      brokerSettings: client.common.server!.serverSettings,
+      brokerSettings: client.sharedConnection.server!.serverSettings,
       workerSettings: plan.components[0].settings!,
       heapBytes: plan.components[0].resources.heapBytes!,
       user: client.user,
       clientOf,
       addConnector: (connector) => this.registerConnector(connector),
-      mount: (secret) => this.mountSecretOnce(secret),
+      mountSecret: (secret) => this.mountSecretOnce(secret),
       allowEgress: (addresses) => allowEgress(this, plan, this.podLabels, addresses),
     };
     this.context.allowEgress(request.plugins.map(({ url }) => url));
@@ -221,17 +221,17 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     const { path } = this.node;
     const site = resolveSite(this, userProps.platform);
     const props = withPlatformDefaults(path, site, userProps);
-    const { version, promise: kafkaGuarantees, existing, copies } = props.kafka._clients.facts;
+    const { imageVersion, promise: kafkaGuarantees, existing, defaultReplicationFactor } = props.kafka._clients.facts;
     const { survives = kafkaGuarantees.survives, delivery = Delivery.EXACTLY_ONCE } = props.guarantees ?? {};
     return {
       path,
       name: this.connectName,
       group,
-      createdCopies: existing && copies,
+      topicReplicationFactor: existing && defaultReplicationFactor,
       namespaceName: this.namespaceName,
       replicas: checkWholeNumber(path, 'replicas', props.replicas, 1, 2),
       onStrimzi: this.onStrimzi,
-      version,
+      version: imageVersion,
       promise: resolveStreamGuarantees({ survives, delivery }, path),
       site,
       image: props.image,

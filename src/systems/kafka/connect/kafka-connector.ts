@@ -77,9 +77,9 @@ export interface ConnectorContext {
   readonly scope: Construct & INetworkPolicyPeer;
   readonly connectName: string;
   /** The workers' group in Kafka, with which the names of their other groups and topics begin. */
-  readonly group: string;
+  readonly workerGroup: string;
   readonly namespaceName: string;
-  readonly replicas: number;
+  readonly workerCount: number;
   /** Whether source connectors write in transactions. */
   readonly exactlyOnce: boolean;
   /** Whether the Kafka cluster keeps acknowledged writes. */
@@ -96,7 +96,7 @@ export interface ConnectorContext {
   /** Adds a connector to the plan. */
   addConnector(connector: ContentPlan): void;
   /** Mounts a Secret into the workers, unless they have it. */
-  mount(secret: SecretMountPlan): void;
+  mountSecret(secret: SecretMountPlan): void;
   /** Allows the workers to connect to addresses outside of the program. */
   allowEgress(addresses: string[]): void;
 }
@@ -146,7 +146,7 @@ export class KafkaConnector extends Construct {
     const [reads, writes] = (['reads', 'writes'] as const).map((prop) =>
       resolveTopicNames(context, `${what}.${prop}`, options[prop]),
     );
-    const group = sinkConsumerGroup(context.group, name);
+    const group = sinkConsumerGroup(context.workerGroup, name);
     const settings = {
       'connector.class': className,
       'tasks.max': String(checkWholeNumber(path, `${what}.parallelism`, parallelism, 1)),
@@ -236,11 +236,14 @@ export function mountConnectorSecret(
 ): string {
   const folder = key === undefined ? secretName : `${secretName}_${key}`;
   const path = `${SECRETS_PATH}/${folder}`;
-  context.mount({ name: `secret-${contentHash(folder, 10)}`, secretName, path, key, optional });
+  context.mountSecret({ name: `secret-${contentHash(folder, 10)}`, secretName, path, key, optional });
   return path;
 }
 
-/** A connector of Debezium that is no capture must not use a slot that the database's setup Job would drop. */
+/**
+ * Refuses a slot or publication with the prefix of captures. The database's setup Job would drop such a slot, because
+ * no capture declares it.
+ */
 function checkSlotIsNotReserved(path: string, what: string, config: Record<string, string> = {}): void {
   const setting = ['slot.name', 'publication.name'].find((name) => config[name]?.startsWith(CAPTURE_PREFIX));
   if (setting === undefined) return;

@@ -17,7 +17,10 @@ export interface ConnectPlugin {
 const PLUGIN_URL = /^https?:\/\/[^\s/@]+\/[^\s?#]+\.(jar|zip|tar\.gz|tgz)$/;
 const EXAMPLE = "{ url: 'https://repo.example.com/s3-sink.zip', sha256: '...' }";
 
-/** @throws if a plugin has no valid address or no checksum */
+/**
+ * Checks the prop `plugins`, and returns it with the checksums in lower case.
+ * @throws if a plugin has no valid address or no checksum
+ */
 export function resolvePlugins(path: string, plugins: ConnectPlugin[] = []): ConnectPlugin[] {
   if (!Array.isArray(plugins)) {
     refuse({

@@ -93,7 +93,10 @@ const SECRET_SETTING_NAME =
   /(password|passphrase|secret|token|(secret|private|api|account)[._-]?(access[._-]?)?key|keystore\.key|jaas\.config|user\.info)$/i;
 const PROVIDER_REFERENCE = /\$\{[^}]+\}/g;
 
-/** @throws for settings that the library owns, that are no text, or that contain a secret */
+/**
+ * Checks the user's settings for the workers or for a connector.
+ * @throws for settings that the library owns, that are no text, or that contain a secret
+ */
 export function checkConnectSettings(
   path: string,
   prop: string,

@@ -9,7 +9,10 @@ import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
 /** The exit code of task.sh if a retry is useless. */
 const REFUSED_EXIT_CODE = 3;
 
-/** The tasks only need bash, and use the image that the nodes already have. */
+/**
+ * Returns a task that runs the script `<name>.sh` against the workers' REST API. It only needs bash, so it uses the
+ * workers' image, which the nodes already have.
+ */
 function restApiTask(
   plan: WorkloadPlan,
   name: string,

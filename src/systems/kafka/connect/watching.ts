@@ -9,7 +9,7 @@ import {
   gauge,
   jmxExporterFile,
   jmxExporterSettings,
-  METRICS_PORT,
+  JMX_EXPORTER_PORT,
 } from '../../../core/metrics/jmx-exporter';
 import { MetricsRequest } from '../../../core/metrics/metrics';
 import { warnOfMissingDashboard } from '../../../core/metrics/panels';
@@ -69,6 +69,7 @@ const EXPORTED_METRICS = [
 /** A series that exists while a string attribute of a connector's MBean has a certain value. */
 interface TextMetric {
   readonly name: string;
+  /** The attribute with the value to match, such as `status: failed`. */
   readonly text: string;
   readonly help: string;
 }
@@ -107,7 +108,10 @@ function exporterRules(request: WorkersRequest): FilePlan {
   return { name, content: `${content}${textRules.join('\n')}\n` };
 }
 
-/** The rule for a text has a constant value, and must not be cached. */
+/**
+ * Returns the YAML lines of the exporter's rule for a string attribute. The rule has a constant value, and must not be
+ * cached.
+ */
 function textRule(request: WorkersRequest, { name, text, help }: TextMetric): string[] {
   return [
     `- pattern: '^kafka\\.connect<type=connector-metrics, connector=(.+)><>${text}'`,
@@ -119,7 +123,10 @@ function textRule(request: WorkersRequest, { name, text, help }: TextMetric): st
   ];
 }
 
-/** start.sh passes the option only to the worker, so that tools in the same container don't load the agent. */
+/**
+ * Returns the Java option and the rules with which a worker loads the JMX exporter. start.sh passes the option only to
+ * the worker, so that tools in the same container don't load the agent.
+ */
 export function agentSetup(request: WorkersRequest, filesPath: string): AgentSetup {
   const rules = exporterRules(request);
   return { environment: { WORKER_OPTS: javaAgentOption(`${filesPath}/${rules.name}`) }, files: [rules] };
@@ -132,7 +139,7 @@ export function monitoring(request: WorkersRequest, metrics: MetricsRequest): Mo
   // Strimzi applies the connectors without a Job.
   const jobAlerts = request.onStrimzi ? [] : [jobFailedAlert('KafkaConnect', request)];
   return {
-    port: METRICS_PORT.name,
+    port: JMX_EXPORTER_PORT.name,
     collectorNamespace,
     scrape,
     exporterRules: exporterRules(request).content,

@@ -48,7 +48,7 @@ export interface WorkersRequest {
   /** The workers' group, and the first part of their topics. */
   readonly group: string;
   /** The replication factor of their topics, if they may create these themselves. */
-  readonly createdCopies?: number;
+  readonly topicReplicationFactor?: number;
   readonly namespaceName: string;
   readonly replicas: number;
   readonly onStrimzi: boolean;
@@ -108,7 +108,7 @@ function workerComponent(request: WorkersRequest): ComponentPlan {
   const settings = {
     // Other plugins may lack the manifests by which Kafka finds its own and Debezium's without scanning all classes.
     ...(image === undefined && plugins.length === 0 && { 'plugin.discovery': 'service_load' }),
-    ...topicCreationSettings(request.createdCopies),
+    ...topicCreationSettings(request.topicReplicationFactor),
     ...workerSettings(path, group, promise.delivery!, request.config),
   };
   return {
@@ -175,7 +175,10 @@ function workerResources({ path, resources }: WorkersRequest): ResourcePlan {
   };
 }
 
-/** Any worker can run any task. The tasks of a lost worker pause, and continue from their positions in Kafka. */
+/**
+ * Describes the workers and their tasks for the rules. Any worker can run any task. The tasks of a lost worker pause,
+ * and continue from their positions in Kafka.
+ */
 function workerGroups(replicas: number): GroupPlan[] {
   const common = {
     components: [WORKER],

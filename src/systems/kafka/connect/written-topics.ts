@@ -92,7 +92,10 @@ export class WrittenTopics {
     this.topics.set(key, topic);
   }
 
-  /** @throws if there is no such topic */
+  /**
+   * Returns the topic that was registered under a key.
+   * @throws if there is no such topic
+   */
   public get(key: string): KafkaTopic {
     const names = [...this.topics.keys()];
     return (

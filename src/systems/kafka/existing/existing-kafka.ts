@@ -35,9 +35,9 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   /** @internal */
   public readonly _clients: KafkaClients;
   private readonly servers: string;
-  private readonly method: KafkaLoginMethod;
+  private readonly loginMethod: KafkaLoginMethod;
   private readonly users: ClusterUsers<KafkaUser>;
-  private readonly login: UserCredentials;
+  private readonly defaultLogin: UserCredentials;
   private readonly adoptedTopics: Set<string>;
 
   constructor(
@@ -56,32 +56,39 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
       level: props.admin ? 'manage' : 'connect',
       hosts,
       ports,
-      hasOtherLogins: method._settings !== undefined,
+      hasOtherLogins: method._customSettings !== undefined,
     });
     this.servers = servers;
-    this.method = method;
-    this.login = props.login ? this.credentialsOfLogin('login', props.login) : this.server.login;
+    this.loginMethod = method;
+    this.defaultLogin = props.login ? this.credentialsOfLogin('login', props.login) : this.server.login;
     this.adoptedTopics = new Set(props.adoptTopics);
     const clientVersion = props.clientVersion ?? KafkaVersion.V4_3_1;
-    const { version } = checkInstance(path, 'clientVersion', clientVersion, 'version', 'KafkaVersion.V4_3_1');
-    const image = imageName(IMAGES.kafka, this.imageRegistry, version);
+    const { version: imageVersion } = checkInstance(
+      path,
+      'clientVersion',
+      clientVersion,
+      'version',
+      'KafkaVersion.V4_3_1',
+    );
+    const image = imageName(IMAGES.kafka, this.imageRegistry, imageVersion);
     this.users = this.manageUsers<KafkaUser>({
       reservedUsers: [],
       addUser: (name) => this.addUser(name),
       port: () => ports[0],
-      files: (user) => ({ 'client.properties': propertiesFile(this.clientProperties(user)) }),
+      clientFiles: (user) => ({ 'client.properties': propertiesFile(this.clientProperties(user)) }),
       rights: (user) => user._plannedRights(),
-      addSecretsTask: () => this.addTask(SECRETS_TASK, () => this.users.secrets.asTask(this.base, image, KAFKA_USER)),
+      addSecretsTask: () =>
+        this.addTask(SECRETS_TASK, () => this.users.connectionSecrets.asTask(this.basePlan, image, KAFKA_USER)),
     });
     this._clients = new KafkaClients(this, this.users, {
-      version,
+      imageVersion,
       promise: this.statedGuarantees,
       brokerSettings: props.brokerSettings ?? {},
-      copies: checkWholeNumber(path, 'replicationFactor', props.replicationFactor ?? 3, 1, 3),
+      defaultReplicationFactor: checkWholeNumber(path, 'replicationFactor', props.replicationFactor ?? 3, 1, 3),
       hasUsers: true,
       existing: { adopt: (name) => this.adoptedTopics.add(name) },
       externalAddresses: () => servers.split(','),
-      connectionOf: (user) => this.connectionOf(user?._credentials ?? this.login),
+      connectionOf: (user) => this.connectionOf(user?._credentials ?? this.defaultLogin),
     });
     if (props.admin) this.addSyncTask(props.admin, image);
     this.node.addValidation({ validate: () => this.validateAdoptedTopics() });
@@ -96,7 +103,7 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
     const { successorOf } = options;
     const credentials = this.credentialsOfUser(name, options);
     const principal =
-      credentials === this.login && options.principal === undefined
+      credentials === this.defaultLogin && options.principal === undefined
         ? this.resolvePrincipal('acls.loginPrincipal', credentials, this.props.acls?.loginPrincipal)
         : this.resolvePrincipal(`addUser('${name}').principal`, credentials, options.principal);
     const authentication =
@@ -141,17 +148,17 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   }
 
   private credentialsOfLogin(what: string, login: LoginSecret): UserCredentials {
-    const keys = this.method._certificate;
+    const keys = this.loginMethod._certificateKeys;
     if (keys) return this.server.certificateLogin(what, { ...keys, secret: login?.secret });
     // The user's own settings may need only a secret, and a pod does not start if its Secret lacks a mounted key.
-    const needsNoName = this.method._settings && login?.usernameKey === undefined;
+    const needsNoName = this.loginMethod._customSettings && login?.usernameKey === undefined;
     return this.server.passwordLogin(what, needsNoName ? { username: '-', ...login } : login);
   }
 
   private credentialsOfUser(name: string, { login, authentication }: KafkaUserOptions): UserCredentials {
     if (login !== undefined) return this.credentialsOfLogin(`addUser('${name}').login`, login);
     const secretName = authentication?.secretName;
-    if (secretName === undefined || this.method._mechanism === undefined) return this.login;
+    if (secretName === undefined || this.loginMethod._mechanism === undefined) return this.defaultLogin;
     return this.credentialsOfLogin(`addUser('${name}')`, { secret: { name: secretName } as ISecret, username: name });
   }
 
@@ -166,7 +173,7 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
       if (typeof declared === 'string' && /^User:[^\t\r\n]*\S$/.test(declared)) return declared;
       refuse({ path, what, got: formatValue(declared), expected: 'a principal', change });
     }
-    const hasName = this.method._mechanism && kind === Credentials.PASSWORD && systemName !== SECRET_USERNAME;
+    const hasName = this.loginMethod._mechanism && kind === Credentials.PASSWORD && systemName !== SECRET_USERNAME;
     if (hasName) return `User:${systemName}`;
     if (!this.props.acls) return '';
     return refuse({ path, what, problem: 'acls needs the principal of a login that has no username', change });
@@ -174,7 +181,7 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
 
   private connectionOf(credentials: UserCredentials): ClientConnection {
     const { kind, systemName, trustSecretName, password, certificate, key } = credentials;
-    const { _mechanism: mechanism, _settings: settings } = this.method;
+    const { _mechanism: mechanism, _customSettings: settings } = this.loginMethod;
     const connection: ClientConnection = {
       bootstrapServers: this.servers,
       folder: this.users.clients.mountPath,
@@ -198,10 +205,10 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
       syncTask({
         clusterName: this.clusterName,
         image,
-        admin: this.connectionOf(credentials),
+        adminConnection: this.connectionOf(credentials),
         access: this.server.accessOfTask('admin', this.users.clients.mountPath, credentials),
         topics: this._clients.allTopics,
-        adopted: [...this.adoptedTopics].sort(),
+        adoptedTopics: [...this.adoptedTopics].sort(),
         acls: acls && { adminPrincipal, users: this.users.all },
       }),
     );
@@ -219,7 +226,10 @@ export class ExistingKafka extends ExistingCluster implements IKafkaCluster {
   }
 }
 
-/** The hosts and ports of a token are unknown, so egress rules then allow all ports of `addresses`. */
+/**
+ * Splits `bootstrapServers` into hosts and ports. Those of a token are unknown, so egress rules then allow all ports of
+ * `addresses`.
+ */
 function resolveAddresses(scope: Construct, path: string, bootstrapServers: string) {
   if (registerIfToken(bootstrapServers)) {
     const servers = withResolvedTokens(scope, bootstrapServers);
@@ -241,8 +251,8 @@ function checkProps(path: string, props: ExistingKafkaProps, method: KafkaLoginM
     const change = "write adoptTopics: ['orders']";
     refuse({ path, what: 'adoptTopics', got: formatValue(adoptTopics), expected: 'a list of names', change });
   }
-  const protocol = method._settings?.['security.protocol'];
-  const usesTls = protocol === undefined ? method._certificate && true : /SSL$/i.test(protocol);
+  const protocol = method._customSettings?.['security.protocol'];
+  const usesTls = protocol === undefined ? method._certificateKeys && true : /SSL$/i.test(protocol);
   if (usesTls === undefined || usesTls !== (plaintext === true)) return;
   refuse({
     path,

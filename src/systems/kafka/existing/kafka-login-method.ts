@@ -77,8 +77,8 @@ export class KafkaLoginMethod {
     /** The SASL mechanism of a login with a password. @internal */
     public readonly _mechanism: string | undefined,
     /** @internal */
-    public readonly _certificate?: KafkaCertificateKeys,
+    public readonly _certificateKeys?: KafkaCertificateKeys,
     /** @internal */
-    public readonly _settings?: Record<string, string>,
+    public readonly _customSettings?: Record<string, string>,
   ) {}
 }

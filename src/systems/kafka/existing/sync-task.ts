@@ -12,10 +12,10 @@ import { aclLines, joinLines, toolTask, topicLines } from '../setup/tasks';
 interface SyncRequest {
   readonly clusterName: string;
   readonly image: string;
-  readonly admin: ClientConnection;
+  readonly adminConnection: ClientConnection;
   readonly access: ServerAccess;
   readonly topics: KafkaTopic[];
-  readonly adopted: string[];
+  readonly adoptedTopics: string[];
   /** Undefined if the Job creates no ACLs. */
   readonly acls?: { readonly adminPrincipal: string; readonly users: KafkaUser[] };
 }
@@ -31,21 +31,29 @@ const SCRIPTS = [
 ];
 
 /** Returns the task that creates topics and ACLs on an existing cluster. */
-export function syncTask({ clusterName, image, admin, access, topics, adopted, acls }: SyncRequest): TaskPlan {
+export function syncTask({
+  clusterName,
+  image,
+  adminConnection,
+  access,
+  topics,
+  adoptedTopics,
+  acls,
+}: SyncRequest): TaskPlan {
   const recordConfigMap = `${clusterName}-kafka-created`;
   const lists = {
     TOPICS: topicLines(topics),
-    ADOPTED_TOPICS: joinLines(adopted),
+    ADOPTED_TOPICS: joinLines(adoptedTopics),
     ...(acls && { ACLS: aclLines(acls.users) }),
   };
   const environment = {
-    BOOTSTRAP: admin.bootstrapServers,
+    BOOTSTRAP: adminConnection.bootstrapServers,
     CURRENT_FILE: '/etc/task/current/name',
     RECORD: recordConfigMap,
     ...(acls && { ADMIN_PRINCIPAL: acls.adminPrincipal }),
     ...lists,
   };
-  const { acks: _, ...properties } = clientProperties(admin);
+  const { acks: _, ...properties } = clientProperties(adminConnection);
   const login = { name: 'admin.properties', content: propertiesFile(properties) };
   return {
     ...toolTask('existing', image, environment, [...SCRIPTS.map(script), OPENSSL_API_SCRIPT, login]),

@@ -76,7 +76,10 @@ export function clusterLabelValue({ name, namespaceName }: { name: string; names
   return `${namespaceName}/${name}`;
 }
 
-/** The free share of each member's volume, 0 to 1. This is a metric of the kubelet and not of Kafka. */
+/**
+ * Returns the PromQL for the free share of each member's volume, 0 to 1. This is a metric of the kubelet and not of
+ * Kafka.
+ */
 export function freeSpaceRatio(cluster: MonitoredCluster): string {
   const components = cluster.members
     .filter(({ durable }) => durable)
@@ -87,8 +90,8 @@ export function freeSpaceRatio(cluster: MonitoredCluster): string {
 }
 
 /**
- * The brokers that still send heartbeats, but no longer respond to scrapes. The count excludes brokers that were
- * removed.
+ * Returns the PromQL for the brokers that still send heartbeats, but no longer respond to scrapes. It excludes brokers
+ * that were removed.
  */
 function silentBrokers(cluster: MonitoredCluster): string {
   const state = clusterSeries(BROKER_STATE, cluster);

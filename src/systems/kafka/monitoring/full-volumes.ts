@@ -4,7 +4,10 @@ import { warn } from '../../../core/guarantees/message';
 import { PromisePlan } from '../../../core/plan/promise';
 import { ClusterProps } from '../../../workloads/cluster/cluster-props';
 
-/** An operator starts Kafka with its own scripts, so only an alert protects the data. */
+/**
+ * Warns if a cluster on an operator has no alert on free space. An operator starts Kafka with its own scripts, so only
+ * an alert protects the data.
+ */
 export function warnOfUnmonitoredVolumes(
   path: string,
   { operator, metrics }: ClusterProps,

@@ -18,7 +18,7 @@ import { FilePlan } from '../../../core/plan';
 
 type HistogramMetric = Omit<ExportedMetric, 'type' | 'attribute'>;
 
-/** The attributes of a histogram, over its recent samples. */
+/** Returns gauges for the median and the 99th percentile of a histogram's recent samples. */
 const quantiles = (histogram: HistogramMetric): ExportedMetric[] =>
   [
     ['0.5', '50thPercentile'],

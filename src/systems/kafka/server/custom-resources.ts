@@ -3,8 +3,8 @@ import type * as k8s from '../../../core/manifests/k8s';
 import { WorkloadPlan } from '../../../core/plan';
 
 /**
- * The pod templates of Kafka's operators have no nodeSelector, so it is rendered as a node affinity and merged into the
- * existing term.
+ * Merges a node selector into the required node affinity, because the pod templates of Kafka's operators have no
+ * nodeSelector.
  */
 export function withNodeSelector(
   affinity: k8s.Affinity | undefined,

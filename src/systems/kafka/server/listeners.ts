@@ -2,30 +2,43 @@ import { Audience, Credentials, EndpointPlan, EndpointRole, PortPlan, RoleTold }
 import { BROKER, CONTROLLER } from '../identity';
 import { KafkaExternalAccess } from '../kafka-external-access';
 
-/**
- * The listeners of a Kafka cluster, with their ports and protocols.
- */
+/** A listener of a Kafka cluster, with its port and protocol. */
 export interface Listener {
   /** Kafka's name of the listener. */
   readonly name: string;
   /** The port's name. */
-  readonly port: string;
-  readonly number: number;
+  readonly portName: string;
+  readonly portNumber: number;
   /** The security protocol. */
   readonly protocol: 'SSL' | 'SASL_SSL' | 'PLAINTEXT';
 }
 
 /** For clients with a certificate, or for all clients of a plaintext cluster. */
-export const CLIENTS_LISTENER: Listener = { name: 'CLIENTS', port: 'clients', number: 9092, protocol: 'SSL' };
+export const CLIENTS_LISTENER: Listener = { name: 'CLIENTS', portName: 'clients', portNumber: 9092, protocol: 'SSL' };
 /** For clients with a password. */
-export const SCRAM_LISTENER: Listener = { name: 'SCRAM', port: 'scram', number: 9094, protocol: 'SASL_SSL' };
+export const SCRAM_LISTENER: Listener = { name: 'SCRAM', portName: 'scram', portNumber: 9094, protocol: 'SASL_SSL' };
 /** For connections between brokers, and for the cluster's own probes and Jobs. */
-export const INTERNAL_LISTENER: Listener = { name: 'INTERNAL', port: 'internal', number: 9091, protocol: 'SSL' };
+export const INTERNAL_LISTENER: Listener = {
+  name: 'INTERNAL',
+  portName: 'internal',
+  portNumber: 9091,
+  protocol: 'SSL',
+};
 /** For the metadata quorum. */
-export const QUORUM_LISTENER: Listener = { name: 'CONTROLLER', port: 'controller', number: 9093, protocol: 'SSL' };
+export const QUORUM_LISTENER: Listener = {
+  name: 'CONTROLLER',
+  portName: 'controller',
+  portNumber: 9093,
+  protocol: 'SSL',
+};
 
 /** For clients outside of the Kubernetes cluster. They use certificates, or passwords if that is declared. */
-export const EXTERNAL_LISTENER: Listener = { name: 'EXTERNAL', port: 'external', number: 9095, protocol: 'SSL' };
+export const EXTERNAL_LISTENER: Listener = {
+  name: 'EXTERNAL',
+  portName: 'external',
+  portNumber: 9095,
+  protocol: 'SSL',
+};
 
 /** Returns the listeners of brokers. */
 export function brokerListeners(plaintext: boolean, external?: KafkaExternalAccess): Listener[] {
@@ -34,7 +47,7 @@ export function brokerListeners(plaintext: boolean, external?: KafkaExternalAcce
 }
 
 function externalListener(access: KafkaExternalAccess): Listener {
-  return access._password ? { ...EXTERNAL_LISTENER, protocol: 'SASL_SSL' } : EXTERNAL_LISTENER;
+  return access._requiresPassword ? { ...EXTERNAL_LISTENER, protocol: 'SASL_SSL' } : EXTERNAL_LISTENER;
 }
 
 /** Returns the listener of controllers. */
@@ -49,23 +62,23 @@ function withoutTls(listener: Listener): Listener {
 /** Returns the ports of a broker. */
 export function brokerPorts(plaintext: boolean, external?: KafkaExternalAccess): PortPlan[] {
   return brokerListeners(plaintext, external).map((listener) => ({
-    name: listener.port,
-    number: listener.number,
-    audience: AUDIENCES[listener.port] ?? Audience.CLIENTS,
-    ...(listener.port === INTERNAL_LISTENER.port && { peers: [BROKER] }),
+    name: listener.portName,
+    number: listener.portNumber,
+    audience: AUDIENCES[listener.portName] ?? Audience.CLIENTS,
+    ...(listener.portName === INTERNAL_LISTENER.portName && { peers: [BROKER] }),
   }));
 }
 
 const AUDIENCES: Record<string, Audience> = {
-  [INTERNAL_LISTENER.port]: Audience.PEERS,
-  [EXTERNAL_LISTENER.port]: Audience.OUTSIDE,
+  [INTERNAL_LISTENER.portName]: Audience.PEERS,
+  [EXTERNAL_LISTENER.portName]: Audience.OUTSIDE,
 };
 
 /** The port of a controller. Brokers and other controllers fetch the metadata from it. */
 export function quorumPort(combined: boolean): PortPlan {
   return {
-    name: QUORUM_LISTENER.port,
-    number: QUORUM_LISTENER.number,
+    name: QUORUM_LISTENER.portName,
+    number: QUORUM_LISTENER.portNumber,
     audience: Audience.PEERS,
     peers: combined ? [BROKER] : [BROKER, CONTROLLER],
   };
@@ -76,18 +89,24 @@ export function clientEndpoints(plaintext: boolean, external?: KafkaExternalAcce
   const anyBroker = { component: BROKER, role: EndpointRole.ANY, told: RoleTold.ALL };
   if (plaintext) {
     return [
-      { ...anyBroker, name: 'clients', port: CLIENTS_LISTENER.port, encrypted: false, credentials: Credentials.NONE },
+      {
+        ...anyBroker,
+        name: 'clients',
+        port: CLIENTS_LISTENER.portName,
+        encrypted: false,
+        credentials: Credentials.NONE,
+      },
     ];
   }
   return [
     {
       ...anyBroker,
       name: 'clients',
-      port: CLIENTS_LISTENER.port,
+      port: CLIENTS_LISTENER.portName,
       encrypted: true,
       credentials: Credentials.CERTIFICATE,
     },
-    { ...anyBroker, name: 'scram', port: SCRAM_LISTENER.port, encrypted: true, credentials: Credentials.PASSWORD },
+    { ...anyBroker, name: 'scram', port: SCRAM_LISTENER.portName, encrypted: true, credentials: Credentials.PASSWORD },
     ...(external ? externalEndpoints(external) : []),
   ];
 }
@@ -96,13 +115,19 @@ export function clientEndpoints(plaintext: boolean, external?: KafkaExternalAcce
 function externalEndpoints(access: KafkaExternalAccess): EndpointPlan[] {
   const common = {
     component: BROKER,
-    port: EXTERNAL_LISTENER.port,
+    port: EXTERNAL_LISTENER.portName,
     suffix: 'external',
     encrypted: true,
-    credentials: access._password ? Credentials.PASSWORD : Credentials.CERTIFICATE,
+    credentials: access._requiresPassword ? Credentials.PASSWORD : Credentials.CERTIFICATE,
   };
   return [
     { ...common, name: 'external', role: EndpointRole.ANY, told: RoleTold.ALL, exposure: access._bootstrap },
-    { ...common, name: 'external-brokers', role: EndpointRole.EACH, told: RoleTold.ORDINAL, exposure: access._brokers },
+    {
+      ...common,
+      name: 'external-brokers',
+      role: EndpointRole.EACH,
+      told: RoleTold.ORDINAL,
+      exposure: access._brokerExposure,
+    },
   ];
 }

@@ -49,7 +49,7 @@ export interface ResolvedCluster {
   readonly plaintext: boolean;
   readonly superUsers: string[];
   readonly bootstrapControllers: string[];
-  readonly external?: KafkaExternalAccess;
+  readonly externalAccess?: KafkaExternalAccess;
 }
 
 /** The in-memory folder with the files of a member. */
@@ -99,7 +99,7 @@ export function memberComponent(cluster: ResolvedCluster, group: MemberGroup): C
   const { request, plaintext } = cluster;
   const isBroker = group.roles.includes('broker');
   const isController = group.roles.includes('controller');
-  const external = isBroker ? cluster.external : undefined;
+  const external = isBroker ? cluster.externalAccess : undefined;
   const isMultiZone = request.site.zones.length > 1;
   const stop = isBroker ? BROKER_STOP : CONTROLLER_STOP;
   return {
@@ -159,9 +159,9 @@ export function memberComponent(cluster: ResolvedCluster, group: MemberGroup): C
   };
 }
 
-/** Returns the settings that are written into a file. */
+/** Returns the properties file of a member, without the settings that a Job applies at run time. */
 function serverProperties(
-  { plaintext, superUsers, bootstrapControllers: voters, external }: ResolvedCluster,
+  { plaintext, superUsers, bootstrapControllers: voters, externalAccess }: ResolvedCluster,
   group: MemberGroup,
 ): FilePlan {
   const isBroker = group.roles.includes('broker');
@@ -170,14 +170,14 @@ function serverProperties(
     content: propertiesFile({
       ...(isBroker && group.replicas === 1 && SINGLE_BROKER_SETTINGS),
       ...fileSettings(settingsForRoles(group)),
-      ...addressSettings(group.roles, voters, plaintext, superUsers, isBroker ? external : undefined),
+      ...addressSettings(group.roles, voters, plaintext, superUsers, isBroker ? externalAccess : undefined),
     }),
   };
 }
 
 /**
- * Controllers apply the default replication factor of topics. A broker with this setting logs a warning that it is
- * ignored (observed with 4.3.1).
+ * Returns the settings of a group, without `default.replication.factor` for members that are only brokers. Controllers
+ * apply that setting, and a broker logs a warning that it is ignored (observed with 4.3.1).
  */
 function settingsForRoles({ roles, settings }: MemberGroup): Record<string, string> {
   const { 'default.replication.factor': factor, ...rest } = settings;
@@ -194,11 +194,11 @@ function memberEnvironment(cluster: ResolvedCluster, group: MemberGroup, waitSec
     ...(isController ? [quorumListener(plaintext)] : []),
   ];
   return {
-    ADVERTISED: advertised.map((l) => `${l.name}:${l.number}`).join(' '),
-    ...(isBroker && { BROKER_PORT: String(INTERNAL_LISTENER.number) }),
-    ...(isController && { CONTROLLER_PORT: String(QUORUM_LISTENER.number), FOUNDING_DIR: `${DATA_PATH}/founding` }),
+    ADVERTISED: advertised.map((l) => `${l.name}:${l.portNumber}`).join(' '),
+    ...(isBroker && { BROKER_PORT: String(INTERNAL_LISTENER.portNumber) }),
+    ...(isController && { CONTROLLER_PORT: String(QUORUM_LISTENER.portNumber), FOUNDING_DIR: `${DATA_PATH}/founding` }),
     CLUSTER_ID: cluster.clusterId,
-    ...(isBroker && cluster.external && externalAddressVariables(cluster.external)),
+    ...(isBroker && cluster.externalAccess && externalAddressVariables(cluster.externalAccess)),
     HEADLESS: dnsName(request.site, headlessDnsName(request, group.name)),
     KAFKA_HEAP_OPTS: heapOptions(group.resources),
     NODE_ID_OFFSET: String(group.name === CONTROLLER ? CONTROLLER_ID_OFFSET : BROKER_ID_OFFSET),
@@ -208,14 +208,16 @@ function memberEnvironment(cluster: ResolvedCluster, group: MemberGroup, waitSec
 }
 
 /**
- * The variables are the same for all brokers, except for the ordinal, so that adding a broker does not restart the
- * others.
+ * Returns the variables from which external.sh derives a broker's external address. They are the same for all brokers,
+ * except for the ordinal, so that adding a broker does not restart the others.
  */
-function externalAddressVariables({ _brokers: brokers }: KafkaExternalAccess): Record<string, string> {
+function externalAddressVariables({ _brokerExposure: brokers }: KafkaExternalAccess): Record<string, string> {
   return {
     EXTERNAL_HOST: brokers.host,
     EXTERNAL_PORT:
-      brokers.nodePort === undefined ? String(EXTERNAL_LISTENER.number) : `${brokers.nodePort}+${ORDINAL_PLACEHOLDER}`,
+      brokers.nodePort === undefined
+        ? String(EXTERNAL_LISTENER.portNumber)
+        : `${brokers.nodePort}+${ORDINAL_PLACEHOLDER}`,
   };
 }
 

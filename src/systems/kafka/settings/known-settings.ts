@@ -63,7 +63,10 @@ function parseValueType(line: string): ValueType {
   return type === 'LIST' ? someOf(...choices) : oneOf(...choices);
 }
 
-/** A program uses few of the settings, so a definition is only parsed when it is needed. */
+/**
+ * Maps the name of each setting to a function that parses its definition. Parsing is deferred, because a program uses
+ * few of the settings.
+ */
 function indexValueTypes(definitions: readonly string[]): ReadonlyMap<string, () => ValueType> {
   return new Map(definitions.map((line) => [line.slice(0, line.indexOf(' ')), () => parseValueType(line)]));
 }
@@ -162,7 +165,10 @@ export function checkTopicSettings(path: string, what: string, config: Record<st
   }
 }
 
-/** Brokers have the defaults of topics under names that begin with `log.`. */
+/**
+ * Returns the fix for an unknown topic setting: a known one that was probably meant, or its removal. It ignores the
+ * prefix `log.`, under which brokers have the defaults of topics.
+ */
 function topicSettingHint(key: string, value: string): string {
   const name = key.replace(/^log\./, '');
   const converted = findSettingInOtherUnit(name, value, TOPIC_VALUE_TYPES);
@@ -185,7 +191,10 @@ function findSettingInOtherUnit(key: string, value: string, known: ReadonlyMap<s
   return undefined;
 }
 
-/** Kafka reads no units, so the hint for `7d` or `1Gi` has the number. */
+/**
+ * Returns the fix for an invalid value. Kafka reads no units, so a value such as `7d` or `1Gi` is converted to a
+ * number.
+ */
 function valueHint(key: string, value: string): string {
   const millis = key.endsWith('.ms') ? parseDurationMillis(String(value)) : undefined;
   const amount = key.endsWith('.bytes') ? parseSizeBytes(String(value)) : millis;

@@ -1,6 +1,6 @@
 import { MIN_IN_SYNC_KEY, UNCLEAN_ELECTION_KEY } from './replication';
 import { Duty, TaskPlan } from '../../../core/plan';
-import { exclusiveTask, joinLines, TaskContext } from '../setup/tasks';
+import { newestOnlyTask, joinLines, TaskContext } from '../setup/tasks';
 
 /**
  * Lists which settings can change at run time and which need a restart.
@@ -123,7 +123,7 @@ export function fileSettings(settings: Record<string, string>): Record<string, s
 export function configTask(context: TaskContext, settings: Record<string, string>): TaskPlan {
   const declared = [MIN_IN_SYNC_KEY, UNCLEAN_ELECTION_KEY, ...LIVE_SETTINGS].filter((key) => key in settings);
   const environment = { SETTINGS: joinLines(declared.map((key) => `${key}=${settings[key]}`)) };
-  return exclusiveTask(context, 'config', Duty.SETTINGS, environment, [
+  return newestOnlyTask(context, 'config', Duty.SETTINGS, environment, [
     { name: 'live-settings.txt', content: wrapWords(LIVE_SETTINGS) },
   ]);
 }

@@ -2,26 +2,24 @@ import { maxCopiesInDomains } from '../../../core/guarantees/arithmetic';
 import { formatEnumConstant } from '../../../core/guarantees/words';
 import { ConflictPlan, Failure, PromisePlan } from '../../../core/plan';
 
-/**
- * Derives the replication settings from the guarantees.
- */
+/** How the partitions of a cluster are replicated. */
 export interface Replication {
   /** Number of copies of each partition. */
   readonly factor: number;
   /** Number of copies that must hold a write before it is acknowledged. */
   readonly minInSync: number;
   /** Whether a copy that lacks acknowledged writes may become the leader. */
-  readonly unclean: boolean;
+  readonly uncleanElection: boolean;
 }
 
 /**
- * Three copies, two of which must be in sync: if one is lost or restarts, the other two still accept writes. If the
- * replication factor equalled the in-sync minimum, each restart would stop writes. Fewer than three brokers can't give
- * these guarantees, so they get as many copies as possible.
+ * Returns the default replication for a number of brokers: three copies, two of which must be in sync. If one is lost
+ * or restarts, the other two still accept writes. If the replication factor equalled the in-sync minimum, each restart
+ * would stop writes. Fewer than three brokers can't give these guarantees, so they get as many copies as possible.
  */
 export function derivedReplication(replicas: number): Replication {
   const factor = Math.min(3, replicas);
-  return { factor, minInSync: factor === 3 ? 2 : 1, unclean: false };
+  return { factor, minInSync: factor === 3 ? 2 : 1, uncleanElection: false };
 }
 
 const FACTOR_KEYS = [
@@ -34,16 +32,16 @@ export const MIN_IN_SYNC_KEY = 'min.insync.replicas';
 const MIN_ISR_KEYS = [MIN_IN_SYNC_KEY, 'transaction.state.log.min.isr', 'share.coordinator.state.topic.min.isr'];
 export const UNCLEAN_ELECTION_KEY = 'unclean.leader.election.enable';
 
-/** Returns the settings for a replication. */
+/** Returns the broker settings that apply a replication to new topics and to Kafka's internal topics. */
 export function replicationSettings(replication: Replication): Record<string, string> {
   const settings: Record<string, string> = {};
   for (const key of FACTOR_KEYS) settings[key] = String(replication.factor);
   for (const key of MIN_ISR_KEYS) settings[key] = String(replication.minInSync);
-  settings[UNCLEAN_ELECTION_KEY] = String(replication.unclean);
+  settings[UNCLEAN_ELECTION_KEY] = String(replication.uncleanElection);
   return settings;
 }
 
-/** Kafka also accepts capital letters. */
+/** Whether Kafka reads a value as true. It ignores the case. */
 function isTrue(value?: string): boolean {
   return value?.trim().toLowerCase() === 'true';
 }
@@ -58,7 +56,8 @@ export function declaredReplication(derived: Replication, config: Record<string,
   return {
     factor: Math.min(derived.factor, ...readNumbers(FACTOR_KEYS)),
     minInSync: Math.min(derived.minInSync, ...readNumbers(MIN_ISR_KEYS)),
-    unclean: config[UNCLEAN_ELECTION_KEY] === undefined ? derived.unclean : isTrue(config[UNCLEAN_ELECTION_KEY]),
+    uncleanElection:
+      config[UNCLEAN_ELECTION_KEY] === undefined ? derived.uncleanElection : isTrue(config[UNCLEAN_ELECTION_KEY]),
   };
 }
 
@@ -76,7 +75,7 @@ const FACTOR_AND_MIN_ISR_KEYS: [factor: string, minimum: string][] = [
   [FACTOR_KEYS[3], MIN_ISR_KEYS[2]],
 ];
 
-/** The context of the settings. */
+/** The facts besides `config` on which the conflicts of replication settings depend. */
 interface ReplicationContext {
   /** The number of known zones. */
   readonly zones?: number;

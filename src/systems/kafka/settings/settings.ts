@@ -89,7 +89,7 @@ export function addressSettings(
     // a controller with an empty disk has a new directory ID, and Kafka replaces its old entry automatically (KIP-1186)
     ...(isController && { 'controller.quorum.auto.join.enable': 'true' }),
     'controller.listener.names': QUORUM_LISTENER.name,
-    'listeners': boundListeners.map((l) => `${l.name}://:${l.number}`).join(','),
+    'listeners': boundListeners.map((l) => `${l.name}://:${l.portNumber}`).join(','),
     'listener.security.protocol.map': usedListeners.map((l) => `${l.name}:${l.protocol}`).join(','),
     ...(isBroker && { 'inter.broker.listener.name': INTERNAL_LISTENER.name }),
     ...(!plaintext && securitySettings(boundListeners, superUsers)),

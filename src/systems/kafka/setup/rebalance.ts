@@ -1,6 +1,6 @@
 import { KafkaRebalanceOptions } from '../kafka-options';
 import { script } from '../scripts';
-import { exclusiveTask, TaskContext } from './tasks';
+import { newestOnlyTask, TaskContext } from './tasks';
 import { refuse } from '../../../core/guarantees/message';
 import { Duty, SpreadPlan, TaskPlan } from '../../../core/plan';
 import { checkWholeNumber } from '../../../core/props/values';
@@ -45,7 +45,7 @@ export function rebalanceTask(
   { bytesPerSecond, piecesAtOnce }: SpreadPlan,
 ): TaskPlan {
   const ids = Array.from({ length: replicas }, (_, ordinal) => ordinal);
-  const rebalance = exclusiveTask(
+  const rebalance = newestOnlyTask(
     context,
     'rebalance',
     Duty.SPREAD,

@@ -28,7 +28,7 @@ export interface TaskContext extends CertificateOwner {
 }
 
 /** The Job that runs all tasks. */
-const JOB = 'sync';
+const SHARED_JOB_NAME = 'sync';
 /**
  * The memory of a task. The heap of a tool may use 60 % of it (kafka-task.sh). `kafka-topics --describe` for 20,000
  * topics needs a heap of 280 MB and 340 MB in total. With 230 MB it runs out of memory (measured with 4.3.1).
@@ -52,7 +52,7 @@ export function toolTask(
   return {
     name,
     when: TaskWhen.ONCE,
-    job: JOB,
+    job: SHARED_JOB_NAME,
     image,
     command: ['bash', `/etc/task/files/${name}.sh`],
     user: KAFKA_USER,
@@ -82,7 +82,7 @@ function clusterTask(
   extraFiles: FilePlan[] = [],
 ): TaskPlan {
   const connectionVariables = {
-    BOOTSTRAP: `${dnsName(context.site, headlessDnsName(context, BROKER))}:${INTERNAL_LISTENER.number}`,
+    BOOTSTRAP: `${dnsName(context.site, headlessDnsName(context, BROKER))}:${INTERNAL_LISTENER.portNumber}`,
     TLS: String(!context.plaintext),
   };
   return {
@@ -94,12 +94,12 @@ function clusterTask(
         : [{ name: 'admin-tls', secretName: tlsSecretName(context, ADMIN_CERTIFICATE), path: ADMIN_TLS_PATH }]),
       ...secrets,
     ],
-    uses: [INTERNAL_LISTENER.port],
+    uses: [INTERNAL_LISTENER.portName],
   };
 }
 
 /** Returns a task of which only the newest version may run. */
-export function exclusiveTask(
+export function newestOnlyTask(
   context: TaskContext,
   name: string,
   duty: Duty,
@@ -131,7 +131,10 @@ export function topicsTask(context: TaskContext, topics: KafkaTopic[]): TaskPlan
   return bulkTask(context, 'topics', Duty.CONTENTS, 'topic-calls.awk', { TOPICS: topicLines(topics) });
 }
 
-/** Returns the variable TOPICS. */
+/**
+ * Returns the value of the variable TOPICS: a line for each topic with its name, partitions, replication factor and
+ * settings.
+ */
 export function topicLines(topics: KafkaTopic[]): string {
   const records = topics.map((topic) =>
     [
@@ -155,7 +158,7 @@ export function usersTask(context: TaskContext, users: KafkaUser[], revoked: str
   });
 }
 
-/** Returns the variable ACLS. */
+/** Returns the value of the variable ACLS: a line for each ACL with its operation, resource and principal. */
 export function aclLines(users: KafkaUser[]): string {
   const acls = users.flatMap(({ rights, principal }) =>
     rights.map((acl) =>
@@ -179,7 +182,10 @@ export function loginsTask(context: TaskContext, users: KafkaUser[], revoked: st
   return { ...bulkTask(context, 'logins', Duty.PRINCIPALS, 'password.awk', lists, secrets), takesLong: true };
 }
 
-/** Shortens a long name with a hash, because the user name alone may take all 63 characters of a volume's name. */
+/**
+ * Returns the name of the volume with a user's password. A long one is shortened with a hash, because the user name
+ * alone may take all 63 characters.
+ */
 function passwordVolumeName(userName: string): string {
   const name = `user-${userName}`;
   return name.length <= 63 ? name : `${name.slice(0, 52)}-${contentHash(userName, 10)}`;
@@ -192,5 +198,5 @@ export function joinLines(records: string[]): string {
 
 /** The Job that raises the metadata version and the features of a release, when all members support them. */
 export function featuresTask(context: TaskContext, metadataVersion: string): TaskPlan {
-  return exclusiveTask(context, 'features', Duty.STATE_VERSION, { METADATA_VERSION: metadataVersion });
+  return newestOnlyTask(context, 'features', Duty.STATE_VERSION, { METADATA_VERSION: metadataVersion });
 }

@@ -7,22 +7,22 @@ import { CatalogueEntry } from '../../../operators/vendor/entry';
  */
 export const STRIMZI: CatalogueEntry = {
   name: 'strimzi',
-  construct: 'StrimziOperator',
+  constructName: 'StrimziOperator',
   sources: [
     {
       since: '1.0.0',
-      manifests:
+      manifestsUrl:
         'https://github.com/strimzi/strimzi-kafka-operator/releases/download/{version}/strimzi-cluster-operator-{version}.yaml',
       minKubernetesMinor: 30,
     },
   ],
-  oldestBecause: 'the library needs an operator that uses the API kafka.strimzi.io/v1',
+  minVersionReason: 'the library needs an operator that uses the API kafka.strimzi.io/v1',
   chart: {
     repository: 'oci://quay.io/strimzi-helm',
     name: 'strimzi-kafka-operator',
-    limitedResources: ['resources'],
+    limitedResourcePaths: ['resources'],
   },
-  definitions: [
+  crdNames: [
     'kafkabridges.kafka.strimzi.io',
     'kafkaconnectors.kafka.strimzi.io',
     'kafkaconnects.kafka.strimzi.io',
@@ -34,7 +34,7 @@ export const STRIMZI: CatalogueEntry = {
     'kafkausers.kafka.strimzi.io',
     'strimzipodsets.core.strimzi.io',
   ],
-  writtenAs: {
+  apiVersionByCrd: {
     'kafkanodepools.kafka.strimzi.io': 'v1',
     'kafkarebalances.kafka.strimzi.io': 'v1',
     'kafkas.kafka.strimzi.io': 'v1',
@@ -47,7 +47,7 @@ export const STRIMZI: CatalogueEntry = {
   controllers: [{ name: 'strimzi-cluster-operator', mayHaveReplicas: true }],
   watch: {
     variable: 'STRIMZI_NAMESPACE',
-    all: '*',
+    valueForAll: '*',
     // from proc-deploy-cluster-operator-watch-whole-cluster.adoc; a ClusterRoleBinding already has the name of the
     // first one
     bindings: [
@@ -70,10 +70,10 @@ export const STRIMZI: CatalogueEntry = {
     { number: 9090, from: 'operator', to: 'Cruise Control: REST' },
     { number: 8080, from: 'monitoring', to: 'operator: metrics', deployments: ['strimzi-cluster-operator'] },
   ],
-  choosesImages: { 'kafka.strimzi.io/Kafka': 'all its pods' },
-  deleting: [
+  chosenImagesByKind: { 'kafka.strimzi.io/Kafka': 'all its pods' },
+  deletionEffects: [
     'a CRD: every cluster, topic and user of its kind is deleted; PVCs stay unless their pool has deleteClaim: true',
     'the operator: clusters continue, but nothing is repaired or renewed; a KafkaTopic that is deleted later waits for its finalizer, so delete topics first',
   ],
-  proven: ['1.2.0'],
+  testedVersions: ['1.2.0'],
 };

@@ -53,7 +53,7 @@ export class StrimziOperator extends Construct implements IClusterOperator {
   public readonly definitions: ApiObject[];
   private readonly installation: Installation;
   private readonly installations: Installation[];
-  private readonly drainCleaner: boolean;
+  private readonly hasDrainCleaner: boolean;
 
   /**
    * @throws if the release is missing in the repository or was changed, if the Kubernetes version is not supported, or
@@ -64,7 +64,9 @@ export class StrimziOperator extends Construct implements IClusterOperator {
     this.installation = new Installation(this, STRIMZI, props, (request) => {
       const declared = resolveWatchedNamespaces(request.path, props.watches, props.watchesAll, request.namespaceName);
       const watched =
-        request.byHelm && declared !== 'all' ? [...new Set([...declared, request.namespaceName])].sort() : declared;
+        request.byGitOpsTool && declared !== 'all'
+          ? [...new Set([...declared, request.namespaceName])].sort()
+          : declared;
       const watchesOtherNamespaces = watched === 'all' || watched.some((name) => name !== request.namespaceName);
       const resources = resourceQuantities(request.path, props.resources);
       return {
@@ -79,7 +81,7 @@ export class StrimziOperator extends Construct implements IClusterOperator {
           }),
         },
         controllers: { 'strimzi-cluster-operator': { replicas: request.replicas, resources } },
-        values: (inherited) =>
+        chartValues: (inherited) =>
           strimziValues(request, { ...props, ...inherited }, watched, watchesOtherNamespaces, resources),
       };
     });
@@ -104,7 +106,7 @@ export class StrimziOperator extends Construct implements IClusterOperator {
         ? []
         : [installDrainCleaner(this, drainCleanerVersion, props, props.certManager)];
     this.installations = [this.installation, ...addOns];
-    this.drainCleaner = this.installations.length > 1 || (props.drainCleaner ?? false);
+    this.hasDrainCleaner = this.installations.length > 1 || (props.drainCleaner ?? false);
   }
 
   public checkWatches(path: string, namespaceName: string): void {
@@ -117,7 +119,7 @@ export class StrimziOperator extends Construct implements IClusterOperator {
 
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return resolveRenderer(this, path, namespaceName, site, this.drainCleaner);
+    return resolveRenderer(this, path, namespaceName, site, this.hasDrainCleaner);
   }
 
   /**
@@ -132,13 +134,13 @@ export class StrimziOperator extends Construct implements IClusterOperator {
 class ExistingStrimzi extends ExistingOperator implements IClusterOperator {
   constructor(
     installation: OperatorInstance,
-    private readonly drainCleaner: boolean,
+    private readonly hasDrainCleaner: boolean,
   ) {
     super(installation);
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return resolveRenderer(this, path, namespaceName, site, this.drainCleaner);
+    return resolveRenderer(this, path, namespaceName, site, this.hasDrainCleaner);
   }
 }
 

@@ -47,9 +47,14 @@ export function drillTasks(request: BackupRequest, plan: WorkloadPlan, options?:
       }),
     ];
   }
-  const { minutes, oldestSeconds } = chooseHeartbeatInterval(plan);
+  const { minutes, maxDataAgeSeconds } = chooseHeartbeatInterval(plan);
   const scripts = ['drill-archive.sh', 'drill-server.sh'].map(script);
-  const drill = drillTask(request, plan, { ...common, folder: archiveFolder(plan, plan.name), scripts, oldestSeconds });
+  const drill = drillTask(request, plan, {
+    ...common,
+    folder: archiveFolder(plan, plan.name),
+    scripts,
+    maxDataAgeSeconds,
+  });
   // The second site replays the heartbeats of the primary one.
   return plan.pair?.isPrimary === false ? [drill] : [drill, heartbeatTask(plan, minutes)];
 }
@@ -63,16 +68,16 @@ export function withDrillDatabase(drill: TaskPlan, database?: string): TaskPlan 
  * Returns the longest interval of heartbeats with which the archive of an idle database meets `recoveryPoint`. If no
  * interval does, the drill accepts data that is older by the difference.
  */
-function chooseHeartbeatInterval({ promise, backup }: WorkloadPlan): { minutes: number; oldestSeconds: number } {
+function chooseHeartbeatInterval({ promise, backup }: WorkloadPlan): { minutes: number; maxDataAgeSeconds: number } {
   const { recoveryPointSeconds = DEFAULT_MAX_AGE_SECONDS } = promise;
   const maxAgeAtInterval = (minutes: number) => minutes * 60 + HEARTBEAT_START_SECONDS + backup!.losesSeconds;
   const minutes = HEARTBEAT_MINUTES.find((each) => maxAgeAtInterval(each) <= recoveryPointSeconds) ?? 1;
-  return { minutes, oldestSeconds: Math.max(recoveryPointSeconds, maxAgeAtInterval(minutes)) };
+  return { minutes, maxDataAgeSeconds: Math.max(recoveryPointSeconds, maxAgeAtInterval(minutes)) };
 }
 
 /**
- * An idle server archives nothing, which in the store looks like an archive that has stopped. So this task commits a
- * transaction that changes no data.
+ * Returns the scheduled task that commits a transaction which changes no data. Without it an idle server archives
+ * nothing, which in the store looks like an archive that has stopped.
  */
 function heartbeatTask(plan: WorkloadPlan, minutes: number): TaskPlan {
   const [{ image, user }] = plan.components;

@@ -14,7 +14,7 @@ const RUNBOOKS = manualPageUrl('kafka/capture.md');
  * Returns the alerts on the slots of captures. They read the database, because a connector can report that it runs for
  * half an hour after its slot was lost.
  */
-export function captureAlerts(plan: WorkloadPlan, maxSlotWalBytes: number, operated: boolean): AlertPlan[] {
+export function captureAlerts(plan: WorkloadPlan, maxSlotWalBytes: number, hasOperator: boolean): AlertPlan[] {
   const {
     name,
     namespaceName,
@@ -23,7 +23,7 @@ export function captureAlerts(plan: WorkloadPlan, maxSlotWalBytes: number, opera
   } = plan;
   const captureSlotMatcher = `slot_name=~"${CAPTURE_PREFIX}.+"`;
   const slotSeries = (column: string) =>
-    operated
+    hasOperator
       ? `cnpg_pg_replication_slots_${column}{namespace="${namespaceName}", pod=~"${name}-[0-9]+", ${captureSlotMatcher}}`
       : exporterSeries(plan, `pg_replication_slots_${column}`, captureSlotMatcher);
   const limit = `${Math.floor(maxSlotWalBytes / MIB)} MiB`;

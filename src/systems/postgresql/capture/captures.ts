@@ -17,7 +17,7 @@ import { parseSettingBytes } from '../settings/settings-check';
 interface CapturesContext extends ReaderContext {
   readonly plan: WorkloadPlan;
   readonly major: number;
-  readonly operated: boolean;
+  readonly hasOperator: boolean;
   /** Gives the server the settings for logical decoding. */
   prepareServer(): void;
   addTask(name: string, produce: () => TaskPlan): void;
@@ -33,13 +33,13 @@ const DEFAULT_WAL_SENDERS = 10;
  */
 export class Captures {
   public readonly all: Capture[] = [];
-  private prepared = false;
+  private isPrepared = false;
 
   constructor(private readonly context: CapturesContext) {}
 
   /** Whether the server is set up for logical decoding, and the setup Job drops the slots of removed captures. */
   public get enabled(): boolean {
-    return this.prepared;
+    return this.isPrepared;
   }
 
   /** The largest amount of WAL that a slot retains. */
@@ -51,18 +51,22 @@ export class Captures {
     return this.context.plan.components[0].settings!;
   }
 
-  private get standbys(): number {
+  private get standbyCount(): number {
     return this.context.plan.components[0].replicas - 1;
   }
 
-  /** @throws if the version or a setting of the server can't keep a slot */
+  /**
+   * Prepares the server for logical decoding, once.
+   * @throws if the version or a setting of the server can't keep a slot
+   */
   public enable(call: Pick<CaptureReader, 'path' | 'what'>): void {
-    if (this.prepared) return;
+    if (this.isPrepared) return;
     this.checkServer(call);
-    this.prepared = true;
+    this.isPrepared = true;
     this.context.prepareServer();
   }
 
+  /** Adds a capture with its user and slot, and returns the settings with which its connector connects. */
   public add(database: PostgresDatabase, reader: CaptureReader): CaptureConnection {
     const { plan } = this.context;
     const { path, what } = reader;
@@ -79,21 +83,25 @@ export class Captures {
       port: PORT.number,
       sslMode: 'verify-full',
       ...login,
-      followsPrimary: this.standbys > 0,
+      hasFailoverSlot: this.standbyCount > 0,
       isReplica,
-      keptBytes: this.maxSlotWalBytes,
+      maxRetainedWalBytes: this.maxSlotWalBytes,
     };
   }
 
   /** Adds the task and the alerts that watch the slots. */
   private addSlotMonitoring({ path, what }: CaptureReader): void {
-    const { cluster, plan, operated } = this.context;
-    this.context.addTask(CAPTURES, () => capturesTask(plan, this.all, operated));
+    const { cluster, plan, hasOperator } = this.context;
+    this.context.addTask(CAPTURES, () => capturesTask(plan, this.all, hasOperator));
     if (plan.monitoring) {
       new PlainObject(
         cluster,
         'capture-alerts',
-        alertRules(plan, { ...plan.monitoring, alerts: captureAlerts(plan, this.maxSlotWalBytes, operated) }, CAPTURES),
+        alertRules(
+          plan,
+          { ...plan.monitoring, alerts: captureAlerts(plan, this.maxSlotWalBytes, hasOperator) },
+          CAPTURES,
+        ),
       );
     } else {
       const problem = `${cluster.node.path} has no metrics, so no alert fires before its slot is lost. Only the CronJob ${plan.name}-${CAPTURES} fails`;
@@ -108,13 +116,13 @@ export class Captures {
         node: { path: cluster },
       },
     } = this.context;
-    if (this.standbys > 0 && major < MIN_FAILOVER_SLOTS_MAJOR) {
+    if (this.standbyCount > 0 && major < MIN_FAILOVER_SLOTS_MAJOR) {
       const problem = `the standbys of ${cluster} run PostgreSQL ${major}, which does not copy a slot to them, so a failover would lose changes`;
       refuse({ ...call, problem, change: 'move the database to a cluster with version: PostgresVersion.V17' });
     }
     const requiredSettings = {
       wal_level: /^logical$/i,
-      ...(this.standbys > 0 && {
+      ...(this.standbyCount > 0 && {
         hot_standby_feedback: /^(on|true|yes|1)$/i,
         sync_replication_slots: /^(on|true|yes|1)$/i,
       }),
@@ -136,7 +144,7 @@ export class Captures {
   private checkSlotCapacity({ path, what }: CaptureReader): void {
     const cluster = this.context.cluster.node.path;
     // A new standby copies the data through two further connections.
-    const needed = this.all.length + 1 + (this.standbys > 0 ? this.standbys + 2 : 0);
+    const needed = this.all.length + 1 + (this.standbyCount > 0 ? this.standbyCount + 2 : 0);
     const tooLow = ['max_wal_senders', 'max_replication_slots'].filter(
       (setting) => Number(this.settings[setting] ?? DEFAULT_WAL_SENDERS) < needed,
     );

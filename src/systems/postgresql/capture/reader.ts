@@ -24,7 +24,7 @@ const MAX_NAME_LENGTH = 63;
 /** Returns the name of a reader's slot. @throws if it is too long, or if the slot or the user exists */
 export function resolveSlotName(
   context: ReaderContext,
-  others: readonly Capture[],
+  existingCaptures: readonly Capture[],
   reader: CaptureReader,
   prefix: string,
 ): string {
@@ -41,7 +41,7 @@ export function resolveSlotName(
       change: 'shorten the name of the capture',
     });
   }
-  if (others.some((other) => other.slot === slot)) {
+  if (existingCaptures.some((other) => other.slot === slot)) {
     refuse({
       path,
       what,
@@ -70,7 +70,7 @@ export function connectReader(
   const { path, name, tables, wholeRows, peer, chart, namespaceName } = reader;
   const user = addUser(name);
   database.allowRead(user);
-  const secrets = users.clients.copies.provideSecrets({ what: `connect(${path})`, chart, namespaceName }, user);
+  const secrets = users.clients.secretCopies.provideSecrets({ what: `connect(${path})`, chart, namespaceName }, user);
   users.clients.admitClient({ name, peer, namespaceName }, user);
   const { secretName, trustSecretName, trustKey = CA_KEY } = secrets;
   const { roleName: role } = user;

@@ -10,8 +10,10 @@ export interface Capture {
   /** The name of its slot and of its publication. */
   readonly slot: string;
   readonly database: string;
+  /** The role as which its connector logs in. */
   readonly role: string;
   readonly tables: string[];
+  /** Whether the WAL must contain all columns of the old rows (`REPLICA IDENTITY FULL`). */
   readonly wholeRows: boolean;
 }
 
@@ -119,13 +121,14 @@ SELECT 'dropped the stale slot ' || slot_name || ' of the standby ' || host(inet
   WHERE pg_is_in_recovery() AND starts_with(slot_name, '${CAPTURE_PREFIX}') AND NOT synced AND NOT active
     AND (slot_name = ANY (string_to_array(:'usable', ',')) OR slot_name <> ALL (string_to_array(:'declared', ',')));`;
 
+/** Returns the psql commands that set `:slot`, `:tables` and `:whole_rows` for the included files. */
 export function captureVariables({ slot, tables, wholeRows }: Capture): string[] {
   return [`\\set slot ${slot}`, `\\set tables ${tables}`, `\\set whole_rows ${wholeRows}`];
 }
 
 /**
- * Returns the statements of the scheduled task for one capture. It only adds, because a run of an earlier declaration
- * may still be active.
+ * Returns the statements of the scheduled task for one capture, which report problems and publish missing tables. They
+ * remove no table, because a run of an earlier declaration may still be active.
  */
 export function watchCaptureSql(capture: Capture): string[] {
   return [
@@ -140,16 +143,20 @@ export function watchCaptureSql(capture: Capture): string[] {
  * Returns the statements of the setup Job for one database. It needs the captures of the whole cluster, because slots
  * of removed databases must be dropped too.
  */
-export function setUpCapturesSql(database: string, clusterCaptures: readonly Capture[], operated: boolean): string[] {
+export function setUpCapturesSql(
+  database: string,
+  clusterCaptures: readonly Capture[],
+  hasOperator: boolean,
+): string[] {
   const databaseCaptures = clusterCaptures.filter((capture) => capture.database === database);
   return [
     // The server does not start with a logical slot and a lower `wal_level`, so the setting must outlast the
     // declaration.
-    ...(operated || clusterCaptures.length === 0 ? [] : ['ALTER SYSTEM SET wal_level = logical;']),
-    ...(operated ? [] : databaseCaptures.map(({ role }) => `ALTER ROLE ${role} REPLICATION BYPASSRLS;`)),
+    ...(hasOperator || clusterCaptures.length === 0 ? [] : ['ALTER SYSTEM SET wal_level = logical;']),
+    ...(hasOperator ? [] : databaseCaptures.map(({ role }) => `ALTER ROLE ${role} REPLICATION BYPASSRLS;`)),
     dropOtherPublicationsSql(CAPTURE_PREFIX, databaseCaptures),
     ...dropOtherSlotsSql(CAPTURE_PREFIX, clusterCaptures),
-    ...(operated || clusterCaptures.length > 0 ? [] : ['ALTER SYSTEM RESET wal_level;']),
+    ...(hasOperator || clusterCaptures.length > 0 ? [] : ['ALTER SYSTEM RESET wal_level;']),
     ...databaseCaptures.flatMap((capture) => [...captureVariables(capture), ...PUBLISH_EXACTLY]),
   ];
 }

@@ -27,9 +27,9 @@ export const CAPTURES_TASK = {
  * standbys it runs each minute, because the instance on which a slot was created gets no copy of it as a standby, until
  * this task has dropped the original.
  */
-export function capturesTask(plan: WorkloadPlan, captures: readonly Capture[], operated: boolean): TaskPlan {
+export function capturesTask(plan: WorkloadPlan, captures: readonly Capture[], hasOperator: boolean): TaskPlan {
   const [{ image, user, replicas }] = plan.components;
-  const login = operated ? setupLogin(plan) : adminLogin(plan);
+  const login = hasOperator ? setupLogin(plan) : adminLogin(plan);
   const standbys = replicas - 1;
   return {
     ...CAPTURES_TASK,

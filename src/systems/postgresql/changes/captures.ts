@@ -21,7 +21,7 @@ function readTaskFiles({ workloads, files }: DeclaredSystem, task: string): [str
   return mounted.flatMap((name) => Object.entries(files[name] ?? {}));
 }
 
-/** Reads the files that capture/sql.ts writes. The keys are the slots. */
+/** Returns the captures of a cluster by their slots, from the files that capture/sql.ts writes. */
 function readCaptures(system: DeclaredSystem): Map<string, DeclaredCapture> {
   const matches = readTaskFiles(system, CAPTURES).flatMap(([, sql]) => [
     ...sql.matchAll(/^\\connect (\w+)\n\\set slot (\w+)\n\\set tables (\S+)$/gm),
@@ -82,7 +82,9 @@ function removedCaptureChange(system: DeclaredSystem): CaptureChange {
   return { path: [], effect: Effect.IGNORED, remedy };
 }
 
-/** A restore creates another cluster, to which the capture then points. */
+/**
+ * Reports a capture that moves to another cluster, which lacks its slot. A restore into a new cluster is such a move.
+ */
 function movedCaptureChanges(
   slot: string,
   former: DeclaredSystem,
@@ -127,7 +129,10 @@ function editedCaptureChanges(before: DeclaredCapture, after: DeclaredCapture): 
     : [];
 }
 
-/** Neither a backup nor the WAL archive contains slots. */
+/**
+ * Reports a new `restore` or `initializeAgain`, after which the cluster lacks the slot. Neither a backup nor the WAL
+ * archive contains slots.
+ */
 function lostSlotChanges(former: DeclaredSystem, system: DeclaredSystem): CaptureChange[] {
   const variableReader = (component: string, name: string) => (declared: DeclaredSystem) =>
     declared.workloads.find((one) => one.component === component)?.environment[name];
@@ -154,7 +159,10 @@ function lostSlotChanges(former: DeclaredSystem, system: DeclaredSystem): Captur
     }));
 }
 
-/** Only CloudNativePG upgrades in place. Source: https://www.postgresql.org/docs/18/logical-replication-upgrade.html */
+/**
+ * Reports a major upgrade of a cluster with a capture. Only CloudNativePG upgrades in place. Source:
+ * https://www.postgresql.org/docs/18/logical-replication-upgrade.html
+ */
 function majorUpgradeChanges(former: DeclaredSystem, system: DeclaredSystem): CaptureChange[] {
   const [before, after] = [former, system].map(({ resources }) =>
     parseImageMajor(String(resources.Cluster?.imageName ?? '')),

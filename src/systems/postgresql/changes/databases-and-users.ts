@@ -10,14 +10,14 @@ type ResourceChange = Omit<SystemChange, 'namespace'>;
 interface DatabasesAndUsers {
   readonly databases: Map<string, { readonly locale?: string; readonly initSql?: string }>;
   /** The groups of each user. Empty with an operator, whose Cluster lists them. */
-  readonly users: Map<string, string[]>;
+  readonly groupsByUser: Map<string, string[]>;
   /** The comment on the users of an existing server, which contains `programName`. */
   readonly userComment?: string;
 }
 
 /**
- * Reads the files that setup-sql.ts writes. The release 622ad5b had the statements for roles and databases in one file,
- * `setup.sql`.
+ * Returns the databases and users of a cluster, from the files that setup-sql.ts writes. The release 622ad5b had the
+ * statements for roles and databases in one file, `setup.sql`.
  */
 export function readDatabasesAndUsers({ workloads, files }: DeclaredSystem): DatabasesAndUsers {
   const mounted = workloads.filter(({ component }) => component === SETUP).flatMap(({ configMaps }) => configMaps);
@@ -40,7 +40,7 @@ export function readDatabasesAndUsers({ workloads, files }: DeclaredSystem): Dat
         { locale: locales.get(name), initSql: setupFiles.get(`${name}.init.sql`) },
       ]),
     ),
-    users: new Map([
+    groupsByUser: new Map([
       ...grants.map(([, groups, name]) => [name, groups.split(', ')] as [string, string[]]),
       ...parseExistingServerUsers(readVariable('users'), readVariable('grants')),
     ]),
@@ -129,9 +129,9 @@ function userChanges(before: DatabasesAndUsers, after: DatabasesAndUsers): Resou
   // A removed database has its own finding, so the loss of its groups is not reported.
   const removed = [...before.databases.keys()].filter((database) => !after.databases.has(database));
   const stillExists = (group: string) => !removed.includes(group.replace(/_[a-z]+$/, ''));
-  return [...before.users].flatMap(([name, former]): ResourceChange[] => {
+  return [...before.groupsByUser].flatMap(([name, former]): ResourceChange[] => {
     const user = { kind: 'PostgresUser', name };
-    const groups = after.users.get(name);
+    const groups = after.groupsByUser.get(name);
     if (!groups) {
       return [
         {

@@ -7,7 +7,7 @@ import { at, asMaps } from '../../../core/manifests/value';
 import { POSTGRES_DEBIAN } from '../../../core/props/known-images';
 import { rcloneBackupChanges, rcloneRestoreChanges } from '../../../workloads/cluster/backup-changes';
 import { initializedSecret, SERVER, SETUP } from '../identity';
-import { imageFamily, ImageFamily } from '../server/images';
+import { parseImageVariant, ImageVariant } from '../server/images';
 
 type ClusterChange = Omit<SystemChange, 'name' | 'namespace' | 'kind'>;
 
@@ -52,8 +52,9 @@ function findServerImage({ workloads, resources }: DeclaredSystem): string | und
   return typeof image === 'string' ? image : undefined;
 }
 
+/** Reports a new image that may lack extensions, or whose C library may sort text differently. */
 function imageFamilyChanges(before: string, after: string): ClusterChange[] {
-  const [from, to] = [before, after].map(imageFamily);
+  const [from, to] = [before, after].map(parseImageVariant);
   const sameBase = baseDistribution(from) === baseDistribution(to);
   // The official image has no extension that an image based on it could lack.
   if (sameBase && (from.name === to.name || from.name === 'postgres')) return [];
@@ -69,8 +70,8 @@ function imageFamilyChanges(before: string, after: string): ClusterChange[] {
   return [{ path: ['image'], was: before, is: after, effect: Effect.IMAGE_FAMILY_CHANGED, remedy }];
 }
 
-function baseDistribution({ name, base }: ImageFamily): string | undefined {
-  return base ?? (name === 'postgres' ? POSTGRES_DEBIAN : undefined);
+function baseDistribution({ name, distribution }: ImageVariant): string | undefined {
+  return distribution ?? (name === 'postgres' ? POSTGRES_DEBIAN : undefined);
 }
 
 /** Judges `restore` and `initializeAgain`. Without an operator, only a server with an empty volume reads them. */

@@ -18,7 +18,7 @@ export function superuserCertificate({ certificates }: WorkloadPlan): Certificat
   return certificates.find(({ name }) => name === SUPERUSER) ?? certificates[0];
 }
 
-/** Without an operator, Jobs log in as the superuser with a certificate. */
+/** Returns the variables and the certificate with which Jobs log in as the superuser, without an operator. */
 export function adminLogin(plan: WorkloadPlan): JobLogin {
   return {
     environment: { PGHOST: dnsName(plan.site, serviceHostName(plan, PRIMARY)), PGUSER: 'postgres' },
@@ -45,8 +45,8 @@ export function warnOfSuperuserAccess(
 }
 
 /**
- * CloudNativePG creates one role with a database of the same name, and keeps its password in the Secret
- * `<cluster>-app`. The setup Job uses that role.
+ * Returns the variables and Secrets with which Jobs log in as `SETUP_ROLE`, with an operator. CloudNativePG creates
+ * that role with a database of the same name, and keeps its password in the Secret `<cluster>-app`.
  */
 export function setupLogin(plan: WorkloadPlan): JobLogin {
   return {

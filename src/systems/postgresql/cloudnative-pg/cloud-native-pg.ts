@@ -93,7 +93,7 @@ export class CloudNativePg extends InstalledOperator implements IClusterOperator
         environment,
         controllers: { [CLOUD_NATIVE_PG.controllers[0].name]: { replicas: request.replicas, resources } },
         chartVersion: resolveChartVersion(request, 'chartVersion', props.chartVersion, CLOUD_NATIVE_PG, props.version),
-        values: (inherited) =>
+        chartValues: (inherited) =>
           cloudNativePgValues(
             request,
             { ...props, ...inherited },

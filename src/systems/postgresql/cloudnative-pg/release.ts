@@ -10,24 +10,24 @@ export const CHART_REPOSITORY = 'https://cloudnative-pg.github.io/charts';
  */
 export const CLOUD_NATIVE_PG: CatalogueEntry = {
   name: 'cloudnative-pg',
-  construct: 'CloudNativePg',
+  constructName: 'CloudNativePg',
   sources: [
     {
       since: '1.30.0',
-      manifests:
+      manifestsUrl:
         'https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v{version}/releases/cnpg-{version}.yaml',
       minKubernetesMinor: 29,
     },
   ],
-  oldestBecause: 'the library uses fields that older versions lack, such as the phase of a Pooler',
-  alsoUnlisted: true,
+  minVersionReason: 'the library uses fields that older versions lack, such as the phase of a Pooler',
+  allowsVendoredOperator: true,
   chart: {
     repository: CHART_REPOSITORY,
     name: 'cloudnative-pg',
-    resources: ['resources'],
-    fixedIds: ['containerSecurityContext.runAsGroup', 'containerSecurityContext.runAsUser'],
+    resourcePaths: ['resources'],
+    fixedIdPaths: ['containerSecurityContext.runAsGroup', 'containerSecurityContext.runAsUser'],
   },
-  definitions: [
+  crdNames: [
     'backups',
     'clusterimagecatalogs',
     'clusters',
@@ -40,23 +40,23 @@ export const CLOUD_NATIVE_PG: CatalogueEntry = {
     'scheduledbackups',
     'subscriptions',
   ].map((plural) => `${plural}.postgresql.cnpg.io`),
-  writtenAs: Object.fromEntries(
+  apiVersionByCrd: Object.fromEntries(
     ['clusters', 'databases', 'poolers', 'scheduledbackups'].map((plural) => [`${plural}.postgresql.cnpg.io`, 'v1']),
   ),
   namespaces: ['cnpg-system'],
   versionedImages: ['ghcr.io/cloudnative-pg/cloudnative-pg'],
   imageVariables: /^OPERATOR_IMAGE_NAME$/,
   controllers: [{ name: 'cnpg-controller-manager', mayHaveReplicas: true }],
-  watchedByChart: true,
+  hasChartWatchValues: true,
   ports: [
     { number: 9443, from: 'API server', to: 'operator: webhooks', deployments: ['cnpg-controller-manager'] },
     { number: 8000, from: 'operator', to: 'instances: status' },
     { number: 8080, from: 'monitoring', to: 'operator: metrics', deployments: ['cnpg-controller-manager'] },
   ],
-  choosesImages: { 'postgresql.cnpg.io/Cluster': 'its init containers' },
-  deleting: [
+  chosenImagesByKind: { 'postgresql.cnpg.io/Cluster': 'its init containers' },
+  deletionEffects: [
     'the CRD of clusters: every cluster is deleted with its PVCs; uninstalling the chart keeps the CRDs',
     'the operator: instances continue, but no standby is promoted, no pod is replaced, no backup starts, and no cluster can be created or changed',
   ],
-  proven: ['1.30.2'],
+  testedVersions: ['1.30.2'],
 };

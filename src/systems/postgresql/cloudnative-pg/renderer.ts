@@ -53,7 +53,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         return plan.pair?.isPrimary === false ? undefined : databaseResource(clusterPlan, declared);
       };
       // The operator neither creates passwords nor grants permissions on tables, so the setup task remains a Job.
-      const operating = {
+      const behavior = {
         name,
         duties: [],
         allowsJobs: true,
@@ -61,7 +61,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         pods: podConnections(plan),
         freeFields: FREE_FIELDS,
       };
-      const workload: CustomWorkload = new CustomWorkload(scope, plan, operating, [
+      const workload: CustomWorkload = new CustomWorkload(scope, plan, behavior, [
         clusterNetworkPolicy(plan, operator.namespaceName, () => workload),
         clusterResource(
           path,

@@ -46,13 +46,13 @@ export function sharedPodValues(path: string, pods: PodPlan | undefined): Fields
 
 /** Checks the version of a chart. The project numbers its charts independently of the releases that they install. */
 export function resolveChartVersion(
-  { path, byHelm }: InstallRequest,
+  { path, byGitOpsTool }: InstallRequest,
   what: string,
   chartVersion: string | undefined,
   { name }: CatalogueEntry,
   appVersion: string,
 ): string | undefined {
-  if (!byHelm && chartVersion !== undefined) {
+  if (!byGitOpsTool && chartVersion !== undefined) {
     refuse({
       path,
       what,
@@ -61,7 +61,7 @@ export function resolveChartVersion(
       change: 'remove it, or write install: OperatorInstall.argoCd()',
     });
   }
-  if (byHelm && !isVersion(withoutVPrefix(String(chartVersion)))) {
+  if (byGitOpsTool && !isVersion(withoutVPrefix(String(chartVersion)))) {
     refuse({
       path,
       what,

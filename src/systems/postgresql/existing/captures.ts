@@ -24,7 +24,7 @@ const DEFAULT_RETAINED_WAL = Size.gibibytes(10);
 /** The captures that read an existing server's WAL. The server's settings are unknown, so the Jobs check them. */
 export class ExistingCaptures {
   public readonly all: Capture[] = [];
-  private readonly retainedBytes: number;
+  private readonly maxRetainedBytes: number;
 
   /** @throws if `retainedWal` is no size */
   constructor(
@@ -39,26 +39,27 @@ export class ExistingCaptures {
       'toKibibytes',
       'Size.gibibytes(20)',
     );
-    this.retainedBytes = size.toKibibytes() * 1024;
+    this.maxRetainedBytes = size.toKibibytes() * 1024;
   }
 
   public add(database: PostgresDatabase, reader: CaptureReader): CaptureConnection {
-    const { context, retainedBytes } = this;
+    const { context, maxRetainedBytes } = this;
     const isManaged = this.props.admin !== undefined;
     this.checkLogin(reader);
     const slot = resolveSlotName(context, this.all, reader, capturePrefix(context.programName));
     const { capture, login } = connectReader(context, database, reader, slot);
     this.all.push(capture);
-    if (this.all.length === 1) context.addCapturesTask({ captures: this.all, retainedBytes, isManaged });
+    if (this.all.length === 1) context.addCapturesTask({ captures: this.all, maxRetainedBytes, isManaged });
     if (this.props.retainedWal === undefined) this.warnOfRetainedWal(reader, slot);
     if (!isManaged) this.warnOfManualSteps(reader, slot);
     return {
       ...context.address,
       ...login,
-      followsPrimary: this.props.synchronizesSlots === true,
+      hasFailoverSlot: this.props.synchronizesSlots === true,
       isReplica: false,
-      keptBytes: retainedBytes,
-      keepMore: (bytes) => `let it retain more, and write retainedWal: Size.gibibytes(${Math.ceil(bytes / GIB)}) on it`,
+      maxRetainedWalBytes: maxRetainedBytes,
+      suggestMoreRetention: (bytes) =>
+        `let it retain more, and write retainedWal: Size.gibibytes(${Math.ceil(bytes / GIB)}) on it`,
     };
   }
 

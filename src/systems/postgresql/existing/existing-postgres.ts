@@ -77,7 +77,7 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
       createsPasswords: true,
       addUser: (name) => this.addUser(name),
       port: () => port,
-      files: ({ roleName }) => ({ url: userUrl(address, roleName, this.users.clients.caFile) }),
+      clientFiles: ({ roleName }) => ({ url: userUrl(address, roleName, this.users.clients.caFile) }),
       rights: () => [],
       ...(admin === undefined && { addSecretsTask: () => this.addSecretsTask() }),
     });
@@ -138,7 +138,8 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
     const { path } = this.node;
     if (this.adminAccess) {
       checkUserRole(path, name);
-      for (const { databaseName, _roles } of this.databases) checkUserIsNotGroup(path, name, databaseName, _roles);
+      for (const { databaseName, _groupNames } of this.databases)
+        checkUserIsNotGroup(path, name, databaseName, _groupNames);
     }
     const login = this.adminAccess ? undefined : options.login;
     return this.users.add(name, {
@@ -180,15 +181,20 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
     this.addTask(SETUP, () => {
       const { programName, databases } = this;
       const declared = { programName, databases, users: this.users.all, captures: this.captures.all };
-      return this.users.secrets.extendTask(existingSetupTask(this.base, access, declared, hashesPasswords));
+      return this.users.connectionSecrets.extendTask(
+        existingSetupTask(this.basePlan, access, declared, hashesPasswords),
+      );
     });
   }
 
   private addSecretsTask(): void {
-    this.addTask(SECRETS_TASK, () => this.users.secrets.asTask(this.base, this.image, JOB_USER));
+    this.addTask(SECRETS_TASK, () => this.users.connectionSecrets.asTask(this.basePlan, this.image, JOB_USER));
   }
 
-  /** Without an administrator, only the database of a capture is known to admit the login. */
+  /**
+   * Adds the task that watches the slots. Without an administrator, only the database of a capture is known to admit
+   * the login.
+   */
   private addCapturesTask(watched: WatchedCaptures): void {
     const access = this.adminAccess ?? this.jobAccess(this.server.login, watched.captures[0].database);
     this.addTask(CAPTURES, () => existingCapturesTask(access, watched));
@@ -206,7 +212,10 @@ function checkNotAdminAndLogin(path: string, { admin, login }: ExistingPostgresP
   });
 }
 
-/** Only a few characters are allowed, because the name becomes part of a comment in SQL. */
+/**
+ * Checks and returns `programName`. Only a few characters are allowed, because the name becomes part of a comment in
+ * SQL.
+ */
 function checkProgramName(path: string, name?: string): string | undefined {
   if (name === undefined || (typeof name === 'string' && /^[\w./-]{1,200}$/.test(name))) return name;
   return refuse({

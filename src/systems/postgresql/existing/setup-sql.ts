@@ -82,7 +82,7 @@ function variablesSql({ programName, databases, users, captures }: ProgramDeclar
     ),
     setList(
       'groups',
-      databases.flatMap(({ _roles }) => _roles),
+      databases.flatMap(({ _groupNames }) => _groupNames),
     ),
     setList('users', roleNames(users)),
     setList('grants', grants),
@@ -94,6 +94,7 @@ function variablesSql({ programName, databases, users, captures }: ProgramDeclar
   ];
 }
 
+/** Returns the FROM and WHERE clauses that select the program's users among the roles of a query. */
 function usersAmong(query: string): string {
   return `(SELECT oid AS member, rolname AS name FROM ${OWN_USERS} AS users) AS users
   WHERE member = ANY (ARRAY(${query}))`;
@@ -174,8 +175,8 @@ SELECT format('GRANT ALL ON SCHEMA public TO %s', :'owner') FROM pg_namespace
   WHERE nspname = 'public' AND NOT has_schema_privilege(:'owner', oid, 'CREATE') \\gexec`;
 
 /**
- * The initial snapshot would lack the rows that a policy hides, although the WAL has them. `role`: an expression with
- * the name of the reader.
+ * Returns a statement that fails if row-level security applies to the reader of a capture. The initial snapshot would
+ * lack the rows that a policy hides, although the WAL has them. `role`: an expression with the name of the reader.
  */
 export function failIfRowsAreHiddenSql(role: string): string {
   return `

@@ -23,7 +23,8 @@ const SERVICE = 'existing';
 const SERVICE_FILE = 'pg_service.conf';
 
 /**
- * The scripts set the TLS variables of a declared cluster, and a service takes precedence over variables.
+ * Returns libpq's connection service file with the address and the TLS settings of the server. The scripts set the TLS
+ * variables of a declared cluster, and a service takes precedence over variables.
  * https://www.postgresql.org/docs/17/libpq-pgservice.html
  */
 function serviceFile({ address: { host, port, sslMode }, database }: JobAccess): FilePlan {
@@ -59,13 +60,16 @@ export function existingSetupTask(
     ...login,
     environment: { ...environment, ...(!hashesPasswords && { PLAIN_PASSWORDS: 'true' }) },
     setsPasswords: true,
-    opening: 'existing-server.sh',
+    openClusterScript: 'existing-server.sh',
     sql: [serviceFile(access), ...existingSetupFiles(managed), ...(hashesPasswords ? [] : [PLAIN_PASSWORD])],
   };
   return { ...setupScriptTask(plan, server, managed.databases, managed.users), borrowed, destinations };
 }
 
-/** The limit `retainedWal` applies even if the server has no `max_slot_wal_keep_size`. */
+/**
+ * Prints a line if a slot retains more than half of its limit. The limit `retainedWal` applies even if the server has
+ * no `max_slot_wal_keep_size`.
+ */
 const REPORT_RETAINED_WAL = `
 SELECT slot_name || ' retains ' || pg_size_pretty(bytes) || ' of write-ahead log, which is more than half of retainedWal: start its connector, or remove the capture'
   FROM pg_replication_slots, pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn) AS bytes
@@ -78,7 +82,7 @@ SELECT :'slot' || ' has no publication: run CREATE PUBLICATION ' || :'slot' || '
 /** The captures of an existing server. */
 export interface WatchedCaptures {
   readonly captures: readonly Capture[];
-  readonly retainedBytes: number;
+  readonly maxRetainedBytes: number;
   /** Whether the task logs in as the administrator. Otherwise it has the login of the captures, and changes nothing. */
   readonly isManaged: boolean;
 }
@@ -99,11 +103,11 @@ export function existingCapturesTask(access: JobAccess, watched: WatchedCaptures
   };
 }
 
-function watchCaptureSql(capture: Capture, { retainedBytes, isManaged }: WatchedCaptures): string[] {
+function watchCaptureSql(capture: Capture, { maxRetainedBytes, isManaged }: WatchedCaptures): string[] {
   return [
     `\\connect ${capture.database}`,
     ...captureVariables(capture),
-    `\\set retained_bytes ${retainedBytes}`,
+    `\\set retained_bytes ${maxRetainedBytes}`,
     `\\ir ${REPORT_FILE.name}`,
     REPORT_RETAINED_WAL,
     failIfRowsAreHiddenSql(isManaged ? `'${capture.role}'` : 'session_user'),

@@ -50,7 +50,9 @@ SELECT format('obstacle: one transaction must lock %s tables and indexes, but th
   FROM ${TARGET}, (SELECT count(*) AS needed FROM pg_class WHERE oid >= 16384) AS relations
   WHERE needed > (target ->> 'locks')::int;`;
 
-/** The dump creates the trusted extensions itself. */
+/**
+ * Reports the extensions of the source that the target can't provide. The dump creates the trusted extensions itself.
+ */
 const EXTENSIONS_CHECK = `
 SELECT format('obstacle: the extension %s %s, or add it to importFrom.omittedExtensions.', extname, problem) FROM (
   SELECT extname, CASE
@@ -91,7 +93,10 @@ function userObjectsQuery(catalog: string, condition = 'true'): string {
     WHERE ${condition} AND ${createdByUserCondition(catalog)}`;
 }
 
-/** The constructors of range types are part of their type. */
+/**
+ * The condition for functions that only a superuser can create. It excludes the constructors of range types, which are
+ * part of their type.
+ */
 const UNTRUSTED_FUNCTION = `(proleakproof OR prolang IN (SELECT oid FROM pg_language WHERE NOT lanpltrusted)) AND prokind <> 'a'
       AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_proc'::regclass AND objid = pg_proc.oid AND deptype = 'i')`;
 
@@ -134,7 +139,9 @@ const CHANGED_ROW_COUNT = `(SELECT coalesce(sum(n_tup_ins + n_tup_upd + n_tup_de
 const PROVIDER_ROLES = ['rdsadmin', 'cloudsqladmin', 'azuresu', 'cloud_admin'];
 const STOP_WRITERS = 'Stop its clients, or write importFrom.acceptsWriters: true to lose their later changes.';
 
-/** An idle session counts too, because it may write after the snapshot. */
+/**
+ * Reports signs that clients write to the source. An idle session counts too, because it may write after the snapshot.
+ */
 const WRITER_CHECKS = [
   `
 SELECT format('obstacle: %s may write to the source, and is connected from %s. ${STOP_WRITERS}', usename,

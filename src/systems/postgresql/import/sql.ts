@@ -31,7 +31,10 @@ export const RELATIONS = `(SELECT pg_class.oid, pg_class.oid::regclass::text AS 
 const HAS_DATA = `(EXISTS (SELECT FROM ${RELATIONS}) OR EXISTS (SELECT FROM pg_largeobject_metadata))`;
 const SET_IS_OPEN = `SELECT ${DATABASE_COMMENT} IS NOT DISTINCT FROM '${IMPORTED_COMMENT}' OR ${HAS_DATA} AS is_open \\gset`;
 
-/** The operator would take the privileges of the group away when it changes the owner. */
+/**
+ * Fails until the database belongs to the role of the Job. The operator would take the privileges of the group away
+ * when it changes the owner.
+ */
 const FAIL_UNLESS_OWNER = `
 SELECT ${raiseSql('EXCEPTION', 'the operator has not changed the owner of %s yet', 'datname')}
   FROM pg_database WHERE datname = :'DBNAME' AND pg_get_userbyid(datdba) <> session_user \\gexec`;
@@ -41,16 +44,16 @@ SELECT ${raiseSql('EXCEPTION', 'the operator has not changed the owner of %s yet
  * gets privileges instead of the database, because the operator would change the owner back.
  * @param connectedUsers the end of a query whose column `member` has the declared users with a session in the database
  */
-export function closeUntilImportedSql(operated: boolean, connectedUsers: string): string[] {
+export function closeUntilImportedSql(hasOperator: boolean, connectedUsers: string): string[] {
   return [
-    ...(operated ? [FAIL_UNLESS_OWNER] : []),
+    ...(hasOperator ? [FAIL_UNLESS_OWNER] : []),
     // A running import may commit at any time.
     `SELECT pg_try_advisory_lock(${ADVISORY_LOCK_KEY}) AS is_idle \\gset`,
     SET_IS_OPEN,
     "SELECT :'is_idle' AND NOT :'is_open' AS closes \\gset",
     '\\if :closes',
     'BEGIN;',
-    ...(operated ? [] : ['ALTER DATABASE :DBNAME OWNER TO SESSION_USER;']),
+    ...(hasOperator ? [] : ['ALTER DATABASE :DBNAME OWNER TO SESSION_USER;']),
     `
 SELECT format('REVOKE ALL ON DATABASE %s FROM PUBLIC, %s', :'DBNAME', rolname)
   FROM pg_roles WHERE rolname IN (:'owner', :'reader', :'DBNAME' || '_writer') \\gexec`,
@@ -64,7 +67,7 @@ SELECT format('SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHE
     SET_IS_OPEN,
     '\\endif',
     '\\if :is_open',
-    ...(operated
+    ...(hasOperator
       ? ['GRANT ALL ON DATABASE :DBNAME TO :owner;', 'GRANT ALL ON SCHEMA public TO :owner;']
       : ['ALTER DATABASE :DBNAME OWNER TO :owner;']),
     '\\else',
@@ -100,7 +103,10 @@ const FAIL_UNLESS_CLOSED = `
 SELECT ${raiseSql('EXCEPTION', 'the database %s is open to its clients', 'current_database()')}
   WHERE NOT (${IS_CLOSED}) \\gexec`;
 
-/** The dump empties the search path, and turns off the timeouts. */
+/**
+ * The statements that begin the transaction of an import, before the dump. The dump empties the search path, and turns
+ * off the timeouts.
+ */
 const BEGIN = [
   'BEGIN;',
   `SELECT pg_advisory_xact_lock(${ADVISORY_LOCK_KEY});`,
@@ -119,13 +125,13 @@ END $body$;`,
 ];
 
 /** Returns the statements that open the database. The group `:writer` may have been declared during the import. */
-function finishImportSql(operated: boolean): string[] {
+function finishImportSql(hasOperator: boolean): string[] {
   return [
     "SET client_min_messages = 'error';",
     'ANALYZE;',
     'SET ROLE NONE;',
     FAIL_UNLESS_CLOSED,
-    operated ? 'GRANT ALL ON DATABASE :DBNAME TO :owner;' : 'ALTER DATABASE :DBNAME OWNER TO :owner;',
+    hasOperator ? 'GRANT ALL ON DATABASE :DBNAME TO :owner;' : 'ALTER DATABASE :DBNAME OWNER TO :owner;',
     'GRANT CONNECT ON DATABASE :DBNAME TO :reader, pg_monitor;',
     "SELECT to_regrole(:'writer') IS NOT NULL AS has_writers, :'owner' AS owners \\gset",
     '\\if :has_writers',
@@ -155,13 +161,13 @@ SELECT format('the database has %s so far; after %s: %s', pg_size_pretty(pg_data
   WHERE datname = current_database() AND application_name = current_setting('application_name') AND backend_xid IS NOT NULL;`;
 
 /** Returns the files that import.sh runs on the target. */
-export function targetFiles(operated: boolean): FilePlan[] {
+export function targetFiles(hasOperator: boolean): FilePlan[] {
   return [
     sqlFile('state.sql', [IMPORT_STATE]),
     sqlFile('identifier.sql', [IDENTIFIER]),
     sqlFile('omitted-entries.sql', [OMITTED_ENTRIES]),
     sqlFile('begin.sql', BEGIN),
     sqlFile('progress.sql', [PROGRESS]),
-    sqlFile('finish.sql', finishImportSql(operated)),
+    sqlFile('finish.sql', finishImportSql(hasOperator)),
   ];
 }

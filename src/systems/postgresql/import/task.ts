@@ -19,8 +19,8 @@ const MAX_JOB_NAME_LENGTH = 63;
 interface ImportRequest {
   readonly database: string;
   readonly options: PostgresDatabaseOptions;
-  readonly source: TaskLogin;
-  readonly operated: boolean;
+  readonly sourceLogin: TaskLogin;
+  readonly hasOperator: boolean;
   readonly initializeAgain?: string;
 }
 
@@ -30,12 +30,12 @@ interface ImportRequest {
  */
 export function importTask(
   plan: WorkloadPlan,
-  { database, options, source, operated, initializeAgain }: ImportRequest,
+  { database, options, sourceLogin, hasOperator, initializeAgain }: ImportRequest,
 ): TaskPlan {
   const [{ image, user, volumes }] = plan.components;
   const { extensions = [] } = options;
   const name = taskName(plan, database);
-  const target = operated ? setupLogin(plan) : adminLogin(plan);
+  const target = hasOperator ? setupLogin(plan) : adminLogin(plan);
   const record = importRecordName(plan.name, database);
   const current = currentJobConfigMapName(plan, name);
   return {
@@ -51,7 +51,7 @@ export function importTask(
     temporaryBytes: 256 * MIB,
     environment: {
       ...target.environment,
-      ...source.environment,
+      ...sourceLogin.environment,
       DATABASE: database,
       ...(extensions.length > 0 && { EXTENSIONS: extensions.join(',') }),
       VOLUME_BYTES: String(volumes![0].bytes),
@@ -61,11 +61,11 @@ export function importTask(
       ...(initializeAgain !== undefined && { INITIALIZE_AGAIN: initializeAgain }),
       ...restoreVariable(plan),
     },
-    secrets: [...target.secrets, ...source.secrets],
-    secretVariables: [...target.secretVariables, ...source.secretVariables],
-    borrowed: source.borrowed,
-    destinations: source.destinations,
-    files: [script('import.sh'), OPENSSL_API_SCRIPT, ...targetFiles(operated), ...SOURCE_FILES],
+    secrets: [...target.secrets, ...sourceLogin.secrets],
+    secretVariables: [...target.secretVariables, ...sourceLogin.secretVariables],
+    borrowed: sourceLogin.borrowed,
+    destinations: sourceLogin.destinations,
+    files: [script('import.sh'), OPENSSL_API_SCRIPT, ...targetFiles(hasOperator), ...SOURCE_FILES],
     permissions: [
       // `create` can't be limited to names
       { apiGroup: '', resource: 'configmaps', verbs: ['create'] },
@@ -79,7 +79,10 @@ export function importTask(
   };
 }
 
-/** A database whose name would make that of the Job too long is named by a hash. */
+/**
+ * Returns the name of a database's import task. A database whose name would make that of the Job too long is named by a
+ * hash.
+ */
 function taskName(plan: WorkloadPlan, database: string): string {
   const name = `${IMPORT}-${database.replace(/_/g, '-')}`;
   const fits = partName(plan, name).length + 1 + TASK_HASH_LENGTH <= MAX_JOB_NAME_LENGTH;

@@ -30,7 +30,10 @@ export function usedConnectionsRatio(plan: WorkloadPlan): string {
   return `${used} / (${setting('max_connections')} - ${setting('superuser_reserved_connections')})`;
 }
 
-/** `waitSeconds`: the expression for the age of the oldest transaction that waits for a write. */
+/**
+ * Returns the alert for a disk whose writes hang. `waitSeconds`: the expression for the age of the oldest transaction
+ * that waits for a write.
+ */
 export function diskStalledAlert(waitSeconds: string, pod: string): Alert {
   return {
     name: 'PostgresDiskStalled',

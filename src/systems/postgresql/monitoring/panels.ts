@@ -13,9 +13,9 @@ interface PostgresSeries {
   /** The bytes of the write-ahead log that each replication slot keeps. */
   readonly slotBytes: string;
   /** The PromQL selector of the PVCs. */
-  readonly claims: string;
+  readonly claimSelector: string;
   /** Selects a column of `pg_stat_database`, which both export with the label `datname`. */
-  statistic(column: string): string;
+  databaseStatistic(column: string): string;
 }
 
 /** Returns a dashboard that begins with `statusPanels`. */
@@ -24,7 +24,7 @@ export function postgresDashboard(
   statusPanels: PanelPlan[],
   series: PostgresSeries,
 ): DashboardPlan {
-  const perSecond = (column: string) => `sum(rate(${series.statistic(column)}[5m]))`;
+  const perSecond = (column: string) => `sum(rate(${series.databaseStatistic(column)}[5m]))`;
   const rates = (columns: Record<string, string>) =>
     Object.entries(columns).map(([legend, column]) => ({ expression: perSecond(column), legend }));
   return {
@@ -67,7 +67,7 @@ export function postgresDashboard(
       timeSeriesPanel('Replication slots', 'The write-ahead log (WAL) that each slot keeps on the volume.', 'bytes', [
         queryPerLabel(`max by (slot_name) (${series.slotBytes})`, 'slot_name'),
       ]),
-      freeVolumePanel(series.claims),
+      freeVolumePanel(series.claimSelector),
     ],
   };
 }
@@ -95,12 +95,12 @@ export function builtinDashboard(plan: WorkloadPlan): DashboardPlan {
       ...backupPanels(plan),
     ],
     {
-      statistic: (column) => exporterSeries(plan, `pg_stat_database_${column}`),
+      databaseStatistic: (column) => exporterSeries(plan, `pg_stat_database_${column}`),
       connections: exporterSeries(plan, 'pg_stat_activity_count'),
       longestTransaction: exporterSeries(plan, 'pg_stat_activity_max_tx_duration'),
       databaseBytes: exporterSeries(plan, 'pg_database_size_bytes'),
       slotBytes: exporterSeries(plan, 'pg_replication_slots_pg_wal_lsn_diff'),
-      claims: pvcSelector(plan),
+      claimSelector: pvcSelector(plan),
     },
   );
 }

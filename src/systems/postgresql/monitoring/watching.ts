@@ -14,10 +14,10 @@ const RUNBOOKS = manualPageUrl('postgresql/alerts.md');
  * Returns the monitoring of a plan that has its components, backups and tasks. An operator has its own exporter, so its
  * renderer adds the alerts that read it, and the panels.
  */
-export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, operated: boolean): MonitoringPlan {
+export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, hasOperator: boolean): MonitoringPlan {
   const { collectorNamespace, scrape, runbooks } = metrics;
   const alerts = [
-    ...(operated ? [] : serverAlerts(plan)),
+    ...(hasOperator ? [] : serverAlerts(plan)),
     certificateNotRenewedAlert('Postgres', plan, [SERVER, SUPERUSER]),
     ...taskAlerts('Postgres', plan),
   ];

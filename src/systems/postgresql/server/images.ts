@@ -31,30 +31,30 @@ const EXTENSION_SOURCES: Readonly<Record<string, ExtensionSource>> = {
 export function extensionImageHint(
   name: string,
   { version, major }: { readonly version: string; readonly major: number },
-  operated = false,
+  hasOperator = false,
 ): string {
   if (!Object.hasOwn(EXTENSION_SOURCES, name)) {
     return 'correct the name, or write the image that contains it on the cluster';
   }
   const { image, debianPackage } = EXTENSION_SOURCES[name];
   if (image) return `write image: '${image(major)}' on the cluster`;
-  const base = operated
+  const base = hasOperator
     ? imageName(IMAGES.operatedPostgres, undefined, version)
     : `postgres:${version}-${POSTGRES_DEBIAN}`;
   return `build an image FROM ${base} that installs the package ${debianPackage(major)}, and write it as image on the cluster`;
 }
 
-/** The images that share their extensions and their C library. */
-export interface ImageFamily {
+/** The name and the distribution of an image. Images that agree in both share their extensions and their C library. */
+export interface ImageVariant {
   /** The last part of the repository, which a mirror keeps. */
   readonly name: string;
   /** The release of the distribution, if the tag names it. */
-  readonly base?: string;
+  readonly distribution?: string;
 }
 
-export function imageFamily(image: string): ImageFamily {
+export function parseImageVariant(image: string): ImageVariant {
   const { name, tag } = parseImageNameAndTag(image);
-  return { name, base: /bullseye|bookworm|trixie|forky|alpine|ubi\d+/.exec(tag)?.[0] };
+  return { name, distribution: /bullseye|bookworm|trixie|forky|alpine|ubi\d+/.exec(tag)?.[0] };
 }
 
 function parseImageNameAndTag(image: string): { name: string; tag: string } {

@@ -37,24 +37,27 @@ export interface ImageContents {
 }
 
 /** Returns the contents of the server's image, or undefined for a custom image or a newer version. */
-export function findImageContents({ image, version }: PostgresOptions, operated: boolean): ImageContents | undefined {
-  const isKnown = image === undefined || (!operated && findVersionInTag(image, IMAGES.postgres) !== undefined);
+export function findImageContents(
+  { image, version }: PostgresOptions,
+  hasOperator: boolean,
+): ImageContents | undefined {
+  const isKnown = image === undefined || (!hasOperator && findVersionInTag(image, IMAGES.postgres) !== undefined);
   if (!isKnown || !Object.hasOwn(EXTRA_EXTENSIONS_BY_MAJOR, version.major)) return undefined;
   const extensions = [
     ...EXTENSIONS,
     ...EXTRA_EXTENSIONS_BY_MAJOR[version.major],
-    ...(operated ? OPERATOR_IMAGE_EXTENSIONS : []),
+    ...(hasOperator ? OPERATOR_IMAGE_EXTENSIONS : []),
   ];
   const libraries = [...extensions, ...MODULES];
   if (version.major >= 18) libraries.push('pg_overexplain');
-  if (operated) libraries.push('pg_failover_slots');
-  return { name: operated ? "CloudNativePG's image" : 'the official image', extensions, libraries };
+  if (hasOperator) libraries.push('pg_failover_slots');
+  return { name: hasOperator ? "CloudNativePG's image" : 'the official image', extensions, libraries };
 }
 
 /** The image generates only this locale, besides those of the C library. */
 export const OFFICIAL_IMAGE_LOCALES = /^(POSIX|C|(C|en_US)\.(utf8|UTF-8))$/;
 
 /** Whether the server runs the default image, in a version whose contents tests have confirmed. */
-export function runsOfficialImage({ image, version }: PostgresOptions, operated: boolean): boolean {
-  return !operated && image === undefined && version.proven;
+export function runsOfficialImage({ image, version }: PostgresOptions, hasOperator: boolean): boolean {
+  return !hasOperator && image === undefined && version.proven;
 }

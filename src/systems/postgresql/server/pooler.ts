@@ -85,7 +85,7 @@ export function poolerComponent(
   };
 }
 
-/** Any pod of the pooler can serve a client. */
+/** Returns the pooler's pods as a group for the rules. Any one of them can serve a client. */
 export function poolerGroup({ name, replicas }: ComponentPlan): GroupPlan {
   return {
     name,

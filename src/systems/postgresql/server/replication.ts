@@ -12,12 +12,12 @@ const SURVIVES_NONE_CODE = 'guarantees: { survives: Failure.NONE }';
 export function remedies(
   request: PlanRequest,
   hasBackup = false,
-): { operator: string; byRule: Record<string, string> } {
+): { addOperator: string; byRule: Record<string, string> } {
   const { namespaceName, operatorName, replicas } = request;
-  const operator = `add operator: CloudNativePg.existing({ version: '1.30.2', watches: ['${namespaceName}'] })`;
-  const useThreeReplicas = `write replicas: 3${operatorName === undefined ? ` and ${operator}` : ''}`;
+  const addOperator = `add operator: CloudNativePg.existing({ version: '1.30.2', watches: ['${namespaceName}'] })`;
+  const useThreeReplicas = `write replicas: 3${operatorName === undefined ? ` and ${addOperator}` : ''}`;
   return {
-    operator,
+    addOperator,
     byRule: {
       ...(replicas === 1 && { 'availability/single-point': `write ${SURVIVES_NONE_CODE}, or ${useThreeReplicas}` }),
       'replication/copies':
@@ -33,13 +33,13 @@ export function remedies(
  */
 export function checkReplication(request: PlanRequest): void {
   const { path, replicas, promise, operatorName } = request;
-  const { operator } = remedies(request);
+  const { addOperator } = remedies(request);
   if (operatorName !== undefined && operatorName !== 'cloudnative-pg') {
     refuse({
       path,
       what: 'operator',
       problem: `${operatorName} does not run PostgreSQL`,
-      change: `remove it, and ${operator}`,
+      change: `remove it, and ${addOperator}`,
     });
   }
   const because = `on built-in objects ${FAILOVER.how}: a controller must decide that the primary is lost, and keep it from accepting writes`;
@@ -48,7 +48,7 @@ export function checkReplication(request: PlanRequest): void {
       path,
       what: 'replicas',
       problem: `${replicas} instances need an operator, because ${because}`,
-      change: `${operator}, or write replicas: 1 and ${SURVIVES_NONE_CODE}`,
+      change: `${addOperator}, or write replicas: 1 and ${SURVIVES_NONE_CODE}`,
     });
   }
   if (operatorName === undefined && promise.survives !== Failure.NONE) {
@@ -56,7 +56,7 @@ export function checkReplication(request: PlanRequest): void {
       path,
       what: 'guarantees.survives',
       problem: `${formatEnumConstant('Failure', promise.survives)}${promise.survives === Failure.NODE ? ', the default,' : ''} needs an operator, because ${because}`,
-      change: `write replicas: 3 and ${operator}, or write ${SURVIVES_NONE_CODE}`,
+      change: `write replicas: 3 and ${addOperator}, or write ${SURVIVES_NONE_CODE}`,
     });
   }
   if (replicas === 2 && promise.keepsAcknowledgedWrites) {

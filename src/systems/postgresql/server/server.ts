@@ -76,7 +76,10 @@ export function serverComponent(request: PlanRequest, options: PostgresOptions):
   };
 }
 
-/** Charts and the official image take the superuser's password as a text, so people look for such a prop. */
+/**
+ * Refuses a password in the props or in `pods.environment`. Charts and the official image take the superuser's password
+ * as a text, so people look for such a prop.
+ */
 function checkNoPassword({ path, pods }: PlanRequest, options: PostgresOptions): void {
   const variables = Object.keys(pods?.environment ?? {}).filter((name) => /^(PG|POSTGRES(QL)?_).*PASSWORD$/.test(name));
   const [what] = [

@@ -27,7 +27,7 @@ const HOST_RULES = [
   'hostssl all all all scram-sha-256',
 ];
 
-/** The superuser and roles that people created still need TLS. */
+/** The lines of pg_hba.conf for `acceptsPlaintext`. The superuser and roles that people created still need TLS. */
 const PLAINTEXT_RULES = [
   `hostnossl postgres +${CREATORS} all scram-sha-256`,
   'hostnossl postgres,template1 all all reject',

@@ -2,8 +2,8 @@
 export type SettingKind = 'flag' | 'number' | 'size' | 'time' | 'text';
 
 /**
- * The settings of PostgreSQL 17: `SELECT lower(name), vartype, unit FROM pg_settings WHERE context <> 'internal' ORDER
- * BY 1`.
+ * The settings of PostgreSQL 17:
+ * `SELECT lower(name), vartype, unit FROM pg_settings WHERE context <> 'internal' ORDER BY 1`.
  */
 const NAMES: Record<SettingKind, string> = {
   flag: `

@@ -45,25 +45,26 @@ function isNumber(text: string): boolean {
 }
 
 /** The valid values of each kind. */
-const SYNTAX_BY_KIND: Record<SettingKind, { valid: (value: string) => boolean; expected: string; example: string }> = {
-  flag: { valid: (value) => ON.test(value) || OFF.test(value), expected: 'on or off', example: 'on' },
-  number: { valid: isNumber, expected: 'a number', example: '100' },
-  size: {
-    valid: (value) => isNumber(value.replace(/[kMGT]?B$/, '')),
-    expected: 'a number with one of the units B, kB, MB, GB and TB',
-    example: '16MB',
-  },
-  time: {
-    valid: (value) => isNumber(value.replace(/(us|ms|s|min|h|d)$/, '')),
-    expected: 'a number with one of the units us, ms, s, min, h and d',
-    example: '30s',
-  },
-  text: {
-    valid: (value) => !/^'.*'$/.test(value),
-    expected: 'a text without the quotes of postgresql.conf',
-    example: '...',
-  },
-};
+const SYNTAX_BY_KIND: Record<SettingKind, { isValid: (value: string) => boolean; expected: string; example: string }> =
+  {
+    flag: { isValid: (value) => ON.test(value) || OFF.test(value), expected: 'on or off', example: 'on' },
+    number: { isValid: isNumber, expected: 'a number', example: '100' },
+    size: {
+      isValid: (value) => isNumber(value.replace(/[kMGT]?B$/, '')),
+      expected: 'a number with one of the units B, kB, MB, GB and TB',
+      example: '16MB',
+    },
+    time: {
+      isValid: (value) => isNumber(value.replace(/(us|ms|s|min|h|d)$/, '')),
+      expected: 'a number with one of the units us, ms, s, min, h and d',
+      example: '30s',
+    },
+    text: {
+      isValid: (value) => !/^'.*'$/.test(value),
+      expected: 'a text without the quotes of postgresql.conf',
+      example: '...',
+    },
+  };
 
 /** @throws for settings with which the server does not start */
 export function checkSettings(request: PlanRequest, options: PostgresOptions, memoryBytes: number): void {
@@ -110,26 +111,26 @@ export function checkSettings(request: PlanRequest, options: PostgresOptions, me
 const NEEDS_PRELOADING = ['auth_delay', 'auto_explain', 'passwordcheck', 'pg_prewarm', 'pg_stat_statements', 'pgaudit'];
 const PRELOADED_BY_OPERATOR = ['auto_explain', 'pg_stat_statements', 'pgaudit'];
 
-function checkLibraries(path: string, options: PostgresOptions, operated: boolean): void {
+function checkLibraries(path: string, options: PostgresOptions, hasOperator: boolean): void {
   const { config = {}, version } = options;
   const parseNames = (list = '') => list.split(',').flatMap((name) => name.trim() || []);
   const preloaded = parseNames(config.shared_preload_libraries);
-  const contents = findImageContents(options, operated);
+  const contents = findImageContents(options, hasOperator);
   for (const library of preloaded.filter((name) => contents && !contents.libraries.includes(name))) {
-    (runsOfficialImage(options, operated) ? refuse : warn)({
+    (runsOfficialImage(options, hasOperator) ? refuse : warn)({
       path,
       what: "config['shared_preload_libraries']",
       problem: `${contents!.name} does not contain '${library}'`,
-      change: extensionImageHint(library, version, operated),
+      change: extensionImageHint(library, version, hasOperator),
     });
   }
   // Without that setting, the start script loads pg_stat_statements.
-  const implied = !operated && config.shared_preload_libraries === undefined ? ['pg_stat_statements'] : [];
+  const implied = !hasOperator && config.shared_preload_libraries === undefined ? ['pg_stat_statements'] : [];
   const loaded = [
     ...preloaded,
     ...parseNames(config.session_preload_libraries),
     ...implied,
-    ...(operated ? PRELOADED_BY_OPERATOR : []),
+    ...(hasOperator ? PRELOADED_BY_OPERATOR : []),
   ];
   for (const library of NEEDS_PRELOADING.filter((name) => !loaded.includes(name))) {
     const setting = Object.keys(config).find((name) => name.startsWith(`${library}.`));
@@ -165,8 +166,8 @@ function checkSetting(path: string, name: string, value: string, kind: SettingKi
   }
   const managed = MANAGED_SETTINGS.find(([pattern]) => pattern.test(name));
   if (managed) refuse({ path, what, problem: `it can't be set, because ${managed[1]}`, change: 'remove it' });
-  const { valid, expected, example } = SYNTAX_BY_KIND[kind];
-  if (!valid(value)) {
+  const { isValid, expected, example } = SYNTAX_BY_KIND[kind];
+  if (!isValid(value)) {
     const corrected = toServerSyntax(kind, value);
     const change =
       corrected === undefined ? `write a value such as ${name}: '${example}'` : `write ${name}: '${corrected}'`;

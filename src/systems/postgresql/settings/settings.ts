@@ -19,7 +19,7 @@ export function serverSettings(
 ): Record<string, string> {
   const [memoryMebibytes, diskMebibytes] = [memoryBytes / MIB, request.storage.bytes / MIB];
   const connections = Number(config.max_connections) || 100;
-  const operated = request.operatorName !== undefined;
+  const hasOperator = request.operatorName !== undefined;
   return {
     // PostgreSQL's manual suggests a quarter. The page cache uses what the processes leave.
     shared_buffers: `${Math.floor(memoryMebibytes / 4)}MB`,
@@ -34,8 +34,8 @@ export function serverSettings(
     max_slot_wal_keep_size: `${Math.floor(diskMebibytes / 4)}MB`,
     // A query whose sort is larger fails, instead of filling the volume. The limit applies to each process.
     temp_file_limit: `${Math.floor(diskMebibytes / 4)}MB`,
-    ...(operated && { wal_keep_size: `${clampToInteger(32, diskMebibytes / 16, 512)}MB` }),
-    ...(operated && backup && { archive_timeout: `${archiveTimeoutSeconds(request.promise)}s` }),
+    ...(hasOperator && { wal_keep_size: `${clampToInteger(32, diskMebibytes / 16, 512)}MB` }),
+    ...(hasOperator && backup && { archive_timeout: `${archiveTimeoutSeconds(request.promise)}s` }),
     ...config,
   };
 }

@@ -74,12 +74,16 @@ export function checkDatabase(
   name: string,
   options: PostgresDatabaseOptions,
   cluster: PostgresOptions,
-  operated: boolean,
+  hasOperator: boolean,
 ): void {
   checkDatabaseOptions(path, name, options);
   const { extensions = [], locale } = options;
   const libraries = cluster.config?.shared_preload_libraries;
-  if (!operated && extensions.includes('pg_stat_statements') && libraries?.includes('pg_stat_statements') === false) {
+  if (
+    !hasOperator &&
+    extensions.includes('pg_stat_statements') &&
+    libraries?.includes('pg_stat_statements') === false
+  ) {
     warn({
       path,
       what: `addDatabase('${name}').extensions`,
@@ -87,10 +91,10 @@ export function checkDatabase(
       change: 'add it to that setting',
     });
   }
-  const contents = findImageContents(cluster, operated);
+  const contents = findImageContents(cluster, hasOperator);
   if (contents === undefined) return;
-  const report = runsOfficialImage(cluster, operated) ? refuse : warn;
-  if (!operated && !OFFICIAL_IMAGE_LOCALES.test(locale ?? 'C')) {
+  const report = runsOfficialImage(cluster, hasOperator) ? refuse : warn;
+  if (!hasOperator && !OFFICIAL_IMAGE_LOCALES.test(locale ?? 'C')) {
     const what = `addDatabase('${name}').locale`;
     report({
       path,
@@ -105,7 +109,7 @@ export function checkDatabase(
       path,
       what: `addDatabase('${name}').extensions`,
       problem: `${contents.name} does not contain '${missing}'`,
-      change: extensionImageHint(missing, cluster.version, operated),
+      change: extensionImageHint(missing, cluster.version, hasOperator),
     });
   }
 }

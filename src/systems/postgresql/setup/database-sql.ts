@@ -41,7 +41,7 @@ export function createExtensionsSql({ _options: { extensions = [] } }: PostgresD
 
 /** Returns the roles of the users that have one of a database's groups. */
 export function groupMembers(database: PostgresDatabase, group: string, users: readonly PostgresUser[]): string[] {
-  return users.filter((user) => database._groups.get(user) === group).map(({ roleName }) => roleName);
+  return users.filter((user) => database._groupByUser.get(user) === group).map(({ roleName }) => roleName);
 }
 
 /** Returns the variables that the included files read. */
@@ -64,6 +64,7 @@ export function applyGrantsSql(database: PostgresDatabase, isSuperuser: boolean)
   ];
 }
 
+/** Returns the statement that warns of `SECURITY DEFINER` functions, if the database has readers. */
 export function definerWarningSql(database: PostgresDatabase): string[] {
   return hasReadGrant(database) ? ['\\ir definer-functions.sql'] : [];
 }
@@ -76,7 +77,10 @@ interface IncludedFiles {
   readonly initSql: FilePlan[];
 }
 
-/** `privilegesPreamble`: further statements at the beginning of rights.sql. */
+/**
+ * Returns the files that the SQL of each database includes. `privilegesPreamble`: further statements at the beginning
+ * of rights.sql.
+ */
 export function includedFiles(
   databases: readonly PostgresDatabase[],
   server: ServerVariant,
@@ -102,12 +106,13 @@ function hasInitSql({ _options: { initSql = [] } }: PostgresDatabase): boolean {
   return initSql.length > 0;
 }
 
-function hasReadGrant({ _groups, readerRole }: PostgresDatabase): boolean {
-  return _groups.isGranted(readerRole);
+function hasReadGrant({ _groupByUser, readerRole }: PostgresDatabase): boolean {
+  return _groupByUser.isGranted(readerRole);
 }
 
-export function hasDataGrant({ _roles, writerRole }: PostgresDatabase): boolean {
-  return _roles.includes(writerRole);
+/** Whether the database has the group for `grantReadWriteData()`. */
+export function hasDataGrant({ _groupNames, writerRole }: PostgresDatabase): boolean {
+  return _groupNames.includes(writerRole);
 }
 
 function ifDatabaseOpen(hasImports: boolean, statement: string): string[] {
@@ -174,7 +179,10 @@ SELECT format('GRANT ALL ON SCHEMA %1$I TO %2$s; GRANT USAGE ON SCHEMA %1$I TO %
   ];
 }
 
-/** By default all roles may call a function. Applications may rely on that, so the Job only reports it. */
+/**
+ * Warns of `SECURITY DEFINER` functions that readers can call. By default all roles may call a function. Applications
+ * may rely on that, so the Job only reports it.
+ */
 const WARN_OF_DEFINER_FUNCTIONS = `
 SELECT ${raiseSql('WARNING', 'readers of %s can call %s with the privileges of its owner: if it changes data, revoke EXECUTE on it from PUBLIC', ":'DBNAME', oid::regprocedure")}
   FROM pg_proc

@@ -8,8 +8,8 @@ export function hasBuiltinLocale(major: number): boolean {
 }
 
 /**
- * A database has the provider of its template unless it names one, and the built-in provider has no locales of
- * languages.
+ * Returns the provider that a database with this locale must name. A database has the provider of its template unless
+ * it names one, and the built-in provider has no locales of languages.
  */
 export function localeProvider(locale: string, major: number): string {
   return hasBuiltinLocale(major) && locale === 'C.UTF-8' ? 'builtin' : 'libc';

@@ -25,7 +25,7 @@ import { FilePlan } from '../../../core/plan';
 /** The databases and users of a cluster. */
 export interface SetupDeclarations {
   /** Whether an operator creates roles, databases and extensions. */
-  readonly operated: boolean;
+  readonly hasOperator: boolean;
   readonly databases: readonly PostgresDatabase[];
   readonly users: readonly PostgresUser[];
   /** Whether the exporter of metrics needs a login. */
@@ -42,7 +42,7 @@ const MANAGED_GROUP_COMMENT = 'cdk8s-data manages the declared users in this gro
 
 /** Returns the groups of the databases for which a user has a grant. */
 export function grantedGroups(user: PostgresUser, databases: readonly PostgresDatabase[]): string[] {
-  return databases.flatMap(({ _groups }) => _groups.get(user) ?? []);
+  return databases.flatMap(({ _groupByUser }) => _groupByUser.get(user) ?? []);
 }
 
 /** Returns all groups of a user. `granted`: those that give it its grants. */
@@ -52,16 +52,16 @@ export function allUserGroups(user: PostgresUser, granted: string[]): string[] {
 
 /** Returns the files that setup.sh runs, and those that they include. */
 export function setupFiles(declared: SetupDeclarations, major: number): FilePlan[] {
-  const { operated, databases } = declared;
-  const hasImports = databases.some(isImported);
-  const included = includedFiles(databases, { usersAmong, hasImports }, operated ? [END_FORMER_OWNER_SESSIONS] : []);
+  const { hasOperator, databases } = declared;
+  const hasImports = databases.some(hasImportSource);
+  const included = includedFiles(databases, { usersAmong, hasImports }, hasOperator ? [END_FORMER_OWNER_SESSIONS] : []);
   return [
-    ...(operated ? [] : [sqlFile('roles.sql', rolesSql(declared))]),
+    ...(hasOperator ? [] : [sqlFile('roles.sql', rolesSql(declared))]),
     ...databases.map((database) =>
       sqlFile(`${database.databaseName}.database.sql`, databaseSql(database, declared, major, hasImports)),
     ),
     ...included.rights,
-    ...(operated && databases.length > 0 ? [sqlFile('late-roles.sql', [FAIL_IF_ROLES_PENDING])] : []),
+    ...(hasOperator && databases.length > 0 ? [sqlFile('late-roles.sql', [FAIL_IF_ROLES_PENDING])] : []),
     ...included.definerFunctions,
     ...(declared.users.some(({ _createsDatabases }) => _createsDatabases)
       ? [sqlFile('open-databases.sql', [WARN_OF_OPEN_DATABASES])]
@@ -70,12 +70,12 @@ export function setupFiles(declared: SetupDeclarations, major: number): FilePlan
     ...(declared.captures?.length ? [sqlFile(PUBLISH_FILE.name, PUBLISH_FILE.parts)] : []),
     ...included.initSql,
     ...(hasImports
-      ? [sqlFile('until-imported.sql', closeUntilImportedSql(operated, usersAmong(CONNECTED_ROLES)))]
+      ? [sqlFile('until-imported.sql', closeUntilImportedSql(hasOperator, usersAmong(CONNECTED_ROLES)))]
       : []),
   ];
 }
 
-function isImported({ _options: { importFrom } }: PostgresDatabase): boolean {
+function hasImportSource({ _options: { importFrom } }: PostgresDatabase): boolean {
   return importFrom !== undefined;
 }
 
@@ -155,20 +155,21 @@ function databaseSql(
   major: number,
   hasImports: boolean,
 ): string[] {
-  const { operated, users, captures } = declared;
+  const { hasOperator, users, captures } = declared;
   const { databaseName: name, ownerRole, readerRole } = database;
   const statements: string[] = [];
-  if (!operated) statements.push(createDatabaseSql(database, major));
-  if (!operated && !isImported(database)) statements.push(`ALTER DATABASE ${name} OWNER TO ${ownerRole};`);
+  if (!hasOperator) statements.push(createDatabaseSql(database, major));
+  if (!hasOperator && !hasImportSource(database)) statements.push(`ALTER DATABASE ${name} OWNER TO ${ownerRole};`);
   statements.push(`\\connect ${name}`);
-  if (!operated) statements.push(...createExtensionsSql(database));
+  if (!hasOperator) statements.push(...createExtensionsSql(database));
   statements.push(...setVariablesSql(database, users));
-  if (hasImports) statements.push(isImported(database) ? '\\ir until-imported.sql' : '\\set is_open true');
-  statements.push(...applyGrantsSql(database, !operated));
-  if (isImported(database)) statements.push(...ALLOW_IMPORT);
-  if (captures) statements.push(...setUpCapturesSql(name, captures, operated));
+  if (hasImports) statements.push(hasImportSource(database) ? '\\ir until-imported.sql' : '\\set is_open true');
+  statements.push(...applyGrantsSql(database, !hasOperator));
+  if (hasImportSource(database)) statements.push(...ALLOW_IMPORT);
+  if (captures) statements.push(...setUpCapturesSql(name, captures, hasOperator));
   statements.push(...definerWarningSql(database));
-  if (operated) statements.push(`\\set readers '${groupMembers(database, readerRole, users)}'`, '\\ir late-roles.sql');
+  if (hasOperator)
+    statements.push(`\\set readers '${groupMembers(database, readerRole, users)}'`, '\\ir late-roles.sql');
   return statements;
 }
 
@@ -187,9 +188,9 @@ function usersAmong(query: string): string {
 }
 
 /**
- * An operator removes a user from the owner's group, but does not end its sessions. It neither creates nor changes a
- * role whose Secret is broken. So the Job continues with the owners that the server has, and `:late` names the roles
- * that differ from the declaration.
+ * Ends the sessions of users that have left the owner's group. An operator removes a user from the owner's group, but
+ * does not end its sessions. It neither creates nor changes a role whose Secret is broken. So the Job continues with
+ * the owners that the server has, and `:late` names the roles that differ from the declaration.
  */
 const END_FORMER_OWNER_SESSIONS = `
 WITH declared AS (
@@ -209,7 +210,10 @@ const FORMER_MEMBERS = `SELECT member FROM pg_auth_members
       WHERE roleid = :'reader'::regrole AND member::regrole::text <> ALL (string_to_array(:'readers', ','))
         OR roleid = to_regrole(:'DBNAME' || '_writer') AND member::regrole::text <> ALL (string_to_array(:'writers', ','))`;
 
-/** The Job fails and tries again until the operator has done its part. Only a superuser could revoke a group. */
+/**
+ * Fails until the operator has applied the declared roles, so that the Job tries again. The Job can't do that itself,
+ * because only a superuser could revoke a group.
+ */
 const FAIL_IF_ROLES_PENDING = `
 SELECT concat_ws(', ', nullif(:'late', ''), string_agg(name, ', ')) AS late
   FROM ${usersAmong(FORMER_MEMBERS)} \\gset

@@ -35,8 +35,9 @@ export function setupTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
 }
 
 /**
- * A replica site only needs the Secrets, and the operator creates the password of this task when it promotes the site.
- * The task keeps the files with SQL, from which `check` reads the databases.
+ * Returns the setup task of a replica site. A replica site only needs the Secrets, and the operator creates the
+ * password of this task when it promotes the site. The task keeps the files with SQL, from which `check` reads the
+ * databases.
  */
 function replicaSiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
   const task = primarySiteTask(plan, setup);
@@ -58,14 +59,15 @@ export type SetupServer = Required<Pick<TaskPlan, 'image' | 'user' | 'environmen
   /** Whether the task sets the passwords in the server. Otherwise an operator does. */
   readonly setsPasswords: boolean;
   /** The script that setup.sh includes as open-cluster.sh. */
-  readonly opening?: string;
+  readonly openClusterScript?: string;
+  /** The SQL files, and any other files that psql needs for this server. */
   readonly sql: FilePlan[];
   readonly permissions?: PermissionPlan[];
   readonly createdSecrets?: string[];
 };
 
 function primarySiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
-  const { operated, databases, initializeAgain } = setup;
+  const { hasOperator, databases, initializeAgain } = setup;
   const hasExporter = plan.components.some(({ name }) => name === METRICS);
   const users = [
     ...setup.users,
@@ -77,7 +79,7 @@ function primarySiteTask(plan: WorkloadPlan, setup: SetupOptions): TaskPlan {
     image,
     user,
     sql,
-    ...(operated ? operatorSetupServer(plan) : builtinSetupServer(plan, initializeAgain)),
+    ...(hasOperator ? operatorSetupServer(plan) : builtinSetupServer(plan, initializeAgain)),
   };
   return { ...setupScriptTask(plan, server, databases, users), uses: [PORT.name] };
 }
@@ -88,7 +90,7 @@ function operatorSetupServer(plan: WorkloadPlan): Omit<SetupServer, 'image' | 'u
     ...login,
     environment: { ...login.environment, CLUSTER: plan.name, ...restoreVariable(plan) },
     setsPasswords: false,
-    opening: 'open-cluster.sh',
+    openClusterScript: 'open-cluster.sh',
   };
 }
 
@@ -119,7 +121,7 @@ export function setupScriptTask(
   databases: readonly PostgresDatabase[],
   users: readonly PasswordUser[],
 ): TaskPlan {
-  const { image, user, setsPasswords, opening, permissions = [], createdSecrets = [] } = server;
+  const { image, user, setsPasswords, openClusterScript, permissions = [], createdSecrets = [] } = server;
   const replacement = jobReplacement(plan, SETUP);
   const passwords = users.map(({ roleName, secretName }, index) => ({
     name: `password-${index}`,
@@ -154,7 +156,7 @@ export function setupScriptTask(
     files: [
       script('setup.sh'),
       ...(hasLongList ? [script(LONG_LISTS_SCRIPT)] : []),
-      ...(opening === undefined ? [] : [{ ...script(opening), name: 'open-cluster.sh' }]),
+      ...(openClusterScript === undefined ? [] : [{ ...script(openClusterScript), name: 'open-cluster.sh' }]),
       OPENSSL_API_SCRIPT,
       ...server.sql,
     ],
@@ -170,7 +172,10 @@ export function setupScriptTask(
   };
 }
 
-/** A long list has an entry on each line, so that it can be split into ConfigMaps. */
+/**
+ * Returns the entries `<role>=<Secret>` of the users. A long list has an entry on each line, so that it can be split
+ * into ConfigMaps.
+ */
 function formatSecretList(users: readonly PasswordUser[]): string {
   const entries = users.map(({ roleName, secretName }) => `${roleName}=${secretName}`);
   const singleLine = entries.join(' ');

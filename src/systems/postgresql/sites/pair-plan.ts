@@ -28,9 +28,10 @@ export function resolveSiteOptions<Options extends PostgresOptions>(
 }
 
 /**
- * After a start, the checkpointer of PostgreSQL sleeps for `checkpoint_timeout` before it first applies
- * `archive_timeout`, and each promotion of a site restarts its primary. With several instances the operator promotes a
- * standby instead, which wakes the checkpointer.
+ * Returns the server settings of a site: a single instance gets a `checkpoint_timeout` as short as its
+ * `archive_timeout`. After a start, the checkpointer of PostgreSQL sleeps for `checkpoint_timeout` before it first
+ * applies `archive_timeout`, and each promotion of a site restarts its primary. With several instances the operator
+ * promotes a standby instead, which wakes the checkpointer.
  */
 export function siteSettings({ replicas, promise }: PlanRequest): Record<string, string> {
   return replicas === 1 ? { checkpoint_timeout: `${archiveTimeoutSeconds(promise)}s` } : {};
@@ -44,17 +45,17 @@ export function pairPlan(request: PlanRequest, site: PostgresSite): SitePairPlan
       path,
       what: 'site',
       problem: 'only CloudNativePG archives and replays the write-ahead log (WAL)',
-      change: remedies(request).operator,
+      change: remedies(request).addOperator,
     });
   }
-  const { name, isPrimary, _other: other, _primary: primary } = site;
+  const { name, isPrimary, _otherSite: other, _primary: primary } = site;
   return {
     ownName: name,
     otherName: other.name,
     otherStore: resolveOtherSiteStore(path, site, request.site),
     isPrimary,
     state: primary._state,
-    ...(isPrimary && primary._token !== undefined && { promotionToken: primary._token }),
+    ...(isPrimary && primary._demotionToken !== undefined && { promotionToken: primary._demotionToken }),
     ...(isPrimary && primary._storeLost && { isOtherStoreLost: true }),
   };
 }

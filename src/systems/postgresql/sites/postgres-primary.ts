@@ -69,9 +69,9 @@ export class PostgresPrimary {
     /** @internal */
     public readonly _state: PairState,
     /** @internal */
-    public readonly _site?: string,
+    public readonly _siteName?: string,
     /** @internal */
-    public readonly _token?: string,
+    public readonly _demotionToken?: string,
     /** @internal */
     public readonly _storeLost?: boolean,
   ) {}

@@ -53,7 +53,7 @@ export class PostgresSites {
     checkNames(sites);
     checkSiteStores(PATH, sites);
     const primary = checkInstance(PATH, 'primary', props.primary, '_state', `PostgresPrimary.at('${sites[0].name}')`);
-    if (primary._state !== PairState.DEMOTED) checkIsSite('primary', primary._site, sites);
+    if (primary._state !== PairState.DEMOTED) checkIsSite('primary', primary._siteName, sites);
     const clusters = new SiteClusters();
     this.sites = sites.map((own, index) => PostgresSite._of(own, sites[1 - index], primary, clusters));
   }
@@ -79,7 +79,7 @@ export class PostgresSite {
     primary: PostgresPrimary,
     clusters: SiteClusters,
   ): PostgresSite {
-    return new PostgresSite(own.name, own.store, primary._site === own.name, other, primary, clusters);
+    return new PostgresSite(own.name, own.store, primary._siteName === own.name, other, primary, clusters);
   }
 
   private constructor(
@@ -90,7 +90,7 @@ export class PostgresSite {
     /** Whether it accepts writes. Use it to run the clients only there. */
     public readonly isPrimary: boolean,
     /** @internal */
-    public readonly _other: PostgresSiteOptions,
+    public readonly _otherSite: PostgresSiteOptions,
     /** @internal */
     public readonly _primary: PostgresPrimary,
     /** @internal */

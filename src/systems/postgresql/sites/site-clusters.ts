@@ -14,7 +14,7 @@ interface SiteCluster {
 }
 
 /**
- * A replica stops replaying if one of them is lower than on the primary:
+ * The settings that must be equal at both sites. A replica stops replaying if one of them is lower than on the primary:
  * https://www.postgresql.org/docs/17/hot-standby.html#HOT-STANDBY-ADMIN
  */
 const SHARED_SETTINGS = [
@@ -29,7 +29,10 @@ const SHARED_SETTINGS = [
 export class SiteClusters {
   private readonly bySite = new Map<string, SiteCluster>();
 
-  /** @throws if the site has a cluster already, or that of the other site can't have the same data */
+  /**
+   * Registers the cluster of a site.
+   * @throws if the site has a cluster already, or that of the other site can't have the same data
+   */
   public add(cluster: SiteCluster): void {
     const { scope, site } = cluster;
     if (this.bySite.has(site.name)) {
@@ -37,17 +40,17 @@ export class SiteClusters {
         path: scope.node.path,
         what: 'site',
         problem: `${site.name} has a cluster already, so there would be two ${site.isPrimary ? 'primaries' : 'replicas with one folder'}`,
-        change: `write site: sites.site('${site._other.name}'), or declare other PostgresSites for another database`,
+        change: `write site: sites.site('${site._otherSite.name}'), or declare other PostgresSites for another database`,
       });
     }
-    const other = this.bySite.get(site._other.name);
+    const other = this.bySite.get(site._otherSite.name);
     if (other) checkCompatibleServers(cluster, other);
     this.bySite.set(site.name, cluster);
     scope.node.addValidation({ validate: () => this.validateAgainstOtherSite(cluster) });
   }
 
   private validateAgainstOtherSite({ site, describeDeclarations }: SiteCluster): string[] {
-    const { name } = site._other;
+    const { name } = site._otherSite;
     const other = this.bySite.get(name);
     if (!other) {
       return [

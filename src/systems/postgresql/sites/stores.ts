@@ -67,7 +67,7 @@ export function resolveOtherSiteStore(
   site: PostgresSite,
   { platform, identityAnnotations }: SitePlan,
 ): ObjectStoreRequest {
-  const { name, store, _other: other } = site;
+  const { name, store, _otherSite: other } = site;
   const [ownStore, remoteStore] = [store, other.remoteAccess ?? other.store].map((each) =>
     resolveObjectStore(path, 'site', each),
   );

@@ -15,8 +15,8 @@ interface DeclaredJob {
   readonly schedule?: string;
   readonly suspended: boolean;
   /** Whether it has `after`. */
-  readonly waits: boolean;
-  readonly template?: string;
+  readonly waitsForOtherRun: boolean;
+  readonly podTemplate?: string;
 }
 
 /** Returns the changes of a job that keeps its name. */
@@ -41,23 +41,24 @@ function readJob(system: DeclaredSystem): DeclaredJob {
   const driver = workloads.find(({ component }) => component === DRIVER);
   if (!driver) {
     const kind = schedule ? 'ScheduledSparkApplication' : 'SparkApplication';
-    return { kind, scheduled: schedule !== undefined, suspended: schedule?.suspend === true, waits: false };
+    return { kind, scheduled: schedule !== undefined, suspended: schedule?.suspend === true, waitsForOtherRun: false };
   }
   // a run that waits is the template of a CronJob
-  const waits = workloads.some(({ name }) => name === starterName(system));
-  const scheduled = !waits && driver.schedule !== undefined;
+  const waitsForOtherRun = workloads.some(({ name }) => name === starterName(system));
+  const scheduled = !waitsForOtherRun && driver.schedule !== undefined;
   return {
     kind: scheduled ? 'CronJob' : 'Job',
     scheduled,
     schedule: driver.schedule,
     suspended: !!driver.suspended,
-    waits,
-    template: driver.template,
+    waitsForOtherRun,
+    podTemplate: driver.template,
   };
 }
 
 /**
- * A CronJob looks for missed times since its last run, with the new schedule:
+ * Reports a changed schedule, which can start a run at once. A CronJob looks for missed times since its last run, with
+ * the new schedule:
  * https://github.com/kubernetes/kubernetes/issues/65457
  */
 function scheduleChanges({ schedule: previous }: DeclaredJob, { schedule: next }: DeclaredJob): JobChange[] {
@@ -87,8 +88,8 @@ function scheduleKindChanges(previous: DeclaredJob, next: DeclaredJob): JobChang
 }
 
 /**
- * The API server refuses a changed Job. It accepts the same run as another kind of object, and a changed template of a
- * run that waits.
+ * Judges the changes of a job without a schedule that would repeat its run, or be ignored. The API server refuses a
+ * changed Job. It accepts the same run as another kind of object, and a changed template of a run that waits.
  */
 function singleRunChanges(previous: DeclaredJob, next: DeclaredJob): JobChange[] {
   if (previous.scheduled || next.scheduled) return [];
@@ -104,11 +105,13 @@ function singleRunChanges(previous: DeclaredJob, next: DeclaredJob): JobChange[]
       },
     ];
   }
-  if (previous.waits !== next.waits) {
+  if (previous.waitsForOtherRun !== next.waitsForOtherRun) {
     const remedy = `the run gets another Job, and starts again ${rerunAdvice}, or remove the run together with the one that it follows`;
-    return [{ effect: Effect.RUN_AGAIN, path: ['after'], was: previous.waits, is: next.waits, remedy }];
+    return [
+      { effect: Effect.RUN_AGAIN, path: ['after'], was: previous.waitsForOtherRun, is: next.waitsForOtherRun, remedy },
+    ];
   }
-  if (!next.waits || previous.template === next.template) return [];
+  if (!next.waitsForOtherRun || previous.podTemplate === next.podTemplate) return [];
   const remedy =
     'a run that has started keeps its former program: write a new name in run. If it still waits, let this rule through';
   return [{ effect: Effect.IGNORED, path: ['application'], was: 'a template', is: 'another template', remedy }];

@@ -7,13 +7,13 @@ import { DRIVER } from '../identity';
 /** A stream processor, as its manifests describe it. */
 interface DeclaredStream {
   /** The location of its checkpoints, with the PVC if they are on a shared volume. */
-  readonly checkpoints: string;
-  readonly partitions?: string;
+  readonly checkpointLocation: string;
+  readonly shufflePartitions?: string;
   readonly version?: string;
-  readonly byOperator: boolean;
+  readonly hasOperator: boolean;
   readonly suspended: boolean;
   /** The hosts of the declared Kafka clusters that it reads. */
-  readonly clusters: string[];
+  readonly kafkaHosts: string[];
 }
 
 type StreamChange = Pick<SystemChange, 'effect' | 'is' | 'path' | 'remedy' | 'was'>;
@@ -40,10 +40,10 @@ export function streamChanges(
   }));
 }
 
-/** Returns undefined for a batch job. */
+/** Reads a stream processor from its manifests. Returns undefined for a batch job. */
 export function readStream({
   workloads,
-  mounted = [],
+  mountedFiles = [],
   resources: { SparkApplication: application },
 }: DeclaredSystem): DeclaredStream | undefined {
   const driver = workloads.find(({ component }) => component === DRIVER);
@@ -54,12 +54,12 @@ export function readStream({
   if (location === undefined) return undefined;
   const claim = findMountedPvc(location, driver ? JSON.parse(driver.template) : at(application, DRIVER, 'template'));
   return {
-    checkpoints: claim === undefined ? location : `${location} on the PVC ${claim}`,
-    partitions: setting(PARTITIONS_SETTING),
+    checkpointLocation: claim === undefined ? location : `${location} on the PVC ${claim}`,
+    shufflePartitions: setting(PARTITIONS_SETTING),
     version: driver?.version ?? at(application, 'sparkVersion'),
-    byOperator: !driver,
+    hasOperator: !driver,
     suspended: driver ? !!driver.suspended : application?.suspend === true,
-    clusters: mounted
+    kafkaHosts: mountedFiles
       .flatMap((files) => /^bootstrap\.servers=([^:\n]+)/m.exec(files['consumer.properties'] ?? '')?.[1] ?? [])
       .sort(),
   };
@@ -77,11 +77,19 @@ function findMountedPvc(location: string, template: unknown): string | undefined
 }
 
 function editedStreamChanges(previous: DeclaredStream, next: DeclaredStream): StreamChange[] {
-  if (previous.checkpoints !== next.checkpoints) {
+  if (previous.checkpointLocation !== next.checkpointLocation) {
     const remedy =
       'the new location has no checkpoint, so the stream starts without its state and its offsets: declare the old store again, ' +
       'or apply suspended: true first, copy the folder, and let this rule through';
-    return [{ effect: Effect.STATE_LOST, path: ['state'], was: previous.checkpoints, is: next.checkpoints, remedy }];
+    return [
+      {
+        effect: Effect.STATE_LOST,
+        path: ['state'],
+        was: previous.checkpointLocation,
+        is: next.checkpointLocation,
+        remedy,
+      },
+    ];
   }
   return [
     ...sourceClusterChanges(previous, next),
@@ -98,14 +106,14 @@ function editedStreamChanges(previous: DeclaredStream, next: DeclaredStream): St
           },
         ]
       : []),
-    ...(previous.partitions === next.partitions
+    ...(previous.shufflePartitions === next.shufflePartitions
       ? []
       : [
           {
             effect: Effect.IGNORED,
             path: ['config', PARTITIONS_SETTING],
-            was: previous.partitions,
-            is: next.partitions,
+            was: previous.shufflePartitions,
+            is: next.shufflePartitions,
             remedy:
               'a query keeps the number of partitions that is stored in its checkpoint: only new queries use the new value',
           },
@@ -114,12 +122,12 @@ function editedStreamChanges(previous: DeclaredStream, next: DeclaredStream): St
 }
 
 /**
- * A checkpoint has the offsets of topics and partitions, and does not name their cluster. Its sources are matched by
- * their order.
+ * Judges a change of the Kafka clusters that a stream reads. A checkpoint has the offsets of topics and partitions, and
+ * does not name their cluster. Its sources are matched by their order.
  */
 function sourceClusterChanges(
-  { clusters: previous }: DeclaredStream,
-  { clusters: next }: DeclaredStream,
+  { kafkaHosts: previous }: DeclaredStream,
+  { kafkaHosts: next }: DeclaredStream,
 ): StreamChange[] {
   if (previous.length === 0 || previous.join() === next.join()) return [];
   const change = { path: ['reads'], was: previous.join(', '), is: next.join(', ') || undefined };
@@ -137,10 +145,10 @@ function sourceClusterChanges(
 }
 
 function operatorChanges(previous: DeclaredStream, next: DeclaredStream): StreamChange[] {
-  if (previous.byOperator === next.byOperator) return [];
-  const operatorName = ({ byOperator }: DeclaredStream) => (byOperator ? 'spark-operator' : undefined);
+  if (previous.hasOperator === next.hasOperator) return [];
+  const operatorName = ({ hasOperator }: DeclaredStream) => (hasOperator ? 'spark-operator' : undefined);
   const change = { path: ['operator'], was: operatorName(previous), is: operatorName(next) };
-  const formerKind = previous.byOperator ? 'SparkApplication' : 'StatefulSet';
+  const formerKind = previous.hasOperator ? 'SparkApplication' : 'StatefulSet';
   if (previous.suspended) {
     return [
       {
@@ -154,18 +162,21 @@ function operatorChanges(previous: DeclaredStream, next: DeclaredStream): Stream
   return [{ ...change, effect: Effect.PREREQUISITE_MISSING, remedy }];
 }
 
-/** Patch versions have the same format of checkpoints. */
+/**
+ * Whether `version` has a lower major or minor version than the other one. Patch versions have the same format of
+ * checkpoints.
+ */
 function isOlderMinor(version?: string, than?: string): boolean {
   return compareMinors(String(version), String(than)) < 0;
 }
 
-function removedStreamChange({ checkpoints }: DeclaredStream, [successor]: DeclaredSystem[]): StreamChange {
+function removedStreamChange({ checkpointLocation }: DeclaredStream, [successor]: DeclaredSystem[]): StreamChange {
   const renamed = successor
     ? `${successor.name} seems to be its new name, but starts without the checkpoint: keep the old name and namespace. `
     : '';
   return {
     effect: Effect.STATE_LOST,
     path: [],
-    remedy: `${renamed}the stream stops, and nothing uses its checkpoint in ${checkpoints}: to end it on purpose, let this rule through once`,
+    remedy: `${renamed}the stream stops, and nothing uses its checkpoint in ${checkpointLocation}: to end it on purpose, let this rule through once`,
   };
 }

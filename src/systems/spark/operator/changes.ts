@@ -15,7 +15,7 @@ function specFieldNames({ before, after }: SpecChange): string[] {
   return unionOfKeys(asMap(before.spec), asMap(after.spec));
 }
 
-const APPLICATION: KnownKind = {
+const APPLICATION_KIND: KnownKind = {
   deletionEffect: 'its driver and its executors are deleted',
   consequences: SpecChange.consequences((change) => {
     const fields = specFieldNames(change).filter((field) => !NO_RESUBMIT_FIELDS.includes(field));
@@ -41,7 +41,7 @@ const APPLICATION: KnownKind = {
   }),
 };
 
-const SCHEDULE: KnownKind = {
+const SCHEDULE_KIND: KnownKind = {
   deletionEffect: 'its runs are deleted with it, including an active one',
   consequences: SpecChange.consequences((change) => [
     ...change.effectIfChanged(
@@ -63,6 +63,6 @@ const SCHEDULE: KnownKind = {
 };
 
 export const SPARK_KINDS: Record<string, KnownKind> = {
-  'sparkoperator.k8s.io/ScheduledSparkApplication': SCHEDULE,
-  'sparkoperator.k8s.io/SparkApplication': APPLICATION,
+  'sparkoperator.k8s.io/ScheduledSparkApplication': SCHEDULE_KIND,
+  'sparkoperator.k8s.io/SparkApplication': APPLICATION_KIND,
 };

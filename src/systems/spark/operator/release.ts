@@ -8,21 +8,21 @@ import { CatalogueEntry } from '../../../operators/vendor/entry';
  */
 export const SPARK_OPERATOR: CatalogueEntry = {
   name: 'spark-operator',
-  construct: 'SparkOperator',
+  constructName: 'SparkOperator',
   sources: [{ since: '2.5.0', minKubernetesMinor: 27 }],
-  alsoUnlisted: true,
+  allowsVendoredOperator: true,
   chart: {
     repository: 'https://kubeflow.github.io/spark-operator',
     name: 'spark-operator',
-    resources: ['controller.resources', 'webhook.resources'],
-    fixedIds: ['controller.podSecurityContext.fsGroup', 'webhook.podSecurityContext.fsGroup'],
+    resourcePaths: ['controller.resources', 'webhook.resources'],
+    fixedIdPaths: ['controller.podSecurityContext.fsGroup', 'webhook.podSecurityContext.fsGroup'],
   },
-  definitions: [
+  crdNames: [
     'scheduledsparkapplications.sparkoperator.k8s.io',
     'sparkapplications.sparkoperator.k8s.io',
     'sparkconnects.sparkoperator.k8s.io',
   ],
-  writtenAs: {
+  apiVersionByCrd: {
     'scheduledsparkapplications.sparkoperator.k8s.io': 'v1beta2',
     'sparkapplications.sparkoperator.k8s.io': 'v1beta2',
   },
@@ -30,15 +30,15 @@ export const SPARK_OPERATOR: CatalogueEntry = {
     { name: 'spark-operator-controller', mayHaveReplicas: true },
     { name: 'spark-operator-webhook', mayHaveReplicas: true },
   ],
-  watchedByChart: true,
+  hasChartWatchValues: true,
   ports: [
     { number: 9443, from: 'API server', to: 'webhook' },
     { number: 8080, from: 'monitoring', to: 'controller and webhook: metrics' },
   ],
-  deleting: [
+  deletionEffects: [
     'a CRD or a SparkApplication: its driver and executors are deleted. Checkpoints and event logs stay in their stores',
     'the controller: running applications continue, but no driver is restarted and no scheduled run starts',
     'only the webhook server: no SparkApplication can be created or changed, and running drivers get no new executors',
   ],
-  proven: ['2.5.2'],
+  testedVersions: ['2.5.2'],
 };

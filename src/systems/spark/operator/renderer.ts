@@ -10,15 +10,15 @@ const FREE_FIELDS: FreeFields = {
   ScheduledSparkApplication: FREE_SPEC_FIELDS.map((field) => `template.${field}`),
 };
 
-/** Returns the renderer for a version of the Spark operator. `volcano`: whether the operator creates PodGroups. */
-export function sparkRenderer(version: string, volcano: boolean): Renderer {
+/** Returns the renderer for a version of the Spark operator. `usesVolcano`: whether the operator creates PodGroups. */
+export function sparkRenderer(version: string, usesVolcano: boolean): Renderer {
   const name = `spark-operator ${version}`;
   return {
     name,
     issuesCertificates: false,
     operationsOf: ({ components }) => (components.some(({ finish }) => finish) ? BATCH_OPERATIONS : STREAM_OPERATIONS),
     render: (scope, plan) =>
-      customJobWorkload(scope, plan, name, (current) => sparkObjects(scope.node.path, current, volcano), {
+      customJobWorkload(scope, plan, name, (current) => sparkObjects(scope.node.path, current, usesVolcano), {
         freeFields: FREE_FIELDS,
       }),
   };

@@ -41,7 +41,7 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
     );
   }
 
-  private readonly volcano: boolean;
+  private readonly usesVolcano: boolean;
 
   /**
    * @throws without Argo CD or Flux, if the Kubernetes version is not supported, or if the app has another Spark
@@ -50,7 +50,7 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
   constructor(scope: Construct, id: string, props: SparkOperatorProps) {
     super(scope, id);
     const { path } = this.node;
-    this.volcano = props.volcano ?? false;
+    this.usesVolcano = props.volcano ?? false;
     const resources = {
       controller: resourceQuantities(path, props.resources),
       webhook: resourceQuantities(path, props.webhookResources),
@@ -61,7 +61,7 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
         watched,
         environment: {},
         controllers: {},
-        values: (inherited) => sparkOperatorValues(request, { ...props, ...inherited }, watched, resources),
+        chartValues: (inherited) => sparkOperatorValues(request, { ...props, ...inherited }, watched, resources),
       };
     });
   }
@@ -69,20 +69,20 @@ export class SparkOperator extends InstalledOperator implements ISparkOperator {
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
     checkOperatorUsable(this, path, namespaceName, site);
-    return sparkRenderer(this.version, this.volcano);
+    return sparkRenderer(this.version, this.usesVolcano);
   }
 }
 
 class ExistingSparkOperator extends ExistingOperator implements ISparkOperator {
   constructor(
     instance: OperatorInstance,
-    private readonly volcano: boolean,
+    private readonly usesVolcano: boolean,
   ) {
     super(instance);
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
     checkOperatorUsable(this, path, namespaceName, site);
-    return sparkRenderer(this.version, this.volcano);
+    return sparkRenderer(this.version, this.usesVolcano);
   }
 }

@@ -9,7 +9,7 @@ import { SINGLE_PROCESS } from '../../../workloads/training/single-process';
 /** Whether the feature is supported, and how. */
 interface FeatureSupport {
   readonly isSupported: boolean;
-  readonly how: string;
+  readonly explanation: string;
 }
 
 /** A controller for training jobs. */
@@ -19,16 +19,16 @@ export interface ControllerProfile {
   /** The name of the kind in queues. */
   readonly queueKind: string;
   /** How it is declared in a program. */
-  readonly construct: string;
-  /** The supported frameworks, or all. */
-  readonly systems: string[];
+  readonly constructName: string;
+  /** The supported frameworks, by the `system` of their plans. */
+  readonly frameworks: string[];
   readonly abilities: Record<Ability, FeatureSupport>;
   /** The sources of this information. */
   readonly sources: string[];
 }
 
-const supported = (how: string): FeatureSupport => ({ isSupported: true, how });
-const unsupported = (how: string): FeatureSupport => ({ isSupported: false, how });
+const supported = (explanation: string): FeatureSupport => ({ isSupported: true, explanation });
+const unsupported = (explanation: string): FeatureSupport => ({ isSupported: false, explanation });
 
 const TRAINER_1 = 'https://github.com/kubeflow/trainer/blob/v1.9.4';
 const TRAINER_2 = 'https://github.com/kubeflow/trainer/blob/v2.3.0';
@@ -47,8 +47,8 @@ const SINGLE_RUN_ONLY = {
 export const BUILT_IN: ControllerProfile = {
   kind: 'Job',
   queueKind: 'batch/job',
-  construct: 'no controller',
-  systems: ['jax', 'pytorch', 'tensorflow', SINGLE_PROCESS],
+  constructName: 'no controller',
+  frameworks: ['jax', 'pytorch', 'tensorflow', SINGLE_PROCESS],
   abilities: {
     [Ability.RESTART_ALL]: RESTARTS_EACH,
     [Ability.ELASTIC]: supported('by torchrun'),
@@ -69,8 +69,8 @@ export const BUILT_IN: ControllerProfile = {
 export const TF_JOB: ControllerProfile = {
   kind: 'TFJob',
   queueKind: 'kubeflow.org/tfjob',
-  construct: 'TrainingOperator',
-  systems: ['tensorflow'],
+  constructName: 'TrainingOperator',
+  frameworks: ['tensorflow'],
   abilities: {
     [Ability.RESTART_ALL]: RESTARTS_EACH,
     [Ability.ELASTIC]: unsupported('needs a fixed number of pods'),
@@ -94,8 +94,8 @@ export const TF_JOB: ControllerProfile = {
 export const PYTORCH_JOB: ControllerProfile = {
   kind: 'PyTorchJob',
   queueKind: 'kubeflow.org/pytorchjob',
-  construct: 'TrainingOperator',
-  systems: ['pytorch', SINGLE_PROCESS],
+  constructName: 'TrainingOperator',
+  frameworks: ['pytorch', SINGLE_PROCESS],
   abilities: {
     [Ability.RESTART_ALL]: RESTARTS_EACH,
     [Ability.ELASTIC]: supported('elasticPolicy'),
@@ -118,8 +118,8 @@ export const PYTORCH_JOB: ControllerProfile = {
 export const TRAIN_JOB: ControllerProfile = {
   kind: 'TrainJob',
   queueKind: 'trainer.kubeflow.org/trainjob',
-  construct: 'KubeflowTrainer',
-  systems: ['pytorch', SINGLE_PROCESS],
+  constructName: 'KubeflowTrainer',
+  frameworks: ['pytorch', SINGLE_PROCESS],
   abilities: {
     [Ability.RESTART_ALL]: supported('failurePolicy'),
     [Ability.ELASTIC]: unsupported('has no field for it'),
@@ -142,8 +142,8 @@ export const TRAIN_JOB: ControllerProfile = {
 export const JOB_SET: ControllerProfile = {
   kind: 'JobSet',
   queueKind: 'jobset.x-k8s.io/jobset',
-  construct: 'JobSetController',
-  systems: ['jax', 'pytorch', 'tensorflow', SINGLE_PROCESS],
+  constructName: 'JobSetController',
+  frameworks: ['jax', 'pytorch', 'tensorflow', SINGLE_PROCESS],
   abilities: {
     [Ability.RESTART_ALL]: supported('failurePolicy.maxRestarts'),
     [Ability.ELASTIC]: unsupported('restarts all pods when one is lost'),
@@ -165,8 +165,8 @@ export const JOB_SET: ControllerProfile = {
 export const VOLCANO_JOB: ControllerProfile = {
   kind: 'Volcano Job',
   queueKind: 'batch.volcano.sh/job',
-  construct: 'Volcano',
-  systems: ['jax', 'pytorch', 'tensorflow', SINGLE_PROCESS],
+  constructName: 'Volcano',
+  frameworks: ['jax', 'pytorch', 'tensorflow', SINGLE_PROCESS],
   abilities: {
     [Ability.RESTART_ALL]: supported('RestartJob'),
     [Ability.ELASTIC]: unsupported('restarts all pods when one is lost'),

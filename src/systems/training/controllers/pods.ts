@@ -16,12 +16,12 @@ import { sharedClaims } from '../../../render/builtin/volumes/persistent-volume-
 /** The requirements of a controller for its pods. */
 interface RoleTemplateOptions {
   /** The name of the training container. */
-  readonly container: string;
+  readonly containerName: string;
   /**
    * The name of the port through which the nodes find each other.
    * @default - the name in the plan
    */
-  readonly port?: string;
+  readonly portName?: string;
   /** The environment variables, with `{index}` for the node's number in its role. */
   readonly environment: Record<string, string>;
   /**
@@ -64,7 +64,7 @@ export function rolePodTemplate(
   role: RolePlan,
   options: RoleTemplateOptions,
 ): k8s.PodTemplateSpec {
-  const { container, port, indexField, addresses } = options;
+  const { containerName, portName, indexField, addresses } = options;
   const waits = addresses !== undefined && waitsForPods(training.component);
   const start = waits
     ? waitForPodsVariables(training.component, addresses.firstHost, addresses.service, role === training.ranks.roles[0])
@@ -82,10 +82,10 @@ export function rolePodTemplate(
   const rendezvousPort = training.ranks.port;
   const main: k8s.Container = {
     ...first,
-    name: container,
+    name: containerName,
     command: waits ? commandWithRunScript(training.component)?.map(escapeDollars) : first.command,
     ports: first.ports?.map((one) =>
-      one.name === rendezvousPort && port !== undefined ? { ...one, name: port } : one,
+      one.name === rendezvousPort && portName !== undefined ? { ...one, name: portName } : one,
     ),
     env: first.env?.map((variable) =>
       indexField !== undefined && variable.name === 'JOB_COMPLETION_INDEX'
@@ -129,8 +129,8 @@ export function supportingObjects(path: string, plan: WorkloadPlan, { component 
 const MAX_NAME_LENGTH = 63;
 
 /**
- * @throws if the controller would derive a pod or Service name that is too long. `longestNameFor` returns the longest
- * such name for a plan's name
+ * Refuses a job from whose name the controller would derive a pod or Service name that is too long. `longestNameFor`
+ * returns the longest such name for a plan's name.
  */
 export function checkDerivedNameLength(
   path: string,

@@ -36,13 +36,13 @@ export function resolveTraining(
   const training = { component, ranks: ranks!, maxRestarts: maxRestartsOf(plan, component) };
   const needed = neededAbilities(component);
   const capableControllers = CONTROLLER_PROFILES.filter(
-    (one) => one.systems.includes(plan.system) && needed.every(([ability]) => one.abilities[ability].isSupported),
+    (one) => one.frameworks.includes(plan.system) && needed.every(([ability]) => one.abilities[ability].isSupported),
   ).map(describeController);
   const alternatives =
     capableControllers.length > 0
       ? `: ${capableControllers.join(', ')}`
       : ', but no controller supports all options of this job';
-  if (!controller.systems.includes(plan.system)) {
+  if (!controller.frameworks.includes(plan.system)) {
     refuse({
       path,
       what: 'operator',
@@ -58,7 +58,7 @@ export function resolveTraining(
       path,
       what,
       got: `${got} for a ${controller.kind}`,
-      expected: `a controller that supports ${ability}${alternatives}; a ${controller.kind} ${controller.abilities[ability].how}`,
+      expected: `a controller that supports ${ability}${alternatives}; a ${controller.kind} ${controller.abilities[ability].explanation}`,
       change: `remove ${what}${capableControllers.length > 0 ? `, or ${suggestController(capableControllers)}` : ''}`,
     });
   }
@@ -69,8 +69,8 @@ function maxRestartsOf({ groups }: WorkloadPlan, { name, finish }: ComponentPlan
   return groups.find(({ components }) => components.includes(name))?.startOvers ?? finish?.attempts ?? 0;
 }
 
-function describeController({ construct, kind }: ControllerProfile): string {
-  return construct.includes(' ') ? construct : `${construct} (${kind})`;
+function describeController({ constructName, kind }: ControllerProfile): string {
+  return constructName.includes(' ') ? constructName : `${constructName} (${kind})`;
 }
 
 function suggestController(capableControllers: string[]): string {

@@ -6,7 +6,7 @@ import { parseShellCommands, SHELL_PROGRAM } from '../../../workloads/training/c
 /**
  * Valid values for arguments of torchrun that are already set by variables, each with a hint how to change the value.
  */
-export type AllowedTorchrunOptions = Record<string, { readonly right: string[]; readonly change: string }>;
+export type AllowedTorchrunOptions = Record<string, { readonly validValues: string[]; readonly change: string }>;
 
 /** How the processes of a node are started. */
 export type Launcher =
@@ -98,8 +98,8 @@ export function guessLauncher(command: string[]): Launcher | undefined {
       .pop();
   }
   const wrapper = findWrapper(words);
-  if (wrapper?.starts === 'torchrun') return { by: 'torchrun', options: new Map() };
-  if (wrapper) return { by: wrapper.starts, wrapper };
+  if (wrapper?.launcher === 'torchrun') return { by: 'torchrun', options: new Map() };
+  if (wrapper) return { by: wrapper.launcher, wrapper };
   const launcher = parseLauncher(words);
   return launcher.by === 'python' || launcher.by === 'other' ? undefined : launcher;
 }
@@ -142,15 +142,17 @@ export function checkTorchrunOptions(
   options: Map<string, string>,
   allowed: AllowedTorchrunOptions,
 ): void {
-  for (const [name, { right, change }] of Object.entries(allowed)) {
+  for (const [name, { validValues, change }] of Object.entries(allowed)) {
     const got = options.get(name);
-    if (got === undefined || right.includes(got)) continue;
+    if (got === undefined || validValues.includes(got)) continue;
     refuse({
       path,
       what: 'command',
       problem:
         `the torchrun argument --${name}${got === '' ? '' : `=${got}`} overrides ` +
-        (right.length > 0 ? `the value that the library sets (${right.join(' or ')})` : 'a setting of the library'),
+        (validValues.length > 0
+          ? `the value that the library sets (${validValues.join(' or ')})`
+          : 'a setting of the library'),
       change: `remove the argument${change === '' ? '' : `, or ${change}`}`,
     });
   }

@@ -7,7 +7,7 @@ import { TrainingRequest } from '../../../workloads/training/framework';
 interface Topology {
   readonly nodes: number;
   /** The number of processes in each node. */
-  readonly processes: number;
+  readonly processesPerNode: number;
   readonly isElastic: boolean;
 }
 
@@ -28,7 +28,7 @@ export function warnOfLauncher({ path, command, args }: TrainingRequest, topolog
   const words = args ?? command;
   const launcher = guessLauncher(words);
   const wrapper = launcher?.by === 'accelerate' ? launcher.wrapper : undefined;
-  if (wrapper?.takesRank && inheritsPodRank(topology)) {
+  if (wrapper?.joinsTrainingItself && inheritsPodRank(topology)) {
     const problem = `${wrapper.name} reads the RANK of the pod and opens the port of the first node itself, so the trainer that it starts fails with EADDRINUSE`;
     warn({ path, what, problem, change: suggestReplacement(wrapper, hasAccelerateOptions(words)) });
     return;
@@ -46,6 +46,7 @@ function hasAccelerateOptions(words: string[]): boolean {
   return words.some((word) => ACCELERATE_OPTION.test(word));
 }
 
+/** Returns a problem if the launcher would start a separate training on each node instead of connecting the nodes. */
 function findSeparateNodesProblem(
   what: string,
   launcher: Launcher,
@@ -81,9 +82,12 @@ function findSeparateNodesProblem(
   }
 }
 
-/** A single process in each node inherits RANK and WORLD_SIZE from its pod, which an elastic job does not set. */
-function inheritsPodRank({ processes, isElastic }: Topology, wrapper?: Wrapper): boolean {
-  return processes === 1 && !isElastic && !wrapper?.alwaysLaunches;
+/**
+ * Whether the trainer inherits RANK and WORLD_SIZE from its pod. That needs a single process in each node, and a job
+ * that is not elastic, because an elastic job does not set them.
+ */
+function inheritsPodRank({ processesPerNode, isElastic }: Topology, wrapper?: Wrapper): boolean {
+  return processesPerNode === 1 && !isElastic && !wrapper?.alwaysLaunches;
 }
 
 function accelerateFinding(nodes: number, hasOptions: boolean, wrapper?: Wrapper): Finding {
@@ -107,9 +111,12 @@ function suggestReplacement({ name, replacement }: Wrapper, hasOptions = false):
  * Reports `args` that start Python directly although the job needs torchrun. Many entry points only run their
  * arguments, but that is not certain, so this is a warning and not an error as for `command`.
  */
-function findSingleProcessProblem(args: string[] | undefined, { processes, isElastic }: Topology): Finding | undefined {
+function findSingleProcessProblem(
+  args: string[] | undefined,
+  { processesPerNode, isElastic }: Topology,
+): Finding | undefined {
   const launcher = parseLauncher(args ?? []);
-  if (launcher.by !== 'python' || (processes === 1 && !isElastic)) return undefined;
+  if (launcher.by !== 'python' || (processesPerNode === 1 && !isElastic)) return undefined;
   return {
     problem: `${formatCommandCode(args!)} starts a single process on each node, unless the entry point of the image starts torchrun`,
     change: `write args: ${formatCommandCode(['torchrun', ...launcher.program])}`,

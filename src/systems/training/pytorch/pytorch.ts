@@ -232,22 +232,22 @@ class PyTorchFramework implements ITrainingFramework {
     return farewell;
   }
 
-  private checkRequest(request: TrainingRequest, processes: number, devices: number): void {
+  private checkRequest(request: TrainingRequest, processesPerNode: number, devices: number): void {
     const { path, command, fatalExitCodes, resources } = request;
-    if (devices > 0 && processes > devices && resources.devices?.[NEURON] === undefined) {
+    if (devices > 0 && processesPerNode > devices && resources.devices?.[NEURON] === undefined) {
       refuse({
         path,
         what: 'framework',
-        problem: `each process needs a device, but processesPerNode is ${processes} and accelerators.perWorker is ${devices}`,
+        problem: `each process needs a device, but processesPerNode is ${processesPerNode} and accelerators.perWorker is ${devices}`,
         change: `write processesPerNode: ${devices}, or remove it`,
       });
     }
     const launcher = parseLauncher(command);
-    if (launcher.by === 'python' && (processes > 1 || this.elastic)) {
+    if (launcher.by === 'python' && (processesPerNode > 1 || this.elastic)) {
       refuse({
         path,
         what: 'command',
-        problem: `${formatCommandCode(command)} starts a single process on each node, but ${this.elastic ? 'elastic nodes' : `${processes} processes per node`} need torchrun`,
+        problem: `${formatCommandCode(command)} starts a single process on each node, but ${this.elastic ? 'elastic nodes' : `${processesPerNode} processes per node`} need torchrun`,
         change: `write command: ${formatCommandCode(['torchrun', ...launcher.program])}, or ${this.hintToAvoidTorchrun}`,
       });
     }
@@ -259,16 +259,16 @@ class PyTorchFramework implements ITrainingFramework {
         change: 'remove framework with the next run',
       });
     }
-    warnOfLauncher(request, { nodes: this.nodes, processes, isElastic: this.elastic !== undefined });
+    warnOfLauncher(request, { nodes: this.nodes, processesPerNode, isElastic: this.elastic !== undefined });
     if (launcher.by !== 'torchrun') return;
-    checkTorchrunOptions(path, launcher.options, this.allowedTorchrunOptions(processes, devices));
+    checkTorchrunOptions(path, launcher.options, this.allowedTorchrunOptions(processesPerNode, devices));
     const hiddenExitCode = fatalExitCodes.find((code) => !isLauncherExitCode(code));
     if (hiddenExitCode !== undefined) {
       refuse({
         path,
         what: 'fatalExitCodes',
         problem: `exit code ${hiddenExitCode} can't identify a fatal error, because torchrun exits with 1 for every error of the trainer`,
-        change: `remove ${hiddenExitCode} from fatalExitCodes${this.elastic || processes > 1 ? '' : ', or start the trainer with python instead of torchrun'}`,
+        change: `remove ${hiddenExitCode} from fatalExitCodes${this.elastic || processesPerNode > 1 ? '' : ', or start the trainer with python instead of torchrun'}`,
       });
     }
   }
@@ -282,16 +282,16 @@ class PyTorchFramework implements ITrainingFramework {
   /** Returns the valid values for the arguments of torchrun. */
   private allowedTorchrunOptions(processes: number, devices: number): AllowedTorchrunOptions {
     const { nodes, elastic } = this;
-    const forbidden = { right: [], change: '' };
+    const forbidden = { validValues: [], change: '' };
     const common: AllowedTorchrunOptions = {
       'nnodes': elastic
         ? {
-            right: [`${elastic.fewest}:${elastic.most}`],
+            validValues: [`${elastic.fewest}:${elastic.most}`],
             change: 'set nodes and elastic.minNodes in PyTorch.distributed()',
           }
-        : { right: [String(nodes), `${nodes}:${nodes}`], change: 'set nodes in PyTorch.distributed()' },
+        : { validValues: [String(nodes), `${nodes}:${nodes}`], change: 'set nodes in PyTorch.distributed()' },
       'nproc-per-node': {
-        right: [String(processes), ...(processes === devices ? ['gpu', 'auto'] : [])],
+        validValues: [String(processes), ...(processes === devices ? ['gpu', 'auto'] : [])],
         change: 'set processesPerNode in PyTorch.distributed()',
       },
     };
@@ -299,10 +299,10 @@ class PyTorchFramework implements ITrainingFramework {
       return {
         ...common,
         'max-restarts': {
-          right: [String(elastic.restarts)],
+          validValues: [String(elastic.restarts)],
           change: 'set elastic.maxRestarts in PyTorch.distributed()',
         },
-        'rdzv-backend': { right: ['c10d'], change: '' },
+        'rdzv-backend': { validValues: ['c10d'], change: '' },
         'rdzv-endpoint': forbidden,
         'rdzv-id': forbidden,
         'standalone': forbidden,
@@ -310,10 +310,10 @@ class PyTorchFramework implements ITrainingFramework {
     }
     return {
       ...common,
-      'node-rank': { right: nodes === 1 ? ['0'] : [], change: '' },
+      'node-rank': { validValues: nodes === 1 ? ['0'] : [], change: '' },
       'master-addr': forbidden,
-      'master-port': { right: [String(STATIC_PORT)], change: '' },
-      'rdzv-backend': { right: ['static'], change: 'write elastic if nodes can join and leave' },
+      'master-port': { validValues: [String(STATIC_PORT)], change: '' },
+      'rdzv-backend': { validValues: ['static'], change: 'write elastic if nodes can join and leave' },
       'rdzv-endpoint': forbidden,
       ...(nodes !== 1 && { standalone: forbidden }),
     };
@@ -327,10 +327,10 @@ class PyTorchFramework implements ITrainingFramework {
 const isLauncherExitCode = (code: number) => [2, 126, 127].includes(code) || code > 128;
 
 /**
- * Lightning reads the number of the node from NODE_RANK if torchrun does not start it:
- * src/lightning/fabric/plugins/environments/lightning.py of
- * https://github.com/Lightning-AI/pytorch-lightning. Each renderer sets PET_NODE_RANK, and the user may have set
- * NODE_RANK.
+ * The variables that are copied for Lightning, which reads the number of the node from NODE_RANK if torchrun does not
+ * start it. Each renderer sets PET_NODE_RANK, and the user may have set NODE_RANK.
+ *
+ * Source: src/lightning/fabric/plugins/environments/lightning.py of https://github.com/Lightning-AI/pytorch-lightning
  */
 const LIGHTNING_VARIABLES = { NODE_RANK: 'PET_NODE_RANK' };
 

@@ -1,5 +1,5 @@
 import { ContainerResources } from 'cdk8s-plus-27';
-import { EVALUATOR, rolesWithTfConfig, TASK_PORT, Tasks } from './tf-config';
+import { EVALUATOR, rolesWithTfConfig, TASK_PORT, TaskRole } from './tf-config';
 import { refuse } from '../../../core/guarantees/message';
 import { DoneWhen, RolePlan, WorkloadPlan } from '../../../core/plan';
 import { withoutUndefined } from '../../../core/plan/absent';
@@ -107,7 +107,7 @@ export class TensorFlow {
 class TensorFlowFramework implements ITrainingFramework {
   constructor(
     private readonly strategy: string,
-    private readonly tasks: Tasks[],
+    private readonly tasks: TaskRole[],
     private readonly doneWhen: DoneWhen,
     /** The resources of the roles that differ from those of the workers. */
     private readonly resourcesByRole: Record<string, PodResources>,

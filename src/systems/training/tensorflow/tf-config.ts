@@ -1,7 +1,7 @@
 import { RolePlan } from '../../../core/plan';
 
 /** A role and the number of its tasks. */
-export interface Tasks {
+export interface TaskRole {
   readonly name: string;
   readonly replicas: number;
 }
@@ -16,10 +16,11 @@ export const TASK_PORT = 2222;
 export const EVALUATOR = 'evaluator';
 
 /**
- * Returns the roles. The variable TF_CONFIG contains the addresses of all tasks, and the role and index of the task
- * itself, in the format of TensorFlow's TFConfigClusterResolver: https://www.tensorflow.org/guide/distributed_training
+ * Returns each role with its variable TF_CONFIG. The variable contains the addresses of all tasks, and the role and
+ * index of the task itself, in the format of TensorFlow's TFConfigClusterResolver:
+ * https://www.tensorflow.org/guide/distributed_training
  */
-export function rolesWithTfConfig(tasks: Tasks[]): RolePlan[] {
+export function rolesWithTfConfig(tasks: TaskRole[]): RolePlan[] {
   let next = 0;
   const cluster: Record<string, string[]> = {};
   for (const { name, replicas } of tasks) {

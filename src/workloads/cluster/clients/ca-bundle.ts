@@ -83,7 +83,10 @@ export function addCaBundle(
   updatePlans(bundle);
 }
 
-/** A workload whose servers have no TLS gets the public roots, because runtimes refuse an empty file. */
+/**
+ * Returns the plan of a workload's CA bundle. A workload whose servers have no TLS gets the public roots, because
+ * runtimes refuse an empty file.
+ */
 function caBundlePlan({ authorities, publicRoots, image }: Bundle): CaBundlePlan {
   const caKeys = [...authorities.keys()].sort().map((id) => authorities.get(id)!);
   const secretNames = caKeys.filter(({ key }) => key === CA_KEY).map(({ secretName }) => secretName);
@@ -137,7 +140,8 @@ function addInitContainer(object: ApiObject, add: (spec: k8s.PodSpec, security: 
 }
 
 /**
- * In a pod without a limit of ephemeral storage, that of the init container would become the limit of the whole pod.
+ * Gives the first init container the limits of the platform. It gets a limit of ephemeral storage only if a main
+ * container has one, because its limit would otherwise become that of the whole pod.
  */
 function limitAddedInitContainer(site: SitePlan, { initContainers: [added] = [], containers }: k8s.PodSpec): void {
   added.resources = asItems(containers).some(hasDiskLimit)

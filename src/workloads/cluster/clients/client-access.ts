@@ -21,9 +21,9 @@ export type ClientTarget = Construct & ReachableCluster;
 
 /** The policies of one user's peers, or of all admitted peers. */
 interface PolicyGroup {
-  readonly first: NetworkPolicy;
+  readonly firstPolicy: NetworkPolicy;
   /** The number of peers that count for the names of policies. */
-  readonly peers: number;
+  readonly numberedPeerCount: number;
 }
 
 /**
@@ -32,30 +32,30 @@ interface PolicyGroup {
  */
 export class ClientAccess<User extends ClientUser> {
   public readonly mounts: ClientMounts;
-  public readonly record: GrantRecorder;
+  public readonly grantRecorder: GrantRecorder;
   private readonly otherNamespaceConfigMaps = new Set<string>();
-  private readonly policies = new Map<string, PolicyGroup>();
+  private readonly policyGroups = new Map<string, PolicyGroup>();
   private readonly openPorts = new Set<number>();
   private readonly configMapIds = new Set<string>();
   /** For each user, the number of its cdk8s-plus workloads. */
-  private readonly plusWorkloads = new Map<User, number>();
+  private readonly plusWorkloadCounts = new Map<User, number>();
   /**
    * For each workload, its users in the order of the grants. The files are undefined if the flows of a job have mounted
    * them.
    */
-  private readonly workloads = new Map<Grantee, Map<User, ClientFiles | undefined>>();
-  private readonly containers = new Map<GranteeContainer, User>();
+  private readonly usersByWorkload = new Map<Grantee, Map<User, ClientFiles | undefined>>();
+  private readonly userByContainer = new Map<GranteeContainer, User>();
   private shareCount = 0;
 
   constructor(
     private readonly cluster: ClientTarget,
     system: string,
     private readonly protocol: ClientProtocol<User>,
-    public readonly copies: SecretCopies<User>,
+    public readonly secretCopies: SecretCopies<User>,
     private readonly egress: ClientEgress,
   ) {
     this.mounts = new ClientMounts(cluster, system, cluster.clusterName);
-    this.record = new GrantRecord(cluster, this.mounts.path);
+    this.grantRecorder = new GrantRecord(cluster, this.mounts.path);
   }
 
   /** The folder in which clients find their files. */
@@ -70,16 +70,17 @@ export class ClientAccess<User extends ClientUser> {
 
   /** The user of earlier grants to these containers, or to others of their workload. */
   public findUserOfEarlierGrant(grantee: Grantee, containers: GranteeContainer[]): User | undefined {
-    const connected = containers.find((container) => this.containers.has(container));
-    if (connected) return this.containers.get(connected);
-    const [user] = this.workloads.get(grantee)?.keys() ?? [];
+    const connected = containers.find((container) => this.userByContainer.has(container));
+    if (connected) return this.userByContainer.get(connected);
+    const [user] = this.usersByWorkload.get(grantee)?.keys() ?? [];
     return user;
   }
 
   /** The path of the workload that is connected as the user of this name. */
   public findWorkloadOfUser(userName: string): string | undefined {
-    return [...this.workloads].find(([, users]) => [...users.keys()].some((user) => user.userName === userName))?.[0]
-      .construct.node.path;
+    return [...this.usersByWorkload].find(([, users]) =>
+      [...users.keys()].some((user) => user.userName === userName),
+    )?.[0].construct.node.path;
   }
 
   /** Whether any client may use the port that accepts the credentials of the user. */
@@ -108,12 +109,12 @@ export class ClientAccess<User extends ClientUser> {
         change: 'use the same user for all grants of a workload, or name different containers in them',
       });
     }
-    const users = this.workloads.get(grantee) ?? new Map<User, ClientFiles | undefined>();
-    if (!users.has(user)) users.set(user, { ...this.admitWorkload(grantee, user), position: users.size });
-    this.workloads.set(grantee, users);
+    const users = this.usersByWorkload.get(grantee) ?? new Map<User, ClientFiles | undefined>();
+    if (!users.has(user)) users.set(user, { ...this.admitWorkload(grantee, user), userIndex: users.size });
+    this.usersByWorkload.set(grantee, users);
     const files = users.get(user);
     for (const container of containers) {
-      this.containers.set(container, user);
+      this.userByContainer.set(container, user);
       if (files) this.mounts.mount(grantee, container, files);
     }
   }
@@ -123,8 +124,8 @@ export class ClientAccess<User extends ClientUser> {
    * only add permissions.
    */
   public recordFlowUser(grantee: Grantee, user: User): void {
-    this.workloads.set(grantee, new Map([[user, undefined]]));
-    this.recordCa(grantee, this.copies.provideSecrets(this.locateWorkload(grantee), user));
+    this.usersByWorkload.set(grantee, new Map([[user, undefined]]));
+    this.recordCa(grantee, this.secretCopies.provideSecrets(this.locateWorkload(grantee), user));
   }
 
   /** Provides the credentials and files of a user in the namespace of a chart, and admits pods of that namespace. */
@@ -148,20 +149,20 @@ export class ClientAccess<User extends ClientUser> {
         change: `call admit() for the pods, which can mount the Secret ${user._credentials.secretName}`,
       });
     }
-    this.copies.provideSecrets(location, user);
+    this.secretCopies.provideSecrets(location, user);
     this.configMapInOtherNamespace(location, user);
     const group = `client-${user.userName}`;
     const scope = new Construct(this.cluster, `shared-${user.userName}.${this.shareCount++}`);
     const namespaces = Namespaces.select(scope, 'namespace', { names: [location.namespaceName] });
     const pods = Pods.select(scope, 'pods', { labels: podLabels, namespaces });
-    this.record.addPeer(pods);
+    this.grantRecorder.addPeer(pods);
     this.admitInGroup(group, pods, user);
   }
 
   /** Admits a peer that is no workload of this program. */
   public admit(peer: IConstruct, user?: User): void {
     const checked = checkNetworkPolicyPeer(this.cluster.node.path, 'admit(peer)', peer);
-    this.record.addPeer(checked);
+    this.grantRecorder.addPeer(checked);
     this.admitInGroup('admitted', checked, user);
   }
 
@@ -201,23 +202,25 @@ export class ClientAccess<User extends ClientUser> {
         selector: cluster,
         ingress: { rules: [{ peer, ports }] },
       });
-    const group = this.policies.get(name);
-    const peers = (group?.peers ?? 0) + (numbered ? 1 : 0);
-    group?.first.addIngressRule(peer, ports);
-    if (numbered && peers > 1) createPolicy(peers);
-    this.policies.set(name, { first: group?.first ?? createPolicy(1), peers });
+    const group = this.policyGroups.get(name);
+    const numberedPeerCount = (group?.numberedPeerCount ?? 0) + (numbered ? 1 : 0);
+    group?.firstPolicy.addIngressRule(peer, ports);
+    if (numbered && numberedPeerCount > 1) createPolicy(numberedPeerCount);
+    this.policyGroups.set(name, { firstPolicy: group?.firstPolicy ?? createPolicy(1), numberedPeerCount });
   }
 
-  /** The flows of a job connect all its containers. */
+  /**
+   * Returns the user as which a container is already connected, if any. The flows of a job connect all its containers.
+   */
   private connectedUser(grantee: Grantee, container: GranteeContainer): User | undefined {
-    const [[user, files] = []] = this.workloads.get(grantee) ?? [];
-    return this.containers.get(container) ?? (files ? undefined : user);
+    const [[user, files] = []] = this.usersByWorkload.get(grantee) ?? [];
+    return this.userByContainer.get(container) ?? (files ? undefined : user);
   }
 
   /** Provides the files of a user in the namespace of a workload, and admits its pods. */
   private admitWorkload(grantee: Grantee, user: User): ClientFiles {
     const location = this.locateWorkload(grantee);
-    const secrets = this.copies.provideSecrets(location, user);
+    const secrets = this.secretCopies.provideSecrets(location, user);
     const inClusterNamespace = location.namespaceName === this.cluster.namespaceName;
     const configMapName = inClusterNamespace
       ? this.configMapInClusterNamespace(grantee, user)
@@ -226,11 +229,11 @@ export class ClientAccess<User extends ClientUser> {
     const { namespaceName } = location;
     const { inForeignNamespace } = grantee;
     const pods = { peer: grantee.peer(), namespaceName, name: user.userName, inForeignNamespace };
-    this.admitClient(pods, user, grantee.plusKind !== undefined);
-    this.record.namespaces.add(namespaceName);
-    if (grantee.isSelection) this.record.addPeer(pods.peer);
+    this.admitClient(pods, user, grantee.cdk8sPlusKind !== undefined);
+    this.grantRecorder.namespaces.add(namespaceName);
+    if (grantee.isSelection) this.grantRecorder.addPeer(pods.peer);
     if (isDeclaredCluster(this.cluster)) {
-      this.record.addSecretKey(namespaceName, secrets.secretName, user._credentials.password);
+      this.grantRecorder.addSecretKey(namespaceName, secrets.secretName, user._credentials.password);
     }
     return { ...secrets, configMapName };
   }
@@ -260,7 +263,7 @@ export class ClientAccess<User extends ClientUser> {
     const name = crossNamespaceName(this.cluster, user.userName);
     const id = `ConfigMap-${name}-in-${namespaceName}`;
     if (!this.otherNamespaceConfigMaps.has(id)) {
-      new ConfigMap(chart, id, { metadata: { name, namespace: namespaceName }, data: this.protocol.files(user) });
+      new ConfigMap(chart, id, { metadata: { name, namespace: namespaceName }, data: this.protocol.clientFiles(user) });
     }
     this.otherNamespaceConfigMaps.add(id);
     return name;
@@ -272,13 +275,13 @@ export class ClientAccess<User extends ClientUser> {
    * running pods may mount it: clusters have ConfigMaps of these names. Its Job and its Pod keep mounting their copy,
    * because Kubernetes refuses to change their volumes.
    */
-  private configMapInClusterNamespace({ plusKind }: Grantee, user: User): string {
+  private configMapInClusterNamespace({ cdk8sPlusKind }: Grantee, user: User): string {
     const first = this.ensureConfigMap(user, 1);
-    if (plusKind === undefined) return first;
-    const number = (this.plusWorkloads.get(user) ?? 0) + 1;
-    this.plusWorkloads.set(user, number);
+    if (cdk8sPlusKind === undefined) return first;
+    const number = (this.plusWorkloadCounts.get(user) ?? 0) + 1;
+    this.plusWorkloadCounts.set(user, number);
     const copy = this.ensureConfigMap(user, number);
-    return ['Job', 'Pod'].includes(plusKind) ? copy : first;
+    return ['Job', 'Pod'].includes(cdk8sPlusKind) ? copy : first;
   }
 
   private ensureConfigMap(user: User, number: number): string {
@@ -288,7 +291,7 @@ export class ClientAccess<User extends ClientUser> {
     if (!this.configMapIds.has(id)) {
       new ConfigMap(this.cluster, id, {
         metadata: { name, namespace: namespaceName },
-        data: this.protocol.files(user),
+        data: this.protocol.clientFiles(user),
       });
     }
     this.configMapIds.add(id);

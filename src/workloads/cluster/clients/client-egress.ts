@@ -31,7 +31,7 @@ export interface ClientPods {
 
 /** Allows granted workloads to connect to a cluster from namespaces that deny egress by default. */
 export class ClientEgress {
-  private readonly policies = new Set<string>();
+  private readonly policyIds = new Set<string>();
 
   constructor(
     private readonly cluster: ReachableCluster,
@@ -52,8 +52,8 @@ export class ClientEgress {
     // Several workloads can share a user, and one workload can have users for different ports.
     const policyName = `${cluster.clusterName}-egress-of-${name}-${contentHash([cluster.namespaceName, podSelector, ports], 8)}`;
     const id = `NetworkPolicy-${policyName}-in-${namespaceName}`;
-    if (this.policies.has(id)) return;
-    this.policies.add(id);
+    if (this.policyIds.has(id)) return;
+    this.policyIds.add(id);
     new PlainObject(Chart.of(peer), id, {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'NetworkPolicy',

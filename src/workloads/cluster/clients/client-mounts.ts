@@ -12,7 +12,7 @@ import { GrantedFolder, Grantee, GranteeContainer } from '../../grantees/grantee
 export interface ClientFiles extends ClientSecrets {
   readonly configMapName: string;
   /** The number of users that other containers of the pod had before. It keeps the names of their volumes apart. */
-  readonly position?: number;
+  readonly userIndex?: number;
 }
 
 /**
@@ -104,10 +104,10 @@ export class ClientMounts {
     });
   }
 
-  private folders({ configMapName, position = 0, ...secrets }: ClientFiles): GrantedFolder[] {
+  private folders({ configMapName, userIndex = 0, ...secrets }: ClientFiles): GrantedFolder[] {
     const { volumeName, path } = this;
     const config = { volumeName: `${volumeName}-config`, path: `${path}/config`, source: { configMapName } };
-    const suffix = position > 0 ? `-${position + 1}` : '';
+    const suffix = userIndex > 0 ? `-${userIndex + 1}` : '';
     return [config, ...credentialFolders(volumeName, path, secrets)].map((folder) => ({
       ...folder,
       volumeName: `${folder.volumeName}${suffix}`,

@@ -17,7 +17,7 @@ export type ClientVariables = Record<string, string | { readonly secretKey: stri
 interface VariableGrant extends CallSite {
   readonly cluster: IConstruct;
   /** How to give the grant a prefix. */
-  prefixFix(prefix: string): string;
+  suggestPrefix(prefix: string): string;
 }
 
 const VARIABLE_NAME = /^[A-Za-z_]\w*$/;
@@ -73,7 +73,7 @@ export function setGrantVariables(
       path,
       what,
       problem: `a grant of ${owners.get(conflictingName)!.node.path} has already set the variable ${conflictingName}`,
-      change: grant.prefixFix(prefix),
+      change: grant.suggestPrefix(prefix),
     });
   }
   const missing = Object.entries(variables).filter(([name]) => !container.hasVariable(name));

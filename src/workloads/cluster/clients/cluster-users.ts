@@ -41,10 +41,10 @@ export class ClusterUsers<User extends ClientUser> {
   /** The files and network policies of clients. */
   public readonly clients: ClientAccess<User>;
   /** The Secrets with URLs and with the keys of charts. The system adds them to one of its tasks. */
-  public readonly secrets: ConnectionSecrets;
-  private readonly values: GrantValues<User>;
+  public readonly connectionSecrets: ConnectionSecrets;
+  private readonly grantValues: GrantValues<User>;
   private readonly users = new Map<string, User>();
-  /** The users that several workloads share without naming them, by `sharesUserWith`. */
+  /** The users that several workloads share without naming them, by `sharedUserKey`. */
   private readonly sharedUsers = new Map<string, User>();
   private readonly usersWithCaSecret = new Set<User>();
   private hasTask = false;
@@ -56,8 +56,8 @@ export class ClusterUsers<User extends ClientUser> {
   ) {
     const copies = new SecretCopies<User>(cluster, context.secretSync, (user) => this.shareableCaSecret(user));
     this.clients = new ClientAccess(cluster, context.system, protocol, copies, new ClientEgress(cluster, context.site));
-    this.secrets = new ConnectionSecrets(protocol.addSecretsTask);
-    this.values = new GrantValues(cluster, this.clients, this.secrets, context.scriptImage);
+    this.connectionSecrets = new ConnectionSecrets(protocol.addSecretsTask);
+    this.grantValues = new GrantValues(cluster, this.clients, this.connectionSecrets, context.scriptImage);
   }
 
   /** All users, in the order of their declaration. */
@@ -82,9 +82,9 @@ export class ClusterUsers<User extends ClientUser> {
       existing.credentials ??
       userCredentials(context, name, authentication, protocol.serverCertificate!, context.access);
     const user = create(credentials);
-    this.addTask();
+    this.ensureUsersTask();
     this.users.set(name, user);
-    if (credentials.issued) context.issuer?.addCertificate(credentials.issued);
+    if (credentials.certificateToIssue) context.issuer?.addCertificate(credentials.certificateToIssue);
     const { password, secretName: passwordSecret } = authentication;
     if (password && passwordSecret === undefined && !protocol.createsPasswords) {
       context.issuer?.addPassword(credentials.secretName);
@@ -106,14 +106,15 @@ export class ClusterUsers<User extends ClientUser> {
       credentials: credentials.kind,
       ...suppliedSecret,
       rights: protocol.rights(user),
-      ...protocol.principal?.(user),
+      ...protocol.extraPrincipalFields?.(user),
     }));
     return user;
   }
 
   /** Adds the task that creates users, unless it exists. */
-  public addTask(): void {
-    if (!this.hasTask && this.protocol.task) this.context.addTask('users', () => this.protocol.task!(this.all));
+  public ensureUsersTask(): void {
+    if (!this.hasTask && this.protocol.usersTask)
+      this.context.addTask('users', () => this.protocol.usersTask!(this.all));
     this.hasTask = true;
   }
 
@@ -130,7 +131,7 @@ export class ClusterUsers<User extends ClientUser> {
     this.checkBelongsToCluster(`connect(${workload.node.path})`, user);
     for (const [grantee, containers] of targets) {
       this.clients.connect(grantee, containers, user);
-      this.values.add(grantee, containers, user, grant);
+      this.grantValues.add(grantee, containers, user, grant);
     }
     return user;
   }
@@ -200,7 +201,7 @@ export class ClusterUsers<User extends ClientUser> {
   }
 
   private defaultUser(grantee: Grantee): User {
-    const { sharesUserWith: key } = grantee;
+    const { sharedUserKey: key } = grantee;
     if (key === undefined) return this.addForWorkload(grantee);
     if (!this.sharedUsers.has(key)) this.sharedUsers.set(key, this.addForWorkload(grantee));
     return this.sharedUsers.get(key)!;

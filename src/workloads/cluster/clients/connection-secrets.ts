@@ -45,12 +45,15 @@ interface SecretKeyEntry {
 export class ConnectionSecrets {
   private readonly keys = new Map<string, SecretKeyEntry>();
 
-  /** @param onFirst is called before the first key is added */
-  constructor(private readonly onFirst?: () => void) {}
+  /** @param onFirstKey is called before the first key is added */
+  constructor(private readonly onFirstKey?: () => void) {}
 
-  /** @throws if another grant gives the key another value */
+  /**
+   * Adds a key that the Job writes into a Secret. `text` is its value, with placeholders for the user's credentials.
+   * @throws if another grant gives the key another value
+   */
   public add(call: CallSite, secretName: string, key: string, user: ClientUser, text: string): void {
-    if (this.keys.size === 0) this.onFirst?.();
+    if (this.keys.size === 0) this.onFirstKey?.();
     const { _credentials: credentials } = user;
     if (
       credentials.kind === Credentials.NONE &&
@@ -153,8 +156,8 @@ function formatLoginField({ kind, secretName, keys }: UserCredentials): string {
 }
 
 /**
- * The script reads the text with `printf %b`. The `=` before it keeps spaces at its beginning, and the `;` those at its
- * end.
+ * Formats one key as a line of the file that connection-secrets.sh reads. The script reads the text with `printf %b`.
+ * The `=` before the text keeps its leading spaces, and the `;` its trailing ones.
  */
 function formatKeyLine({ secretName, key, login, text }: SecretKeyEntry): string {
   return `${secretName} ${key} ${login} =${text.replace(/\\/g, '\\\\').replace(/\n/g, '\\n')};\n`;
@@ -199,7 +202,10 @@ export function resolveSecretKeys(
   });
 }
 
-/** The Job replaces these placeholders also after a dollar sign, on which texts like `$plain${password}` rely. */
+/**
+ * Warns of `${password}`, which looks like a variable. The Job replaces the password's placeholders also after a dollar
+ * sign, on which texts like `$plain${password}` rely.
+ */
 function warnOfDollarPassword(call: CallSite, key: string, text: string): void {
   const placeholder = [PASSWORD_PLACEHOLDER, ENCODED_PASSWORD_PLACEHOLDER].find((each) => text.includes(`$${each}`));
   if (placeholder === undefined) return;

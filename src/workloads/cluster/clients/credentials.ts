@@ -64,7 +64,7 @@ export function passwordSecretName(clusterName: string, user: string): string {
 export interface UserCredentials extends CredentialFiles, ClientSecrets {
   readonly kind: Credentials;
   /** The certificate to issue. Undefined with a password, and if an operator issues it. */
-  readonly issued?: CertificatePlan;
+  readonly certificateToIssue?: CertificatePlan;
 }
 
 /** Returns the authentication of a user with a random password, or with one from an existing Secret. */
@@ -139,6 +139,6 @@ export function userCredentials(
       trustSecretName: tlsSecretName(owner, server),
     };
   }
-  const issued = userCertificate(owner, user);
-  return { ...files, secretName: issued.secretName, issued };
+  const certificateToIssue = userCertificate(owner, user);
+  return { ...files, secretName: certificateToIssue.secretName, certificateToIssue };
 }

@@ -38,8 +38,11 @@ export interface ClusterGrant<User> extends Omit<UrlGrantOptions, 'urlDialect' |
   /** The kind of variables, in systems that set them only on request. */
   readonly variables?: string;
   /** Whether `reads` or `writes` made the grant. */
-  readonly ofFlow?: boolean;
-  /** Undefined if the clients of the system read only files. `caFile`: the mounted certificate authority. */
+  readonly isFromFlow?: boolean;
+  /**
+   * Returns the variables and values with which a user connects. `caFile`: the mounted certificate authority. The
+   * method is missing if the clients of the system read only files.
+   */
   connection?(user: User, caFile: string): Connection;
 }
 
@@ -59,15 +62,15 @@ export class GrantValues<User extends ClientUser> {
     const connection = grant.connection?.(user, this.clients.caFile);
     if (!connection) return;
     const location = this.clients.locateWorkload(grantee);
-    const secrets = this.clients.copies.provideSecrets(location, user);
+    const secrets = this.clients.secretCopies.provideSecrets(location, user);
     const variables = resolveGrantVariables(call, connection.variables, secrets, grant.variablePrefix);
-    this.clients.record.addVariables(Object.keys(variables));
-    const prefixFix = (prefix: string) =>
-      grant.ofFlow
+    this.clients.grantRecorder.addVariables(Object.keys(variables));
+    const suggestPrefix = (prefix: string) =>
+      grant.isFromFlow
         ? `write .withOptions({ variablePrefix: '${prefix}' }) after this entry of reads or writes`
         : `write { variablePrefix: '${prefix}' } in this grant`;
     for (const container of containers) {
-      setGrantVariables({ ...call, cluster: this.cluster, prefixFix }, container, variables);
+      setGrantVariables({ ...call, cluster: this.cluster, suggestPrefix }, container, variables);
     }
     if (grant.url !== undefined && connection.urlKey !== undefined) {
       checkVariableName(call, 'url', grant.url, "url: 'DATABASE_URL'");
@@ -84,8 +87,9 @@ export class GrantValues<User extends ClientUser> {
   }
 
   /**
-   * A URL without credentials needs no Secret. On an existing server, another address or login gets another key. New
-   * pods then wait for the Job, instead of starting with the former URL.
+   * Returns the value of the variable in the option `url`: the URL itself if it has no credentials, or else a key of a
+   * Secret, which this adds. On an existing server, another address or login gets another key. New pods then wait for
+   * the Job, instead of starting with the former URL.
    */
   private urlValue(call: CallSite, grantee: Grantee, user: User, urlKey: string, url: string): GrantedValue {
     const { kind, secretName: login, keys } = user._credentials;
@@ -96,7 +100,10 @@ export class GrantValues<User extends ClientUser> {
     return { secretName, key };
   }
 
-  /** Clusters of several namespaces may have the same name. */
+  /**
+   * Returns the name of the Secret with a user's URLs. In another namespace it ends with that of the cluster, because
+   * clusters of several namespaces may have the same name.
+   */
   private urlSecretName({ namespaceName }: Grantee, { userName }: User): string {
     const name = `${this.cluster.clusterName}-${userName}-url`;
     return namespaceName === this.cluster.namespaceName ? name : `${name}.${this.cluster.namespaceName}`;
@@ -104,9 +111,9 @@ export class GrantValues<User extends ClientUser> {
 
   private addKey(call: CallSite, grantee: Grantee, user: User, secretName: string, key: string, text: string): void {
     const location = this.clients.locateWorkload(grantee);
-    const sourceSecretName = this.clients.copies.sourceSecretFor(location, secretName);
+    const sourceSecretName = this.clients.secretCopies.sourceSecretFor(location, secretName);
     this.secrets.add(call, sourceSecretName, key, user, text);
-    this.clients.record.addSecretKey(location.namespaceName, secretName, key);
+    this.clients.grantRecorder.addSecretKey(location.namespaceName, secretName, key);
 
     const isOwnSecret = sourceSecretName === user._credentials.secretName;
     const isPasswordKey = key === secretKeyOfFile(user._credentials, user._credentials.password);
@@ -140,7 +147,10 @@ function checkOptionsOfSelection<User>(call: CallSite, grant: ClusterGrant<User>
   });
 }
 
-/** The path becomes a part of URLs without being encoded. */
+/**
+ * Returns the checked `secret.caFile`. Few characters are allowed, because the path becomes a part of URLs without
+ * being encoded.
+ */
 function resolveCaFile(call: CallSite, secret: GrantSecretOptions): string | undefined {
   const caFile = secret?.caFile;
   if (caFile === undefined || (typeof caFile === 'string' && /^(\/[\w.-]+)+$/.test(caFile))) return caFile;

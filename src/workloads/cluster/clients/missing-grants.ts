@@ -94,7 +94,7 @@ export class GrantRecord implements GrantRecorder {
     };
   }
 
-  /** The program may have mounted the files itself. */
+  /** Whether a container mounts the cluster's files, through a grant or because the program has mounted them itself. */
   private hasFiles({ volumeMounts }: k8s.Container): boolean {
     return asItems(volumeMounts).some(({ mountPath }) => `${mountPath}/`.startsWith(`${this.mountPath}/`));
   }
@@ -118,7 +118,10 @@ export class GrantRecord implements GrantRecorder {
     return keys !== undefined && (key === undefined || keys.has(key));
   }
 
-  /** The labels of namespaces and the addresses of pods are unknown, so peers with these count as a match. */
+  /**
+   * Whether an admitted peer selects these pods. The labels of namespaces and the addresses of pods are unknown, so
+   * peers with these count as a match.
+   */
   private isAdmitted({ namespaceName, template }: TemplatePods): boolean {
     return this.peers.some((peer) => {
       const { podSelector } = peer.toNetworkPolicyPeerConfig();
@@ -170,7 +173,7 @@ function objectNamespace({ metadata, chart }: ApiObject): string {
   return metadata.namespace ?? chartNamespace(chart) ?? '';
 }
 
-/** `configMaps`: those of the object's namespace. */
+/** Returns the pod templates of an object, unless it is a Helm test. `configMaps`: those of the object's namespace. */
 function readTemplatePods(object: ApiObject, configMaps: ApiObject[]): TemplatePods[] {
   const manifest = object.toJson();
   if (isHelmTest(manifest)) return [];

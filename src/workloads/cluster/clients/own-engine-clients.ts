@@ -48,7 +48,7 @@ export class OwnEngineClients {
       logsInByCertificate: first.credentials === Credentials.CERTIFICATE,
       addUser: (name) => this.findOrAddUser(name),
       port: () => port,
-      files: () => this.address,
+      clientFiles: () => this.address,
       rights: () => [],
     });
   }
@@ -76,14 +76,17 @@ export class OwnEngineClients {
     return this.plan.certificates.length > 0;
   }
 
-  /** Without a certificate there is nothing to mount, so the workload needs no user. */
+  /**
+   * Gives a workload network access and the variables with the address. Without a certificate there is nothing to
+   * mount, so the workload needs no user.
+   */
   private admitWithoutTls(workload: IConstruct, options: AdmitClientOptions): void {
     this.refuseTlsOptions(options);
     const { cluster } = this;
     const { clients } = this.users;
     const call = { path: cluster.node.path, what: 'admitClient(workload)' };
     const variables = resolveGrantVariables(call, this.variables({}), { secretName: '' }, options.variablePrefix);
-    const prefixFix = (prefix: string) => `write { variablePrefix: '${prefix}' }`;
+    const suggestPrefix = (prefix: string) => `write { variablePrefix: '${prefix}' }`;
     const grantees = resolveGrantees(call, workload, options.workloads);
     for (const [grantee, containers] of clients.mounts.containersForGrant(grantees, options.containers)) {
       const { namespaceName } = clients.locateWorkload(grantee);
@@ -97,7 +100,7 @@ export class OwnEngineClients {
         undefined,
         false,
       );
-      for (const container of containers) setGrantVariables({ ...call, cluster, prefixFix }, container, variables);
+      for (const container of containers) setGrantVariables({ ...call, cluster, suggestPrefix }, container, variables);
     }
   }
 

@@ -29,19 +29,19 @@ export interface ClientProtocol<User extends ClientUser> {
   /**
    * The configuration files of a user's clients, by name. They are mounted as `config/`, beside `user/` and `trust/`.
    */
-  files(user: User): Record<string, string>;
+  clientFiles(user: User): Record<string, string>;
   /** The permissions of a user inside the system. */
   rights(user: User): RightPlan[];
   /** Further fields of a user in the plan, such as its groups. */
-  principal?(user: User): Partial<PrincipalPlan>;
+  extraPrincipalFields?(user: User): Partial<PrincipalPlan>;
   /**
    * The task `users`, which creates the users and their permissions on built-in objects. Undefined if the engine
    * creates them in another way.
    */
-  task?(users: User[]): TaskPlan;
+  usersTask?(users: User[]): TaskPlan;
   /**
-   * Adds the task that writes `ClusterUsers.secrets`, when the first grant needs one. Undefined if an existing task
-   * writes them.
+   * Adds the task that writes `ClusterUsers.connectionSecrets`, when the first grant needs one. Undefined if an
+   * existing task writes them.
    */
   addSecretsTask?(): void;
 }

@@ -98,13 +98,23 @@ export class SecretCopies<User extends ClientUser> {
     );
   }
 
-  /** Clusters of one namespace may write keys of the same Secret, which is copied once. */
-  private addCopy({ chart, namespaceName }: ClientLocation, copy: Omit<SecretCopy, 'from' | 'to'>): void {
+  /**
+   * Adds the objects that copy a Secret into a client's namespace. Clusters of one namespace may write keys of the same
+   * Secret, which is copied once.
+   */
+  private addCopy(
+    { chart, namespaceName }: ClientLocation,
+    copy: Omit<SecretCopy, 'sourceNamespace' | 'targetNamespace'>,
+  ): void {
     const id = `${copy.name}-in-${namespaceName}`;
     const copyIds = copyIdsOfApp(this.cluster.node.root);
     if (copyIds.has(id)) return;
     copyIds.add(id);
-    const { source, target } = secretCopy({ ...copy, from: this.cluster.namespaceName, to: namespaceName });
+    const { source, target } = secretCopy({
+      ...copy,
+      sourceNamespace: this.cluster.namespaceName,
+      targetNamespace: namespaceName,
+    });
     for (const manifest of source) new ApiObject(this.cluster, `${manifest.kind}-${id}`, manifest);
     for (const manifest of target) new ApiObject(chart, `${manifest.kind}-${id}`, manifest);
   }

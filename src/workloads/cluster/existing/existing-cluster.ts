@@ -65,7 +65,7 @@ export class ExistingCluster extends Construct {
   /** The guarantees that the program states. */
   public readonly statedGuarantees: PromisePlan;
   /** The plan without later tasks. It has no components. */
-  public readonly base: WorkloadPlan;
+  public readonly basePlan: WorkloadPlan;
   /** The registry of default images, from the props or the platform. */
   public readonly imageRegistry?: string;
   private readonly workload: PlannedWorkload;
@@ -110,7 +110,7 @@ export class ExistingCluster extends Construct {
       scriptImage: this.scriptImage,
     };
     this.server = new ExistingServer(this, description, props);
-    this.base = {
+    this.basePlan = {
       name: this.clusterName,
       namespaceName: this.namespaceName,
       system,
@@ -133,7 +133,7 @@ export class ExistingCluster extends Construct {
       prop: `clusterName '${this.clusterName}'`,
       change: 'give one of them another clusterName, or its chart another namespace',
     };
-    this.workload = new PlannedWorkload(this, this.base, BUILTIN_RENDERER, naming, checkPodsProp(path, pods));
+    this.workload = new PlannedWorkload(this, this.basePlan, BUILTIN_RENDERER, naming, checkPodsProp(path, pods));
     this.addMarker();
   }
 
@@ -165,8 +165,8 @@ export class ExistingCluster extends Construct {
       {
         name: this.clusterName,
         namespaceName: this.namespaceName,
-        system: this.base.system,
-        site: this.base.site,
+        system: this.basePlan.system,
+        site: this.basePlan.site,
         secretSync: this.secretSync,
         scriptImage: this.scriptImage,
         addTask: (name, produce) => this.addTask(name, produce),
@@ -205,7 +205,7 @@ export class ExistingCluster extends Construct {
     });
   }
 
-  /** All grants of a server without TLS are plaintext. @throws if a grant asks for that, and the server has TLS */
+  /** Refuses a grant with `plaintext: true` if the server has TLS. All grants of a server without TLS are plaintext. */
   public checkPlaintextGrant({ plaintext }: Pick<UrlGrantOptions, 'plaintext'>): void {
     if (!plaintext || this.server.plaintext) return;
     refuse({
@@ -226,8 +226,8 @@ export class ExistingCluster extends Construct {
       metadata: {
         name: existingMarkerName(this.clusterName, system),
         namespace: this.namespaceName,
-        labels: { ...workloadLabels(this.base), [EXISTING_LABEL]: 'true' },
-        annotations: riskAnnotations(this.base),
+        labels: { ...workloadLabels(this.basePlan), [EXISTING_LABEL]: 'true' },
+        annotations: riskAnnotations(this.basePlan),
       },
       data,
     } satisfies k8s.ConfigMap);

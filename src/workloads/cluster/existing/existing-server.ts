@@ -157,7 +157,10 @@ export class ExistingServer {
     return { trustSecretName: this.addCaSecret(pem), trustKey: CA_KEY };
   }
 
-  /** A Secret instead of a ConfigMap, so that it is mounted and copied like the CA of a declared cluster. */
+  /**
+   * Adds a Secret with the CA, and returns its name. It is no ConfigMap, so that it is mounted and copied like the CA
+   * of a declared cluster.
+   */
   private addCaSecret(pem: string): string {
     const name = this.description.caSecretName;
     new PlainObject(this.scope, `Secret-${name}`, {
@@ -196,7 +199,10 @@ export class ExistingServer {
   }
 }
 
-/** Quotes, backslashes and braces would need an escape of their own in each kind of configuration file. */
+/**
+ * Checks the `username` of a login. Quotes, backslashes and braces are refused, because each kind of configuration file
+ * escapes them differently.
+ */
 function checkUsername(call: CallSite, { username, usernameKey }: LoginSecret): void {
   if (usernameKey !== undefined) {
     refuse({ ...call, problem: 'usernameKey names the user too', change: 'remove one of them' });

@@ -57,7 +57,7 @@ export function efaFabric({ instanceType, interfaces, hugePages }: EfaOptions): 
   const pages =
     hugePages &&
     Math.ceil(checkInstance(PATH, 'hugePages', hugePages, 'toKibibytes', 'Size.gibibytes(5)').toKibibytes() / PAGE_KIB);
-  return ({ path, site, accelerators, gpus, nccl }) => {
+  return ({ path, site, acceleratorCount, usesGpus, needsNccl }) => {
     if (['aks', 'gke'].includes(site.platform)) {
       refuse({
         path,
@@ -66,23 +66,23 @@ export function efaFabric({ instanceType, interfaces, hugePages }: EfaOptions): 
         change: `write network: Network.${site.platform === 'aks' ? 'rdma' : 'gpuDirect'}({ ... })`,
       });
     }
-    if (instance && accelerators > 0 && gpus === NEURON_FAMILY.test(instanceType)) {
+    if (instance && acceleratorCount > 0 && usesGpus === NEURON_FAMILY.test(instanceType)) {
       refuse({
         path,
         what: 'network',
-        problem: `${instanceType} has no ${gpus ? 'GPUs' : 'Neuron devices'}`,
+        problem: `${instanceType} has no ${usesGpus ? 'GPUs' : 'Neuron devices'}`,
         change: 'write another instanceType, or other accelerators',
       });
     }
-    if (instance && accelerators > instance.accelerators) {
+    if (instance && acceleratorCount > instance.accelerators) {
       refuse({
         path,
         what: 'network',
-        problem: `a worker needs ${accelerators} accelerators, but ${instanceType} has ${instance.accelerators}`,
+        problem: `a worker needs ${acceleratorCount} accelerators, but ${instanceType} has ${instance.accelerators}`,
         change: `write perWorker: ${instance.accelerators}, or another instanceType`,
       });
     }
-    const share = instance && accelerators > 0 ? accelerators / instance.accelerators : 1;
+    const share = instance && acceleratorCount > 0 ? acceleratorCount / instance.accelerators : 1;
     const requestedPages = pages ?? Math.floor(HUGE_PAGES_PER_NODE * share);
     return {
       resources: {
@@ -94,7 +94,7 @@ export function efaFabric({ instanceType, interfaces, hugePages }: EfaOptions): 
         ...(!(requestedPages > 0) && { FI_EFA_USE_HUGE_PAGE: '0' }),
         // With the name of a network, NCCL fails instead of falling back to TCP. All versions of the plugin accept this
         // name: src/nccl_ofi_interface_nvidia.cpp of https://github.com/aws/aws-ofi-nccl
-        ...(nccl && { NCCL_NET: 'AWS Libfabric' }),
+        ...(needsNccl && { NCCL_NET: 'AWS Libfabric' }),
       },
       nodeSelector: { 'node.kubernetes.io/instance-type': instanceType },
       // https://docs.aws.amazon.com/eks/latest/userguide/device-management-efa.html: EFA connects only the nodes of one

@@ -5,11 +5,11 @@ export interface FabricRequest {
   readonly path: string;
   readonly site: SitePlan;
   /** The number of accelerators of a worker; 0 without accelerators. */
-  readonly accelerators: number;
+  readonly acceleratorCount: number;
   /** Whether the accelerators are GPUs, which communicate through NCCL or its port for AMD. */
-  readonly gpus: boolean;
+  readonly usesGpus: boolean;
   /** Whether NCCL must use this network, because several workers have GPUs. */
-  readonly nccl: boolean;
+  readonly needsNccl: boolean;
 }
 
 /** The additions to the workers' pods with which they use a network. */

@@ -68,7 +68,7 @@ export function gpuDirectFabric({
     { interfaceName: 'eth0', network: 'default' },
     ...networks.map((network, at) => ({ interfaceName: `eth${at + 2}`, network })),
   ];
-  return ({ path, site, accelerators, gpus, nccl }) => {
+  return ({ path, site, acceleratorCount, usesGpus, needsNccl }) => {
     if (site.platform !== 'gke') {
       refuse({
         path,
@@ -77,11 +77,11 @@ export function gpuDirectFabric({
         change: `declare Platform.gke({ ... }), or write network: Network.${site.platform === 'eks' ? 'efa' : 'rdma'}({ ... })`,
       });
     }
-    if (!gpus || accelerators !== ADAPTERS) {
+    if (!usesGpus || acceleratorCount !== ADAPTERS) {
       refuse({
         path,
         what: 'network',
-        problem: `a worker gets all adapters of its ${machineType}, so it must have all ${ADAPTERS} GPUs, but it has ${gpus ? accelerators : 'none'}`,
+        problem: `a worker gets all adapters of its ${machineType}, so it must have all ${ADAPTERS} GPUs, but it has ${usesGpus ? acceleratorCount : 'none'}`,
         change: `write accelerators: Accelerator.nvidia({ perWorker: ${ADAPTERS} })`,
       });
     }
@@ -102,7 +102,7 @@ export function gpuDirectFabric({
         { name: 'nvidia', source: '/home/kubernetes/bin/nvidia', path: DRIVER_PATH },
         { name: 'gib', source: '/home/kubernetes/bin/gib', path: PLUGIN_PATH },
       ],
-      environment: { LD_LIBRARY_PATH: `${DRIVER_PATH}/lib64`, ...(nccl && ncclVariables) },
+      environment: { LD_LIBRARY_PATH: `${DRIVER_PATH}/lib64`, ...(needsNccl && ncclVariables) },
       nodeSelector: { 'cloud.google.com/gke-accelerator': model, 'node.kubernetes.io/instance-type': machineType },
       // a network for RDMA belongs to one zone
       togetherBy: site.zoneLabel,

@@ -64,13 +64,13 @@ export function rdmaFabric({
       "['roce']",
     );
   }
-  return ({ path, site: { platform }, nccl }) => {
+  return ({ path, site: { platform }, needsNccl }) => {
     if (Object.hasOwn(UNSUPPORTED, platform)) refuse({ path, what: 'network', ...UNSUPPORTED[platform] });
     return {
       resources: { [resource]: String(perWorker) },
       // With the name of a network, NCCL fails instead of falling back to TCP:
       // https://docs.nvidia.com/deeplearning/nccl/user-guide/docs/env.html
-      environment: nccl ? { NCCL_NET: 'IB' } : undefined,
+      environment: needsNccl ? { NCCL_NET: 'IB' } : undefined,
       annotations: networks.length > 0 ? { 'k8s.v1.cni.cncf.io/networks': networks.join(',') } : undefined,
       togetherBy: fabricLabel ?? (platform === 'aks' ? AKS_POOL_LABEL : undefined),
     };

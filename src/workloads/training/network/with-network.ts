@@ -22,9 +22,9 @@ export function withNetwork(path: string, site: SitePlan, component: ComponentPl
   )._fabric({
     path,
     site,
-    accelerators: acceleratorsPerWorker(component),
-    gpus: hasGpus(component),
-    nccl: hasGpus(component) && countWorkers(component) > 1,
+    acceleratorCount: acceleratorsPerWorker(component),
+    usesGpus: hasGpus(component),
+    needsNccl: hasGpus(component) && countWorkers(component) > 1,
   });
   if (!fabric.resources) return component;
   for (const [label, value] of Object.entries(fabric.nodeSelector ?? {})) {
@@ -73,8 +73,8 @@ const FAST_NETWORK_EXAMPLES: Record<string, string> = {
 };
 
 /**
- * In a ring all-reduce, each node sends the gradients up to twice: 2 x 2 GB for a billion parameters of 16 bits, which
- * is 32 Gbit.
+ * Warns that several workers with GPUs exchange gradients over TCP. The times assume a ring all-reduce, in which each
+ * node sends the gradients up to twice: 2 x 2 GB for a billion parameters of 16 bits, which is 32 Gbit.
  */
 function warnOfTcp(path: string, { platform }: SitePlan, component: ComponentPlan): void {
   const workers = countWorkers(component);

@@ -5,7 +5,7 @@ import { checkInstance } from '../../../core/props/values';
 import { TrainingRequest } from '../framework';
 
 const trialVariableName = (parameter: string) => `TRIAL_${parameter.toUpperCase()}`;
-/** After a dollar sign, the braces belong to a shell or to the trainer. */
+/** Matches `{parameter}`, except after a dollar sign, where the braces belong to a shell or to the trainer. */
 const placeholderPattern = (parameter: string) => new RegExp(`(?<!\\$)\\{${parameter}\\}`, 'g');
 
 /** Returns a component of one pod as a sweep, in which each trial is such a pod. */
@@ -102,7 +102,10 @@ export function withSweep(
   };
 }
 
-/** An argument such as `--lr={rate}` for a parameter with another name would reach all trials unchanged. */
+/**
+ * Refuses a placeholder that is no parameter of the sweep. An argument such as `--lr={rate}` would otherwise reach all
+ * trials unchanged.
+ */
 function checkPlaceholders(path: string, command: string[], names: string[]): void {
   for (const word of command) {
     // Other braces may belong to the trainer, as in a pattern for file names.

@@ -4,17 +4,17 @@ import { readObjectsUsage } from '../../../../src/cli/cost/read/usage';
 import { appsOf } from '../../../examples/programs';
 
 function sizesOf(example: string, name: string): number[] {
-  const { items, unknown } = readObjectsUsage(
+  const { items, uncounted } = readObjectsUsage(
     appsOf(example)
       .flatMap((app) => app.charts)
       .flatMap((chart) => Testing.synth(chart)),
   );
-  expect(unknown).toEqual([]);
+  expect(uncounted).toEqual([]);
   const { pods } = items.find((item) => item.name === name && item.period === 'month')!;
   return [
     sum(pods.map(({ replicas, cores = 0 }) => replicas * cores)),
     sum(pods.map(({ replicas, memory = 0 }) => replicas * memory)),
-    sum(pods.flatMap(({ volumes }) => volumes.map(({ size }) => size))),
+    sum(pods.flatMap(({ volumes }) => volumes.map(({ sizeGib }) => sizeGib))),
   ];
 }
 

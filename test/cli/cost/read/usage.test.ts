@@ -479,7 +479,7 @@ test('values of the wrong type in any field are read as missing', () => {
         replicas,
         cores,
         memory,
-        ...volumes.map(({ size }) => size),
+        ...volumes.map(({ sizeGib }) => sizeGib),
       ]);
     expect(numbers.filter((number) => !(number >= 0 && number < Infinity))).toEqual([]);
   }

@@ -8,10 +8,10 @@ import {
 const promise: PromisePlan = { survives: Failure.NODE, keepsAcknowledgedWrites: true, servesDuringMaintenance: true };
 
 test.each([
-  [1, { factor: 1, minInSync: 1, unclean: false }],
-  [2, { factor: 2, minInSync: 1, unclean: false }],
-  [3, { factor: 3, minInSync: 2, unclean: false }],
-  [9, { factor: 3, minInSync: 2, unclean: false }],
+  [1, { factor: 1, minInSync: 1, uncleanElection: false }],
+  [2, { factor: 2, minInSync: 1, uncleanElection: false }],
+  [3, { factor: 3, minInSync: 2, uncleanElection: false }],
+  [9, { factor: 3, minInSync: 2, uncleanElection: false }],
 ])('the default replication factor for %i brokers is their number, at most 3', (brokers, expected) => {
   expect(derivedReplication(brokers)).toEqual(expected);
 });
@@ -59,6 +59,6 @@ describe('explicit settings', () => {
         'transaction.state.log.min.isr': '1',
         'offsets.topic.replication.factor': '2',
       }),
-    ).toEqual({ factor: 2, minInSync: 1, unclean: false });
+    ).toEqual({ factor: 2, minInSync: 1, uncleanElection: false });
   });
 });

@@ -22,7 +22,7 @@ export function operatorRelease(version = '1.30.2'): Files {
   const image = `ghcr.io/cloudnative-pg/cloudnative-pg:${version}`;
   return {
     [`cnpg-${version}.yaml`]: [
-      ...CLOUD_NATIVE_PG.definitions.map((name) => definition(name)),
+      ...CLOUD_NATIVE_PG.crdNames.map((name) => definition(name)),
       deployment(
         'cnpg-controller-manager',
         { 'app.kubernetes.io/name': 'cloudnative-pg' },
@@ -45,7 +45,7 @@ export function pluginRelease(sidecar = 'ghcr.io/cloudnative-pg/plugin-barman-cl
   const secret = 'plugin-barman-cloud-abc';
   return {
     'manifest.yaml': [
-      definition(BACKUP_PLUGIN.definitions[0]),
+      definition(BACKUP_PLUGIN.crdNames[0]),
       {
         apiVersion: 'v1',
         kind: 'Secret',

@@ -36,17 +36,20 @@ export function componentEgressSource(plan: WorkloadPlan, component: ComponentPl
   };
 }
 
-/** `tasks` have the same name, and so the same labels. `members`: the labels of the pods that tasks connect to. */
+/**
+ * Returns the destinations of the pods of `tasks`, which have the same name, and so the same labels. `memberLabels`:
+ * the labels of the pods that tasks connect to.
+ */
 export function taskEgressSource(
   plan: WorkloadPlan,
   tasks: TaskPlan[],
-  members: Record<string, string>[],
+  memberLabels: Record<string, string>[],
 ): EgressSource {
   const [{ name }] = tasks;
   return {
     name,
     labels: selectorLabels(plan, name),
-    peers: tasks.some(({ uses = [] }) => uses.length > 0) ? members : [],
+    peers: tasks.some(({ uses = [] }) => uses.length > 0) ? memberLabels : [],
     usesApiServer: tasks.some(taskHasPermissions),
     stores: tasks.flatMap(({ stores = [] }) => stores),
     destinations: tasks.flatMap(({ destinations = [] }) => destinations),

@@ -90,8 +90,8 @@ function findServiceNamespace(host: string, ownNamespace: string): string | unde
 }
 
 /**
- * The port behind a Service is unknown, so a store in the Kubernetes cluster is allowed by its namespace. The services
- * for tokens use HTTPS, like the clouds' stores.
+ * Returns the rule for the endpoint of an object store. The port behind a Service is unknown, so a store in the
+ * Kubernetes cluster is allowed by its namespace. The services for tokens use HTTPS, like the clouds' stores.
  */
 function egressToStoreEndpoint(
   { storeAddresses }: EgressPlan,
@@ -109,8 +109,8 @@ function egressToStoreEndpoint(
 }
 
 /**
- * A declared role of AWS or identity of Azure needs no service on the node, because the pods exchange the token of
- * their ServiceAccount.
+ * Returns the rules for the node's metadata service, from which pods without keys get their credentials. A declared
+ * role of AWS or identity of Azure needs none, because the pods exchange the token of their ServiceAccount.
  */
 function egressToIdentityService({ kind, keys, identity }: ObjectStoreRequest): k8s.NetworkPolicyEgressRule[] {
   if (keys) return [];

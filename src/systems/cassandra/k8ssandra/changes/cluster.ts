@@ -34,7 +34,7 @@ const POD_FIELDS = [
  * controllers/k8ssandra; in cass-operator 1.30.3, ValidateDatacenterFieldChanges, and decommission_node.go and
  * handler.go in pkg/reconciliation.
  */
-export const CLUSTER: KnownKind = {
+export const CLUSTER_KIND: KnownKind = {
   describeDataLoss: (cluster) =>
     readDatacenters(cluster).every((datacenter) => retainsPvcs(cluster, datacenter))
       ? 'its members are deleted, and their PVCs stay without a cluster that uses them: keep it'
@@ -139,13 +139,14 @@ class DatacenterChange {
     private readonly path: FieldPath,
   ) {}
 
+  /** Returns the previous and the new value of a field, from the datacenter or else from `spec.cassandra`. */
   public values<T>(field: string): (T | undefined)[] {
     const inherited = this.cluster.values<T>(`cassandra.${field}`);
     return [this.before, this.after].map((datacenter, i) => at(datacenter, ...field.split('.')) ?? inherited[i]);
   }
 
   /** Returns the effect for each changed field, in both places where it may be set. */
-  public has(effect: Effect, fields: string | string[], remedy: string): Consequence[] {
+  public effectIfChanged(effect: Effect, fields: string | string[], remedy: string): Consequence[] {
     return [fields]
       .flat()
       .filter(
@@ -155,6 +156,7 @@ class DatacenterChange {
       .flatMap((field) => this.effectAt(effect, field.split('.'), remedy));
   }
 
+  /** Returns the effect in both places where a field may be set, without comparing its values. */
   public effectAt(effect: Effect, field: FieldPath, remedy: string): Consequence[] {
     return [['spec', 'cassandra'], this.path].map((parent) => ({ effect, path: [...parent, ...field], remedy }));
   }
@@ -170,7 +172,7 @@ function datacenterConsequences(change: DatacenterChange): Consequence[] {
     `${PVC_FIELD}.storageClassName`,
   ];
   return [
-    ...change.has(
+    ...change.effectIfChanged(
       Effect.IGNORED,
       immutableFields,
       `the operator refuses it, and applies no other change meanwhile: ${NEW_CLUSTER_REMEDY}`,
@@ -183,7 +185,7 @@ function datacenterConsequences(change: DatacenterChange): Consequence[] {
         )
       : []),
     ...(change.values('stopped')[1]
-      ? change.has(
+      ? change.effectIfChanged(
           Effect.CLIENTS_BROKEN,
           'stopped',
           'all members stop: move the clients first, then let this rule through',
@@ -192,13 +194,13 @@ function datacenterConsequences(change: DatacenterChange): Consequence[] {
     ...sizeConsequences(change),
     ...rackConsequences(change),
     ...storageConsequences(change),
-    ...change.has(Effect.RESTARTED, POD_FIELDS, ROLLING_RESTART),
+    ...change.effectIfChanged(Effect.RESTARTED, POD_FIELDS, ROLLING_RESTART),
   ];
 }
 
 /**
- * cass-operator decommissions with `force`, so Cassandra does not check whether enough members remain for the copies of
- * a keyspace.
+ * Judges a changed number of members. cass-operator decommissions with `force`, so Cassandra does not check whether
+ * enough members remain for the copies of a keyspace.
  */
 function sizeConsequences(change: DatacenterChange): Consequence[] {
   const [previous = 1, next = 1] = change.values<number>('size');
@@ -206,20 +208,20 @@ function sizeConsequences(change: DatacenterChange): Consequence[] {
     ? '. Take a backup afterwards, because older ones need the former number of members'
     : '';
   if (next >= previous) {
-    return change.has(
+    return change.effectIfChanged(
       Effect.DATA_MOVED,
       'size',
       `new members join one at a time and copy their data; then the operator runs cleanup on the others${backupAdvice}`,
     );
   }
   return next >= Number(readReplicationFactor(change.cluster.before) ?? 3)
-    ? change.has(
+    ? change.effectIfChanged(
         Effect.DATA_MOVED,
         'size',
         'repair all keyspaces first, because cass-operator 1.30 can delete a PVC too early. ' +
           `The operator decommissions one member at a time if the others have room, and deletes its PVC; no keyspace may have more than ${next} copies${backupAdvice}`,
       )
-    : change.has(
+    : change.effectIfChanged(
         Effect.SCALE_IN_BLOCKED,
         'size',
         `the operator removes members even if a keyspace has more than ${next} copies, and its quorum may then fail: ` +
@@ -232,7 +234,7 @@ function rackConsequences(change: DatacenterChange): Consequence[] {
     .values('racks')
     .map((list) => (asMaps(list).length > 0 ? asMaps(list) : [{ name: 'default' }]));
   if (previous.some(({ name }, i) => name !== next[i]?.name)) {
-    return change.has(
+    return change.effectIfChanged(
       Effect.IGNORED,
       'racks',
       `the operator refuses to remove, rename or reorder racks: ${NEW_CLUSTER_REMEDY}`,
@@ -242,20 +244,24 @@ function rackConsequences(change: DatacenterChange): Consequence[] {
   const minSize = previousSize + Math.floor(previousSize / previous.length) * (next.length - previous.length);
   if (next.length > previous.length) {
     return nextSize < minSize || nextSize === previousSize
-      ? change.has(
+      ? change.effectIfChanged(
           Effect.IGNORED,
           'racks',
           `the operator refuses new racks unless they get their own members: declare ${Math.max(minSize, previousSize + 1)} or more`,
         )
-      : change.has(Effect.DATA_MOVED, 'racks', 'the members of the new racks copy their data from the others');
+      : change.effectIfChanged(
+          Effect.DATA_MOVED,
+          'racks',
+          'the members of the new racks copy their data from the others',
+        );
   }
   const zones = (list: Fields[]) =>
     list.map(({ nodeAffinityLabels = {} }) =>
       Object.entries(nodeAffinityLabels).filter(([key]) => /\bzone$/.test(key)),
     );
   return isDeepEqual(zones(previous), zones(next))
-    ? change.has(Effect.RESTARTED, 'racks', ROLLING_RESTART)
-    : change.has(
+    ? change.effectIfChanged(Effect.RESTARTED, 'racks', ROLLING_RESTART)
+    : change.effectIfChanged(
         Effect.PREREQUISITE_MISSING,
         'racks',
         "volumes stay in their zone, so members that must move to another one can't start again: keep the zones",
@@ -267,15 +273,19 @@ function storageConsequences(change: DatacenterChange): Consequence[] {
   const sizes = change.values(field);
   const [previous = 0, next = previous] = sizes.map((value) => parseQuantity(value));
   if (next < previous) {
-    return change.has(
+    return change.effectIfChanged(
       Effect.IGNORED,
       field,
       `PVCs can't shrink: write ${sizes[0]} again, or restore a backup into a new cluster. If they never grew, let this rule through`,
     );
   }
   return findDatacenterAnnotation(change.cluster.after, change.after, RESIZE_PVC_ANNOTATION) === 'true'
-    ? change.has(Effect.RESOURCES_CHANGED, field, 'the operator enlarges the PVCs, if their storage class allows it')
-    : change.has(
+    ? change.effectIfChanged(
+        Effect.RESOURCES_CHANGED,
+        field,
+        'the operator enlarges the PVCs, if their storage class allows it',
+      )
+    : change.effectIfChanged(
         Effect.IGNORED,
         field,
         `the operator refuses it: add the annotation ${RESIZE_PVC_ANNOTATION}: "true" to the datacenter`,

@@ -1,5 +1,5 @@
-import { CLUSTER } from './cluster';
-import { BACKUP_SCHEDULE, RESTORE_JOB } from './medusa';
+import { CLUSTER_KIND } from './cluster';
+import { BACKUP_SCHEDULE_KIND, RESTORE_JOB_KIND } from './medusa';
 import { KnownKind } from '../../../../core/changes/known-kind';
 
 /**
@@ -7,7 +7,7 @@ import { KnownKind } from '../../../../core/changes/known-kind';
  * https://github.com/k8ssandra/k8ssandra-operator/tree/v1.32.5
  */
 export const K8SSANDRA_KINDS: Record<string, KnownKind> = {
-  'k8ssandra.io/K8ssandraCluster': CLUSTER,
-  'medusa.k8ssandra.io/MedusaBackupSchedule': BACKUP_SCHEDULE,
-  'medusa.k8ssandra.io/MedusaRestoreJob': RESTORE_JOB,
+  'k8ssandra.io/K8ssandraCluster': CLUSTER_KIND,
+  'medusa.k8ssandra.io/MedusaBackupSchedule': BACKUP_SCHEDULE_KIND,
+  'medusa.k8ssandra.io/MedusaRestoreJob': RESTORE_JOB_KIND,
 };

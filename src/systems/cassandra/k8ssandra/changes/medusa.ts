@@ -3,7 +3,7 @@ import { at, Fields } from '../../../../core/manifests/value';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 
 /** The effects of changes to a MedusaBackupSchedule. Source: controllers/medusa/medusabackupschedule_controller.go. */
-export const BACKUP_SCHEDULE: KnownKind = {
+export const BACKUP_SCHEDULE_KIND: KnownKind = {
   deletionEffect: 'its backups or purges no longer start; backups stay in the store',
   consequences: SpecChange.consequences((change) =>
     change.effectIfChanged(
@@ -15,7 +15,7 @@ export const BACKUP_SCHEDULE: KnownKind = {
 };
 
 /** The effects of a MedusaRestoreJob. Source: controllers/medusa/medusarestorejob_controller.go. */
-export const RESTORE_JOB: KnownKind = {
+export const RESTORE_JOB_KIND: KnownKind = {
   consequences: (before, after) =>
     before
       ? []
@@ -64,7 +64,7 @@ export function medusaConsequences(change: SpecChange, restart: string): Consequ
   ];
 }
 
-/** 0 means that there is no limit. */
+/** Reports a lower limit for the age or the number of backups. 0 means that there is no limit. */
 function retentionConsequences(change: SpecChange, field: string): Consequence[] {
   const [previous, next] = change.values<number>(field).map((limit) => limit || Infinity);
   return next < previous

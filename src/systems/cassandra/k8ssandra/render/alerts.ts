@@ -22,7 +22,10 @@ export function k8ssandraAlerts(plan: WorkloadPlan, monitoring: MonitoringPlan):
   ];
 }
 
-/** The CronJob runs each hour, and fails while the newest backup is too old. */
+/**
+ * Returns the alert for an overdue backup. It reads the CronJob `backup-age`, which runs each hour, and fails while the
+ * newest backup is too old.
+ */
 function backupOldAlert(plan: WorkloadPlan, runbooks: string): AlertPlan {
   const cronJob = `{namespace="${plan.namespaceName}", cronjob="${partName(plan, BACKUP_AGE)}"}`;
   return {

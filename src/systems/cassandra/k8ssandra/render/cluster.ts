@@ -113,8 +113,8 @@ export function clusterResource(path: string, plan: WorkloadPlan): Manifest {
 }
 
 /**
- * The operator completes containers with these names. Their security contexts make the pods meet the restricted Pod
- * Security Standard.
+ * Returns the containers of the members, with the user's additions. The operator completes those that have the names of
+ * its own. Their security contexts make the pods meet the restricted Pod Security Standard.
  */
 function containers(
   { site }: WorkloadPlan,

@@ -33,8 +33,8 @@ export function checkPlan(path: string, plan: WorkloadPlan): void {
 }
 
 /**
- * The operator joins an affinity with the labels of a rack by "or": calculateNodeAffinity of cass-operator. So only
- * labels can keep members off spot nodes.
+ * Warns if the members should avoid spot nodes, but no node selector ensures it. The operator joins an affinity with
+ * the labels of a rack by "or": calculateNodeAffinity of cass-operator. So only labels can keep members off spot nodes.
  */
 function warnOfSpotNodes(path: string, { site: { interruptible }, components: [{ steady, pod }] }: WorkloadPlan): void {
   const labels = Object.keys({ ...interruptible?.labels, ...KARPENTER_SPOT });
@@ -48,8 +48,9 @@ function warnOfSpotNodes(path: string, { site: { interruptible }, components: [{
 }
 
 /**
- * The operator accepts 60 characters for a StatefulSet, but Kubernetes can't create pods with more than 52. The
- * cluster's name is in it twice.
+ * Refuses zones that are no valid rack names, and object names that would be too long. The operator accepts 60
+ * characters for a StatefulSet, but Kubernetes can't create pods with more than 52. These names contain the cluster's
+ * name twice.
  */
 function checkNames(plan: WorkloadPlan, reject: Reject): void {
   if (plan.site.zones.some(hasUndeployedValue)) return;

@@ -18,7 +18,10 @@ export const REAPER_METRICS_PATH = '/prometheusMetrics';
 /** The user that the operator chooses by default: pkg/reaper/deployment.go. */
 const USER_ID = 1000;
 
-/** A single member has no other copies to compare its data with. */
+/**
+ * Whether the cluster needs Reaper, which runs its repairs. A single member has no other copies to compare its data
+ * with.
+ */
 export function needsReaper({ components: [{ replicas }] }: WorkloadPlan): boolean {
   return replicas > 1;
 }

@@ -46,20 +46,21 @@ export function withOperatorSteps(plan: WorkloadPlan, task: TaskPlan): TaskPlan 
   };
 }
 
+/** Returns the script that restores a backup, or else the one that refuses an empty cluster whose store has backups. */
 function storeScripts({ backup, restore }: WorkloadPlan): string[] {
   if (restore) return ['restore.py'];
   return backup ? ['refuse-empty.py'] : [];
 }
 
 /**
- * A cluster that goes back to its own older backup has newer ones in any case, so they alone don't show that the
- * restore was done before.
+ * Whether the setup task takes a backup whose name records the restore (record-restore.py). A cluster that goes back to
+ * its own older backup has newer ones in any case, so they alone don't show that the restore was done before.
  */
 function needsRestoreRecord({ name, backup, restore }: WorkloadPlan): boolean {
   return backup !== undefined && restore?.source === name && restore.before !== undefined;
 }
 
-/** `create` can't be limited to a name. */
+/** Returns the RBAC permissions of the setup task for Medusa's resources. `create` can't be limited to a name. */
 function medusaPermissions(plan: WorkloadPlan): PermissionPlan[] {
   const apiGroup = 'medusa.k8ssandra.io';
   return [

@@ -21,7 +21,10 @@ const CA_FOLDER = '/etc/store-ca';
  */
 const CERTIFI_FOLDER = '/home/cassandra/certifi';
 
-/** The webhook mounts each Secret only once. */
+/**
+ * Returns the mount path of the CA's Secret. If that Secret also has the keys, it is their folder, because the webhook
+ * mounts each Secret only once.
+ */
 function caFolder({ ca, keys }: ObjectStoreRequest): string {
   return ca?.secretName === keys?.secretName ? KEYS_FOLDER : CA_FOLDER;
 }
@@ -56,8 +59,8 @@ function credentialsFile({ accessKey, secretKey }: StoreKeysRequest): string {
 }
 
 /**
- * Medusa passes `verify=True` to botocore, which then ignores all settings for CAs and reads the file that
- * `certifi.where()` returns.
+ * Returns a replacement for the Python module `certifi` that names the store's CA. Medusa passes `verify=True` to
+ * botocore, which then ignores all settings for CAs and reads the file that `certifi.where()` returns.
  */
 function certifiModule(folder: string, { key }: StoreCaRequest): string {
   return `def where():\n    return "${folder}/${key}"\n`;

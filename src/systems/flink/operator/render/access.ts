@@ -9,7 +9,9 @@ const ALL_VERBS = ['create', 'delete', 'get', 'list', 'patch', 'update', 'watch'
 
 /**
  * Returns the permissions of the JobManager. If it creates the workers, it also needs permissions for pods, and for its
- * own Deployment, which owns them. jobRbacRules of
+ * own Deployment, which owns them.
+ *
+ * Source: jobRbacRules in
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/helm/flink-kubernetes-operator/templates/rbac/_helpers.tpl
  */
 export function jobManagerPermissions(standalone: boolean, permissions: PermissionPlan[] = []): PermissionPlan[] {

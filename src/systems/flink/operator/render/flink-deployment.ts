@@ -48,7 +48,7 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, operator: Flin
     version: plan.version,
     components: [leader, worker],
     keepsState,
-    added: {
+    extraSettings: {
       ...cpuLimitSettings(plan, 'jobmanager', leader),
       ...cpuLimitSettings(plan, 'taskmanager', worker),
       ...(!operator.standalone && {
@@ -100,7 +100,8 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, operator: Flin
 }
 
 /**
- * Flink also uses the CPU request as the limit, unless this factor is set. The pod template can't change that.
+ * Returns the setting with the CPU limit as a factor of the request. Without it Flink uses the request as the limit,
+ * and the pod template can't change that.
  * https://nightlies.apache.org/flink/flink-docs-stable/docs/deployment/config/#kubernetes
  */
 function cpuLimitSettings({ site }: WorkloadPlan, role: string, { resources }: ComponentPlan): Record<string, string> {
@@ -128,6 +129,8 @@ function standbyWorkerSettings({ groups }: WorkloadPlan, worker: ComponentPlan):
 }
 
 /**
+ * Renders the PodDisruptionBudgets of JobManagers and workers.
+ *
  * The JobManager's Deployment owns the workers that the JobManager creates (Fabric8FlinkKubeClient.setOwnerReference).
  * For `maxUnavailable`, Kubernetes would use the replicas of that Deployment as their number, so their budget has
  * `minAvailable`. If the autoscaler sets their number, they have no budget, because one for more workers than there are

@@ -6,8 +6,8 @@ import { ComponentPlan, Duty, WorkloadPlan } from '../../../../core/plan';
 const DEPLOYMENT_NAME = /^[a-z]([-a-z\d]{0,43}[a-z\d])?$/;
 
 /**
- * Returns the leader and the worker. @throws for parts of the plan that the operator does not support, or does in its
- * own way
+ * Checks that the operator can run a plan, and returns its leader and worker components.
+ * @throws for parts of the plan that the operator does not support, or does in its own way
  */
 export function checkPlan(path: string, version: string, plan: WorkloadPlan): [ComponentPlan, ComponentPlan] {
   const leader = plan.components.find(({ program }) => program !== undefined);

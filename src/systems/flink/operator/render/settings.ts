@@ -46,13 +46,13 @@ export function upgradeMode(settings: Record<string, string>, keepsState: boolea
   return findSetting(settings, SAVEPOINT_DIR_KEYS) === undefined ? UpgradeMode.LAST_STATE : UpgradeMode.SAVEPOINT;
 }
 
-/** The input for the settings. */
+/** The values from which `flinkConfiguration` is derived. */
 interface SettingsInput {
   /** The version of Flink. */
   readonly version: string;
   readonly components: [ComponentPlan, ComponentPlan];
   readonly keepsState: boolean;
-  readonly added: Record<string, string>;
+  readonly extraSettings: Record<string, string>;
 }
 
 /**
@@ -60,13 +60,13 @@ interface SettingsInput {
  */
 export function resolveFlinkConfiguration(
   path: string,
-  { version, components: [leader, worker], keepsState, added }: SettingsInput,
+  { version, components: [leader, worker], keepsState, extraSettings }: SettingsInput,
 ): Record<string, string> {
   const settings: Record<string, string> = {
     ...leader.settings,
     ...worker.settings,
     ...portSettings(worker.ports),
-    ...added,
+    ...extraSettings,
   };
   const refuseSetting = (key: string, expected: string, change: string): never =>
     refuse({ path, what: `config['${key}']`, got: `'${settings[key]}'`, expected, change });
@@ -152,8 +152,8 @@ function unnestRegion(settings: Record<string, string>): void {
 }
 
 /**
- * Flink 2 reads its settings as nested YAML, where a key can't have both a value and keys below it. With such a key the
- * operator would create no JobManager.
+ * Refuses a setting whose name is below that of another one. Flink 2 reads its settings as nested YAML, where a key
+ * can't have both a value and keys below it. With such a key the operator would create no JobManager.
  * https://github.com/apache/flink-kubernetes-operator/blob/release-1.15.0/flink-kubernetes-operator/src/main/java/org/apache/flink/kubernetes/kubeclient/decorators/FlinkConfMountDecorator.java
  */
 function checkNesting(

@@ -7,7 +7,7 @@ import { withContainerLimits } from '../../../../render/builtin/pods/limits';
 import { resourceRequirements } from '../../../../render/builtin/pods/pod';
 import { escapeDollars } from '../../../../render/builtin/pods/variable-expansion';
 import { FACTS_FILE, GUARD } from '../../identity';
-import { plainScript } from '../../scripts';
+import { strippedScript } from '../../scripts';
 
 /*
  * The init container that keeps a JobManager from starting without the last state in its store:
@@ -35,7 +35,7 @@ function findStateFolder({ settings = {} }: ComponentPlan): string | undefined {
 /** Renders the ConfigMap with the scripts, and with the facts for `check`. */
 export function stateGuardConfigMap(plan: WorkloadPlan, leader: ComponentPlan, worker: ComponentPlan): k8s.ConfigMap[] {
   if (findStateFolder(leader) === undefined) return [];
-  const files = [...(worker.files ?? []).filter(({ name }) => name === FACTS_FILE), ...SCRIPTS.map(plainScript)];
+  const files = [...(worker.files ?? []).filter(({ name }) => name === FACTS_FILE), ...SCRIPTS.map(strippedScript)];
   return [
     {
       apiVersion: 'v1',

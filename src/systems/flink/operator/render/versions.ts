@@ -29,8 +29,8 @@ export function resolveFlinkVersionField(path: string, operatorVersion: string, 
 }
 
 /**
- * Flink 2.0 removed an argument that this release of the operator still passes to highly available JobManagers in the
- * mode `standalone`.
+ * Refuses highly available JobManagers of Flink 2 in the mode `standalone` of the operator 1.15.0, which passes them an
+ * argument that Flink 2.0 removed.
  * https://issues.apache.org/jira/browse/FLINK-40047
  */
 export function checkStandalone(

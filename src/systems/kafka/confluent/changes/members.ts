@@ -36,8 +36,8 @@ const POD_FIELDS = [
 ];
 
 /**
- * A resource that is added while another one of its kind is removed is taken for its successor, which starts without
- * data.
+ * Gives all resources of a kind the same identity. A resource that is added while another one is removed is then taken
+ * for its successor, which starts without data.
  */
 const identity = () => 'members';
 
@@ -77,7 +77,10 @@ export const KAFKA_KIND: KnownKind = {
   },
 };
 
-/** Since 3.3 a dynamic quorum can grow. The library declares a static one. */
+/**
+ * Reports a changed number of controllers. Only a dynamic quorum can grow, since Confluent for Kubernetes 3.3. The
+ * library declares a static one.
+ */
 function controllerCountChanges(change: SpecChange): Consequence[] {
   const [before = 0, after = 0] = change.values<number>('replicas');
   return after > before && change.values('dynamicQuorumConfig.enabled').every((dynamic) => dynamic === true)
@@ -104,7 +107,10 @@ function brokerCountChanges(change: SpecChange): Consequence[] {
     : change.effectIfChanged(Effect.DATA_MOVED, 'replicas', 'Self-Balancing moves partitions to the new brokers');
 }
 
-/** Confluent upgrades the controllers before the brokers, but `version` changes both resources at once. */
+/**
+ * Reports an upgrade of the brokers. Confluent upgrades the controllers first, but `version` changes both resources at
+ * once.
+ */
 function upgradeChanges(change: SpecChange): Consequence[] {
   return compareReleases(change) > 0
     ? change.effectIfChanged(
@@ -139,6 +145,7 @@ function listenerChanges(change: SpecChange): Consequence[] {
   );
 }
 
+/** Reports the changes that affect brokers and controllers alike: volumes, downgrades and restarts. */
 function commonMemberChanges(change: SpecChange): Consequence[] {
   const [size, newSize] = change.values('dataVolumeCapacity').map((value) => parseQuantity(value) ?? 0);
   const [release] = readKafkaReleases(change);

@@ -43,8 +43,8 @@ function hasRacks({ site }: WorkloadPlan): boolean {
 }
 
 /**
- * Self-Balancing runs in the controllers and connects to the brokers' listener for replication, so they need its
- * settings too.
+ * Renders the KRaftController. It also has the settings of the brokers' replication listener, because Self-Balancing
+ * runs in the controllers and connects to that listener.
  */
 function kraftController(
   path: string,
@@ -61,8 +61,9 @@ function kraftController(
 }
 
 /**
- * With a fixed ID, retained volumes still fit after the resource was created again. Kafka itself creates no IDs that
- * begin with a hyphen, because command lines take them for options.
+ * Returns the cluster ID, which is fixed so that retained volumes still fit after the resource was created again. A
+ * leading hyphen of a derived ID is replaced: Kafka itself creates no such IDs, because command lines take them for
+ * options.
  */
 function clusterId({ builtinOptions }: WorkloadPlan, { environment }: ComponentPlan): string {
   const id = environment!.CLUSTER_ID;
@@ -99,7 +100,7 @@ function kafkaResource(
 function clientService(path: string, plan: WorkloadPlan): k8s.Service {
   const [service] = clientServices(path, {
     ...plan,
-    endpoints: plan.endpoints.filter(({ port }) => port === CLIENTS_LISTENER.port),
+    endpoints: plan.endpoints.filter(({ port }) => port === CLIENTS_LISTENER.portName),
   });
   return { ...service, spec: { ...service.spec, ports: [{ ...service.spec.ports![0], targetPort: PORTS.external }] } };
 }

@@ -149,7 +149,10 @@ function checkPods(path: string, { pod }: ComponentPlan): void {
   }
 }
 
-/** Kubernetes allows dots in these names, but Confluent's CRDs don't. */
+/**
+ * Refuses names of StorageClasses, PriorityClasses and Secrets that Confluent's CRDs reject although Kubernetes allows
+ * them, such as names with dots.
+ */
 function checkReferences(path: string, { components, certificates, site }: WorkloadPlan): void {
   const references = [
     ...components.map(({ volumes }) => ['storageClass', volumes![0].storageClass ?? site.storageClass]),

@@ -68,14 +68,18 @@ export const RESERVED_BY_CAPTURE: ReservedSettings = [
 const SNAPSHOT_MODES = ['initial', 'no_data'];
 
 /**
- * A stopping server waits until each reader has confirmed the whole log, which Debezium does not do for the records
- * after the last commit. It only gives up when its next heartbeat fails. So this time is added to each switchover and
- * restart, in which the database accepts no writes.
+ * The default interval of heartbeats, and the one above which the library warns. A stopping server waits until each
+ * reader has confirmed the whole WAL, which Debezium does not do for the records after the last commit. Debezium only
+ * disconnects when its next heartbeat fails. So the interval is added to each switchover and restart, in which the
+ * database accepts no writes.
  */
 const HEARTBEAT_MILLIS = 2000,
   LONG_HEARTBEAT_MILLIS = 10_000;
 
-/** @throws for values that hide a lost slot, or that let the slot of an idle table retain WAL without limit */
+/**
+ * Checks the snapshot mode and the heartbeat interval in the `config` of a capture.
+ * @throws for values that hide a lost slot, or that let the slot of an idle table retain WAL without limit
+ */
 export function checkCaptureValues(path: string, what: string, config: Record<string, string>): void {
   const { 'snapshot.mode': mode = 'initial', 'heartbeat.interval.ms': heartbeat = '1' } = config;
   if (!SNAPSHOT_MODES.includes(mode.toLowerCase())) {
@@ -103,7 +107,7 @@ export function checkCaptureValues(path: string, what: string, config: Record<st
 
 interface CaptureRequest {
   /** The first part of the topics' names. */
-  readonly prefix: string;
+  readonly topicPrefix: string;
   readonly tables: string[];
   readonly connection: CaptureConnection;
   /** Mounts a key of a Secret into the workers, and returns its folder. */
@@ -148,7 +152,7 @@ function loginSettings(
 
 /** Returns the settings of a capture, apart from its converters. */
 export function debeziumSettings({
-  prefix,
+  topicPrefix,
   tables,
   connection,
   mount,
@@ -165,13 +169,13 @@ export function debeziumSettings({
     ...loginSettings(connection, mount),
     'plugin.name': 'pgoutput',
     'slot.name': connection.slot,
-    'slot.failover': String(connection.followsPrimary),
+    'slot.failover': String(connection.hasFailoverSlot),
     'publication.name': connection.slot,
     'publication.autocreate.mode': 'disabled',
     // By default the connector continues at the slot if that is ahead of its own position.
     'offset.mismatch.strategy': 'trust_offset',
     'table.include.list': tables.map((table) => table.replace('.', '\\.')).join(','),
-    'topic.prefix': prefix,
+    'topic.prefix': topicPrefix,
     // A message in the log advances the slot while only other tables or databases change. It needs no table, and gets
     // no record.
     'heartbeat.interval.ms': String(HEARTBEAT_MILLIS),

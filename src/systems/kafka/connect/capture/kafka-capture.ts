@@ -8,7 +8,13 @@ import { stringListCode } from '../../../../core/props/hint-code';
 import { checkInstance, formatValue, checkWholeSeconds, checkNamePart } from '../../../../core/props/values';
 import { BROKER_MAX_BATCH_KEY, TOPIC_MAX_BATCH_KEY } from '../../changes/record-size';
 import { KafkaTopic, KafkaTopicOptions } from '../../kafka-topic';
-import { CallSite, effectiveConverters, JSON_CONVERTERS, withNullsPreserved, warnOfSkippedConverter } from '../formats';
+import {
+  ConnectorCall,
+  effectiveConverters,
+  JSON_CONVERTERS,
+  withNullsPreserved,
+  warnOfSkippedConverter,
+} from '../formats';
 import {
   capturedTopicFormats,
   ConnectorContext,
@@ -66,7 +72,7 @@ export class KafkaCapture {
       HEARTBEAT_TOPIC_OPTIONS,
     );
     const debezium = debeziumSettings({
-      prefix: name,
+      topicPrefix: name,
       tables,
       connection,
       mount: ({ secretName, key }) => mountConnectorSecret(context, secretName, { key }),
@@ -104,7 +110,10 @@ export class KafkaCapture {
   }
 }
 
-/** Ordinary rows exceed Kafka's default limit of 1 MiB. */
+/**
+ * Raises the record size limit of a topic, unless the topic or the brokers set one. Ordinary rows exceed Kafka's
+ * default limit of 1 MiB.
+ */
 function withRecordLimit({ brokerSettings }: ConnectorContext, options: KafkaTopicOptions): KafkaTopicOptions {
   if (BROKER_MAX_BATCH_KEY in brokerSettings) return options;
   return { ...options, config: { [TOPIC_MAX_BATCH_KEY]: String(DEFAULT_MAX_RECORD_BYTES), ...options.config } };
@@ -114,7 +123,7 @@ function isCompacted({ brokerSettings }: ConnectorContext, { config }: KafkaTopi
   return /compact/.test(config?.['cleanup.policy'] ?? brokerSettings['log.cleanup.policy'] ?? '');
 }
 
-function warnOfLostValues(call: CallSite): void {
+function warnOfLostValues(call: ConnectorCall): void {
   warn({
     ...call,
     problem:
@@ -125,7 +134,7 @@ function warnOfLostValues(call: CallSite): void {
 }
 
 function chooseConverters(
-  call: CallSite,
+  call: ConnectorCall,
   { workerSettings }: ConnectorContext,
   inherits: boolean | undefined,
   config: Record<string, string>,
@@ -134,7 +143,7 @@ function chooseConverters(
   return inherits ? effectiveConverters(workerSettings, config) : JSON_CONVERTERS;
 }
 
-function resolveTables({ path, what: call }: CallSite, tables: string[]): string[] {
+function resolveTables({ path, what: call }: ConnectorCall, tables: string[]): string[] {
   const what = `${call}.tables`;
   if (!Array.isArray(tables) || tables.length === 0) {
     refuse({
@@ -164,7 +173,10 @@ function resolveTables({ path, what: call }: CallSite, tables: string[]): string
   return [...tables].sort();
 }
 
-/** By default a slot may keep a quarter of the volume. */
+/**
+ * Returns the advice for a server that must retain `keptBytes` of WAL. By default a slot may keep a quarter of the
+ * volume.
+ */
 function largerVolumeRemedy(keptBytes: number): string {
   return `give it a volume of ${Math.ceil((4 * keptBytes) / GIB)} GiB and no max_slot_wal_keep_size`;
 }
@@ -174,9 +186,9 @@ function largerVolumeRemedy(keptBytes: number): string {
  * @throws if that is shorter than `longestAbsence`
  */
 function resolveLongestAbsence(
-  { path, what }: CallSite,
+  { path, what }: ConnectorCall,
   options: KafkaCaptureOptions,
-  { keptBytes, keepMore = largerVolumeRemedy }: CaptureConnection,
+  { maxRetainedWalBytes, suggestMoreRetention = largerVolumeRemedy }: CaptureConnection,
 ): Duration {
   const walBytesPerSecond =
     checkInstance(
@@ -195,7 +207,7 @@ function resolveLongestAbsence(
       change: 'write logPerSecond: Size.mebibytes(1)',
     });
   }
-  const retainedSeconds = Math.floor(keptBytes / walBytesPerSecond);
+  const retainedSeconds = Math.floor(maxRetainedWalBytes / walBytesPerSecond);
   const requiredSeconds =
     options.longestAbsence &&
     checkWholeSeconds(path, `${what}.longestAbsence`, options.longestAbsence, 'Duration.hours(8)');
@@ -204,7 +216,7 @@ function resolveLongestAbsence(
       path,
       what: `${what}.longestAbsence`,
       problem: `the server of ${options.database.flowName} keeps the log of only ${Math.floor(retainedSeconds / 60)} minutes, at ${walBytesPerSecond / 1024} KiB a second`,
-      change: `${keepMore(requiredSeconds * walBytesPerSecond)}, or lower longestAbsence`,
+      change: `${suggestMoreRetention(requiredSeconds * walBytesPerSecond)}, or lower longestAbsence`,
     });
   }
   return Duration.seconds(retainedSeconds);

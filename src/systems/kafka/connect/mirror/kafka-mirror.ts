@@ -13,7 +13,7 @@ import { stringListCode } from '../../../../core/props/hint-code';
 import { checkInstance, formatValue, checkWholeNumber } from '../../../../core/props/values';
 import { IKafkaCluster } from '../../kafka-interface';
 import { KafkaTopic } from '../../kafka-topic';
-import { CallSite } from '../formats';
+import { ConnectorCall } from '../formats';
 import {
   CommonConnectorOptions,
   ConnectorContext,
@@ -58,7 +58,7 @@ const UNCOPIED_SETTINGS =
 export class KafkaMirror {
   /** @internal */
   public static _of(context: ConnectorContext, name: string, options: KafkaMirrorOptions): KafkaMirror {
-    const { scope, kafka, user, group, exactlyOnce } = context;
+    const { scope, kafka, user, workerGroup, exactlyOnce } = context;
     const call = { path: scope.node.path, what: `addMirror('${name}')` };
     const source = checkInstance(
       call.path,
@@ -69,7 +69,12 @@ export class KafkaMirror {
     );
     const topics = resolveNameList(call, 'topics', options.topics, 1),
       groups = resolveNameList(call, 'groups', options.groups, 0);
-    const tasks = checkWholeNumber(call.path, `${call.what}.parallelism`, options.parallelism ?? context.replicas, 1);
+    const tasks = checkWholeNumber(
+      call.path,
+      `${call.what}.parallelism`,
+      options.parallelism ?? context.workerCount,
+      1,
+    );
     const config = resolveConnectorConfig(context, call.what, options, [...RESERVED_BY_MIRROR, ...RESERVED_BY_OPTIONS]);
     checkNoLoop(call, source, kafka, topics);
 
@@ -77,21 +82,21 @@ export class KafkaMirror {
     for (const topic of topics) {
       targetTopics.registerTopic(topic, resolveTargetTopic(call, topic, kafka, source._cluster));
     }
-    const alias = `${group}-${name}`;
+    const alias = `${workerGroup}-${name}`;
     const internalTopics = [offsetSyncsTopic(alias), checkpointsTopic(alias)];
     for (const topic of internalTopics) addStateTopic(kafka, topic, 1);
     const client = source._connect(context, `/etc/kafka-connect/mirror-${name}`);
     client.user?._allowMirrorSource(topics, groups);
     user?._allowMirrorTarget(topics, internalTopics, groups);
 
-    const { existing, copies: createdCopies } = kafka._clients.facts;
+    const { existing, defaultReplicationFactor: createdCopies } = kafka._clients.facts;
     const request = {
       createdCopies: existing && createdCopies,
       alias,
       topics,
       groups,
       source: client.properties,
-      target: context.clientOf(kafka).common.server!.clientSettings,
+      target: context.clientOf(kafka).sharedConnection.server!.clientSettings,
     };
     const { suspended } = options;
     context.addConnector({
@@ -125,7 +130,12 @@ export class KafkaMirror {
   }
 }
 
-function resolveNameList({ path, what: call }: CallSite, prop: string, names: string[], minCount: number): string[] {
+function resolveNameList(
+  { path, what: call }: ConnectorCall,
+  prop: string,
+  names: string[],
+  minCount: number,
+): string[] {
   const what = `${call}.${prop}`;
   if (
     !Array.isArray(names) ||
@@ -147,7 +157,7 @@ function resolveNameList({ path, what: call }: CallSite, prop: string, names: st
 
 /** Returns the topic of the target, and declares it if only the source has it. */
 function resolveTargetTopic(
-  { path, what: call }: CallSite,
+  { path, what: call }: ConnectorCall,
   name: string,
   target: IKafkaCluster,
   source?: IKafkaCluster,

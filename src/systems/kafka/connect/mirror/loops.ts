@@ -14,7 +14,7 @@ interface MirroredTopic {
 /** The copies from and to the clusters of each app. A program may have an app for each site. */
 const mirroredTopicsOfApp = memoize<Set<MirroredTopic>, IConstruct>(() => new Set());
 
-/** An existing or external source is also recognized by its address. */
+/** Whether a mirror's source is this cluster. An existing or external source is also recognized by its address. */
 function isSource({ _cluster, _servers }: KafkaMirrorSource, cluster: IKafkaCluster): boolean {
   const addresses = cluster._clients.facts.externalAddresses();
   return _cluster === cluster || _servers.some((server) => addresses.includes(server));
@@ -29,8 +29,8 @@ function reachesSource(topic: string, start: IKafkaCluster, source: KafkaMirrorS
 }
 
 /**
- * Records the topics of a mirror. @throws if their records would come back to the source, because MirrorMaker can't see
- * that in topics that keep their names
+ * Refuses a mirror whose records would come back to their source, and records its topics for the checks of later
+ * mirrors. MirrorMaker can't detect a loop of topics that keep their names.
  */
 export function checkNoLoop(
   call: { path: string; what: string },

@@ -60,7 +60,7 @@ function formatLiteralPatterns(names: string[]): string {
   return names.map((name) => name.replace(/[^\w-]/g, '\\$&')).join(',');
 }
 
-/** Both connectors must agree on these. */
+/** Returns the settings that must be the same in the source connector and the checkpoint connector. */
 function commonSettings({ alias, topics, source, target, createdCopies }: MirrorRequest): Record<string, string> {
   const factors = createdCopies === undefined ? [] : FACTOR_KEYS.map((name) => [name, String(createdCopies)]);
   return {

@@ -72,9 +72,9 @@ export class KafkaMirrorSource {
     );
     const { existing, externalAddresses } = cluster._clients.facts;
     return new KafkaMirrorSource(cluster, existing ? externalAddresses() : [], (context) => {
-      const { user, common } = context.clientOf(cluster);
-      for (const secret of common.secrets) context.mount(secret);
-      return { user, properties: common.server!.clientSettings };
+      const { user, sharedConnection } = context.clientOf(cluster);
+      for (const secret of sharedConnection.secrets) context.mountSecret(secret);
+      return { user, properties: sharedConnection.server!.clientSettings };
     });
   }
 
@@ -162,6 +162,6 @@ function checkSecretName(path: string, name?: string): string {
  */
 function mountCredentials(context: ConnectorContext, folder: string, secretName: string): void {
   const name = folder.slice(folder.lastIndexOf('/') + 1);
-  context.mount({ name: `${name}-user`, secretName, path: `${folder}/user`, optional: true });
-  context.mount({ name: `${name}-trust`, secretName, path: `${folder}/trust`, key: 'ca.crt', optional: true });
+  context.mountSecret({ name: `${name}-user`, secretName, path: `${folder}/user`, optional: true });
+  context.mountSecret({ name: `${name}-trust`, secretName, path: `${folder}/trust`, key: 'ca.crt', optional: true });
 }

@@ -1,13 +1,13 @@
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../../core/manifests/lookups';
 import { at, Fields, asMap, asMaps } from '../../../../core/manifests/value';
-import { CLUSTER_LABEL } from '../render/names';
+import { STRIMZI_CLUSTER_LABEL } from '../render/names';
 
 const KAFKA = 'kafka.strimzi.io/Kafka';
 
 /** Returns the name of the cluster to which a pool, topic or user belongs. */
 export function readClusterLabel(object: KubeObject): string | undefined {
-  return labelOf(object, CLUSTER_LABEL);
+  return labelOf(object, STRIMZI_CLUSTER_LABEL);
 }
 
 /** Returns the namespace and name of the cluster to which an object belongs. A Kafka resource belongs to itself. */

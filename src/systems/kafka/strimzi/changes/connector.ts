@@ -7,7 +7,7 @@ import {
   REMOVED_CONNECTOR_EFFECT,
   describeConnectorRename,
 } from '../../connect/changes';
-import { CLUSTER_LABEL } from '../render/names';
+import { STRIMZI_CLUSTER_LABEL } from '../render/names';
 
 /** The effects of changes to a KafkaConnector. */
 export const CONNECTOR_KIND: KnownKind = {
@@ -39,6 +39,6 @@ function readConnectorSettings(connector: KubeObject): Fields {
 /** Returns the connectors of the same workers. */
 function connectorsOfSameWorkers(connector: KubeObject, objects: KubeObject[]): KubeObject[] {
   const workersKey = (object: KubeObject) =>
-    `${object.kind} ${objectNameOf(object).namespace} ${labelOf(object, CLUSTER_LABEL)}`;
+    `${object.kind} ${objectNameOf(object).namespace} ${labelOf(object, STRIMZI_CLUSTER_LABEL)}`;
   return objects.filter((object) => workersKey(object) === workersKey(connector));
 }

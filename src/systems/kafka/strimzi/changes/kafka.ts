@@ -34,6 +34,7 @@ export const KAFKA_KIND: KnownKind = {
       : [],
 };
 
+/** Marks a change of the annotation with the hash of the node pools as harmless. */
 function poolsHashChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const path = ['spec', 'kafka', 'template', 'podSet', 'metadata', 'annotations', POOLS_ANNOTATION];
   const remedy = 'this hash of the node pools restarts nothing; it lets health checks wait for the change of a pool';
@@ -131,7 +132,7 @@ const NON_POD_TEMPLATES = [
   'jmxSecret',
 ];
 
-/** Before version 1.0 of Strimzi's API, the Kafka resource contained the number of brokers. */
+/** Reports fewer brokers in `spec.kafka.replicas`, which contained their number before version 1.0 of Strimzi's API. */
 function legacyReplicasChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const path = ['spec', 'kafka', 'replicas'];
   const [previous, next] = [before, after].map((kafka) => at(kafka, ...path));
@@ -147,7 +148,10 @@ function legacyReplicasChanges(before: KubeObject, after: KubeObject): Consequen
     : [];
 }
 
-/** A change of any field restarts the brokers, except fields of other objects and settings that Kafka applies live. */
+/**
+ * Reports the changed fields that restart the brokers: all except the templates of other objects than pods, and
+ * settings that Kafka applies live.
+ */
 function restartChanges(before: KubeObject, after: KubeObject): Consequence[] {
   const [previous, next] = [before, after].map((kafka) => at(kafka, 'spec', 'kafka') ?? {});
   const changedFields = [...new Set([...Object.keys(previous), ...Object.keys(next)])].filter(

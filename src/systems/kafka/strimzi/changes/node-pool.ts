@@ -162,8 +162,9 @@ function roleChanges(before: KubeObject, after: KubeObject): Consequence[] {
 }
 
 interface Volume {
+  /** The ID of a JBOD volume. Empty if the pool has no list of volumes. */
   readonly name: string;
-  readonly path: string[];
+  readonly fieldPath: string[];
   readonly fields: Fields;
 }
 
@@ -172,7 +173,7 @@ const STORAGE_PATH = ['spec', 'storage'];
 /** Returns the volumes with their IDs, or the only volume if the pool has no list of volumes. */
 function readVolumes(pool: KubeObject): Volume[] {
   const storage = at(pool, ...STORAGE_PATH) ?? {};
-  if (storage.type !== 'jbod') return [{ name: '', path: STORAGE_PATH, fields: storage }];
+  if (storage.type !== 'jbod') return [{ name: '', fieldPath: STORAGE_PATH, fields: storage }];
   return asMaps(storage.volumes).map((fields, i) => ({
     name: String(fields.id),
     path: [...STORAGE_PATH, 'volumes', `[${i}]`],
@@ -195,7 +196,7 @@ function storageChanges(before: KubeObject, after: KubeObject): Consequence[] {
       return [
         {
           effect: Effect.VOLUME_REMOVED,
-          path: volume.path,
+          path: volume.fieldPath,
           remedy: `the brokers lose the data on volume ${volume.name}, and Strimzi does not check for it: move it first with a KafkaRebalance of mode remove-disks, then let this rule through`,
         },
       ];
@@ -208,7 +209,7 @@ function storageChanges(before: KubeObject, after: KubeObject): Consequence[] {
     return [
       ...ignoredKeys.map((key) =>
         ignoredStorageChange(
-          [...nextVolume.path, key],
+          [...nextVolume.fieldPath, key],
           `${key} ${fields[key] ?? 'none'} -> ${nextVolume.fields[key] ?? 'none'}`,
         ),
       ),
@@ -216,7 +217,7 @@ function storageChanges(before: KubeObject, after: KubeObject): Consequence[] {
         ? [
             {
               effect: Effect.RESOURCES_CHANGED,
-              path: [...nextVolume.path, 'size'],
+              path: [...nextVolume.fieldPath, 'size'],
               remedy: 'Strimzi enlarges the PVCs, if their StorageClass allows it',
             },
           ]
@@ -225,7 +226,7 @@ function storageChanges(before: KubeObject, after: KubeObject): Consequence[] {
         ? [
             {
               effect: Effect.RETENTION_DISABLED,
-              path: [...nextVolume.path, 'deleteClaim'],
+              path: [...nextVolume.fieldPath, 'deleteClaim'],
               remedy:
                 'from now on PVCs are deleted with their nodes and with the Kafka resource, also when these are deleted by mistake: keep false, and delete PVCs by hand when they are no longer needed',
             },

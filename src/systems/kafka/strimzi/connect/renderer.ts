@@ -12,7 +12,7 @@ import { WORKER } from '../../connect/identity';
 import { WorkersRequest } from '../../connect/workers-plan';
 import { KafkaUser } from '../../kafka-user';
 import { metricsObjects } from '../render/metrics';
-import { CLUSTER_LABEL } from '../render/names';
+import { STRIMZI_CLUSTER_LABEL } from '../render/names';
 import { checkPodOptions } from '../render/pods';
 
 const FREE_FIELDS: FreeFields = {
@@ -32,7 +32,7 @@ const MAX_NAME_LENGTH = 63 - '-connect-api'.length;
 
 /** Returns the labels that select the pods of a KafkaConnect. */
 export function connectPodLabels(name: string): Record<string, string> {
-  return { [CLUSTER_LABEL]: name, 'strimzi.io/kind': 'KafkaConnect' };
+  return { [STRIMZI_CLUSTER_LABEL]: name, 'strimzi.io/kind': 'KafkaConnect' };
 }
 
 /**

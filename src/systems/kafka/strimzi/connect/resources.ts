@@ -92,8 +92,9 @@ export function kafkaConnect(
 }
 
 /**
- * Strimzi's probes ask `/health`, which fails while a worker starts its tasks, and may take 10 s. With Strimzi's
- * defaults the kubelet ends a worker that needs more than 80 s to start, and there is no startup probe.
+ * Returns the timing of the liveness probe, with a long initial delay. Strimzi's probes request `/health`, which fails
+ * while a worker starts its tasks, and may take 10 s. With Strimzi's defaults the kubelet ends a worker that needs more
+ * than 80 s to start, and there is no startup probe.
  */
 function livenessProbe({ alive }: ComponentPlan): object {
   const { everySeconds, timeoutSeconds, failures } = alive!;
@@ -164,7 +165,10 @@ function withRenamedFiles(
   return planned ? { ...volume, secret: { ...volume.secret, items: secretItems(planned) } } : volume;
 }
 
-/** In another namespace the Secrets are copies, so their names come from the mounts. */
+/**
+ * Returns the fields with the workers' client certificate and trusted CA. The names of the Secrets come from the
+ * mounts, because in another namespace they are copies.
+ */
 function authenticationFields(
   {
     kafka: {

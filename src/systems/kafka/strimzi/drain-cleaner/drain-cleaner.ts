@@ -36,16 +36,16 @@ export function installDrainCleaner(
           securityContext: restrictedSecurityContext(),
         },
       },
-      values: (inherited) => drainCleanerValues(request, { ...props, ...inherited }),
+      chartValues: (inherited) => drainCleanerValues(request, { ...props, ...inherited }),
     }),
     certManager,
   );
 }
 
 /**
- * Its release and its chart set no security context, unlike those of the operator. A namespace with the level
- * `restricted` would refuse its pods, and the API server would then allow evictions without it. The image has the
- * user 1001.
+ * Returns the Drain Cleaner's security context for the pod security level `restricted`. Its release and its chart set
+ * none, unlike those of the operator. A namespace with that level would refuse its pods, and the API server would then
+ * allow evictions without the Drain Cleaner. The image has the user 1001.
  */
 function restrictedSecurityContext(): k8s.SecurityContext {
   return { ...containerSecurity(), runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } };

@@ -24,11 +24,11 @@ const FILES = [
  */
 export const DRAIN_CLEANER: CatalogueEntry = {
   name: 'strimzi-drain-cleaner',
-  construct: 'StrimziOperator with drainCleanerVersion',
+  constructName: 'StrimziOperator with drainCleanerVersion',
   sources: [
     {
       since: '1.6.0',
-      manifests: 'https://raw.githubusercontent.com/strimzi/drain-cleaner/{version}/install/certmanager',
+      manifestsUrl: 'https://raw.githubusercontent.com/strimzi/drain-cleaner/{version}/install/certmanager',
       files: FILES,
       minKubernetesMinor: 30,
     },
@@ -36,15 +36,15 @@ export const DRAIN_CLEANER: CatalogueEntry = {
   chart: {
     repository: 'oci://quay.io/strimzi-helm',
     name: 'strimzi-drain-cleaner',
-    resources: ['resources'],
+    resourcePaths: ['resources'],
   },
-  definitions: [],
+  crdNames: [],
   needsCertManager: true,
   namespaces: ['strimzi-drain-cleaner'],
   versionedImages: ['quay.io/strimzi/drain-cleaner'],
   // each pod works independently and has no state
   controllers: [{ name: 'strimzi-drain-cleaner', mayHaveReplicas: true }],
   ports: [{ number: 8443, from: 'API server', to: 'strimzi-drain-cleaner' }],
-  deleting: ['the Drain Cleaner: evictions are allowed again, as far as the PDB allows them'],
-  proven: ['1.6.0', '1.6.1'],
+  deletionEffects: ['the Drain Cleaner: evictions are allowed again, as far as the PDB allows them'],
+  testedVersions: ['1.6.0', '1.6.1'],
 };

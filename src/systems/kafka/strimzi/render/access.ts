@@ -1,4 +1,4 @@
-import { checkUserName, CLUSTER_LABEL, userObjectName } from './names';
+import { checkUserName, STRIMZI_CLUSTER_LABEL, userObjectName } from './names';
 import { WorkloadPlan } from '../../../../core/plan';
 import { Access } from '../../../../render/access';
 import { EgressSource } from '../../../../render/builtin/networking/egress/policy';
@@ -6,12 +6,15 @@ import { EgressSource } from '../../../../render/builtin/networking/egress/polic
 /** The label that selects the brokers of a cluster. */
 export const BROKER_POD_LABELS = { 'strimzi.io/kind': 'Kafka', 'strimzi.io/broker-role': 'true' };
 
-/** The names and Secrets that Strimzi defines. */
+/**
+ * Returns the names that clients need with Strimzi: the Secret of the CA, the brokers' labels, and each user's Secret
+ * with its keys.
+ */
 export function strimziAccess(path: string, plan: WorkloadPlan): Access {
   const caSecretName = `${plan.name}-cluster-ca-cert`;
   return {
     caSecretName,
-    podLabels: () => ({ [CLUSTER_LABEL]: plan.name, ...BROKER_POD_LABELS }),
+    podLabels: () => ({ [STRIMZI_CLUSTER_LABEL]: plan.name, ...BROKER_POD_LABELS }),
     credentials: (user: string) => {
       checkUserName(path, plan, user);
       const name = userObjectName(plan, user);
@@ -33,6 +36,6 @@ export function strimziAccess(path: string, plan: WorkloadPlan): Access {
  * their zone from the API server.
  */
 export function podConnections({ name }: WorkloadPlan): EgressSource[] {
-  const labels = { [CLUSTER_LABEL]: name, 'strimzi.io/kind': 'Kafka' };
+  const labels = { [STRIMZI_CLUSTER_LABEL]: name, 'strimzi.io/kind': 'Kafka' };
   return [{ name: 'kafka', labels, peers: [labels], usesApiServer: true, stores: [] }];
 }

@@ -1,7 +1,7 @@
 import { BROKER_POD_LABELS } from './access';
 import { kafkaResource, hasCruiseControl } from './kafka';
 import { metricsObjects } from './metrics';
-import { checkStrimziNames, CLUSTER_LABEL } from './names';
+import { checkStrimziNames, STRIMZI_CLUSTER_LABEL } from './names';
 import { nodePool } from './node-pool';
 import { checkPlan } from './plan-check';
 import { rebalanceTemplate } from './rebalance';
@@ -28,7 +28,7 @@ export function strimziCluster(
     ...(hasCruiseControl(plan) ? rebalanceTemplate(plan) : []),
     kafkaResource(path, plan, pools, topicCopies),
     ...clientServices(path, plan).map((service) => withBrokerSelector(plan, service)),
-    ...metricsObjects(plan, { [CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' }),
+    ...metricsObjects(plan, { [STRIMZI_CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' }),
   ];
 }
 
@@ -40,6 +40,6 @@ function withBrokerSelector(plan: WorkloadPlan, service: Manifest): Manifest {
   const ports = service.spec.ports.map((port: any) => ({ ...port, targetPort: port.port }));
   return {
     ...service,
-    spec: { ...service.spec, ports, selector: { [CLUSTER_LABEL]: plan.name, ...BROKER_POD_LABELS } },
+    spec: { ...service.spec, ports, selector: { [STRIMZI_CLUSTER_LABEL]: plan.name, ...BROKER_POD_LABELS } },
   };
 }

@@ -128,7 +128,10 @@ function brokerComponent(plan: WorkloadPlan): ComponentPlan {
   return plan.components.find((component) => nodeRoles(plan, component).includes('broker'))!;
 }
 
-/** A single budget covers the pods of all pools, so the strictest one is used. */
+/**
+ * Returns the lowest `maxUnavailable` of the plan's budgets, because Strimzi has a single budget for the pods of all
+ * pools.
+ */
 function strictestMaxUnavailable({ budgets }: WorkloadPlan): number {
   return Math.min(...budgets.map(({ maxUnavailable }) => maxUnavailable));
 }
@@ -156,11 +159,15 @@ function entityOperator(plan: WorkloadPlan, component: ComponentPlan): any {
   };
 }
 
+/** Returns the container template for the entity operator and Cruise Control. */
 function helperContainer({ site }: WorkloadPlan, { pod }: ComponentPlan): object {
   return containerTemplate(helperPodOptions(site, pod));
 }
 
-/** The user's settings for node selection and pull secrets, or undefined if there are none. */
+/**
+ * Returns the pod template for the entity operator and Cruise Control, with the user's node selection and pull secrets.
+ * Undefined if there are none.
+ */
 function helperPod({ site }: WorkloadPlan, { pod }: ComponentPlan): any {
   const additions = podTemplateAdditions({ ...withoutAddedContainers(pod), ...helperPodOptions(site, pod) });
   return Object.values(additions).some((value) => value !== undefined) ? additions : undefined;

@@ -1,4 +1,4 @@
-import { CLUSTER_LABEL } from './names';
+import { STRIMZI_CLUSTER_LABEL } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { Credentials, EndpointPlan, EndpointRole, ExposedBy, WorkloadPlan } from '../../../../core/plan';
 import { serviceDnsNames } from '../../../../render/builtin/names';
@@ -29,7 +29,7 @@ export function strimziListeners(path: string, plan: WorkloadPlan): any[] {
       networkPolicyPeers:
         exposed.length > 0
           ? undefined
-          : [{ podSelector: { matchLabels: { [CLUSTER_LABEL]: plan.name } } } satisfies k8s.NetworkPolicyPeer],
+          : [{ podSelector: { matchLabels: { [STRIMZI_CLUSTER_LABEL]: plan.name } } } satisfies k8s.NetworkPolicyPeer],
       port: port.number,
       tls: endpoint.encrypted,
       type: listenerType(exposed),

@@ -9,7 +9,7 @@ import { checkWorkloadName } from '../../../../render/builtin/names';
  */
 
 /** The label with the name of the Kafka resource to which an object belongs. */
-export const CLUSTER_LABEL = 'strimzi.io/cluster';
+export const STRIMZI_CLUSTER_LABEL = 'strimzi.io/cluster';
 
 /** The longest label value, host name or Service name. */
 const MAX_LABEL_LENGTH = 63;
@@ -34,7 +34,7 @@ const RESERVED_SECRET_SUFFIXES = [
 /** Returns the metadata of an object, with the label by which Strimzi finds it. */
 export function metadataWithClusterLabel(plan: WorkloadPlan, name: string, component?: string): Manifest['metadata'] {
   const base = objectMetadata(plan, name, component);
-  return { ...base, labels: { ...base!.labels, [CLUSTER_LABEL]: plan.name } };
+  return { ...base, labels: { ...base!.labels, [STRIMZI_CLUSTER_LABEL]: plan.name } };
 }
 
 /** Returns the name of a component's node pool. */
@@ -44,7 +44,7 @@ export function poolName(plan: WorkloadPlan, component: string): string {
 
 /** Returns the selector of a component's pods. */
 export function poolSelector(plan: WorkloadPlan, component: string): Record<string, string> {
-  return { [CLUSTER_LABEL]: plan.name, 'strimzi.io/pool-name': poolName(plan, component) };
+  return { [STRIMZI_CLUSTER_LABEL]: plan.name, 'strimzi.io/pool-name': poolName(plan, component) };
 }
 
 /** Returns the name of a user's object, which is also the name of its Secret and its name in Kafka. */

@@ -125,7 +125,7 @@ export function nodePoolTemplate(
   };
 }
 
-/** @throws for additions of the user that Strimzi does not support */
+/** Refuses the user's sidecars, which Strimzi does not support, and labels that Strimzi sets itself. */
 export function checkPodAdditions(path: string, component: ComponentPlan): void {
   const { pod } = component;
   if (pod?.sidecars?.length) {

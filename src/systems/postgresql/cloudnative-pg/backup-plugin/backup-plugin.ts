@@ -23,8 +23,9 @@ const TOLERATIONS = ['not-ready', 'unreachable'].map((taint): k8s.Toleration => 
 }));
 
 /**
- * With an election only the leader listens, and another pod needs half a minute to take over. The plugin has no state,
- * and all its pods write the same Roles (internal/controller/objectstore_controller.go).
+ * The arguments with which all pods of the plugin serve requests. With an election only the leader listens, and another
+ * pod needs half a minute to take over. The plugin has no state, and all its pods write the same Roles
+ * (internal/controller/objectstore_controller.go).
  */
 const NO_LEADER_ELECTION = ['--leader-elect=false'];
 
@@ -66,7 +67,7 @@ export function installBackupPlugin(
         `v${withoutVPrefix(version)}`,
       ),
       // charts/plugin-barman-cloud/values.yaml 0.7.0
-      values: (inherited) => {
+      chartValues: (inherited) => {
         refuseUnsupportedByChart(request.path, inherited.pods, 'environment');
         const image = withoutUndefined({
           registry: inherited.imageRegistry,

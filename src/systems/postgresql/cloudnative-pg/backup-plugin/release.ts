@@ -9,23 +9,23 @@ import { CHART_REPOSITORY } from '../release';
  */
 export const BACKUP_PLUGIN: CatalogueEntry = {
   name: 'plugin-barman-cloud',
-  construct: 'CloudNativePg with backupPluginVersion',
+  constructName: 'CloudNativePg with backupPluginVersion',
   sources: [
     {
       since: '0.15.0',
-      manifests: 'https://github.com/cloudnative-pg/plugin-barman-cloud/releases/download/v{version}/manifest.yaml',
+      manifestsUrl: 'https://github.com/cloudnative-pg/plugin-barman-cloud/releases/download/v{version}/manifest.yaml',
       minKubernetesMinor: 29,
     },
   ],
-  alsoUnlisted: true,
+  allowsVendoredOperator: true,
   chart: {
     repository: CHART_REPOSITORY,
     name: 'plugin-barman-cloud',
-    resources: ['resources'],
-    fixedIds: ['containerSecurityContext.runAsGroup', 'containerSecurityContext.runAsUser'],
+    resourcePaths: ['resources'],
+    fixedIdPaths: ['containerSecurityContext.runAsGroup', 'containerSecurityContext.runAsUser'],
   },
-  definitions: ['objectstores.barmancloud.cnpg.io'],
-  writtenAs: { 'objectstores.barmancloud.cnpg.io': 'v1' },
+  crdNames: ['objectstores.barmancloud.cnpg.io'],
+  apiVersionByCrd: { 'objectstores.barmancloud.cnpg.io': 'v1' },
   needsCertManager: true,
   namespaces: ['cnpg-system'],
   versionedImages: ['ghcr.io/cloudnative-pg/plugin-barman-cloud', 'ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar'],
@@ -33,10 +33,10 @@ export const BACKUP_PLUGIN: CatalogueEntry = {
   imageVariables: /^SIDECAR_IMAGE$/,
   controllers: [{ name: 'barman-cloud', mayHaveReplicas: true }],
   ports: [{ number: 9090, from: 'operator', to: 'plugin', deployments: ['barman-cloud'] }],
-  choosesImages: { 'barmancloud.cnpg.io/ObjectStore': 'the sidecars that write backups' },
-  deleting: [
+  chosenImagesByKind: { 'barmancloud.cnpg.io/ObjectStore': 'the sidecars that write backups' },
+  deletionEffects: [
     'the CRD: every ObjectStore is deleted, and archiving fails; backups stay in the store',
     'the plugin: instances continue to archive, but the operator no longer reconciles clusters with backups, and promotes none of their standbys',
   ],
-  proven: ['0.15.0'],
+  testedVersions: ['0.15.0'],
 };

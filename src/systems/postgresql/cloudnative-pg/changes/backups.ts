@@ -6,7 +6,7 @@ import { at, asMaps } from '../../../../core/manifests/value';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 
 /** The effects of changes to a ScheduledBackup. Sources: docs/src/backup.md and api/v1/scheduledbackup_types.go. */
-export const SCHEDULED_BACKUP: KnownKind = {
+export const SCHEDULED_BACKUP_KIND: KnownKind = {
   deletionEffect: 'no more base backups are taken, so a restore replays more WAL each day; backups stay in the store',
   consequences: SpecChange.consequences((change) => [
     ...change.effectIfChanged(
@@ -23,7 +23,7 @@ export const SCHEDULED_BACKUP: KnownKind = {
 };
 
 /** The effects of changes to an ObjectStore. Sources: web/docs/retention.md and web/docs/usage.md of the plugin. */
-export const OBJECT_STORE: KnownKind = {
+export const OBJECT_STORE_KIND: KnownKind = {
   deletionEffect:
     "backups stay in the store. A cluster that still names it can't archive, and its WAL fills the volume",
   consequences: (before, after, { next }) => {
@@ -64,8 +64,8 @@ const ENCRYPTION_FIELDS = [
 ];
 
 /**
- * The effect of a new location depends on whether clusters archive to the store, follow it as replicas, or are only
- * restored from it.
+ * Judges a new location of an ObjectStore. The effect depends on whether clusters archive to the store, follow it as
+ * replicas, or are only restored from it.
  */
 function locationConsequences(change: SpecChange, objects: KubeObject[]): Consequence[] {
   const { name, namespace } = objectNameOf(change.after);

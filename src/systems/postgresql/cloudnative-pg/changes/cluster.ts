@@ -14,7 +14,7 @@ import { CLOSED_SCHEMA } from '../render/closed-start';
  * declarative_role_management.md in docs/src; validateClusterChanges in internal/webhook/v1; findDeletableInstance in
  * internal/controller.
  */
-export const CLUSTER: KnownKind = {
+export const CLUSTER_KIND: KnownKind = {
   describeDataLoss: () => 'its PVCs are deleted with it, because it owns them, and only backups stay: keep it',
   identity: (cluster) => objectNameOf(cluster).namespace ?? '',
   isReplacedBy,

@@ -25,7 +25,7 @@ const RECLAIM_POLICY_FIELD = 'databaseReclaimPolicy';
  * The effects of changes to a Database. Sources: docs/src/declarative_database_management.md and
  * api/v1/database_types.go.
  */
-export const DATABASE: KnownKind = {
+export const DATABASE_KIND: KnownKind = {
   describeDataLoss: (database) =>
     isDroppedWithObject(database)
       ? `the database ${at(database, 'spec', 'name')} is dropped with all its tables: keep it, or write ${RECLAIM_POLICY_FIELD}: retain in an earlier change`
@@ -57,8 +57,8 @@ export const DATABASE: KnownKind = {
 };
 
 /**
- * The API server compares a field with its old value only if it had one. A provider that is added for the same locale
- * does not change the sort order.
+ * Reports changes of immutable fields as refused, except for an added `localeProvider`. The API server compares a field
+ * with its old value only if it had one. A provider that is added for the same locale does not change the sort order.
  */
 function immutableFieldConsequences(change: SpecChange): Consequence[] {
   const provider = 'localeProvider';
@@ -76,7 +76,7 @@ function immutableFieldConsequences(change: SpecChange): Consequence[] {
   ];
 }
 
-/** While a database has `importFrom`, it belongs to the role of the Jobs. */
+/** Judges a change of `owner`. While a database has `importFrom`, it belongs to the role of the Jobs. */
 function ownerConsequences(change: SpecChange): Consequence[] {
   const [previous, next] = change.values('owner');
   if (previous === SETUP_ROLE) {

@@ -1,7 +1,7 @@
-import { OBJECT_STORE, SCHEDULED_BACKUP } from './backups';
-import { CLUSTER } from './cluster';
-import { DATABASE } from './database';
-import { POOLER } from './pooler';
+import { OBJECT_STORE_KIND, SCHEDULED_BACKUP_KIND } from './backups';
+import { CLUSTER_KIND } from './cluster';
+import { DATABASE_KIND } from './database';
+import { POOLER_KIND } from './pooler';
 import { KnownKind } from '../../../../core/changes/known-kind';
 
 /**
@@ -11,9 +11,9 @@ import { KnownKind } from '../../../../core/changes/known-kind';
  * src/cli/check/servers/operator-databases.ts.
  */
 export const CLOUD_NATIVE_PG_KINDS: Record<string, KnownKind> = {
-  'barmancloud.cnpg.io/ObjectStore': OBJECT_STORE,
-  'postgresql.cnpg.io/Cluster': CLUSTER,
-  'postgresql.cnpg.io/Database': DATABASE,
-  'postgresql.cnpg.io/Pooler': POOLER,
-  'postgresql.cnpg.io/ScheduledBackup': SCHEDULED_BACKUP,
+  'barmancloud.cnpg.io/ObjectStore': OBJECT_STORE_KIND,
+  'postgresql.cnpg.io/Cluster': CLUSTER_KIND,
+  'postgresql.cnpg.io/Database': DATABASE_KIND,
+  'postgresql.cnpg.io/Pooler': POOLER_KIND,
+  'postgresql.cnpg.io/ScheduledBackup': SCHEDULED_BACKUP_KIND,
 };

@@ -2,7 +2,7 @@ import { Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 
 /** The effects of changes to a Pooler. Sources: docs/src/connection_pooling.md and api/v1/pooler_types.go. */
-export const POOLER: KnownKind = {
+export const POOLER_KIND: KnownKind = {
   deletionEffect: 'its pods and its Service are deleted, so its clients must use the Service of the cluster',
   consequences: SpecChange.consequences((change) => [
     ...change.effectIfChanged(

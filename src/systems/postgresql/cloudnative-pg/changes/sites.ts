@@ -24,7 +24,10 @@ export function isReplica(cluster: KubeObject): boolean {
   return typeof enabled === 'boolean' ? enabled : (self || objectNameOf(cluster).name) !== primary;
 }
 
-/** Undefined for a single cluster, and for one that this library has not rendered. */
+/**
+ * Returns the `PairState` in the annotation of a Cluster. Undefined for a single cluster, and for one that this library
+ * has not rendered.
+ */
 function findPairState(cluster: KubeObject): string | undefined {
   return annotationOf(cluster, STATE_ANNOTATION);
 }
@@ -86,8 +89,8 @@ function promotionConsequences(change: SpecChange): Consequence[] {
 }
 
 /**
- * A comparison of two commits can't show whether a token was used before, so the message gives the reviewer the time of
- * the token.
+ * Returns a sentence with the time of the demotion that issued a token. The reviewer needs it, because a comparison of
+ * two commits can't show whether a token was used before.
  */
 function describeTokenOrigin(token: unknown): string {
   const time = parseDemotionToken(token)?.timeOfLatestCheckpoint;
@@ -161,6 +164,10 @@ function sameRoleConsequences(change: SpecChange): Consequence[] {
     : change.effectIfChanged(Effect.RESOURCES_CHANGED, 'replica', 'the role of this site stays');
 }
 
+/**
+ * Whether a failover is declared for a pair that had a primary. If the replica keeps its role, that failover names the
+ * current primary.
+ */
 function failsOverToPrimary({ before, after }: SpecChange): boolean {
   const hadPrimary = findPairState(before) === PairState.INITIAL || findPairState(before) === PairState.PROMOTED;
   return hadPrimary && findPairState(after) === PairState.FAILOVER;

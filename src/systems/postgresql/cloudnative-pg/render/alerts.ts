@@ -46,27 +46,27 @@ export function cloudNativePgAlerts(plan: WorkloadPlan, runbooks = RUNBOOKS): Al
  * Returns the expression for the number of connected standbys. The operator's metric also counts the readers of logical
  * slots, such as captures.
  */
-export function connectedStandbys(pods: string): string {
-  const readers = `cnpg_pg_replication_slots_active${pods.replace('}', ',slot_type="logical"}')} and on (pod) cnpg_pg_replication_in_recovery${pods} == 0`;
-  return `max(cnpg_pg_replication_streaming_replicas${pods}) - (sum(${readers}) or vector(0))`;
+export function connectedStandbys(podSelector: string): string {
+  const readers = `cnpg_pg_replication_slots_active${podSelector.replace('}', ',slot_type="logical"}')} and on (pod) cnpg_pg_replication_in_recovery${podSelector} == 0`;
+  return `max(cnpg_pg_replication_streaming_replicas${podSelector}) - (sum(${readers}) or vector(0))`;
 }
 
 function instanceAlerts(
   { components: [{ replicas }], groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan,
-  pods: string,
+  podSelector: string,
 ): Alert[] {
-  const standbys = connectedStandbys(pods);
+  const standbys = connectedStandbys(podSelector);
   return [
     {
       name: 'PostgresNoPrimary',
       rule: 'availability/single-point',
       severity: CRITICAL,
-      expression: `absent(cnpg_pg_replication_in_recovery${pods} == 0)`,
+      expression: `absent(cnpg_pg_replication_in_recovery${podSelector} == 0)`,
       forSeconds: 120,
       summary: 'No instance accepts writes, or none is scraped.',
     },
     // With a single standby, the fault could as well be in that standby.
-    ...(replicas < 3 ? [] : [primaryIsolatedAlert(pods, replicas)]),
+    ...(replicas < 3 ? [] : [primaryIsolatedAlert(podSelector, replicas)]),
     ...(acknowledgedBy === 1
       ? []
       : [
@@ -94,17 +94,17 @@ function instanceAlerts(
             name: 'PostgresStandbyBehind',
             rule: 'replication/copies',
             severity: WARNING,
-            expression: `cnpg_pg_replication_lag${pods} > 300`,
+            expression: `cnpg_pg_replication_lag${podSelector} > 300`,
             forSeconds: 300,
             summary: '{{ $labels.pod }} is {{ $value }} s behind the primary, so a failover to it would be slow.',
           },
         ]),
-    diskStalledAlert(`max by (pod) (cnpg_disk_wait_seconds${pods})`, '{{ $labels.pod }}'),
+    diskStalledAlert(`max by (pod) (cnpg_disk_wait_seconds${podSelector})`, '{{ $labels.pod }}'),
     {
       name: 'PostgresConnectionsNearLimit',
       rule: 'availability/single-point',
       severity: WARNING,
-      expression: `sum by (pod) (cnpg_backends_total${pods}) / max by (pod) (cnpg_pg_settings_setting${pods.replace('}', ',name="max_connections"}')}) > 0.9`,
+      expression: `sum by (pod) (cnpg_backends_total${podSelector}) / max by (pod) (cnpg_pg_settings_setting${podSelector.replace('}', ',name="max_connections"}')}) > 0.9`,
       forSeconds: 300,
       summary: '{{ $labels.pod }} uses more than 90 % of max_connections.',
     },
@@ -113,7 +113,7 @@ function instanceAlerts(
       rule: 'availability/single-point',
       severity: WARNING,
       // the threshold of the operator's sample; autovacuum starts at 200 million, and writes stop at 2 billion
-      expression: `max by (datname) (cnpg_pg_database_xid_age${pods}) > 300000000`,
+      expression: `max by (datname) (cnpg_pg_database_xid_age${podSelector}) > 300000000`,
       forSeconds: 3600,
       summary: 'Vacuum does not keep up in the database {{ $labels.datname }}.',
     },
@@ -121,8 +121,9 @@ function instanceAlerts(
 }
 
 /**
- * All standbys run and none receives WAL, so the fault is at the primary. Prometheus may not reach that either, so the
- * expression takes its last role, for as long as the pod is a target.
+ * Returns the alert for a primary that no standby reaches. All standbys run and none receives WAL, so the fault is at
+ * the primary. Prometheus may not reach that either, so the expression takes its last role, for as long as the pod is a
+ * target.
  *
  * It also takes the last values of the standbys that respond. A scrape lacks the results of all queries if it coincides
  * with a change of the Cluster, as in a failover, and each such gap would restart the alert's wait. The wait is as long
@@ -130,13 +131,13 @@ function instanceAlerts(
  *
  * If Prometheus copies the labels of pods, a switchover starts new series, and the ended ones keep the former roles.
  */
-function primaryIsolatedAlert(pods: string, replicas: number): Alert {
-  const inRecovery = `cnpg_pg_replication_in_recovery${pods}`;
-  const receivesWal = `cnpg_pg_replication_is_wal_receiver_up${pods}`;
+function primaryIsolatedAlert(podSelector: string, replicas: number): Alert {
+  const inRecovery = `cnpg_pg_replication_in_recovery${podSelector}`;
+  const receivesWal = `cnpg_pg_replication_is_wal_receiver_up${podSelector}`;
   const recent = (series: string) => `last_over_time(${series}[${MIN_RANGE_SECONDS}s])`;
-  const wasPrimary = `last_over_time(${inRecovery}[1h]) == 0 and on (pod, instance) up${pods}`;
+  const wasPrimary = `last_over_time(${inRecovery}[1h]) == 0 and on (pod, instance) up${podSelector}`;
   const primary = `${wasPrimary} unless on (pod) ${inRecovery} == 1`;
-  const disconnected = `${recent(inRecovery)} == 1 and ${recent(receivesWal)} == 0 and on (pod, instance) up${pods} == 1`;
+  const disconnected = `${recent(inRecovery)} == 1 and ${recent(receivesWal)} == 0 and on (pod, instance) up${podSelector} == 1`;
   return {
     name: 'PostgresPrimaryIsolated',
     rule: 'replication/copies',
@@ -158,28 +159,28 @@ function volumeAlert(claims: string): Alert {
   };
 }
 
-function backupAlerts(plan: WorkloadPlan, pods: string): Alert[] {
+function backupAlerts(plan: WorkloadPlan, podSelector: string): Alert[] {
   const { name, backup, pair } = plan;
   if (!backup) return [];
   const interval = maxCronIntervalSeconds(name, 'backup.schedule', backup.schedule);
   // At a replica site, the instance that reads the other store also archives.
-  const onPrimary = pair?.isPrimary === false ? '' : ` and on (pod) cnpg_pg_replication_in_recovery${pods} == 0`;
+  const onPrimary = pair?.isPrimary === false ? '' : ` and on (pod) cnpg_pg_replication_in_recovery${podSelector} == 0`;
   return [
     {
       name: 'PostgresArchiveFailing',
       rule: 'recovery/provided',
       severity: CRITICAL,
-      expression: `cnpg_pg_stat_archiver_last_failed_time${pods} > cnpg_pg_stat_archiver_last_archived_time${pods}${onPrimary}`,
+      expression: `cnpg_pg_stat_archiver_last_failed_time${podSelector} > cnpg_pg_stat_archiver_last_archived_time${podSelector}${onPrimary}`,
       forSeconds: 300,
       summary:
         'The write-ahead log (WAL) does not reach the store. A restore would lose the newest writes, and the WAL fills the volume.',
     },
-    archiveBehindAlert(plan, pods, onPrimary),
+    archiveBehindAlert(plan, podSelector, onPrimary),
     {
       name: 'PostgresBackupOld',
       rule: 'recovery/provided',
       severity: WARNING,
-      expression: `time() - (max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${pods}) or vector(0)) > ${interval}`,
+      expression: `time() - (max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${podSelector}) or vector(0)) > ${interval}`,
       // a backup that has started needs this long to end
       forSeconds: Math.max(3600, backup.restoresSeconds),
       summary: 'The last scheduled backup has not been completed.',
@@ -188,14 +189,15 @@ function backupAlerts(plan: WorkloadPlan, pods: string): Alert[] {
 }
 
 /**
- * No metric has the age of the oldest WAL file that waits. But files are archived in order, so one has waited for a
- * whole range if fewer were archived in it than waited at its start. This also finds an upload that hangs.
+ * Returns the alert for a WAL file that waits too long for the archive. No metric has the age of the oldest WAL file
+ * that waits. But files are archived in order, so one has waited for a whole range if fewer were archived in it than
+ * waited at its start. This also finds an upload that hangs.
  */
-function archiveBehindAlert(plan: WorkloadPlan, pods: string, onPrimary: string): Alert {
+function archiveBehindAlert(plan: WorkloadPlan, podSelector: string, onPrimary: string): Alert {
   const seconds = Math.max(MIN_RANGE_SECONDS, Math.ceil(maxBackupAgeSeconds(plan, plan.backup!)));
-  const waiting = `cnpg_collector_pg_wal_archive_status${pods.replace('}', ',value="ready"}')}`;
+  const waiting = `cnpg_collector_pg_wal_archive_status${podSelector.replace('}', ',value="ready"}')}`;
   const waitedAtStart = `max by (pod) (${waiting} offset ${seconds}s)`;
-  const archived = `sum by (pod) (increase(cnpg_pg_stat_archiver_archived_count${pods}[${seconds}s]))`;
+  const archived = `sum by (pod) (increase(cnpg_pg_stat_archiver_archived_count${podSelector}[${seconds}s]))`;
   // `increase` misses a file that was archived before the first sample of the range.
   const neverEmpty = `min by (pod) (min_over_time(${waiting}[${seconds}s])) > 0`;
   return {

@@ -141,8 +141,9 @@ function objectStore(plan: WorkloadPlan, part: string, store: ObjectStoreRequest
 }
 
 /**
- * One setting covers uploads and downloads. A standby asks the cluster's own store for missing files before it is
- * promoted, and asking for several at once makes the failover slower. So that store has no default.
+ * Returns the number of WAL files that the plugin copies at once for one of the stores. One setting covers uploads and
+ * downloads. A standby asks the cluster's own store for missing files before it is promoted, and asking for several at
+ * once makes the failover slower. So that store has no default.
  */
 function parallelWalFiles({ backup }: WorkloadPlan, part: string): number | undefined {
   if (part === RESTORE_STORE) return 4;
@@ -165,7 +166,10 @@ function uploadFields({ kind, kmsKeyArn }: ObjectStoreRequest): { data: object; 
   };
 }
 
-/** https://cloudnative-pg.io/plugin-barman-cloud/docs/object_stores/ */
+/**
+ * Returns the address and the credentials of a store, as fields of an ObjectStore:
+ * https://cloudnative-pg.io/plugin-barman-cloud/docs/object_stores/
+ */
 function locationFields({ kind, bucket, path, endpoint, keys, ca, host }: ObjectStoreRequest): object {
   const folder = [bucket, path].filter(Boolean).join('/');
   switch (kind) {

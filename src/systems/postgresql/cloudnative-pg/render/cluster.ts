@@ -2,7 +2,7 @@ import { Lazy } from 'cdk8s';
 import { archivingFields, resolveCloudIdentity, recoveryFields } from './backups';
 import { closingStatements } from './closed-start';
 import { queryReferences } from './custom-queries';
-import { METRICS_PORT } from './monitoring';
+import { METRICS_PORT_NUMBER } from './monitoring';
 import { projectedVolume } from './mounts';
 import { API_VERSION, clusterLabels, POOLER_LABEL } from './names';
 import { hostRules, managedRoles } from './roles';
@@ -69,7 +69,7 @@ export function clusterResource(
       imagePullSecrets,
       inheritedMetadata: inheritedMetadata(
         { ...server.pod?.labels, ...identity.podLabels },
-        mergePodAnnotations(path, server.name, scrapeAnnotationsForPort(plan, METRICS_PORT), server.pod),
+        mergePodAnnotations(path, server.name, scrapeAnnotationsForPort(plan, METRICS_PORT_NUMBER), server.pod),
       ),
       instances: server.replicas,
       managed: Lazy.any({
@@ -138,9 +138,10 @@ const FAILOVER_SLOTS = { highAvailability: { enabled: true, synchronizeLogicalDe
 const SLOT_SYNC_SETTINGS = { hot_standby_feedback: 'on', sync_replication_slots: 'on' };
 
 /**
- * A standby is promoted when it finds the lease of the primary released, or unchanged for its duration. By default it
- * looks every 2 s, and waits 15 s. That time lets a primary finish its archive. It is shortened only if a standby has
- * each commit, and no other site depends on the archive.
+ * Returns the timing of the primary's lease, for a faster failover. A standby is promoted when it finds the lease of
+ * the primary released, or unchanged for its duration. By default it looks every 2 s, and waits 15 s. That time lets a
+ * primary finish its archive. It is shortened only if a standby has each commit, and no other site depends on the
+ * archive.
  */
 function primaryLease(plan: WorkloadPlan): object {
   if (synchronousReplication(plan) === undefined || plan.pair) {
@@ -166,7 +167,8 @@ function inheritedMetadata(labels: Record<string, string>, annotations?: Record<
 }
 
 /**
- * With `failoverQuorum` the operator promotes a standby only if it is sure to have all acknowledged commits.
+ * Returns the field `postgresql.synchronous`, or undefined if commits wait for no standby. With `failoverQuorum` the
+ * operator promotes a standby only if it is sure to have all acknowledged commits.
  * https://cloudnative-pg.io/docs/1.30/failover
  */
 function synchronousReplication({ groups: [{ acknowledgedBy = 1 }] }: WorkloadPlan): object | undefined {
@@ -176,8 +178,8 @@ function synchronousReplication({ groups: [{ acknowledgedBy = 1 }] }: WorkloadPl
 }
 
 /**
- * By default the operator only prefers different nodes, so the primary and its only synchronous standby could share
- * one.
+ * Returns the affinity and the topology spread constraints of the instances. By default the operator only prefers
+ * different nodes, so the primary and its only synchronous standby could share one.
  */
 function placementFields(plan: WorkloadPlan, server: ComponentPlan): object {
   const { nodeSelector, tolerations } = podSpecAdditions(server.pod);

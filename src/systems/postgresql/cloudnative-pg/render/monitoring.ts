@@ -8,7 +8,7 @@ import { dashboardConfigMap } from '../../../../render/builtin/monitoring/dashbo
 import { podMonitorForSelector } from '../../../../render/builtin/monitoring/pod-monitor';
 
 /** The port of the exporter in each instance, named `metrics`. https://cloudnative-pg.io/docs/1.30/monitoring */
-export const METRICS_PORT = 9187;
+export const METRICS_PORT_NUMBER = 9187;
 
 /** Renders the objects for scraping, alerts and the dashboard. The operator's own PodMonitor is deprecated. */
 export function monitoringObjects(plan: WorkloadPlan): Manifest[] {

@@ -9,7 +9,10 @@ import { MountLimit, withSupportedMounts } from '../../../../render/builtin/volu
  */
 const PROJECTED_PATH = '/projected';
 
-/** A projected volume has subfolders only for keys that it lists. */
+/**
+ * The paths at which the operator can mount the user's files. A projected volume has subfolders only for keys that it
+ * lists.
+ */
 export const MOUNT_LIMIT: MountLimit = {
   allows: ({ path, keys }) => path === PROJECTED_PATH || (path.startsWith(`${PROJECTED_PATH}/`) && keys !== undefined),
   problem: `CloudNativePG mounts files only in ${PROJECTED_PATH}, or in a folder below it if keys lists them`,

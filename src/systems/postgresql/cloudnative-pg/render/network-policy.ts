@@ -1,4 +1,4 @@
-import { METRICS_PORT } from './monitoring';
+import { METRICS_PORT_NUMBER } from './monitoring';
 import { clusterLabels } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { lazy } from '../../../../core/manifests/write/lazy';
@@ -54,7 +54,7 @@ export function clusterNetworkPolicy(
             PORT.number,
           ),
         ),
-        ...(plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], METRICS_PORT)] : []),
+        ...(plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], METRICS_PORT_NUMBER)] : []),
       ],
       policyTypes: ['Ingress'],
     },

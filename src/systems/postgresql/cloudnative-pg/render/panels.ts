@@ -42,12 +42,12 @@ export function cloudNativePgDashboard(plan: WorkloadPlan): DashboardPlan {
       ]),
     ],
     {
-      statistic: (column) => series(`pg_stat_database_${column}`),
+      databaseStatistic: (column) => series(`pg_stat_database_${column}`),
       connections: series('backends_total'),
       longestTransaction: series('backends_max_tx_duration_seconds'),
       databaseBytes: series('pg_database_size_bytes'),
       slotBytes: series('pg_replication_slots_pg_wal_lsn_diff'),
-      claims: select('persistentvolumeclaim'),
+      claimSelector: select('persistentvolumeclaim'),
     },
   );
 }

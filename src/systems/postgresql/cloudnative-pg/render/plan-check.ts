@@ -119,7 +119,8 @@ export function checkPlan(path: string, plan: WorkloadPlan, lacksPlugin: boolean
 }
 
 /**
- * The operator does not archive into a folder that contains another cluster's WAL, and then never starts the cluster.
+ * Refuses a cluster that would write its backups into the folder that it is restored from. The operator does not
+ * archive into a folder that contains another cluster's WAL, and then never starts the cluster.
  */
 function checkRestore(path: string, { name, backup, restore }: WorkloadPlan): void {
   if (!backup || restore?.source !== name) return;

@@ -27,6 +27,10 @@ export function managedRoles(principals: PrincipalPlan[]): { readonly name: stri
     }));
 }
 
+/**
+ * Returns the sort key of a role: first groups, then groups that are members of others, then users, and last the role
+ * of the setup Job.
+ */
 function creationOrder(principal: PrincipalPlan): number {
   if (!canLogIn(principal)) return principal.memberOf === undefined ? 0 : 1;
   return principal.passwordSecret === undefined ? 3 : 2;
@@ -61,8 +65,8 @@ export function hostRules(principals: PrincipalPlan[], { encrypted }: EndpointPl
 }
 
 /**
- * Renders the lines of PgBouncer's file of the same format. It would give a removed user one of its open connections to
- * the server. It can't match groups, so it accepts only the declared users.
+ * Renders the lines of PgBouncer's pg_hba.conf. Without them, PgBouncer would give a removed user one of its open
+ * connections to the server. It can't match groups, so the lines name the declared users.
  */
 export function poolerHostRules(principals: PrincipalPlan[], { encrypted }: EndpointPlan): string[] {
   const users = userLoginNames(principals);

@@ -3,8 +3,9 @@ import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 /* How far a site is behind its primary. */
 
 /**
- * A replica can't tell an idle primary from one that it no longer follows, so each scrape of the primary commits an
- * empty transaction. The operator's own metric is 0 for a replica that has replayed no commit since its start.
+ * The query for the metric `cnpg_site_behind_seconds`. A replica can't tell an idle primary from one that it no longer
+ * follows, so each scrape of the primary commits an empty transaction. The operator's own metric is 0 for a replica
+ * that has replayed no commit since its start.
  */
 export const SITE_QUERY = `site:
   query: |

@@ -51,6 +51,7 @@ export function withSiteRole(plan: WorkloadPlan, origin: BootstrapFields): objec
   };
 }
 
+/** Returns the name of the site from whose store this one reads WAL. */
 function replicationSource({ ownName, otherName, isPrimary, state, isOtherStoreLost }: SitePairPlan): string {
   // A promotion asks the source for several files, and waits for each answer.
   if (isOtherStoreLost) return ownName;
@@ -61,9 +62,10 @@ function replicationSource({ ownName, otherName, isPrimary, state, isOtherStoreL
 }
 
 /**
- * Each site has another password for the setup Job. The operator sets that of the Secret `<cluster>-app` only when the
- * Secret changes or the instance starts. It sets that of a managed role whenever the role has changed, as it has after
- * a move to the other site and back.
+ * Returns the managed roles, in which the setup role of a site names its password Secret `<cluster>-app`. Each site has
+ * another password for that role. By default the operator applies it only when the Secret changes or the instance
+ * starts. It applies the password of a managed role whenever the role has changed, as it has after a move to the other
+ * site and back.
  */
 export function withSetupPassword({ pair, name }: WorkloadPlan, roles: { readonly name: string }[]): object[] {
   return roles.map((role) =>

@@ -74,7 +74,7 @@ export function applicationSpec(
   };
 }
 
-/** A stream has no end, so it also starts again if its program returns. */
+/** Returns the field `restartPolicy`. A stream has no `finish`, and also starts again if its program returns. */
 function restartPolicy(finish?: FinishPlan): Fields {
   const seconds = finish ? RETRY_SECONDS : STREAM_RETRY_SECONDS;
   const pauses = { onFailureRetryInterval: seconds, onSubmissionFailureRetryInterval: seconds };

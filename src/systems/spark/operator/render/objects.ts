@@ -19,7 +19,7 @@ const MAX_SCHEDULED_NAME_LENGTH = 63 - 20;
 /**
  * Renders a SparkApplication or a ScheduledSparkApplication with its ServiceAccounts, permissions and network policies.
  */
-export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean): Manifest[] {
+export function sparkObjects(path: string, plan: WorkloadPlan, usesVolcano: boolean): Manifest[] {
   const driver = plan.components.find(({ program }) => program);
   const executor = plan.components.find(({ launchedBy }) => launchedBy);
   if (plan.system !== 'spark' || !driver || !executor) {
@@ -40,11 +40,14 @@ export function sparkObjects(path: string, plan: WorkloadPlan, volcano: boolean)
       networkPolicy(path, plan, component, () => []),
     ]),
     ...monitoringObjects(withSparkUiPortName(plan, driver)),
-    applicationResource(path, plan, driver, executor, volcano),
+    applicationResource(path, plan, driver, executor, usesVolcano),
   ];
 }
 
-/** Spark adds the ports to the driver's pod, and names that of the web UI `spark-ui` (BasicDriverFeatureStep). */
+/**
+ * Returns the plan for the monitoring objects: only the driver, with Spark's name for the scraped port. Spark adds the
+ * ports to the driver's pod, and names that of the web UI `spark-ui` (BasicDriverFeatureStep).
+ */
 function withSparkUiPortName(plan: WorkloadPlan, driver: ComponentPlan): WorkloadPlan {
   const { monitoring } = plan,
     name = 'spark-ui';
@@ -57,13 +60,13 @@ function applicationResource(
   plan: WorkloadPlan,
   driver: ComponentPlan,
   executor: ComponentPlan,
-  volcano: boolean,
+  usesVolcano: boolean,
 ): Manifest {
   const { schedule, suspended = driver.suspended } = driver.finish ?? {};
   const { labels, spec } = withQueue(path, plan, applicationSpec(path, plan, driver, executor), {
     driver,
     executor,
-    volcano,
+    usesVolcano,
   });
   const baseMetadata = objectMetadata(plan, plan.name, undefined, {
     ...riskAnnotations(plan),

@@ -11,7 +11,7 @@ import { queueLabels } from '../../../../render/queue-labels';
 interface QueuedPods {
   readonly driver: ComponentPlan;
   readonly executor: ComponentPlan;
-  readonly volcano: boolean;
+  readonly usesVolcano: boolean;
 }
 
 /** Returns the labels and the spec of an application in its queue, if it has one. */
@@ -41,16 +41,17 @@ export function queueAnnotations(
 }
 
 /**
- * The resources of the PodGroup are written out, because the operator reads Spark's `512m` as thousandths of a byte
- * when it adds them up (GetDriverRequestResource in pkg/util/sparkapplication.go).
+ * Returns the spec with Volcano as its scheduler, and with the queue. The resources of the PodGroup are written out,
+ * because the operator reads Spark's `512m` as thousandths of a byte when it adds them up (GetDriverRequestResource in
+ * pkg/util/sparkapplication.go).
  */
 function withVolcanoQueue(
   path: string,
   queue: string,
   spec: ApplicationSpec,
-  { driver, executor, volcano }: QueuedPods,
+  { driver, executor, usesVolcano }: QueuedPods,
 ): ApplicationSpec {
-  if (!volcano) {
+  if (!usesVolcano) {
     refuse({
       path,
       what: 'queue',
@@ -72,8 +73,8 @@ function withVolcanoQueue(
 }
 
 /**
- * Kueue chooses a flavor by these fields, and ignores the templates: pkg/controller/jobs/sparkapplication at the tag
- * v0.19.2.
+ * Returns the spec with node selectors and tolerations as fields of the driver and the executors. Kueue chooses a
+ * flavor by these fields, and ignores the templates: pkg/controller/jobs/sparkapplication at the tag v0.19.2.
  */
 function withKueuePlacement(
   path: string,

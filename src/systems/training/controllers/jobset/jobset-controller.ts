@@ -48,7 +48,7 @@ export class JobSetController extends InstalledOperator implements ITrainingCont
       watched: 'all',
       environment: {},
       controllers: { 'jobset-controller-manager': { replicas: request.replicas, resources } },
-      values: (inherited) => jobSetValues(request, { ...props, ...inherited }, id, resources),
+      chartValues: (inherited) => jobSetValues(request, { ...props, ...inherited }, id, resources),
     }));
   }
   /** @internal */

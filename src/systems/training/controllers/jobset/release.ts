@@ -8,21 +8,21 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
  */
 export const JOBSET: CatalogueEntry = {
   name: 'jobset',
-  construct: 'JobSetController',
+  constructName: 'JobSetController',
   sources: [
     {
       since: '0.12.0',
-      manifests: 'https://github.com/kubernetes-sigs/jobset/releases/download/v{version}/manifests.yaml',
+      manifestsUrl: 'https://github.com/kubernetes-sigs/jobset/releases/download/v{version}/manifests.yaml',
       minKubernetesMinor: 32,
     },
   ],
   chart: {
     repository: 'oci://registry.k8s.io/jobset/charts',
     name: 'jobset',
-    limitedResources: ['controller.resources'],
+    limitedResourcePaths: ['controller.resources'],
   },
-  definitions: ['jobsets.jobset.x-k8s.io'],
-  writtenAs: { 'jobsets.jobset.x-k8s.io': 'v1alpha2' },
+  crdNames: ['jobsets.jobset.x-k8s.io'],
+  apiVersionByCrd: { 'jobsets.jobset.x-k8s.io': 'v1alpha2' },
   namespaces: ['jobset-system'],
   versionedImages: ['registry.k8s.io/jobset/jobset'],
   tagPrefix: 'v',
@@ -31,10 +31,10 @@ export const JOBSET: CatalogueEntry = {
     { number: 9443, from: 'API server', to: 'controller: webhook', deployments: ['jobset-controller-manager'] },
     { number: 8443, from: 'monitoring', to: 'controller: metrics', deployments: ['jobset-controller-manager'] },
   ],
-  deleting: [
+  deletionEffects: [
     'the CRD: every JobSet is deleted, with its Jobs and pods',
     'the controller: Jobs continue, but no JobSet restarts after a failure',
     'only the webhook server: no JobSet can be created or changed, and no pods of a JobSet can be created',
   ],
-  proven: ['0.12.0'],
+  testedVersions: ['0.12.0'],
 };

@@ -20,13 +20,13 @@ function podHostName(plan: WorkloadPlan, { name }: RolePlan, index: number): str
 /** Settings that differ if the JobSet is part of another custom resource. */
 interface JobSetOptions {
   /** The name of the training container. */
-  readonly container?: string;
+  readonly containerName?: string;
   /** Labels of the Jobs. */
   readonly labels?: Record<string, string>;
   /** Whether the other controller sets an environment variable itself. */
   readonly isSetByController?: (variable: string) => boolean;
-  /** The time limit of each Job in seconds. */
-  readonly deadline?: number | null;
+  /** The time limit of each Job. By default it is that of the training; null omits it. */
+  readonly deadlineSeconds?: number | null;
 }
 
 /** Returns the part of a JobSet that a training runtime of the Kubeflow trainer also contains. */
@@ -34,7 +34,12 @@ export function jobSetSpec(
   path: string,
   plan: WorkloadPlan,
   training: Training,
-  { container, labels, isSetByController, deadline = training.component.finish?.deadlineSeconds }: JobSetOptions = {},
+  {
+    containerName,
+    labels,
+    isSetByController,
+    deadlineSeconds = training.component.finish?.deadlineSeconds,
+  }: JobSetOptions = {},
 ): Record<string, unknown> {
   const {
     component: { finish },
@@ -47,7 +52,7 @@ export function jobSetSpec(
     ? [{ action: 'FailJobSet', name: 'fatal', onJobFailureReasons: ['PodFailurePolicy'] }]
     : [];
   const deadlineRules =
-    typeof deadline !== 'number'
+    typeof deadlineSeconds !== 'number'
       ? []
       : [{ action: 'FailJobSet', name: 'late', onJobFailureReasons: ['DeadlineExceeded'] }];
   const rules = [...fatalExitRules, ...deadlineRules];
@@ -59,14 +64,14 @@ export function jobSetSpec(
     },
     network: { enableDNSHostnames: true, publishNotReadyAddresses: true },
     replicatedJobs: ranks.roles.map((role) => {
-      const name = container ?? role.name;
+      const name = containerName ?? role.name;
       const environment = roleEnvironment(
         training,
         role,
         (hostRole, index) => podHostName(plan, hostRole, index),
         isSetByController,
       );
-      const template = rolePodTemplate(path, plan, training, role, { container: name, environment, addresses });
+      const template = rolePodTemplate(path, plan, training, role, { containerName: name, environment, addresses });
       return {
         name: role.name,
         replicas: 1,
@@ -74,7 +79,7 @@ export function jobSetSpec(
           metadata: labels && { labels },
           spec: {
             ...failurePolicy(path, role.name, name, { ...counting, attempts: 0 }),
-            activeDeadlineSeconds: deadline ?? undefined,
+            activeDeadlineSeconds: deadlineSeconds ?? undefined,
             completionMode: 'Indexed',
             completions: role.replicas,
             parallelism: role.replicas,

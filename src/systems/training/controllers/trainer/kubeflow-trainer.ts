@@ -47,7 +47,7 @@ export class KubeflowTrainer extends InstalledOperator implements ITrainingContr
         watched: 'all',
         environment: {},
         controllers: {},
-        values: (inherited) => trainerValues(request, { ...props, ...inherited }, id, resources),
+        chartValues: (inherited) => trainerValues(request, { ...props, ...inherited }, id, resources),
       };
     });
   }

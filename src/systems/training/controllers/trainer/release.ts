@@ -8,28 +8,31 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
  */
 export const TRAINER: CatalogueEntry = {
   name: 'trainer',
-  construct: 'KubeflowTrainer',
+  constructName: 'KubeflowTrainer',
   sources: [{ since: '2.3.0', minKubernetesMinor: 31 }],
   chart: {
     repository: 'oci://ghcr.io/kubeflow/charts',
     name: 'kubeflow-trainer',
-    resources: ['manager.resources'],
+    resourcePaths: ['manager.resources'],
   },
-  definitions: [
+  crdNames: [
     'clustertrainingruntimes.trainer.kubeflow.org',
     'trainingruntimes.trainer.kubeflow.org',
     'trainjobs.trainer.kubeflow.org',
   ],
-  writtenAs: { 'trainingruntimes.trainer.kubeflow.org': 'v1alpha1', 'trainjobs.trainer.kubeflow.org': 'v1alpha1' },
+  apiVersionByCrd: {
+    'trainingruntimes.trainer.kubeflow.org': 'v1alpha1',
+    'trainjobs.trainer.kubeflow.org': 'v1alpha1',
+  },
   controllers: [{ name: 'kubeflow-trainer-controller-manager', mayHaveReplicas: true }],
   ports: [
     { number: 9443, from: 'API server', to: 'controller: webhook' },
     { number: 8443, from: 'monitoring', to: 'controller: metrics' },
   ],
-  deleting: [
+  deletionEffects: [
     'a CRD: every TrainJob is deleted, with its JobSet and pods; the CRDs are templates of the chart, so uninstalling the chart deletes them too',
     'the controller: JobSets continue',
     'only the webhook server: no TrainJob and no runtime can be created or changed',
   ],
-  proven: ['2.3.0'],
+  testedVersions: ['2.3.0'],
 };

@@ -30,10 +30,10 @@ export function trainJob(path: string, plan: WorkloadPlan, operatorName: string)
   checkJobSetNames(path, plan, training);
   const baseMetadata = objectMetadata(plan, plan.name, componentName);
   const { successPolicy: _, ...template } = jobSetSpec(path, plan, training, {
-    container: 'node',
+    containerName: 'node',
     labels: { 'trainer.kubeflow.org/trainjob-ancestor-step': 'trainer' },
     isSetByController: (variable) => SET_BY_CONTROLLER.test(variable),
-    deadline: null,
+    deadlineSeconds: null,
   });
   const spec = { mlPolicy: { numNodes: replicas, torch: {} }, template: { spec: template } };
   const runtime = `${plan.name}-${contentHash(spec, HASH_LENGTH)}`;

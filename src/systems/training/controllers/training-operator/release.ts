@@ -8,7 +8,7 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
  */
 export const TRAINING_OPERATOR: CatalogueEntry = {
   name: 'training-operator',
-  construct: 'TrainingOperator',
+  constructName: 'TrainingOperator',
   sources: [{ since: '1.9.0', minKubernetesMinor: 27 }],
   kustomization: {
     repository: 'https://github.com/kubeflow/trainer',
@@ -16,7 +16,7 @@ export const TRAINING_OPERATOR: CatalogueEntry = {
     tagPrefix: 'v',
     namespaceName: 'kubeflow',
   },
-  definitions: [
+  crdNames: [
     'jaxjobs.kubeflow.org',
     'mpijobs.kubeflow.org',
     'paddlejobs.kubeflow.org',
@@ -24,17 +24,17 @@ export const TRAINING_OPERATOR: CatalogueEntry = {
     'tfjobs.kubeflow.org',
     'xgboostjobs.kubeflow.org',
   ],
-  writtenAs: { 'pytorchjobs.kubeflow.org': 'v1', 'tfjobs.kubeflow.org': 'v1' },
+  apiVersionByCrd: { 'pytorchjobs.kubeflow.org': 'v1', 'tfjobs.kubeflow.org': 'v1' },
   namespaces: ['kubeflow'],
   controllers: [{ name: 'training-operator', mayHaveReplicas: true }],
   ports: [
     { number: 9443, from: 'API server', to: 'operator: webhook' },
     { number: 8080, from: 'monitoring', to: 'operator: metrics' },
   ],
-  deleting: [
+  deletionEffects: [
     'a CRD: every job of its kind is deleted, with its pods; the MPI operator has a CRD with the same name mpijobs.kubeflow.org, so a cluster can have only one of these operators',
     'the operator: pods continue, but none is restarted, and no job ends',
     'only the webhook server: no job can be created or changed',
   ],
-  proven: ['1.9.4'],
+  testedVersions: ['1.9.4'],
 };

@@ -87,7 +87,7 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
         ...(request.replicas !== undefined && request.replicas > 1 ? ['--leader-elect'] : []),
         ...(props.volcano ? ['--gang-scheduler-name=volcano'] : []),
       ],
-      values: () => ({}),
+      chartValues: () => ({}),
     }));
   }
   /** @internal */
@@ -117,7 +117,8 @@ function createRenderer(
   gangScheduling: boolean,
 ): Renderer {
   checkOperatorUsable(operator, path, namespaceName, site);
-  const renderFunctionFor = ({ system }: WorkloadPlan) => (PYTORCH_JOB.systems.includes(system) ? pyTorchJob : tfJob);
+  const renderFunctionFor = ({ system }: WorkloadPlan) =>
+    PYTORCH_JOB.frameworks.includes(system) ? pyTorchJob : tfJob;
   const render = (jobPath: string, plan: WorkloadPlan, name: string) =>
     renderFunctionFor(plan)(jobPath, plan, name, gangScheduling);
   return trainingOperatorRenderer(operator, render, gangScheduling);

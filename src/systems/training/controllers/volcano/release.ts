@@ -9,19 +9,19 @@ import { CatalogueEntry } from '../../../../operators/vendor/entry';
  */
 export const VOLCANO: CatalogueEntry = {
   name: 'volcano',
-  construct: 'Volcano',
+  constructName: 'Volcano',
   sources: [{ since: '1.15.1', minKubernetesMinor: 24 }],
   chart: {
     repository: 'https://volcano-sh.github.io/helm-charts',
     name: 'volcano',
-    resources: ['custom.admission_resources', 'custom.controller_resources', 'custom.scheduler_resources'],
-    fixedIds: [
+    resourcePaths: ['custom.admission_resources', 'custom.controller_resources', 'custom.scheduler_resources'],
+    fixedIdPaths: [
       'custom.default_csc.capabilities.add',
       'custom.default_csc.runAsUser',
       'custom.default_sc.seLinuxOptions',
     ],
   },
-  definitions: [
+  crdNames: [
     'colocationconfigurations.config.volcano.sh',
     'commands.bus.volcano.sh',
     'cronjobs.batch.volcano.sh',
@@ -34,22 +34,22 @@ export const VOLCANO: CatalogueEntry = {
     'podgroups.scheduling.volcano.sh',
     'queues.scheduling.volcano.sh',
   ],
-  writtenAs: { 'jobs.batch.volcano.sh': 'v1alpha1', 'podgroups.scheduling.volcano.sh': 'v1beta1' },
+  apiVersionByCrd: { 'jobs.batch.volcano.sh': 'v1alpha1', 'podgroups.scheduling.volcano.sh': 'v1beta1' },
   controllers: [
     { name: 'volcano-admission', mayHaveReplicas: true },
     { name: 'volcano-controllers', mayHaveReplicas: true },
     { name: 'volcano-scheduler', mayHaveReplicas: true },
   ],
-  watchedByChart: true,
+  hasChartWatchValues: true,
   ports: [
     { number: 8443, from: 'API server', to: 'admission: webhooks' },
     { number: 8080, from: 'monitoring', to: 'scheduler: metrics' },
     { number: 8081, from: 'monitoring', to: 'controllers: metrics' },
   ],
-  deleting: [
+  deletionEffects: [
     'a CRD: every job, queue and PodGroup is deleted; the CRDs are templates of the chart, so uninstalling the chart deletes them too',
     'only the scheduler: new pods that name it stay Pending',
     'only the webhook server: no job or queue can be created or changed in the watched namespaces',
   ],
-  proven: ['1.15.1'],
+  testedVersions: ['1.15.1'],
 };

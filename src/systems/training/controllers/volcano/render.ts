@@ -24,7 +24,10 @@ interface RetryOptions {
   readonly warn: (warning: string) => void;
 }
 
-/** The plugin `svc` sets the host name of each pod to its name, in a Service with the name of the job. */
+/**
+ * Returns the DNS name of a pod. The plugin `svc` sets the host name of each pod to its name, in a Service with the
+ * name of the job.
+ */
 function podHostName(plan: WorkloadPlan, { name }: RolePlan, index: number): string {
   return `${plan.name}-${name}-${index}.${plan.name}`;
 }
@@ -64,9 +67,9 @@ export function volcanoJob(
 }
 
 /**
- * Volcano counts a restart first, and then fails the job if the count has reached `maxRetry`: running.go and
- * restarting.go in pkg/controllers/job/state. The field is immutable, so jobs of released programs keep the lower
- * number.
+ * Returns `maxRetry` of a job, and warns if it allows one restart too few. Volcano counts a restart first, and then
+ * fails the job if the count has reached `maxRetry`: running.go and restarting.go in pkg/controllers/job/state. The
+ * field is immutable, so jobs of released programs keep the lower number.
  */
 function maxRetry(path: string, { maxRestarts }: Training, { exactAttempts, warn }: RetryOptions): number {
   if (exactAttempts || maxRestarts === 0) return maxRestarts + 1;
@@ -85,7 +88,8 @@ function maxRetry(path: string, { maxRestarts }: Training, { exactAttempts, warn
 }
 
 /**
- * The first matching policy applies. If a pod is lost, all pods restart, because the others would wait for it forever.
+ * Returns the policies that end a job on a fatal exit code, and restart all pods if one is lost, because the others
+ * would wait for it forever. The first matching policy applies.
  */
 function failurePolicies({ component: { finish }, maxRestarts }: Training): object[] {
   const codes = [...new Set(finish?.fatalExitCodes ?? [])].sort((a, b) => a - b);
@@ -96,13 +100,14 @@ function failurePolicies({ component: { finish }, maxRestarts }: Training): obje
 }
 
 /**
- * A task contains the defaults that the webhook adds on creation. An apply replaces the whole list of tasks, and
- * Volcano would reject their removal: mutateSpec and validateJobUpdate in pkg/webhooks/admission/jobs.
+ * Returns the task of a role, including the defaults that the webhook adds on creation. An apply replaces the whole
+ * list of tasks, and Volcano would reject the removal of these defaults: mutateSpec and validateJobUpdate in
+ * pkg/webhooks/admission/jobs.
  */
 function taskSpec(path: string, plan: WorkloadPlan, training: Training, role: RolePlan, roleIndex: number): object {
   const environment = roleEnvironment(training, role, (hostRole, index) => podHostName(plan, hostRole, index));
   const template = rolePodTemplate(path, plan, training, role, {
-    container: role.name,
+    containerName: role.name,
     environment,
     indexField: INDEX_FIELD_PATH,
   });

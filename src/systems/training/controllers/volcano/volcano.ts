@@ -79,7 +79,7 @@ export class Volcano extends InstalledOperator implements IVolcano {
         watched,
         environment: {},
         controllers: {},
-        values: (inherited) =>
+        chartValues: (inherited) =>
           volcanoValues(request, { ...props, ...inherited }, [request.gitOpsNamespace], watched, resources),
       };
     });

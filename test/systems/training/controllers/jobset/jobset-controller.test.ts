@@ -16,7 +16,7 @@ function release(image = 'registry.k8s.io/jobset/jobset:v0.12.0'): Record<string
   return {
     'manifests.yaml': [
       { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'jobset-system' } },
-      ...JOBSET.definitions.map((name) =>
+      ...JOBSET.crdNames.map((name) =>
         definition(name, { versions: [{ ...definition(name).spec.versions[0], name: 'v1alpha2' }] }),
       ),
       { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata('controller-manager') },

@@ -65,7 +65,11 @@ function replicaSpec(path: string, plan: WorkloadPlan, training: Training, role:
     restartPolicy: 'OnFailure',
     template: withDeadline(
       training,
-      rolePodTemplate(path, plan, training, role, { container: 'tensorflow', port: 'tfjob-port', environment: {} }),
+      rolePodTemplate(path, plan, training, role, {
+        containerName: 'tensorflow',
+        portName: 'tfjob-port',
+        environment: {},
+      }),
     ),
   };
 }

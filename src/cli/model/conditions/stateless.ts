@@ -1,17 +1,19 @@
 import { interruptionOutcome } from './outcomes';
-import { DownPod, Part, Pool, totalReplicas } from '../system';
+import { DownPod, ServingCondition, Pool, totalReplicas } from '../system';
 import { isOrAre, plural, commonRole, describeShare } from '../words';
 
-/** Interchangeable pods, such as the proxies that clients pass through, of which `needs` must run. */
-export function statelessPart(pools: readonly Pool[], needs: number = 1): Part {
+/**
+ * Returns the condition that `requiredPods` interchangeable pods run, such as the proxies that clients pass through.
+ */
+export function statelessCondition(pools: readonly Pool[], requiredPods: number = 1): ServingCondition {
   const [size, role] = [totalReplicas(pools), commonRole(pools)];
-  const change = `run ${Math.max(needs, size) + 1} ${plural(role)}`;
-  const interrupts = (down: readonly DownPod[]) => size - down.length < Math.min(needs, size);
+  const change = `run ${Math.max(requiredPods, size) + 1} ${plural(role)}`;
+  const interrupts = (down: readonly DownPod[]) => size - down.length < Math.min(requiredPods, size);
   return {
     pools,
     fields: [],
     judge({ down }) {
-      if (needs === 0) return { verdict: 'serves', reason: `clients don't need the ${plural(role)}` };
+      if (requiredPods === 0) return { verdict: 'serves', reason: `clients don't need the ${plural(role)}` };
       if (!interrupts(down)) {
         return {
           verdict: 'serves',

@@ -1,26 +1,26 @@
 import { podsThatLostData, interruptionOutcome } from './outcomes';
 import { majorityOf } from '../../../core/guarantees/arithmetic';
 import { DecidingField } from '../report';
-import { DownPod, Part, Pool, totalReplicas } from '../system';
+import { DownPod, ServingCondition, Pool, totalReplicas } from '../system';
 import { isOrAre, plural, commonRole, describeShare } from '../words';
 
 export interface QuorumOptions {
   /** Whether every member has each acknowledged write, and not only a majority. */
   readonly writesToAll?: boolean;
   /** Whether a member that shuts down gracefully leaves the group, so that the majority becomes smaller. */
-  readonly shrinks?: boolean;
+  readonly shrinksOnShutdown?: boolean;
   /**
    * The step that a person must take after a majority crashed or all members were down, and the change that avoids it.
    */
-  readonly recovery?: { readonly step: string; readonly change: string };
+  readonly manualRecovery?: { readonly step: string; readonly change: string };
   readonly fields?: readonly DecidingField[];
 }
 
-/** Members that serve while a majority of them runs. */
-export function quorumPart(
+/** Returns the condition that a majority of the members runs. */
+export function quorumCondition(
   pools: readonly Pool[],
-  { writesToAll, shrinks, recovery, fields = [] }: QuorumOptions = {},
-): Part {
+  { writesToAll, shrinksOnShutdown, manualRecovery, fields = [] }: QuorumOptions = {},
+): ServingCondition {
   const [size, role] = [totalReplicas(pools), commonRole(pools)];
   const majority = majorityOf(size);
   const change = `run ${size < 3 ? 3 : size + 1 + (size % 2)} ${plural(role)}`;
@@ -37,7 +37,7 @@ export function quorumPart(
           change,
         };
       }
-      const needs = shrinks && cause !== 'crash' ? 1 : majority;
+      const needs = shrinksOnShutdown && cause !== 'crash' ? 1 : majority;
       const interrupts = (some: readonly DownPod[]) => size - some.length < needs;
       const left = size - down.length;
       if (!interrupts(down)) {
@@ -47,11 +47,11 @@ export function quorumPart(
         };
       }
       const problem = `${describeShare(down.length, size, role)} ${isOrAre(down.length)} down`;
-      if (recovery && (left === 0 || cause === 'crash') && size > 1) {
+      if (manualRecovery && (left === 0 || cause === 'crash') && size > 1) {
         return {
           verdict: 'stops-until-repaired',
-          reason: `${problem}; ${recovery.step}`,
-          change: left === 0 ? recovery.change : change,
+          reason: `${problem}; ${manualRecovery.step}`,
+          change: left === 0 ? manualRecovery.change : change,
         };
       }
       if (size - empty < needs) {
@@ -62,7 +62,7 @@ export function quorumPart(
         };
       }
       // an empty member can't help to form the majority that it needs to join
-      if (empty > 0 && interrupts(down.filter((one) => one.empty || one.already))) {
+      if (empty > 0 && interrupts(down.filter((one) => one.hasLostData || one.alreadyDown))) {
         return { verdict: 'stops-until-repaired', reason: `there is no majority: ${problem}`, change };
       }
       return interruptionOutcome(down, interrupts, left > 0 ? `there is no majority: ${problem}` : problem, change);

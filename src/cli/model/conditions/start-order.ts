@@ -1,15 +1,15 @@
 import { at } from '../../../core/manifests/value';
 import { ServerPool } from '../definition';
-import { Part } from '../system';
+import { ServingCondition } from '../system';
 import { decidingField, describeShare } from '../words';
 
 /**
- * Returns a part for each StatefulSet that can't start again after all its pods stopped: it creates the second pod only
- * when the first is Ready, and the readiness probe of the first, which matches `needsPeers`, needs the others.
+ * Returns a condition for each StatefulSet that can't start again after all its pods stopped: it creates the second pod
+ * only when the first is Ready, and the readiness probe of the first, which matches `needsPeers`, needs the others.
  * Source: https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-management-policies
  */
-export function startDeadlockParts(servers: readonly ServerPool[], needsPeers: RegExp): Part[] {
-  return servers.flatMap((pool): Part[] => {
+export function startDeadlockConditions(servers: readonly ServerPool[], needsPeers: RegExp): ServingCondition[] {
+  return servers.flatMap((pool): ServingCondition[] => {
     const { source, replicas, role, probe, readiness } = pool;
     const policy = at(source, 'spec', 'podManagementPolicy');
     if (source.kind !== 'StatefulSet' || policy === 'Parallel' || replicas < 2 || !needsPeers.test(probe)) return [];

@@ -2,15 +2,15 @@ import { podsThatLostData, interruptionOutcome } from './outcomes';
 import { majorityOf, maxCopiesInDomains } from '../../../core/guarantees/arithmetic';
 import { formatCount } from '../../../core/guarantees/words';
 import { DecidingField } from '../report';
-import { DownPod, Outage, Part, Pod, Pool, totalReplicas } from '../system';
+import { DownPod, Outage, ServingCondition, MemberPod, Pool, totalReplicas } from '../system';
 import { isOrAre, plural, commonRole, describeShare } from '../words';
 
 export interface ReplicatedDataOptions {
   /** The unit of replication: `partition`. */
-  readonly of: string;
+  readonly unit: string;
   readonly copies: number;
   /** The copies that must be available for a write. The default is 1. */
-  readonly needs?: number | 'majority';
+  readonly requiredCopies?: number | 'majority';
   /** The copies that have each acknowledged write. The default is all. */
   readonly acknowledgedBy?: number | 'majority';
   /** The domains over which the system spreads the copies. By default any members may hold them. */
@@ -21,17 +21,17 @@ export interface ReplicatedDataOptions {
 }
 
 /**
- * Returns the part for data that is split into units, such as partitions, each with copies on some of the members. The
- * unit with the most copies on the failed members decides the verdict.
+ * Returns the condition for data that is split into units, such as partitions, each with copies on some of the members.
+ * The unit with the most copies on the failed members decides the verdict.
  */
-export function replicatedDataPart(pools: readonly Pool[], options: ReplicatedDataOptions): Part {
+export function replicatedDataCondition(pools: readonly Pool[], options: ReplicatedDataOptions): ServingCondition {
   const [size, role] = [totalReplicas(pools), commonRole(pools)];
   const total = Math.max(1, Math.min(options.copies, size));
-  const [needs, acknowledgedBy] = [options.needs ?? 1, options.acknowledgedBy ?? total].map((n) =>
+  const [needs, acknowledgedBy] = [options.requiredCopies ?? 1, options.acknowledgedBy ?? total].map((n) =>
     n === 'majority' ? majorityOf(total) : Math.min(n, total),
   );
   const change = size < 3 && size <= total ? `run 3 ${plural(role)}, and ${options.change}` : options.change;
-  const piece = `${/^[aeiou]/.test(options.of) ? 'an' : 'a'} ${options.of}`;
+  const piece = `${/^[aeiou]/.test(options.unit) ? 'an' : 'a'} ${options.unit}`;
   const describeLoss = (gone: number) => {
     if (size === 1) return `the data of the only ${role} is gone`;
     if (gone === total) return `${total === 1 ? 'the only copy' : 'every copy'} of ${piece} is gone`;
@@ -53,7 +53,7 @@ export function replicatedDataPart(pools: readonly Pool[], options: ReplicatedDa
       const interrupts = (pods: readonly DownPod[]) => total - copiesOn(pods) < needs;
       const left = total - copiesOn(down);
       if (!interrupts(down)) {
-        return { verdict: 'serves', reason: `each ${options.of} keeps ${describeShare(left, total, 'copy')}` };
+        return { verdict: 'serves', reason: `each ${options.unit} keeps ${describeShare(left, total, 'copy')}` };
       }
       const problem =
         size === 1
@@ -66,7 +66,7 @@ export function replicatedDataPart(pools: readonly Pool[], options: ReplicatedDa
 
 interface Racks {
   readonly size: number;
-  rackOf(pod: Pod): unknown;
+  rackOf(pod: MemberPod): unknown;
 }
 
 function findRacks(pools: readonly Pool[], { racks }: ReplicatedDataOptions, { zones }: Outage): Racks | undefined {

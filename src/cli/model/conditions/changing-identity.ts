@@ -1,11 +1,11 @@
 import { RecognizedServer } from '../read/recognize';
-import { Part } from '../system';
+import { ServingCondition } from '../system';
 
 /**
- * Returns a part for a server that gets another name with each pod, and then refuses to start on its own volume. Other
- * servers have none.
+ * Returns a condition for a server that gets another name with each pod, and then refuses to start on its own volume.
+ * Other servers have none.
  */
-export function changingIdentityParts({ pool, data }: RecognizedServer): Part[] {
+export function changingIdentityConditions({ pool, data }: RecognizedServer): ServingCondition[] {
   if (!data?.refusal || !data.identity) return [];
   const { reason, change } = data.refusal;
   return [

@@ -2,43 +2,52 @@ import { downInPools, podsThatLostData, interruptionOutcome } from './outcomes';
 import { majorityOf, toleratedFailures } from '../../../core/guarantees/arithmetic';
 import { formatCount } from '../../../core/guarantees/words';
 import { DecidingField } from '../report';
-import { DownPod, Outcome, Part, Pool, totalReplicas } from '../system';
+import { DownPod, Outcome, ServingCondition, Pool, totalReplicas } from '../system';
 import { isOrAre, plural, commonRole, describeShare } from '../words';
 
 interface ReplicationOptions {
   /** The replicas that confirm a write before it is acknowledged. The default is none. */
-  readonly synchronous?: number;
+  readonly synchronousReplicas?: number;
   /** The replicas without which the primary accepts no writes. The default is none. */
-  readonly required?: number;
+  readonly requiredReplicas?: number;
   readonly fields?: readonly DecidingField[];
 }
 
 interface FixedPrimaryOptions extends ReplicationOptions {
   /** Whether replicas delete their data to follow a primary that starts empty. */
-  readonly followsEmpty?: boolean;
+  readonly replicasCopyEmptyPrimary?: boolean;
   /** The reason why a crash loses writes that are not on the disk yet, and the change. */
   readonly unflushedLoss?: Omit<Outcome, 'verdict'>;
   /** The change that adds a failover. */
   readonly change: string;
   /** The advice for a crash, if that failover would lose writes. */
-  readonly afterCrash?: string;
+  readonly adviceAfterCrash?: string;
   /** The advice for a crash in which the primary loses its data, if that failover would lose writes. */
-  readonly afterDataLoss?: string;
+  readonly adviceAfterDataLoss?: string;
 }
 
-/** A primary that no replica replaces: the first pod of the first pool. All other pods are replicas. */
-export function fixedPrimaryPart(pools: readonly Pool[], options: FixedPrimaryOptions): Part {
-  const { synchronous = 0, required = 0, afterCrash = options.change, afterDataLoss = options.change } = options;
+/**
+ * Returns the condition for a primary that no replica replaces: the first pod of the first pool. All other pods are
+ * replicas.
+ */
+export function fixedPrimaryCondition(pools: readonly Pool[], options: FixedPrimaryOptions): ServingCondition {
+  const {
+    synchronousReplicas = 0,
+    requiredReplicas = 0,
+    adviceAfterCrash = options.change,
+    adviceAfterDataLoss = options.change,
+  } = options;
   const replicas = totalReplicas(pools) - 1;
   const findPrimary = (down: readonly DownPod[]) => down.find(({ pod }) => pod.pool === pools[0] && pod.ordinal === 0);
-  const interrupts = (down: readonly DownPod[]) => findPrimary(down) !== undefined || replicas - down.length < required;
+  const interrupts = (down: readonly DownPod[]) =>
+    findPrimary(down) !== undefined || replicas - down.length < requiredReplicas;
 
   function judgeEmptyPrimary(down: readonly DownPod[], change: string): Outcome {
     if (replicas === 0) return { verdict: 'loses-data', reason: 'the data of the only instance is gone', change };
-    if (options.followsEmpty) {
+    if (options.replicasCopyEmptyPrimary) {
       return { verdict: 'loses-data', reason: 'the primary starts empty, and the replicas copy it', change };
     }
-    if (podsThatLostData(down).length > synchronous) {
+    if (podsThatLostData(down).length > synchronousReplicas) {
       return {
         verdict: 'loses-data',
         reason: 'the primary starts empty, and no replica is sure to have its last writes',
@@ -58,19 +67,25 @@ export function fixedPrimaryPart(pools: readonly Pool[], options: FixedPrimaryOp
     fields: options.fields ?? [],
     judge({ down, cause }) {
       const primary = findPrimary(down);
-      if (primary?.empty) return judgeEmptyPrimary(down, cause === 'crash' ? afterDataLoss : options.change);
+      if (primary?.hasLostData)
+        return judgeEmptyPrimary(down, cause === 'crash' ? adviceAfterDataLoss : options.change);
       if (primary && cause === 'crash' && options.unflushedLoss) {
         return { verdict: 'loses-data', ...options.unflushedLoss };
       }
       if (!interrupts(down)) return { verdict: 'serves', reason: 'the primary keeps running' };
       if (!primary) {
-        return interruptionOutcome(down, interrupts, describeMissingReplicas(required), `run ${required + 1} replicas`);
+        return interruptionOutcome(
+          down,
+          interrupts,
+          describeMissingReplicas(requiredReplicas),
+          `run ${requiredReplicas + 1} replicas`,
+        );
       }
       return interruptionOutcome(
         down,
         interrupts,
         replicas === 0 ? 'the only instance is down' : 'no replica takes over while the primary is down',
-        cause === 'crash' ? afterCrash : options.change,
+        cause === 'crash' ? adviceAfterCrash : options.change,
       );
     },
   };
@@ -91,19 +106,22 @@ export interface FailoverOptions extends ReplicationOptions {
    * Whether a replica is promoted only if it is sure to have all acknowledged writes. Otherwise the change that ensures
    * it.
    */
-  readonly checked?: true | { readonly change: string };
+  readonly safePromotion?: true | { readonly change: string };
   /** The change that makes the operator switch over in a rolling restart, if it restarts the primary in place. */
   readonly restartsInPlace?: Pick<Outcome, 'change' | 'fields'>;
   /** The change that makes replication synchronous. */
   readonly change: string;
 }
 
-/** A primary that a replica replaces. Any member may be the primary, so it is assumed to be among those that fail. */
-export function failoverPart(members: readonly Pool[], options: FailoverOptions): Part {
-  const { synchronous = 0, required = 0, shards = 1, voters, checked = true } = options;
+/**
+ * Returns the condition for a primary with automatic failover. Any member may be the primary, so it is assumed to be
+ * among those that fail.
+ */
+export function failoverCondition(members: readonly Pool[], options: FailoverOptions): ServingCondition {
+  const { synchronousReplicas = 0, requiredReplicas = 0, shards = 1, voters, safePromotion = true } = options;
   const [memberCount, role] = [totalReplicas(members), commonRole(members)];
   const shardSize = Math.floor(memberCount / shards);
-  const refusesStaleReplica = checked === true && synchronous > 0;
+  const refusesStaleReplica = safePromotion === true && synchronousReplicas > 0;
   const addMembersAdvice = `run ${Math.max(shardSize + 1, 3)} ${plural(role)}${shards > 1 ? ' for each shard' : ''}`;
 
   /** Returns why no member accepts writes, and the change. */
@@ -154,27 +172,31 @@ export function failoverPart(members: readonly Pool[], options: FailoverOptions)
         };
       }
       const mayLackWrites = (pods: readonly DownPod[]) =>
-        cause === 'crash' && downInPools(pods, members).length > synchronous;
+        cause === 'crash' && downInPools(pods, members).length > synchronousReplicas;
       const mayPromote = shards > 1 ? lost.length < memberCount : findElectionObstacle(down) === undefined;
-      if (mayLackWrites(down) && synchronous === 0 && (mayPromote || empty > 0)) {
+      if (mayLackWrites(down) && synchronousReplicas === 0 && (mayPromote || empty > 0)) {
         return {
           verdict: 'loses-data',
           reason: 'an asynchronous replica replaces the primary, and lacks its last writes',
           change: options.change,
         };
       }
-      if (mayLackWrites(down) && (empty > synchronous || (mayPromote && checked !== true))) {
-        const reason = `the primary fails with its synchronous ${synchronous === 1 ? 'replica' : 'replicas'}, and the one that is promoted lacks the last writes`;
-        return { verdict: 'loses-data', reason, change: checked === true ? options.change : checked.change };
+      if (mayLackWrites(down) && (empty > synchronousReplicas || (mayPromote && safePromotion !== true))) {
+        const reason = `the primary fails with its synchronous ${synchronousReplicas === 1 ? 'replica' : 'replicas'}, and the one that is promoted lacks the last writes`;
+        return {
+          verdict: 'loses-data',
+          reason,
+          change: safePromotion === true ? options.change : safePromotion.change,
+        };
       }
       const findWriteProblem = (pods: readonly DownPod[]): [string, string] | undefined => {
         const left = shardSize - downInPools(pods, members).length;
         return (
           findElectionObstacle(pods) ??
-          (left - 1 < required
-            ? [describeMissingReplicas(required), `run ${required + 2} ${plural(role)}`]
+          (left - 1 < requiredReplicas
+            ? [describeMissingReplicas(requiredReplicas), `run ${requiredReplicas + 2} ${plural(role)}`]
             : undefined) ??
-          (mayLackWrites(pods) || (refusesStaleReplica && downInPools(pods, members).length > synchronous)
+          (mayLackWrites(pods) || (refusesStaleReplica && downInPools(pods, members).length > synchronousReplicas)
             ? [NO_CANDIDATE, addMembersAdvice]
             : undefined)
         );
@@ -187,7 +209,7 @@ export function failoverPart(members: readonly Pool[], options: FailoverOptions)
           down,
           (pods) => findWriteProblem(pods) !== undefined,
           reason,
-          cause === 'crash' && synchronous === 0 ? options.change : change,
+          cause === 'crash' && synchronousReplicas === 0 ? options.change : change,
         );
       }
       if (cause === 'restart' && options.restartsInPlace) {
