@@ -1,5 +1,10 @@
 // The suites that measure what users wait and pay for. Each system has its own, so that nothing else runs in the cluster.
-import * as declared from './declarations';
+import { CASSANDRA as MEASURED_CASSANDRA } from './declarations/cassandra';
+import { CLOUDNATIVE_PG as MEASURED_CLOUDNATIVE_PG } from './declarations/cloudnative-pg';
+import { FLINK as MEASURED_FLINK } from './declarations/flink';
+import { KAFKA as MEASURED_KAFKA } from './declarations/kafka';
+import { POSTGRESQL as MEASURED_POSTGRESQL } from './declarations/postgresql';
+import { VALKEY as MEASURED_VALKEY } from './declarations/valkey';
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
 import { CASSANDRA } from '../images/cassandra/recipe';
@@ -30,25 +35,25 @@ function suite(system: string, subject: string, needs: Partial<Suite>): Suite {
 }
 
 export const PERFORMANCE_SUITES: readonly Suite[] = [
-  suite('kafka', 'three brokers and three controllers', { worlds: [declared.KAFKA] }),
+  suite('kafka', 'three brokers and three controllers', { worlds: [MEASURED_KAFKA] }),
   suite('postgresql', 'one instance of PostgreSQL', {
-    declared: () => declarePostgres(declared.POSTGRESQL),
+    declared: () => declarePostgres(MEASURED_POSTGRESQL),
     images: [POSTGRESQL],
   }),
   suite('cloudnative-pg', 'three instances on CloudNativePG without backups; the pause of a handover', {
-    declared: () => declareOperated(declared.CLOUDNATIVE_PG),
+    declared: () => declareOperated(MEASURED_CLOUDNATIVE_PG),
     images: [POSTGRESQL, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN],
   }),
   suite('valkey', 'three pods of Valkey; the pause of a handover, and the cost of the proxy', {
-    declared: () => declareValkey(declared.VALKEY),
+    declared: () => declareValkey(MEASURED_VALKEY),
     images: [VALKEY_9, VALKEY, HAPROXY, BASH],
   }),
   suite('cassandra', 'three members of Cassandra', {
-    declared: () => declareCassandra(declared.CASSANDRA),
+    declared: () => declareCassandra(MEASURED_CASSANDRA),
     images: [CASSANDRA, BASH],
   }),
   suite('flink', 'two leaders and two workers of Flink', {
-    declared: () => declareFlink(declared.FLINK),
+    declared: () => declareFlink(MEASURED_FLINK),
     jobs: ['counting:1'],
   }),
   suite('kafka-streams', 'two pods of Kafka Streams', {

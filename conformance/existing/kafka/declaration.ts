@@ -2,11 +2,12 @@
 import { ApiObject, Chart, Duration } from 'cdk8s';
 import { Deployment, EnvValue, ImagePullPolicy, Secret, Volume } from 'cdk8s-plus-27';
 import { HOST, PORTS } from './server';
+import { chartIn } from '../../harness/chart';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { RESTRICTED } from '../../harness/kubernetes/client-patches';
 import { LIBRDKAFKA_IMAGE, SPRING_IMAGE } from '../../images/kafka-clients/recipe';
 import { MIRROR_MAKER_IMAGE } from '../../images/mirror-maker/recipe';
-import { addKafka, addTools, chartIn, FAST_JAVA, SINGLE, small } from '../../systems/kafka/connect/declaration';
+import { addKafka, addTools, FAST_JAVA, SINGLE, small } from '../../systems/kafka/connect/workloads';
 import {
   ExistingKafkaProps,
   IKafkaCluster,

@@ -3,18 +3,11 @@ import { Chart, Size } from 'cdk8s';
 import { Secret } from 'cdk8s-plus-27';
 import { importing } from './import';
 import { hostIn, PORT, PROVIDED } from './provider';
+import { chartIn } from '../../harness/chart';
 import { KubeObject } from '../../harness/kubernetes/api';
-import {
-  addKafka,
-  addTools,
-  addWorkers,
-  CAPTURE,
-  chartIn,
-  EVENTS,
-  READER,
-  SINGLE,
-} from '../../systems/kafka/connect/declaration';
+import { CAPTURE, EVENTS, READER } from '../../systems/kafka/connect/declaration';
 import { DEBEZIUM } from '../../systems/kafka/connect/plugin';
+import { addKafka, addTools, addWorkers, SINGLE } from '../../systems/kafka/connect/workloads';
 import { declare as declareCluster } from '../../systems/postgresql/declaration';
 import { addClient } from '../../systems/postgresql/witness';
 import { IPostgresCluster, PostgresCluster, ServerCa } from 'cdk8s-data';

@@ -3,7 +3,7 @@ import { LocalCluster } from '../../harness/cluster/cluster';
 import { recorder } from '../../harness/record';
 import { writesContinue } from '../../systems/cassandra/judge';
 import { CassandraWorld } from '../../systems/cassandra/world';
-import { CASSANDRA } from '../declarations';
+import { CASSANDRA } from '../declarations/cassandra';
 import { idle, install, Subject } from '../experiments';
 
 const record = recorder('performance-cassandra', true);

@@ -4,7 +4,7 @@ import { recorder } from '../../harness/record';
 import { switchOver } from '../../systems/postgresql/cloudnative-pg/experiments/maintenance';
 import { OperatorFixture } from '../../systems/postgresql/cloudnative-pg/fixture';
 import { CloudNativePgWorld, HEALING_SECONDS } from '../../systems/postgresql/cloudnative-pg/world';
-import { CLOUDNATIVE_PG } from '../declarations';
+import { CLOUDNATIVE_PG } from '../declarations/cloudnative-pg';
 import { idle, install, Subject } from '../experiments';
 
 const record = recorder('performance-cloudnative-pg', true);

@@ -2,7 +2,7 @@
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { recorder } from '../../harness/record';
 import { FlinkWorld } from '../../systems/flink/world';
-import { FLINK } from '../declarations';
+import { FLINK } from '../declarations/flink';
 import { idle, install, Subject } from '../experiments';
 
 const record = recorder('performance-flink', true);

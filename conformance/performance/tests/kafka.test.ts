@@ -2,7 +2,7 @@
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { recorder } from '../../harness/record';
 import { KafkaWorld, PATIENCE_SECONDS } from '../../systems/kafka/world';
-import { KAFKA } from '../declarations';
+import { KAFKA } from '../declarations/kafka';
 import { idle, install, Subject } from '../experiments';
 
 const record = recorder('performance-kafka', true);

@@ -2,7 +2,7 @@
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { recorder } from '../../harness/record';
 import { PostgresWorld } from '../../systems/postgresql/world';
-import { POSTGRESQL } from '../declarations';
+import { POSTGRESQL } from '../declarations/postgresql';
 import { idle, install, Subject } from '../experiments';
 
 const record = recorder('performance-postgresql', true);

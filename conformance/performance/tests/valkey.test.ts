@@ -5,7 +5,7 @@ import { CLIENT } from '../../systems/valkey/declaration';
 import { writeOldKey } from '../../systems/valkey/judge';
 import { handOver } from '../../systems/valkey/maintenance';
 import { ValkeyWorld } from '../../systems/valkey/world';
-import { VALKEY } from '../declarations';
+import { VALKEY } from '../declarations/valkey';
 import { idle, install, Subject } from '../experiments';
 import { benchmark } from '../valkey-benchmark';
 

@@ -1,21 +1,18 @@
 // The program of test/fixtures/released/2f5c2a9e/clusters/capture.k8s.yaml.gz: PostgreSQL with backups and a capture.
+import { chartIn } from '../../harness/chart';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { storeIn } from '../../harness/object-store';
 import {
-  addKafka,
   addOrders,
   addPostgres,
-  addTools,
-  addWorkers,
   CAPTURE,
-  chartIn,
   DATABASE,
   EVENTS,
   READER,
-  SINGLE,
   TABLES,
 } from '../../systems/kafka/connect/declaration';
 import { DEBEZIUM } from '../../systems/kafka/connect/plugin';
+import { addKafka, addTools, addWorkers, SINGLE } from '../../systems/kafka/connect/workloads';
 import { YEARLY } from '../../systems/postgresql/worlds';
 
 export const NAMESPACE = 'capture-taken-over';

@@ -1,25 +1,19 @@
 // One broker, one instance of PostgreSQL, two workers of Kafka Connect with a capture, mirrors and a sink, the mirror's source, and the clients of the experiments.
-import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
-import { Cpu, Deployment, ImagePullPolicy, Volume } from 'cdk8s-plus-27';
-import { DEBEZIUM, FILES, ServedPlugin } from './plugin';
-import { ZONES } from '../../../harness/cluster/zones';
+import { Chart } from 'cdk8s';
+import { Deployment } from 'cdk8s-plus-27';
+import { DEBEZIUM, FILES } from './plugin';
+import { addKafka, addTools, addWorkers, SINGLE, small, STORAGE } from './workloads';
+import { chartIn } from '../../../harness/chart';
 import { KubeObject } from '../../../harness/kubernetes/api';
-import { RESTRICTED } from '../../../harness/kubernetes/client-patches';
 import { EXPORTER_IMAGE } from '../../../harness/watching/exporter';
 import { MIRROR_MAKER_IMAGE } from '../../../images/mirror-maker/recipe';
 import { addClient } from '../../postgresql/witness';
-import { IMAGE, VERSION } from '../declaration';
 import {
-  DataStorage,
-  Failure,
   KafkaCluster,
-  KafkaClusterProps,
   KafkaConnect,
-  KafkaConnectProps,
   KafkaMirrorSource,
   KafkaTopic,
   Metrics,
-  Platform,
   PostgresCluster,
   PostgresClusterProps,
   PostgresDatabase,
@@ -62,63 +56,6 @@ const INIT_SQL = [
   "CREATE TABLE notes AS SELECT 'first' AS note",
 ];
 
-export const STORAGE = DataStorage.persistent(Size.gibibytes(2));
-export const SINGLE = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
-/** Short-lived processes on a busy machine gain nothing from the second compiler. */
-export const FAST_JAVA = '-XX:TieredStopAtLevel=1';
-const FAST_START = { environment: { KAFKA_OPTS: FAST_JAVA } };
-
-export function small(mebibytes: number) {
-  return { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(mebibytes) } };
-}
-
-/** Returns a chart with egress rules. */
-export function chartIn(namespace: string): Chart {
-  const app = new App();
-  Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34', egress: {} }).applyTo(app);
-  return new Chart(app, 'capture', { namespace });
-}
-
-/** Adds brokers that are also the controllers. */
-export function addKafka(
-  chart: Chart,
-  name: string,
-  size: Pick<KafkaClusterProps, 'replicas' | 'guarantees' | 'acceptedRisks'>,
-): KafkaCluster {
-  const config = {
-    'offsets.topic.num.partitions': '2',
-    'transaction.state.log.num.partitions': '2',
-    'group.initial.rebalance.delay.ms': '0',
-  };
-  return new KafkaCluster(chart, name, {
-    version: VERSION,
-    combined: true,
-    storage: STORAGE,
-    resources: small(768),
-    pods: FAST_START,
-    config,
-    ...size,
-  });
-}
-
-export function addWorkers(
-  chart: Chart,
-  kafka: KafkaCluster,
-  served: ServedPlugin[],
-  more: Partial<KafkaConnectProps> = {},
-): KafkaConnect {
-  const plugins = served.map(({ url, sha256 }) => ({ url, sha256 }));
-  return new KafkaConnect(chart, 'connect', {
-    kafka,
-    replicas: 2,
-    resources: small(768),
-    plugins,
-    config: { 'plugin.discovery': 'service_load' },
-    pods: FAST_START,
-    ...more,
-  });
-}
-
 /** Adds one instance on built-in objects. */
 export function addPostgres(chart: Chart, name: string, more: Partial<PostgresClusterProps> = {}): PostgresCluster {
   return new PostgresCluster(chart, name, {
@@ -135,26 +72,6 @@ export function addOrders(chart: Chart, db: PostgresCluster): PostgresDatabase {
   const database = db.addDatabase(DATABASE, { initSql: INIT_SQL });
   database.grantReadWrite(addClient(chart, WRITER));
   return database;
-}
-
-/** Adds a workload with Kafka's tools, which only waits. */
-export function addTools(chart: Chart, name: string): Deployment {
-  const tools = new Deployment(chart, name, {
-    replicas: 1,
-    metadata: { name },
-    terminationGracePeriod: Duration.seconds(1),
-  });
-  tools.addContainer({
-    name,
-    image: IMAGE,
-    imagePullPolicy: ImagePullPolicy.IF_NOT_PRESENT,
-    command: ['sleep', 'infinity'],
-    resources: small(768),
-    securityContext: { user: 1000, group: 1000, ensureNonRoot: true },
-    volumeMounts: [{ path: '/tmp', volume: Volume.fromEmptyDir(tools, 'tmp', 'tmp') }],
-  });
-  ApiObject.of(tools).addJsonPatch(...RESTRICTED);
-  return tools;
 }
 
 /** Returns the synthesized manifests in the order of the file. */

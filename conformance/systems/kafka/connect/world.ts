@@ -1,5 +1,6 @@
 // A namespace with Kafka and Kafka Connect, on which the experiments run.
-import { DATABASE, FAST_JAVA } from './declaration';
+import { DATABASE } from './declaration';
+import { FAST_JAVA } from './workloads';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Api, KubeObject, Selection } from '../../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../../harness/kubernetes/namespace';

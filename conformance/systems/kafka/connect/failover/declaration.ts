@@ -1,21 +1,11 @@
 // Three instances on CloudNativePG, three brokers and two workers with a capture. Until it is removed, a second capture has a slot that standbys don't copy.
 import { CLOUDNATIVE_PG_VERSION } from '../../../../harness/artifacts';
+import { chartIn } from '../../../../harness/chart';
 import { KubeObject } from '../../../../harness/kubernetes/api';
 import { CLUSTER, OPERATOR_NAMESPACE } from '../../../postgresql/cloudnative-pg/declaration';
-import {
-  addKafka,
-  addOrders,
-  addTools,
-  addWorkers,
-  CAPTURE,
-  chartIn,
-  EVENTS,
-  READER,
-  small,
-  STORAGE,
-  TABLES,
-} from '../declaration';
+import { addOrders, CAPTURE, EVENTS, READER, TABLES } from '../declaration';
 import { DEBEZIUM } from '../plugin';
+import { addKafka, addTools, addWorkers, small, STORAGE } from '../workloads';
 import { CloudNativePg, Failure, Metrics, PostgresCluster, PostgresVersion, Risk, Rule } from 'cdk8s-data';
 
 export const NAMESPACE = 'capture-failover',

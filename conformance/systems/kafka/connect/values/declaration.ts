@@ -1,8 +1,10 @@
 // One broker, one instance of PostgreSQL and one worker, with captures of tables that have many types and large values.
 import { COLUMNS, definition, TYPES } from './columns';
+import { chartIn } from '../../../../harness/chart';
 import { KubeObject } from '../../../../harness/kubernetes/api';
-import { addKafka, addPostgres, addTools, addWorkers, chartIn, DATABASE, EVENTS, READER, SINGLE } from '../declaration';
+import { addPostgres, DATABASE, EVENTS, READER } from '../declaration';
 import { DEBEZIUM, JDBC } from '../plugin';
+import { addKafka, addTools, addWorkers, SINGLE } from '../workloads';
 import { KafkaCaptureOptions } from 'cdk8s-data';
 
 export const NAMESPACE = 'capture-values';
