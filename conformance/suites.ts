@@ -69,7 +69,14 @@ export const ALL = 'all',
   SHORT = 'short',
   CHANGED = 'changed',
   UP = 'up';
-const GROUPS = [ALL, SHORT, CHANGED, UP];
+/** The groups that have a suite for each system. */
+const SYSTEM_GROUPS = [...new Set(SUITES.flatMap(({ group }) => group ?? []))];
+const GROUPS = [...SYSTEM_GROUPS, ALL, SHORT, CHANGED, UP];
+
+/** Returns the suite with a name, or the suites of the group with that name. */
+function findSuites(word: string): Suite[] {
+  return SUITES.filter(({ name, group }) => word === name || word === group);
+}
 
 /**
  * Returns the suites with these names. Without names, all suites are returned.
@@ -80,14 +87,14 @@ export function suitesOf(
   given: boolean,
   proven: (suite: string) => boolean,
 ): readonly Suite[] {
-  const known = new Map(SUITES.map((s) => [s.name, s]));
+  const known = new Set(SUITES.map((s) => s.name));
   for (const word of words) {
     if (!GROUPS.includes(word) && !known.has(word)) {
-      throw new Error(`there is no suite ${word}. Use one of these: ${[...known.keys(), ...GROUPS].join(', ')}`);
+      throw new Error(`there is no suite ${word}. Use one of these: ${[...known, ...GROUPS].join(', ')}`);
     }
   }
   if (words.includes(UP)) {
-    return SUITES.filter((s) => words.includes(s.name));
+    return [...new Set(words.flatMap(findSuites))];
   }
   const ofWord = (word: string): readonly Suite[] => {
     if (word === ALL) {
@@ -96,7 +103,7 @@ export function suitesOf(
     if (word === SHORT) {
       return SUITES.filter((s) => !s.long);
     }
-    return word === CHANGED ? changed(given, proven) : [known.get(word)!];
+    return word === CHANGED ? changed(given, proven) : findSuites(word);
   };
   const named = [...new Set((words.length === 0 ? [ALL] : words).flatMap(ofWord))];
   const refused = given ? named.filter((s) => s.powerOverNodes) : [];
@@ -129,6 +136,14 @@ export function usage(): string {
     'npm run conformance -- [suite ...] [--prove] [--only pattern] [--kubeconfig file]',
     '',
     ...SUITES.map((s) => line(s.name, s.about)),
+    ...SYSTEM_GROUPS.map((group) =>
+      line(
+        group,
+        findSuites(group)
+          .map((s) => s.name)
+          .join(', '),
+      ),
+    ),
     line(ALL, 'all suites; their measurements are written to docs/reference/proof.json'),
     line(SHORT, 'the suites that take a few minutes, which .ci/run runs'),
     line(CHANGED, 'all suites except long ones with a valid proof for the current manifests and images'),

@@ -9,14 +9,18 @@ const REPLACEMENTS = {
   'kafka': "Kafka's CA is replaced; the old key of its Job can't list the ACLs",
   'postgresql': "PostgreSQL's CA is replaced; the old key of its superuser can't log in, and its open session ends",
   'cloudnative-pg': "the CA of CloudNativePG's server certificate is replaced; psql rejects a server with the old key",
-  'cloudnative-pg-operator':
-    "the operator's CA is replaced; the old key of the standbys can't log in, and its session ends",
   'valkey': "Valkey's CA is replaced; valkey-cli rejects a server with the old key",
   'cassandra': "Cassandra's CA is replaced; no member accepts the old key at the port between members",
 };
 
 export const CERTIFICATE_CLAIMS: readonly Claim[] = [
-  ...Object.entries(REPLACEMENTS).map(([name, done]) => claim('new-ca')(name, LOCKED_OUT, RULES, done)),
+  ...Object.entries(REPLACEMENTS).map(([name, done]) => claim(`new-ca-${name}`)(name, LOCKED_OUT, RULES, done)),
+  claim('new-ca-cloudnative-pg')(
+    'cloudnative-pg-operator',
+    LOCKED_OUT,
+    RULES,
+    "the operator's CA is replaced; the old key of the standbys can't log in, and its session ends",
+  ),
   claim('certificate-alerts')(
     'moments',
     'alerts fire when they should',

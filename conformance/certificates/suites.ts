@@ -1,6 +1,5 @@
 // The suites of certificates.
 import { MONITORED } from './monitored';
-import { commandsOfPage } from './runbook';
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
 import { CASSANDRA } from '../images/cassandra/recipe';
@@ -17,24 +16,40 @@ import { NEW_CA as INSTANCE } from '../systems/postgresql/experiments/new-ca';
 import { declare as declareValkey } from '../systems/valkey/declaration';
 import { NEW_CA as CACHE } from '../systems/valkey/new-ca';
 
-export const CERTIFICATE_SUITES: readonly Suite[] = [
-  {
-    name: 'new-ca',
-    file: 'certificates/tests/new-ca.test.ts',
-    about: 'the documented commands replace the CA of each system while a client writes, and lock out the old keys',
-    worlds: [BROKERS],
-    declared: () => [
-      ...declarePostgres(INSTANCE),
-      ...declareOperated(OPERATED),
-      ...declareValkey(CACHE),
-      ...declareCassandra(RING),
-      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'commands' }, data: commandsOfPage() },
-    ],
-    images: [POSTGRESQL, ...CLOUDNATIVE_PG, PGBOUNCER, ...BACKUP_PLUGIN, VALKEY_9, HAPROXY, CASSANDRA, BASH],
+function newCaSuite(system: string, subject: string, needs: Partial<Suite>): Suite {
+  return {
+    name: `new-ca-${system}`,
+    group: 'new-ca',
+    file: `certificates/tests/new-ca-${system}.test.ts`,
+    about: `the documented commands replace the CA of ${subject} while a client writes, and lock out the old keys`,
+    worlds: [],
     powerOverNodes: true,
     nodes: true,
     long: true,
-  },
+    ...needs,
+  };
+}
+
+export const CERTIFICATE_SUITES: readonly Suite[] = [
+  newCaSuite('kafka', 'Kafka', {
+    worlds: [BROKERS],
+  }),
+  newCaSuite('postgresql', 'PostgreSQL', {
+    declared: () => declarePostgres(INSTANCE),
+    images: [POSTGRESQL],
+  }),
+  newCaSuite('cloudnative-pg', 'PostgreSQL on CloudNativePG', {
+    declared: () => declareOperated(OPERATED),
+    images: [POSTGRESQL, ...CLOUDNATIVE_PG, PGBOUNCER, ...BACKUP_PLUGIN],
+  }),
+  newCaSuite('valkey', 'Valkey', {
+    declared: () => declareValkey(CACHE),
+    images: [VALKEY_9, HAPROXY, BASH],
+  }),
+  newCaSuite('cassandra', 'Cassandra', {
+    declared: () => declareCassandra(RING),
+    images: [CASSANDRA, BASH],
+  }),
   {
     name: 'certificate-alerts',
     file: 'certificates/tests/certificate-alerts.test.ts',

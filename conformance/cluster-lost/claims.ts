@@ -2,18 +2,25 @@
 import { Claim, claim, DERIVED, KEEPS, ONCE, POINT } from '../harness/claim';
 import { Rule } from 'cdk8s-data';
 
-const proves = claim('cluster-lost');
+const kafka = claim('cluster-lost-kafka');
+const flink = claim('cluster-lost-flink');
+const kafkaStreams = claim('cluster-lost-kafka-streams');
+const spark = claim('cluster-lost-spark');
+const postgresql = claim('cluster-lost-postgresql');
+const valkey = claim('cluster-lost-valkey');
+const cassandra = claim('cluster-lost-cassandra');
+const training = claim('cluster-lost-training');
 
 export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
-  proves(
+  kafka(
     'kafka-revert',
     DERIVED,
     [],
     'a setting of a topic is declared and reverted, and nothing prunes: the setting is gone',
   ),
-  proves('kafka', KEEPS, [], 'Kafka starts on its volumes, with a new certificate authority'),
-  proves('kafka-first-disk', KEEPS, [], 'the disk of the first controller is replaced afterwards: it joins the others'),
-  proves(
+  kafka('kafka', KEEPS, [], 'Kafka starts on its volumes, with a new certificate authority'),
+  kafka('kafka-first-disk', KEEPS, [], 'the disk of the first controller is replaced afterwards: it joins the others'),
+  kafka(
     'kafka-no-first-disk',
     KEEPS,
     [],
@@ -23,84 +30,84 @@ export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
     ['volume', 'a volume'],
     ['bucket', 'a bucket, and no volume remains'],
   ].flatMap(([place, described]) => [
-    proves(
+    flink(
       `flink-${place}`,
       ONCE,
       [],
       `the state of Flink is in ${described}: no worker starts, and each names the next step`,
     ),
-    proves(`flink-${place}-continued`, ONCE, [], 'that step is taken: the job continues from its last checkpoint'),
+    flink(`flink-${place}-continued`, ONCE, [], 'that step is taken: the job continues from its last checkpoint'),
   ]),
-  proves(
+  kafkaStreams(
     'kafka-streams-suspended',
     ONCE,
     [],
     'Kafka Streams is suspended while orders arrive, and resumed: it keeps its claims, and uses their stores again',
   ),
-  proves(
+  kafkaStreams(
     'kafka-streams-unready',
     DERIVED,
     [],
     'after the loss its pods start before Kafka, so all are unready: no drain may evict one, but with `AlwaysAllow` drains evict all',
   ),
-  proves(
+  kafkaStreams(
     'kafka-streams',
     ONCE,
     [],
     'Kafka starts on its volumes, and one pod of the program without its volume: each order from before and after the loss is counted once',
   ),
-  proves(
+  spark(
     'spark-suspended',
     ONCE,
     [],
     'a Spark stream is suspended while records arrive: no pod remains, and it continues from its checkpoint when it is resumed',
   ),
-  proves(
+  spark(
     'spark',
     ONCE,
     [],
     'Kafka starts on its volumes, and the Spark stream continues from the checkpoint in its bucket',
   ),
-  proves(
+  postgresql(
     'postgresql-empty-store',
     DERIVED,
     [],
     'a new cluster with `backup` starts when a Job has found no backup in the store',
   ),
-  proves(
+  postgresql(
     'postgresql',
     KEEPS,
     [],
     'all objects but the claim and the store are deleted, and the same manifests applied: a client reads all rows with its new password',
   ),
-  proves(
+  postgresql(
     'postgresql-no-volume',
     POINT,
     [Rule.RECOVERY_PROVIDED],
     'the claim is deleted too: the server refuses to start, and then starts with the `restore` that it names',
   ),
-  proves(
+  postgresql(
     'postgresql-read-only',
     POINT,
     [Rule.RECOVERY_PROVIDED],
     'a database is made read-only before its last backup: a new cluster restores it, and its log says how to allow writes',
   ),
-  proves(
+  postgresql(
     'postgresql-forgotten-restore',
     POINT,
     [Rule.RECOVERY_PROVIDED],
     'that cluster makes a backup and loses everything: it refuses the older backup that its `restore` still names',
   ),
-  proves('valkey', DERIVED, [], "Valkey's pods find their keys on the former volumes, with new passwords"),
-  proves('valkey-one-volume', DERIVED, [], 'the same with only the volume of one replica'),
-  proves('valkey-no-volume', DERIVED, [], 'the same without any volume; the cluster starts empty, and logs that'),
-  proves(
+  valkey('valkey', DERIVED, [], "Valkey's pods find their keys on the former volumes, with new passwords"),
+  valkey('valkey-one-volume', DERIVED, [], 'the same with only the volume of one replica'),
+  valkey('valkey-no-volume', DERIVED, [], 'the same without any volume; the cluster starts empty, and logs that'),
+  cassandra(
     'cassandra-revert',
     DERIVED,
     [],
     'a right to write is granted and reverted, and nothing prunes: the right is gone',
   ),
-  proves(
+  cassandra(
     'cassandra',
     KEEPS,
     [],
@@ -110,20 +117,20 @@ export const CLUSTER_LOST_CLAIMS: readonly Claim[] = [
     ['claim', 'on a claim'],
     ['bucket', 'in a bucket'],
   ].map(([place, described]) =>
-    proves(
+    training(
       `training-${place}`,
       'training continues from the last checkpoint',
       [Rule.CHECKPOINT_DURABLE],
       `two JAX processes have their checkpoints ${described}: they continue; the same final loss`,
     ),
   ),
-  proves(
+  training(
     'training-finished',
     DERIVED,
     [],
     'the same after the run has ended: its pods start again, and repeat no step',
   ),
-  proves(
+  training(
     'training-no-volume',
     DERIVED,
     [],

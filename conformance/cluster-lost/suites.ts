@@ -1,4 +1,4 @@
-// The suite about the loss of the Kubernetes cluster. Its experiments are in the folders of the systems.
+// The suites about the loss of the Kubernetes cluster. Their experiments are in the folders of the systems.
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
 import { CASSANDRA } from '../images/cassandra/recipe';
@@ -20,27 +20,56 @@ import * as training from '../systems/training/cluster-lost';
 import { declare as declareTraining } from '../systems/training/declared';
 import * as valkey from '../systems/valkey/declaration';
 
-export const CLUSTER_LOST_SUITES: readonly Suite[] = [
-  {
-    name: 'cluster-lost',
-    file: 'cluster-lost/tests/cluster-lost.test.ts',
-    about:
-      'all objects except the volumes and the store are deleted, and the same manifests are applied: each system has its data, or names the next step',
-    worlds: [THREE],
-    declared: () => [
-      ...[flink.LOST, flink.LOST_WITH_BUCKET].flatMap(declareStream),
-      ...[LOST, UPGRADED].flatMap(declarePostgres),
-      ...valkey.declare(valkey.STORE),
-      ...cassandra.declare(cassandra.DISKS),
-      ...[streams.ROLLED, streams.SUSPENDED].flatMap(streams.declare),
-      ...[spark.STREAM, spark.SUSPENDED_STREAM].flatMap(spark.declareStream),
-      ...[training.ON_CLAIM, training.IN_BUCKET].flatMap((each) => declareTraining(each)),
-    ],
-    jobs: ['counting:1'],
-    images: [POSTGRESQL, RCLONE, VALKEY_9, HAPROXY, CASSANDRA, BASH, COUNTS, SPARK, JAX],
-    objectStore: true,
+function suite(system: string, subject: string, needs: Partial<Suite>): Suite {
+  return {
+    name: `cluster-lost-${system}`,
+    group: 'cluster-lost',
+    file: `cluster-lost/tests/${system}.test.ts`,
+    about: `all objects except the volumes and the store are deleted, and the same manifests are applied: ${subject} has its data, or names the next step`,
+    worlds: [],
     powerOverNodes: true,
     nodes: true,
     long: true,
-  },
+    ...needs,
+  };
+}
+
+export const CLUSTER_LOST_SUITES: readonly Suite[] = [
+  suite('kafka', 'Kafka', {
+    worlds: [THREE],
+  }),
+  suite('flink', 'Flink', {
+    declared: () => [flink.LOST, flink.LOST_WITH_BUCKET].flatMap(declareStream),
+    jobs: ['counting:1'],
+    objectStore: true,
+  }),
+  suite('kafka-streams', 'Kafka Streams', {
+    declared: () => [streams.ROLLED, streams.SUSPENDED].flatMap(streams.declare),
+    images: [COUNTS, BASH],
+    kafka: true,
+  }),
+  suite('spark', 'a Spark stream', {
+    declared: () => [spark.STREAM, spark.SUSPENDED_STREAM].flatMap(spark.declareStream),
+    images: [SPARK],
+    kafka: true,
+    objectStore: true,
+  }),
+  suite('postgresql', 'PostgreSQL', {
+    declared: () => [LOST, UPGRADED].flatMap(declarePostgres),
+    images: [POSTGRESQL, RCLONE],
+    objectStore: true,
+  }),
+  suite('training', 'a training job', {
+    declared: () => [training.ON_CLAIM, training.IN_BUCKET].flatMap((each) => declareTraining(each)),
+    images: [JAX],
+    objectStore: true,
+  }),
+  suite('valkey', 'Valkey', {
+    declared: () => valkey.declare(valkey.STORE),
+    images: [VALKEY_9, HAPROXY, BASH],
+  }),
+  suite('cassandra', 'Cassandra', {
+    declared: () => cassandra.declare(cassandra.DISKS),
+    images: [CASSANDRA, BASH],
+  }),
 ];

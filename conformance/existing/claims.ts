@@ -1,11 +1,11 @@
 // The claims of the experiments with systems that the library did not create.
 import { Claim, claim, DERIVED } from '../harness/claim';
 
-const of = (experiments: Record<string, string>) =>
-  Object.entries(experiments).map(([name, done]) => claim('existing')(name, DERIVED, [], done));
+const claimsOf = (suite: string, experiments: Record<string, string>) =>
+  Object.entries(experiments).map(([name, done]) => claim(suite)(name, DERIVED, [], done));
 
 export const EXISTING_CLAIMS: readonly Claim[] = [
-  ...of({
+  ...claimsOf('existing-valkey', {
     'valkey-install':
       'clients are applied in a namespace that denies egress, for a server with TLS on another port that refuses `ACL` and `CONFIG`',
     'valkey-logins':
@@ -21,7 +21,7 @@ export const EXISTING_CLAIMS: readonly Claim[] = [
       'the Secret gets another password: the variables of a restarted client have it without a Job, and its URL after the Job',
     'valkey-foreign': 'a foreign application has written over one connection all the time, without an error',
   }),
-  ...of({
+  ...claimsOf('existing-kafka', {
     'kafka-install':
       'two programs create their topics and ACLs on a broker on which resources without ACLs are open, with SCRAM and with mTLS. Neither administrator is a super user',
     'kafka-spring':
@@ -39,7 +39,7 @@ export const EXISTING_CLAIMS: readonly Claim[] = [
     'kafka-foreign':
       'a foreign application has written and read all the time without an error, and the foreign topics and ACLs are unchanged',
   }),
-  ...of({
+  ...claimsOf('existing-postgresql', {
     'postgresql-install':
       'two programs manage one server with TLS on another port, whose administrator is no superuser, from namespaces that deny egress',
     'postgresql-grants':
@@ -47,17 +47,19 @@ export const EXISTING_CLAIMS: readonly Claim[] = [
     'postgresql-connect':
       'without an administrator, a client logs in with a user name from the Secret, at an address that the certificate does not name',
     'postgresql-removal': 'one program removes a user, which loses its login. The other program keeps its own',
-    'postgresql-capture':
-      'Debezium copies a table of such a database and its changes into Kafka. The removed capture leaves only the foreign slot',
     'postgresql-import':
       'an import is killed midway, applied twice, and met by a client that migrates: all rows arrive before it connects. After the loss of the volume, the database stays closed',
     'postgresql-foreign':
       'a foreign application has written over one connection and over new ones all the time, without an error',
   }),
-  ...of({
+  ...claimsOf('existing-capture', {
+    'postgresql-capture':
+      'Debezium copies a table of such a database and its changes into Kafka. The removed capture leaves only the foreign slot',
+  }),
+  ...claimsOf('existing-example', {
     'example-declared':
       'the application of examples/managed runs on its development systems, in a namespace that denies egress: psycopg, redis-py, librdkafka and boto3 place orders with only their grants',
     'example-existing':
-      'the same function runs it on the three servers of this suite, and their foreign applications notice nothing',
+      'the same function runs it on existing servers of PostgreSQL, Valkey and Kafka, and their foreign applications notice nothing',
   }),
 ];

@@ -1,4 +1,5 @@
-// The suite of systems that the library did not create. Each system has a folder, and a file in tests/.
+// The suites of systems that the library did not create. Each system has a folder, and a file in tests/.
+import { declareCapture } from './capture/declaration';
 import { declareDevelopment, declareProduction } from './example/declaration';
 import { Commit, declareFinance, declareShop } from './kafka/declaration';
 import { declareAll as declarePostgresClients } from './postgresql/declaration';
@@ -15,40 +16,56 @@ import { MAILER, WEB } from '../images/shop/recipe';
 import { HAPROXY, VALKEY, VALKEY_9 } from '../images/valkey/recipe';
 import { DEBEZIUM } from '../systems/kafka/connect/plugin';
 
-export const EXISTING_SUITES: readonly Suite[] = [
-  {
-    name: 'existing',
-    file: 'existing/tests',
-    about:
-      'grants work on servers from hand-written manifests that are restricted like those of providers, and a foreign application never notices',
+function suite(system: string, about: string, needs: Partial<Suite>): Suite {
+  return {
+    name: `existing-${system}`,
+    group: 'existing',
+    file: `existing/tests/${system}.test.ts`,
+    about,
     worlds: [],
-    declared: () => [
-      ...declarePostgresClients(),
-      ...declareValkeyClients(),
-      ...declareShop(Commit.MIRRORED),
-      ...declareFinance(),
-      ...declareDevelopment(),
-      ...declareProduction(),
-    ],
-    images: [
-      BASH,
-      POSTGRESQL,
-      POSTGRESQL_18,
-      PUBLIC_ROOTS,
-      VALKEY,
-      VALKEY_9,
-      HAPROXY,
-      WEB,
-      MAILER,
-      SPRING_CLIENT,
-      LIBRDKAFKA_CLIENT,
-      MIRROR_MAKER,
-      ORDERS,
-    ],
-    downloads: [DEBEZIUM.download],
-    kafka: true,
-    objectStore: true,
     nodes: true,
     long: true,
-  },
+    ...needs,
+  };
+}
+
+export const EXISTING_SUITES: readonly Suite[] = [
+  suite(
+    'valkey',
+    "grants work on a Valkey server from hand-written manifests that is restricted like a provider's, and a foreign application never notices",
+    {
+      declared: declareValkeyClients,
+      // The selected pods and the clients in another namespace also have grants on a declared PostgreSQL.
+      images: [VALKEY, HAPROXY, PUBLIC_ROOTS, WEB, MAILER, POSTGRESQL],
+    },
+  ),
+  suite(
+    'kafka',
+    "grants work on a Kafka broker from hand-written manifests that is restricted like a provider's, and a foreign application never notices",
+    {
+      declared: () => [...declareShop(Commit.MIRRORED), ...declareFinance()],
+      images: [SPRING_CLIENT, LIBRDKAFKA_CLIENT, MIRROR_MAKER],
+      kafka: true,
+    },
+  ),
+  suite(
+    'postgresql',
+    "grants work on a PostgreSQL server from hand-written manifests that is restricted like a provider's, and a foreign application never notices",
+    {
+      declared: declarePostgresClients,
+      images: [POSTGRESQL],
+    },
+  ),
+  suite('capture', 'Debezium captures a table of an existing PostgreSQL, and a foreign application never notices', {
+    declared: declareCapture,
+    images: [POSTGRESQL],
+    downloads: [DEBEZIUM.download],
+    kafka: true,
+  }),
+  suite('example', 'the application of examples/managed runs on its development systems, and on existing servers', {
+    declared: () => [...declareDevelopment(), ...declareProduction()],
+    images: [ORDERS, BASH, POSTGRESQL, POSTGRESQL_18, VALKEY, VALKEY_9, HAPROXY, PUBLIC_ROOTS, WEB, LIBRDKAFKA_CLIENT],
+    kafka: true,
+    objectStore: true,
+  }),
 ];

@@ -1,4 +1,4 @@
-// The claims of the suite `gray-failures`, one for each schedule that it runs by default.
+// The claims of the suites `gray-failures-*`, one for each schedule that they run by default.
 import { FaultName } from './faults';
 import { eachFaultAlone, formatSchedule, Schedule, selectSchedules } from './schedule';
 import { Target } from './target';
@@ -27,7 +27,7 @@ function describeEvent({ steps: [{ fault, role, until }] }: Schedule): string | 
 function claimsOfTarget(target: Target): Claim[] {
   const alone = eachFaultAlone(target.roles);
   return Object.entries(selectSchedules(target)).map(([name, schedule]) =>
-    claim('gray-failures', target.system)(
+    claim(`gray-failures-${target.name}`, target.system)(
       `${target.name}-${name}`,
       GUARANTEE,
       [],

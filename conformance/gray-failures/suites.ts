@@ -1,25 +1,36 @@
-// The suite of faults without a crash.
-import { TARGETS } from './targets';
+// The suites of faults without a crash.
+import { Target } from './target';
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
 import { CASSANDRA } from '../images/cassandra/recipe';
 import { BACKUP_PLUGIN, CLOUDNATIVE_PG, PGBOUNCER } from '../images/cloudnative-pg/recipe';
 import { POSTGRESQL } from '../images/postgresql/recipe';
 import { HAPROXY, VALKEY_9 } from '../images/valkey/recipe';
+import { CASSANDRA_TARGET } from '../systems/cassandra/gray-failures';
+import { KAFKA_TARGET } from '../systems/kafka/gray-failures';
+import { CLOUDNATIVE_PG_TARGET } from '../systems/postgresql/cloudnative-pg/gray-failures';
+import { POSTGRESQL_TARGET } from '../systems/postgresql/gray-failures';
+import { VALKEY_TARGET } from '../systems/valkey/gray-failures';
 
-export const GRAY_FAILURE_SUITES: readonly Suite[] = [
-  {
-    name: 'gray-failures',
-    file: 'gray-failures/tests/',
-    filesAtOnce: 2, // the faults stay in their namespace, and most of the time is spent waiting
-    about:
-      'after frozen processes, hung and full disks and partitions, alone and in pairs, the systems keep their writes and recover',
+function suite(target: Target, needs: Partial<Suite>): Suite {
+  return {
+    name: `gray-failures-${target.name}`,
+    group: 'gray-failures',
+    file: `gray-failures/tests/${target.name}.test.ts`,
+    about: `after frozen processes, hung and full disks and partitions, alone and in pairs, ${target.system} keeps its writes and recovers`,
     worlds: [],
-    declared: () => TARGETS.flatMap((target) => target.declared()),
-    images: [POSTGRESQL, ...CLOUDNATIVE_PG, PGBOUNCER, ...BACKUP_PLUGIN, VALKEY_9, HAPROXY, CASSANDRA, BASH],
-    kafka: true,
+    declared: () => target.declared(),
     powerOverNodes: true,
     nodes: true,
     long: true,
-  },
+    ...needs,
+  };
+}
+
+export const GRAY_FAILURE_SUITES: readonly Suite[] = [
+  suite(KAFKA_TARGET, { kafka: true }),
+  suite(POSTGRESQL_TARGET, { images: [POSTGRESQL] }),
+  suite(CLOUDNATIVE_PG_TARGET, { images: [POSTGRESQL, ...CLOUDNATIVE_PG, PGBOUNCER, ...BACKUP_PLUGIN] }),
+  suite(VALKEY_TARGET, { images: [VALKEY_9, HAPROXY, BASH] }),
+  suite(CASSANDRA_TARGET, { images: [CASSANDRA, BASH] }),
 ];

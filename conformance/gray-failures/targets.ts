@@ -1,4 +1,4 @@
-// The systems of the suite.
+// The systems of the suites.
 import { Target } from './target';
 import { CASSANDRA_TARGET } from '../systems/cassandra/gray-failures';
 import { KAFKA_TARGET } from '../systems/kafka/gray-failures';

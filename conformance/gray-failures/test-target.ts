@@ -7,7 +7,7 @@ import { recorder } from '../harness/record';
 /** Declares the tests of a system. It is installed once, and gets its schedules one after the other. */
 export function testTarget(target: Target): void {
   describe(`${target.name}:`, () => {
-    const record = recorder('gray-failures', true);
+    const record = recorder(`gray-failures-${target.name}`, true);
     let ground: Ground;
     let stage: Stage;
 

@@ -15,7 +15,7 @@ export async function jest(suites: readonly Suite[], enforcesPolicies: () => boo
   for (const suite of suites) {
     const enforcedBefore = enforcesPolicies(),
       load = sampleLoad();
-    const code = await runFiles(testFiles(suite), suite.filesAtOnce);
+    const code = await runFiles(testFiles(suite));
     const conditions = { load: load(), policies: suite.nodes === true && enforcedBefore && enforcesPolicies() };
     if (code === 0) {
       addToJournal({ suite: suite.name, passed: conditions });
@@ -32,7 +32,7 @@ export function testFiles({ file }: Suite): string[] {
   return fs.statSync(named).isDirectory() ? fs.readdirSync(named).map((name) => path.join(named, name)) : [named];
 }
 
-function runFiles(files: readonly string[], atOnce = 1): Promise<number> {
+function runFiles(files: readonly string[]): Promise<number> {
   const root = path.join(__dirname, '../..'),
     only = process.env.CONFORMANCE_ONLY;
   return new Promise((resolve) => {
@@ -42,7 +42,7 @@ function runFiles(files: readonly string[], atOnce = 1): Promise<number> {
         path.join(root, 'node_modules/jest/bin/jest.js'),
         '--config',
         path.join(__dirname, '../jest.config.json'),
-        atOnce > 1 ? `--maxWorkers=${atOnce}` : '--runInBand',
+        '--runInBand',
         '--verbose',
         ...(only ? [`--testNamePattern=${only}`] : []),
         '--runTestsByPath',

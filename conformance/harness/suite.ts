@@ -11,10 +11,10 @@ export type TrainingPart = 'pytorch' | 'tensorflow' | 'training-operator' | 'job
 
 export interface Suite {
   readonly name: string;
+  /** A name that selects it on the command line, together with the same suites of the other systems. */
+  readonly group?: string;
   /** The file with its tests, or a folder of such files. */
   readonly file: string;
-  /** How many files of the folder run at the same time. Default: 1. */
-  readonly filesAtOnce?: number;
   readonly about: string;
   /** The Kafka clusters that it uses. Its proof depends on one of their manifests. */
   readonly worlds: readonly KafkaDeclaration[];

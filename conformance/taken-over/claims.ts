@@ -2,56 +2,60 @@
 import { Claim, claim, DERIVED, KEEPS, ONCE, SERVES } from '../harness/claim';
 import { Rule } from 'cdk8s-data';
 
-const taken = claim('taken-over');
+const kafka = claim('taken-over-kafka');
+const postgresql = claim('taken-over-postgresql');
+const valkey = claim('taken-over-valkey');
+const flink = claim('taken-over-flink');
+const cassandra = claim('taken-over-cassandra');
 const capture = claim('taken-over-capture');
 
 export const TAKEN_OVER_CLAIMS: readonly Claim[] = [
-  taken('install', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
-  taken(
+  kafka('install', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
+  kafka(
     'interrupted',
     SERVES,
     [],
     'all current objects except StatefulSets are applied while a broker is down: the old rebalance Job ends, and the broker starts from its old template',
   ),
-  taken(
+  kafka(
     'unpruned',
     `${KEEPS}, ${SERVES}`,
     [Rule.UPDATE_SERIAL, Rule.AVAILABILITY_PAUSE],
     'the current manifests are applied, and nothing is deleted: each pod is replaced once',
   ),
-  taken(
+  kafka(
     'topics',
     DERIVED,
     [],
     'a Job of the release still tries to set another retention: the network policy locks it out, and the topic has the declared one',
   ),
-  taken('install-again', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
-  taken(
+  kafka('install-again', DERIVED, [], 'the manifests of the first release are applied to an empty cluster'),
+  kafka(
     'pruned',
     KEEPS,
     [Rule.UPDATE_SERIAL, Rule.AVAILABILITY_PAUSE],
     'the current manifests are applied with pruning; a broker and a controller of the release crash before they are replaced, and start again',
   ),
-  taken(
+  postgresql(
     'postgresql',
     KEEPS,
     [],
     'one apply takes over PostgreSQL of the release 622ad5b: running clients keep their passwords, `initSql` does not run again, and backups continue',
   ),
-  taken(
+  valkey(
     'valkey',
     SERVES,
     [],
     'a Valkey cache of the release 622ad5b is updated by one apply while a client writes; keys and passwords stay',
   ),
-  taken('valkey-volumes', SERVES, [], 'the same with volumes'),
-  taken(
+  valkey('valkey-volumes', SERVES, [], 'the same with volumes'),
+  flink(
     'flink',
     ONCE,
     [],
     'a running Flink job of the release 622ad5b gets new workers; its leaders stay, and each record is counted once',
   ),
-  taken(
+  cassandra(
     'cassandra',
     SERVES,
     [],

@@ -1,6 +1,7 @@
 // The suites that update installations of released versions. Most experiments are in the folders of the systems.
 import { declare as declareCapture, declareRestored } from './capture/declaration';
 import { releasedInstallation } from './capture/experiments';
+import { releasedObjects } from '../../test/released/releases';
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
 import { CASSANDRA } from '../images/cassandra/recipe';
@@ -18,28 +19,45 @@ import { TAKEN_OVER as DATABASE } from '../systems/postgresql/worlds';
 import { declare as declareValkey } from '../systems/valkey/declaration';
 import { RELEASED_CACHE, RELEASED_STORE } from '../systems/valkey/taking-over';
 
-export const TAKEN_OVER_SUITES: readonly Suite[] = [
-  {
-    name: 'taken-over',
-    file: 'taken-over/tests/',
-    about:
-      'installations of released versions are updated with the current manifests, and keep their data and passwords',
-    worlds: [TAKEN_OVER],
-    declared: () => [
-      ...releasedCluster(),
-      ...releasedChange(),
-      ...declarePostgres(DATABASE),
-      ...[RELEASED_CACHE, RELEASED_STORE].flatMap(declareValkey),
-      ...declareCassandra(RING),
-      ...declareStream(STREAM),
-    ],
-    jobs: ['counting:1'],
-    images: [POSTGRESQL, RCLONE, VALKEY, HAPROXY, CASSANDRA, BASH],
-    objectStore: true,
+function suite(system: string, subject: string, needs: Partial<Suite>): Suite {
+  return {
+    name: `taken-over-${system}`,
+    group: 'taken-over',
+    file: `taken-over/tests/${system}.test.ts`,
+    about: `${subject} from a released version of the library is updated with the current manifests, and keeps its data and credentials`,
+    worlds: [],
     powerOverNodes: true,
     nodes: true,
     long: true,
-  },
+    ...needs,
+  };
+}
+
+export const TAKEN_OVER_SUITES: readonly Suite[] = [
+  suite('kafka', 'Kafka', {
+    worlds: [TAKEN_OVER],
+    declared: () => [...releasedCluster(), ...releasedChange()],
+  }),
+  suite('postgresql', 'PostgreSQL', {
+    declared: () => [...releasedObjects('622ad5b', 'postgresql'), ...declarePostgres(DATABASE)],
+    images: [POSTGRESQL, RCLONE],
+    objectStore: true,
+  }),
+  suite('flink', 'Flink', {
+    declared: () => [...releasedObjects('622ad5b', 'counting'), ...declareStream(STREAM)],
+    jobs: ['counting:1'],
+  }),
+  suite('valkey', 'Valkey', {
+    declared: () => [
+      ...releasedObjects('622ad5b', 'valkey'),
+      ...[RELEASED_CACHE, RELEASED_STORE].flatMap(declareValkey),
+    ],
+    images: [VALKEY, HAPROXY, BASH],
+  }),
+  suite('cassandra', 'Cassandra', {
+    declared: () => [...releasedObjects('622ad5b', 'cassandra'), ...declareCassandra(RING)],
+    images: [CASSANDRA, BASH],
+  }),
   {
     name: 'taken-over-capture',
     file: 'taken-over/capture/tests/2f5c2a9e.test.ts',

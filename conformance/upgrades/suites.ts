@@ -1,15 +1,7 @@
-// The suite of major upgrades.
-import {
-  BACK_TO_8,
-  DUMPED_17,
-  MOVE_TARGET,
-  NEW_KAFKA,
-  OLDER_KAFKA,
-  REDIS_8,
-  REDIS_VERSIONS,
-  RESTORED_18,
-  VALKEY_8,
-} from './declaration';
+// The suites of major upgrades.
+import { NEW_KAFKA, OLDER_KAFKA } from './kafka/declaration';
+import { DUMPED_17, RESTORED_18 } from './postgresql/declaration';
+import { BACK_TO_8, MOVE_TARGET, REDIS_8, REDIS_VERSIONS, VALKEY_8 } from './valkey/declaration';
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
 import { POSTGRESQL } from '../images/postgresql/recipe';
@@ -18,26 +10,37 @@ import { RCLONE } from '../images/rclone/recipe';
 import { HAPROXY, redis, VALKEY, VALKEY_9 } from '../images/valkey/recipe';
 import { declare as declarePostgres } from '../systems/postgresql/declaration';
 import { declare as declareValkey } from '../systems/valkey/declaration';
-import { bitnamiRelease, movingCommands } from '../systems/valkey/moving-in';
+import { bitnamiRelease } from '../systems/valkey/moving-in';
 import { ValkeyVersion } from 'cdk8s-data';
 
-export const UPGRADE_SUITES: readonly Suite[] = [
-  {
-    name: 'upgrades',
-    file: 'upgrades/tests/upgrades.test.ts',
-    about:
-      'PostgreSQL 17 is upgraded to 18, Valkey 8 to 9 and Kafka 4.3 to 4.4 with their data, and Valkey 9 takes over from Redis 7.4 and 8',
-    worlds: [OLDER_KAFKA, NEW_KAFKA],
-    declared: () => [
-      ...[DUMPED_17, RESTORED_18].flatMap(declarePostgres),
-      ...[VALKEY_8, { ...VALKEY_8, version: ValkeyVersion.V9 }, BACK_TO_8, MOVE_TARGET].flatMap(declareValkey),
-      ...bitnamiRelease(MOVE_TARGET.namespace, REDIS_8),
-      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'commands' }, data: movingCommands() },
-    ],
-    images: [POSTGRESQL, POSTGRESQL_18, RCLONE, VALKEY, VALKEY_9, ...REDIS_VERSIONS.map(redis), HAPROXY, BASH],
-    objectStore: true,
+function suite(system: string, about: string, needs: Partial<Suite>): Suite {
+  return {
+    name: `upgrades-${system}`,
+    group: 'upgrades',
+    file: `upgrades/tests/${system}.test.ts`,
+    about,
+    worlds: [],
     powerOverNodes: true,
     nodes: true,
     long: true,
-  },
+    ...needs,
+  };
+}
+
+export const UPGRADE_SUITES: readonly Suite[] = [
+  suite('postgresql', 'PostgreSQL 17 is upgraded to 18 with its data', {
+    declared: () => [DUMPED_17, RESTORED_18].flatMap(declarePostgres),
+    images: [POSTGRESQL, POSTGRESQL_18, RCLONE],
+    objectStore: true,
+  }),
+  suite('valkey', 'Valkey 8 is upgraded to 9 with its data, and Valkey 9 takes over from Redis 7.4 and 8', {
+    declared: () => [
+      ...[VALKEY_8, { ...VALKEY_8, version: ValkeyVersion.V9 }, BACK_TO_8, MOVE_TARGET].flatMap(declareValkey),
+      ...bitnamiRelease(MOVE_TARGET.namespace, REDIS_8),
+    ],
+    images: [VALKEY, VALKEY_9, ...REDIS_VERSIONS.map(redis), HAPROXY, BASH],
+  }),
+  suite('kafka', 'Kafka 4.4 is installed, and Kafka 4.3 is upgraded to it with its data', {
+    worlds: [OLDER_KAFKA, NEW_KAFKA],
+  }),
 ];

@@ -1,7 +1,7 @@
 import { spawnSync } from 'child_process';
 import { join } from 'path';
 import { testFiles } from '../../conformance/harness/jest';
-import { ALL, CHANGED, SHORT, SUITES, suitesOf } from '../../conformance/suites';
+import { ALL, CHANGED, SHORT, SUITES, suitesOf, UP } from '../../conformance/suites';
 
 test.each(SUITES.filter((suite) => suite.long).map((suite) => suite.name))(
   'the proof of the long suite %s depends on manifests',
@@ -19,6 +19,17 @@ test.each(SUITES)('the suite $name has files with tests', (suite) => {
 test.each([[[]], [[ALL]]])('the words %j name all suites', (words) => {
   expect(suitesOf(words, false, () => true)).toEqual(SUITES);
 });
+
+test.each([[['upgrades']], [['upgrades', 'upgrades-kafka']], [[UP, 'upgrades']]])(
+  'the words %j name each suite of a group once',
+  (words) => {
+    expect(suitesOf(words, false, () => true).map(({ name }) => name)).toEqual([
+      'upgrades-postgresql',
+      'upgrades-valkey',
+      'upgrades-kafka',
+    ]);
+  },
+);
 
 test('the changed suites include a long one only if its proof is not valid', () => {
   const changed = suitesOf([CHANGED], false, (name) => name !== 'flink-runs');

@@ -5,9 +5,6 @@ import { importing } from './import';
 import { hostIn, PORT, PROVIDED } from './provider';
 import { chartIn } from '../../harness/chart';
 import { KubeObject } from '../../harness/kubernetes/api';
-import { CAPTURE, EVENTS, READER } from '../../systems/kafka/connect/declaration';
-import { DEBEZIUM } from '../../systems/kafka/connect/plugin';
-import { addKafka, addTools, addWorkers, SINGLE } from '../../systems/kafka/connect/workloads';
 import { declare as declareCluster } from '../../systems/postgresql/declaration';
 import { addClient } from '../../systems/postgresql/witness';
 import { IPostgresCluster, PostgresCluster, ServerCa } from 'cdk8s-data';
@@ -15,7 +12,6 @@ import { IPostgresCluster, PostgresCluster, ServerCa } from 'cdk8s-data';
 export const PROVIDER = 'existing-postgresql';
 export const SHOP = 'existing-postgresql-shop';
 export const BLOG = 'existing-postgresql-blog';
-export const CAPTURING = 'existing-postgresql-capture';
 
 function provided(chart: Chart, id: string) {
   const secret = Secret.fromSecretName(chart, id, PROVIDED);
@@ -25,7 +21,7 @@ function provided(chart: Chart, id: string) {
   };
 }
 
-function managed(chart: Chart): IPostgresCluster {
+export function managed(chart: Chart): IPostgresCluster {
   const { server, login } = provided(chart, 'admin');
   return PostgresCluster.existing(chart, 'db', { ...server, admin: login('master'), retainedWal: Size.gibibytes(1) });
 }
@@ -57,22 +53,6 @@ export function declareBlog(address = '10.0.8.4'): KubeObject[] {
   return chart.toJson();
 }
 
-/** Returns one broker and one worker, with or without a capture of the database `stock`. */
-export function declareCapture(isCaptured = true): KubeObject[] {
-  const chart = chartIn(CAPTURING);
-  const initSql = [
-    'CREATE TABLE orders (id serial PRIMARY KEY, note text)',
-    "INSERT INTO orders (note) VALUES ('before')",
-  ];
-  const database = managed(chart).addDatabase('stock', { initSql });
-  const connect = addWorkers(chart, addKafka(chart, EVENTS, SINGLE), [DEBEZIUM], { replicas: 1 });
-  if (isCaptured) {
-    const capture = connect.addCapture(CAPTURE, { database, tables: ['public.orders'] });
-    capture.topic('public.orders').grantConsume(addTools(chart, READER), { group: CAPTURE });
-  }
-  return chart.toJson();
-}
-
 export function declareAll(): KubeObject[] {
-  return [...declareShop(), ...declareBlog(), ...declareCapture(), ...declareCluster(importing(PROVIDER))];
+  return [...declareShop(), ...declareBlog(), ...declareCluster(importing(PROVIDER))];
 }

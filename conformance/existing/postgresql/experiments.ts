@@ -1,14 +1,10 @@
-// The experiments with grants and a capture on an existing PostgreSQL. Each returns its measurements, or throws an error.
-import { BLOG, CAPTURING, declareBlog, declareCapture, declareShop, SHOP } from './declaration';
+// The experiments with grants on an existing PostgreSQL. Each returns its measurements, or throws an error.
+import { BLOG, declareBlog, declareShop, SHOP } from './declaration';
 import { Provider } from './provider';
-import { LocalCluster } from '../../harness/cluster/cluster';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { expected } from '../../harness/promises/broken';
 import { Figures, seconds } from '../../harness/record';
 import { World } from '../../shop/world';
-import { CAPTURE, EVENTS, READER } from '../../systems/kafka/connect/declaration';
-import { DEBEZIUM, serve } from '../../systems/kafka/connect/plugin';
-import { ConnectWorld } from '../../systems/kafka/connect/world';
 import { PSQL } from '../../systems/postgresql/witness';
 
 const INSERT = 'INSERT INTO items DEFAULT VALUES';
@@ -54,30 +50,30 @@ function psqlWithUrl(world: World, client: string, sql: string): Promise<string>
   return world.run(client, 'bash', '-c', 'env --ignore-environment "$PSQL" -qAt --command="$0" "$DATABASE_URL"', sql);
 }
 
-function check(got: string, wanted: RegExp): void {
+export function expectMatch(got: string, wanted: RegExp): void {
   expected(wanted.test(got), `got '${got}', expected ${wanted}`);
 }
 
 export async function useGrants({ shop, blog }: Programs): Promise<Figures> {
-  check(await psql(shop, 'web', `${INSERT}; CREATE TABLE later (); SELECT similarity('a', 'a')`), /^1$/);
-  check(await psqlWithUrl(shop, 'web', 'SELECT session_user, current_user'), /^web\|orders_owner$/);
-  check(await psql(shop, 'report', 'SELECT count(*) FROM items LEFT JOIN later ON true'), /^1$/);
-  check(await psql(blog, 'author', 'CREATE TABLE drafts (); SELECT current_database()'), /^posts$/);
+  expectMatch(await psql(shop, 'web', `${INSERT}; CREATE TABLE later (); SELECT similarity('a', 'a')`), /^1$/);
+  expectMatch(await psqlWithUrl(shop, 'web', 'SELECT session_user, current_user'), /^web\|orders_owner$/);
+  expectMatch(await psql(shop, 'report', 'SELECT count(*) FROM items LEFT JOIN later ON true'), /^1$/);
+  expectMatch(await psql(blog, 'author', 'CREATE TABLE drafts (); SELECT current_database()'), /^posts$/);
   const refusals = [
     await psql(shop, 'report', INSERT),
     await psql(shop, 'web', 'SELECT', 'PGDATABASE=posts'),
     await psql(blog, 'author', 'SELECT', 'PGDATABASE=orders'),
     await psql(blog, 'author', 'SELECT FROM leads', 'PGDATABASE=crm'),
   ];
-  for (const refusal of refusals) check(refusal, /permission denied/);
+  for (const refusal of refusals) expectMatch(refusal, /permission denied/);
   return { clients: 3, refusals: refusals.length };
 }
 
 export async function connectOnly({ blog }: Programs): Promise<Figures> {
   const identity = 'SELECT session_user, count(*) > 0 FROM leads';
-  check(await psql(blog, 'visitor', identity), /^crm\|t$/);
-  check(await psqlWithUrl(blog, 'visitor', identity), /^crm\|t$/);
-  check(await psql(blog, 'visitor', identity, 'PGSSLMODE=verify-full'), /does not match host name/);
+  expectMatch(await psql(blog, 'visitor', identity), /^crm\|t$/);
+  expectMatch(await psqlWithUrl(blog, 'visitor', identity), /^crm\|t$/);
+  expectMatch(await psql(blog, 'visitor', identity, 'PGSSLMODE=verify-full'), /does not match host name/);
   return { clients: 1, refusals: 1 };
 }
 
@@ -86,42 +82,8 @@ export async function removeUser(provider: Provider, { shop, blog }: Programs): 
   const reduced = worldOf(provider, SHOP, declareShop(false));
   await reduced.apply('restricted');
   await reduced.complete(reduced.objects.find(({ kind }) => kind === 'Job')!.metadata.name);
-  check(await psql(shop, 'report', 'SELECT'), /password authentication failed/);
-  check(await psql(shop, 'web', 'SELECT session_user'), /^web$/);
-  check(await psql(blog, 'author', 'SELECT session_user'), /^author$/);
+  expectMatch(await psql(shop, 'report', 'SELECT'), /password authentication failed/);
+  expectMatch(await psql(shop, 'web', 'SELECT session_user'), /^web$/);
+  expectMatch(await psql(blog, 'author', 'SELECT session_user'), /^author$/);
   return { refusals: 1 };
-}
-
-export async function capture(cluster: LocalCluster, provider: Provider): Promise<Figures> {
-  const world = new ConnectWorld(cluster, CAPTURING, 1);
-  const plugins = await serve(DEBEZIUM);
-  const objects = [provider.secretFor(CAPTURING), ...declareCapture()];
-  const slots = (condition: string) =>
-    provider.sql('stock', `SELECT slot_name FROM pg_replication_slots WHERE ${condition}`);
-  try {
-    await world.prepare(objects);
-    await world.apply(objects);
-    await provider.eventually('the connector reads its slot', async () => (await slots('active')) !== '');
-    await provider.sql('stock', "INSERT INTO orders (note) VALUES ('after')", 'DELETE FROM orders WHERE id = 1');
-    const [{ metadata }] = await world.pods(READER);
-    const consumer = world.consumer(
-      EVENTS,
-      `${CAPTURE}.public.orders`,
-      CAPTURE,
-      '--max-messages=3',
-      '--timeout-ms=200000',
-    );
-    const records = await world.api.output(CAPTURING, metadata.name, READER, consumer);
-    const operations = [...records.matchAll(/"op":"(\w)"/g)].map(([, operation]) => operation);
-    check(operations.join(''), /^rcd$/);
-    check(await world.run('db-captures'), /all slots are safe/);
-
-    const setup = declareCapture(false).filter((object) => /^db-setup/.test(object.metadata.name));
-    await world.applyAndWait(setup);
-    check(await slots('true'), /^cdk8s_data_crm$/);
-    return { changes: operations.length };
-  } finally {
-    plugins.close();
-    await world.remove();
-  }
 }

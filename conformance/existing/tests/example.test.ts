@@ -14,7 +14,7 @@ import { given } from '../valkey/declaration';
 import { askForeignApplication, startProvider } from '../valkey/experiments';
 import { CA_FILE } from '../valkey/server';
 
-const record = recorder('existing', false);
+const record = recorder('existing-example', false);
 let cluster: LocalCluster;
 let toRemove: { remove(): Promise<void> }[] = [];
 

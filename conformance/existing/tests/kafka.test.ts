@@ -4,7 +4,7 @@ import { Api } from '../../harness/kubernetes/api';
 import { recorder } from '../../harness/record';
 import { SharedKafka } from '../kafka/experiments';
 
-const record = recorder('existing', false);
+const record = recorder('existing-kafka', false);
 let api: Api, kafka: SharedKafka;
 
 beforeAll(async () => {

@@ -1,12 +1,12 @@
-// Grants, a capture and an import with a server of PostgreSQL that the library did not create.
+// Grants and an import with a server of PostgreSQL that the library did not create.
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { recorder } from '../../harness/record';
 import { PROVIDER } from '../postgresql/declaration';
-import { capture, connectOnly, install, Programs, programsOf, removeUser, useGrants } from '../postgresql/experiments';
+import { connectOnly, install, Programs, programsOf, removeUser, useGrants } from '../postgresql/experiments';
 import { survivedImport } from '../postgresql/import';
 import { Provider } from '../postgresql/provider';
 
-const record = recorder('existing', false);
+const record = recorder('existing-postgresql', false);
 let cluster: LocalCluster;
 let provider: Provider;
 
@@ -32,8 +32,6 @@ describe('two programs', () => {
   test('connect to a foreign database', () => record('postgresql-connect', () => connectOnly(programs)));
   test('remove only their own users', () => record('postgresql-removal', () => removeUser(provider, programs)));
 });
-
-test('Debezium captures a table', () => record('postgresql-capture', () => capture(cluster, provider)));
 
 test('an import is killed, applied twice, met by a client, and not repeated after a loss', () =>
   record('postgresql-import', () => survivedImport(cluster, provider)));

@@ -16,7 +16,7 @@ import {
 import { connectFromOtherNamespace } from '../valkey/other-namespace';
 import { connectSelectedPods } from '../valkey/selected-pods';
 
-const record = recorder('existing', false);
+const record = recorder('existing-valkey', false);
 let provider: World, clients: Clients, world: World;
 
 beforeAll(async () => {

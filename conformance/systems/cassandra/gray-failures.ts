@@ -1,4 +1,4 @@
-// A ring of three members as a target of the suite `gray-failures`.
+// A ring of three members as a target of the suite `gray-failures-cassandra`.
 import { PATIENCE_SECONDS } from './client';
 import { CassandraDeclaration, declare, DISKS, MEMBER, MEMBERS } from './declaration';
 import { nothingLost, oneRing, writesContinue } from './judge';

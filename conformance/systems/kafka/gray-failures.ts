@@ -1,4 +1,4 @@
-// Kafka as a target of the suite `gray-failures`.
+// Kafka as a target of the suite `gray-failures-kafka`.
 import { CLUSTER, declare, KafkaDeclaration } from './declaration';
 import { readEachOnce } from './experiments/experiment';
 import { install } from './experiments/installation';

@@ -203,7 +203,7 @@ export const POSTGRESQL_CLAIMS: readonly Claim[] = [
     'import',
     DERIVED,
     [],
-    'as `postgresql-import` of the suite `existing`, into CloudNativePG, whose Cluster is then deleted with its volume',
+    'as `postgresql-import` of the suite `existing-postgresql`, into CloudNativePG, whose Cluster is then deleted with its volume',
   ),
   ...[15, 18].flatMap((major) =>
     Object.entries(MANAGING).map(([name, done]) => jobs(`${name}-${major}`, GRANTS, [], `version ${major}: ${done}`)),

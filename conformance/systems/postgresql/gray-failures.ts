@@ -1,4 +1,4 @@
-// The single instance of PostgreSQL as a target of the suite `gray-failures`.
+// The single instance of PostgreSQL as a target of the suite `gray-failures-postgresql`.
 import { PATIENCE_SECONDS } from './client';
 import { declare, PostgresDeclaration } from './declaration';
 import { PostgresWorld, SERVER } from './world';

@@ -1,4 +1,4 @@
-// The experiments of the suite cluster-lost with a training job.
+// The experiments of the suite `cluster-lost-training`.
 import { declare, JOB, STEPS, TrainingDeclaration } from './declared';
 import { interrupt } from './experiments';
 import { TrainingWorld } from './world';

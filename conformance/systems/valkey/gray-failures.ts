@@ -1,4 +1,4 @@
-// Valkey in the suite `gray-failures`: three pods with volumes.
+// Valkey in the suite `gray-failures-valkey`: three pods with volumes.
 import { declare, SERVERS, STORE, ValkeyDeclaration } from './declaration';
 import { judgeFailure } from './judge';
 import { install } from './maintenance';

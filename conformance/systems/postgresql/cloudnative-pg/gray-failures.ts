@@ -1,4 +1,4 @@
-// PostgreSQL on CloudNativePG as a target of the suite `gray-failures`. The witness writes through the pooler.
+// PostgreSQL on CloudNativePG in the suite `gray-failures-cloudnative-pg`. The witness writes through the pooler.
 import { CLUSTER, Declaration, declare } from './declaration';
 import { InstalledCloudNativePg } from './operator';
 import { API_VERSION, CloudNativePgWorld, CONTAINER, POOLER_CONTAINER } from './world';

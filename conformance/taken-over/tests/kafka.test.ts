@@ -22,7 +22,7 @@ afterAll(() => {
 });
 
 describe('a cluster of the first release, updated without pruning,', () => {
-  const record = recorder('taken-over', true);
+  const record = recorder('taken-over-kafka', true);
   let world: KafkaWorld;
   beforeAll(() => {
     world = new KafkaWorld(cluster.api, TAKEN_OVER);
@@ -44,7 +44,7 @@ describe('a cluster of the first release, updated without pruning,', () => {
 });
 
 describe('a cluster of the first release, updated with pruning,', () => {
-  const record = recorder('taken-over', true);
+  const record = recorder('taken-over-kafka', true);
   let world: KafkaWorld;
   beforeAll(() => {
     world = new KafkaWorld(cluster.api, TAKEN_OVER);

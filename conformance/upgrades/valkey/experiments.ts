@@ -1,12 +1,12 @@
 // Upgrades Valkey 8 to 9, and tries the ways back.
-import { isReady } from '../harness/kubernetes/status';
-import { expected } from '../harness/promises/broken';
-import { Figures } from '../harness/record';
-import { CLIENT, SERVERS } from '../systems/valkey/declaration';
-import { restoreSnapshot } from '../systems/valkey/documented';
-import { planned, withoutLoss } from '../systems/valkey/judge';
-import { handOver } from '../systems/valkey/maintenance';
-import { SERVER_PORT, ValkeyWorld } from '../systems/valkey/world';
+import { isReady } from '../../harness/kubernetes/status';
+import { expected } from '../../harness/promises/broken';
+import { Figures } from '../../harness/record';
+import { CLIENT, SERVERS } from '../../systems/valkey/declaration';
+import { restoreSnapshot } from '../../systems/valkey/documented';
+import { planned, withoutLoss } from '../../systems/valkey/judge';
+import { handOver } from '../../systems/valkey/maintenance';
+import { SERVER_PORT, ValkeyWorld } from '../../systems/valkey/world';
 import { ValkeyVersion } from 'cdk8s-data';
 
 const LAST_POD = `${SERVERS}-2`;

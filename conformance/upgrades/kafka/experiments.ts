@@ -1,13 +1,13 @@
 // Runs the newest Kafka, which the other suites don't, because the operators lack it. One broker and one controller keep that cheap.
 import { NEWEST_KAFKA } from './declaration';
-import { condition } from '../harness/kubernetes/status';
-import { expected } from '../harness/promises/broken';
-import { Figures } from '../harness/record';
-import { KafkaDeclaration } from '../systems/kafka/declaration';
-import { underLoad } from '../systems/kafka/experiments/experiment';
-import { install } from '../systems/kafka/experiments/installation';
-import { configureLive, expectMetadata } from '../systems/kafka/experiments/upkeep';
-import { KafkaWorld } from '../systems/kafka/world';
+import { condition } from '../../harness/kubernetes/status';
+import { expected } from '../../harness/promises/broken';
+import { Figures } from '../../harness/record';
+import { KafkaDeclaration } from '../../systems/kafka/declaration';
+import { underLoad } from '../../systems/kafka/experiments/experiment';
+import { install } from '../../systems/kafka/experiments/installation';
+import { configureLive, expectMetadata } from '../../systems/kafka/experiments/upkeep';
+import { KafkaWorld } from '../../systems/kafka/world';
 
 async function jobSucceeds(world: KafkaWorld): Promise<void> {
   expected(!condition(await world.jobDone(), 'Failed'), `the Job ${world.jobName()} has failed`);
