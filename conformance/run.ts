@@ -58,7 +58,7 @@ async function main(): Promise<number> {
     const proof = proven(suite);
     if (proof) {
       console.log(
-        `${suite}: skipped, because manifests and images are unchanged since its proof of ${proof.on} at ${proof.commit}`,
+        `${suite}: skipped, because its inputs are unchanged since its proof of ${proof.on} at ${proof.commit}`,
       );
     }
     return proof !== undefined;

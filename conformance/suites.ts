@@ -80,7 +80,7 @@ function findSuites(word: string): Suite[] {
 
 /**
  * Returns the suites with these names. Without names, all suites are returned.
- * @param proven whether a long suite's proof is valid for the current manifests and images
+ * @param proven whether a long suite's proof is valid
  */
 export function suitesOf(
   words: readonly string[],
@@ -146,7 +146,7 @@ export function usage(): string {
     ),
     line(ALL, 'all suites; their measurements are written to docs/reference/proof.json'),
     line(SHORT, 'the suites that take a few minutes, which .ci/run runs'),
-    line(CHANGED, 'all suites except long ones with a valid proof for the current manifests and images'),
+    line(CHANGED, 'all suites except long ones with a valid proof'),
     line(UP, "only a cluster, until you press Ctrl-C; it has the images of the named suites, or else Kafka's"),
     '',
     line(

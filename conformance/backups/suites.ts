@@ -48,7 +48,7 @@ export const BACKUP_SUITES: readonly Suite[] = [
     about: 'backups and their retention work with versioning, Object Lock and the documented permissions',
     worlds: [],
     declared: () => declareInBucket('https://s3.example.com', 'backups'),
-    sources: RCLONE.sources,
+    sources: [...RCLONE.sources, '../test/fixtures/released/2f5c2a9e/manifests/drills'],
     alone: true,
     programs: { install: installPrograms, versions: VERSIONS },
     long: true, // because of its builds

@@ -50,7 +50,7 @@ export const GITOPS_SUITES: readonly Suite[] = [
     about: 'Argo CD and Flux delete the PersistentVolumeClaims that `check` reports, and no others',
     worlds: [],
     declared: () => [rootApplication('https://git.example.com/shop/shop.git'), rootKustomization()],
-    sources: ['gitops/deletions.ts'],
+    commands: ['check'],
     powerOverNodes: true,
     nodes: true,
     argoCd: true,

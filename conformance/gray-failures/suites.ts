@@ -1,5 +1,6 @@
 // The suites of faults without a crash.
 import { Target } from './target';
+import { TARGETS } from './targets';
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
 import { CASSANDRA } from '../images/cassandra/recipe';
@@ -13,6 +14,7 @@ import { POSTGRESQL_TARGET } from '../systems/postgresql/gray-failures';
 import { VALKEY_TARGET } from '../systems/valkey/gray-failures';
 
 function suite(target: Target, needs: Partial<Suite>): Suite {
+  const systems = target === CLOUDNATIVE_PG_TARGET ? [target, POSTGRESQL_TARGET] : [target];
   return {
     name: `gray-failures-${target.name}`,
     group: 'gray-failures',
@@ -20,6 +22,8 @@ function suite(target: Target, needs: Partial<Suite>): Suite {
     about: `after frozen processes, hung and full disks and partitions, alone and in pairs, ${target.system} keeps its writes and recovers`,
     worlds: [],
     declared: () => target.declared(),
+    commands: ['status'],
+    absentSystems: TARGETS.filter((other) => !systems.includes(other)).map(({ name }) => name),
     powerOverNodes: true,
     nodes: true,
     long: true,

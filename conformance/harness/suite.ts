@@ -28,7 +28,11 @@ export interface Suite {
   readonly images?: readonly SuiteImage[];
   /** Functions that download files into the cache before the cluster starts, which has no access to the internet. */
   readonly downloads?: readonly (() => Promise<string>)[];
-  /** Further files and folders below conformance/ on which its proof depends. */
+  /** The commands of the CLI that it tests. Its proof depends on their sources. */
+  readonly commands?: readonly string[];
+  /** Systems that it does not run. Its proof ignores the files of those commands that are named after them. */
+  readonly absentSystems?: readonly string[];
+  /** Files and folders on which its proof depends although its tests don't import them, relative to conformance/. */
   readonly sources?: readonly string[];
   /** The Flink programs that its pods run. */
   readonly jobs?: readonly FlinkJob[];

@@ -24,6 +24,7 @@ export const OPERATOR_SUITES: readonly Suite[] = [
     name: 'operators',
     file: 'operators/tests/operators.test.ts',
     about: 'a vendored release of an operator is installed, changed and removed, and its CRDs remain',
+    commands: ['vendor'],
     worlds: [],
     powerOverNodes: true, // its CRDs are cluster-scoped
   },

@@ -1,5 +1,5 @@
 // npm run proof -- [--dry-run | --check]
-// Compares the key of each proof with that of today's manifests and images, writes proof.md, and marks the proofs that are out of date.
+// Compares the key of each proof with the current one, writes proof.md, and marks the proofs that are out of date.
 //   --dry-run  writes nothing, and fails if a file would change
 //   --check    writes nothing, and fails if a proof is out of date, missing or incomplete
 import { relative } from 'path';

@@ -10,7 +10,7 @@ import { described } from '../harness/labels';
 import { Suite } from '../harness/suite';
 import { SUITES } from '../suites';
 
-const OUTDATED = '**Out of date:** the manifests or images of this suite have changed since these measurements.';
+const OUTDATED = '**Out of date:** the inputs of this suite have changed since these measurements.';
 
 /** Returns the sentences on when and how a suite ran. */
 function measurement(suite: Suite, proof: SuiteProof | undefined): string {
@@ -49,7 +49,8 @@ export function proofMarkdown(proof: Proof): string {
     'intentional defect, to show that the tests detect it. To repeat a suite, run `npm run conformance -- <suite>`.',
     '[conformance/README.md](../../conformance/README.md) lists the requirements.',
     '',
-    "A proof is valid for every commit with the same manifests and images. Other proofs are marked as out of date. The load is Linux's load average of one minute,",
+    'A proof is valid for every commit with the same [inputs](../../conformance/README.md#what-outdates-a-proof): manifests, images, experiments, tested commands and version of Kubernetes.',
+    "Other proofs are marked as out of date. The load is Linux's load average of one minute,",
     "and includes the suite's own processes. `npm run proof` generates this page from `docs/reference/proof.json`, which `npm run conformance -- all` writes; edit neither.",
     '',
     ...SUITES.filter(({ name }) => CLAIMS.some((claim) => claim.suite === name)).flatMap((suite) => {

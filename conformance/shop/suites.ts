@@ -1,5 +1,6 @@
 // The suites of examples/shop, and of the options of grants that it does not use.
 import { development, withoutJvm } from './example';
+import { PROGRAMS } from './guide';
 import { declare } from './options/declaration';
 import { declare as declareSecrets } from './secrets/declaration';
 import { Suite } from '../harness/suite';
@@ -31,7 +32,10 @@ export const SHOP_SUITES: readonly Suite[] = [
     file: 'shop/tests/shop.test.ts',
     about:
       'the commands of the guide install the shop on one node, and an order travels through all systems, also after a restart of each',
-    declared: development,
+    declared: () => [
+      ...development(),
+      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'guide' }, data: PROGRAMS },
+    ],
     images: [...IMAGES, SALES, REPORT, FORECAST],
     kafka: true,
     long: true,

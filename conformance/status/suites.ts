@@ -24,6 +24,7 @@ export const STATUS_SUITES: readonly Suite[] = [
         data: { commands: [...LAPTOP_COMMANDS, KEEP_VOLUME_COMMANDS].join('') },
       },
     ],
+    commands: ['preflight', 'status'],
     images: [VALKEY, HAPROXY, POSTGRESQL, RCLONE, BASH],
     downloads: [installDatabases],
     objectStore: true,

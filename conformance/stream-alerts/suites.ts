@@ -10,7 +10,6 @@ export const STREAM_ALERT_SUITES: readonly Suite[] = [
       'a stream processor pages when it keeps crashing or exceeds its maxLag, and not while it is idle or suspended',
     worlds: [],
     declared: () => [KAFKA_STREAMS, SPARK, FLINK].flatMap(declare),
-    sources: ['stream-alerts/recorded'],
     alone: true,
     long: true, // because of its builds
   },

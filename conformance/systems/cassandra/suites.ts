@@ -44,7 +44,6 @@ export const CASSANDRA_SUITES: readonly Suite[] = [
     file: 'systems/cassandra/tests/cassandra-hangs.test.ts',
     about: 'slow members of Cassandra are not restarted, and an alert names a member whose disk hangs',
     declared: () => declare(HANGING),
-    sources: ['gray-failures/faults.ts'],
     metrics: true,
   },
   {
@@ -53,6 +52,5 @@ export const CASSANDRA_SUITES: readonly Suite[] = [
     file: 'systems/cassandra/tests/cassandra-controls.test.ts',
     about: 'negative controls: the experiments with Cassandra fail if a precaution is removed',
     declared: () => declare(FAULTY),
-    sources: ['systems/cassandra/broken.ts'],
   },
 ];

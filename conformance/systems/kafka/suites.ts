@@ -100,7 +100,6 @@ export const KAFKA_SUITES: readonly Suite[] = [
     about:
       'frozen members of Kafka are restarted and slow ones are not, and an alert names a leader that blocks its partitions',
     worlds: [HANGING],
-    sources: ['gray-failures/faults.ts'],
     powerOverNodes: true,
     nodes: true,
     metrics: true,

@@ -68,6 +68,5 @@ export const SPARK_SUITES: readonly Suite[] = [
     file: 'systems/spark/tests/spark-controls.test.ts',
     about: 'negative controls: the experiments with batch jobs of Spark fail if a precaution is removed',
     declared: () => [RUNS.evicted, RUNS.killedDriver, CONCURRENT].flatMap(declareBatch),
-    sources: ['systems/spark/broken.ts'],
   },
 ];

@@ -41,6 +41,5 @@ export const VALKEY_SUITES: readonly Suite[] = [
     about: 'negative controls: the experiments with Valkey fail if a precaution is removed',
     declared: () => [CACHE, STORE, TUNED].flatMap(declare),
     images: [VALKEY_9, HAPROXY, BASH],
-    sources: ['systems/valkey/broken.ts'],
   },
 ];

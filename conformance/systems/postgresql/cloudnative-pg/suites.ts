@@ -53,7 +53,6 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     about:
       'a frozen primary on CloudNativePG is killed; an alert names one that is Ready but blocks all commits, and its runbook replaces it',
     declared: () => declare(HANGING),
-    sources: ['gray-failures/faults.ts'],
     alerts: true,
   },
   {
@@ -69,6 +68,7 @@ export const CLOUDNATIVE_PG_SUITES: readonly Suite[] = [
     file: 'systems/postgresql/tests/cloudnative-pg-cost.test.ts',
     about: 'the command cost counts the requests of the pods and claims that CloudNativePG creates',
     declared: () => declare(PRICED),
+    commands: ['cost'],
   },
   {
     ...COMMON,
