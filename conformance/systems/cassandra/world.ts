@@ -6,10 +6,10 @@ import { Api, KubeObject, Selection } from '../../harness/kubernetes/api';
 import { namespaceOf, removeAtOnce } from '../../harness/kubernetes/namespace';
 import { PodLogs } from '../../harness/kubernetes/pod-logs';
 import { condition, containerId, isReady } from '../../harness/kubernetes/status';
+import { Ledger } from '../../harness/ledger';
 import { poll } from '../../harness/poll';
 import { Defect, withDefects } from '../../harness/promises/defect';
 import { forPrometheusOperator } from '../../harness/watching/scraped';
-import { Ledger } from '../postgresql/ledger';
 
 export class CassandraWorld {
   public readonly api: Api;

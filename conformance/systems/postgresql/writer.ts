@@ -1,10 +1,10 @@
 // Follows the witness of a namespace, and compares its acknowledged rows with a database.
 import { Client, PATIENCE_SECONDS } from './client';
-import { Ledger } from './ledger';
 import { CLIENT_CONTAINER, WITNESS } from './witness';
 import { Writes } from '../../gray-failures/target';
 import { Api } from '../../harness/kubernetes/api';
 import { PodLogs } from '../../harness/kubernetes/pod-logs';
+import { Ledger } from '../../harness/ledger';
 import { Broken } from '../../harness/promises/broken';
 
 export class Writer extends Ledger {

@@ -85,6 +85,7 @@ test('a command that does not exist is refused', () => {
 
 describe.each([
   ['postgresql', 'kafka'],
+  ['postgresql', 'cassandra'],
   ['kafka', 'postgresql'],
 ])('a change to all scripts, images and experiments of %s', (changed, other) => {
   const files = [...TREE.expand('conformance'), ...TREE.expand('src')].filter((file) => file.includes(changed));

@@ -1,5 +1,5 @@
-import { Broken } from '../../../../conformance/harness/promises/broken';
-import { Ledger } from '../../../../conformance/systems/postgresql/ledger';
+import { Ledger } from '../../../conformance/harness/ledger';
+import { Broken } from '../../../conformance/harness/promises/broken';
 
 function ledger(...lines: string[]): Ledger {
   const made = new Ledger();

@@ -1,12 +1,12 @@
 // The output of the witness: each acknowledged row and each error, with its time. It judges a database by them.
-import { Broken } from '../../harness/promises/broken';
+import { Broken } from './promises/broken';
 
 export class Ledger {
   /** `at` is in milliseconds since 1970. */
   public readonly acknowledged: { readonly id: string; readonly at: number }[] = [];
   public readonly errors: { readonly message: string; readonly at: number }[] = [];
 
-  /** Adds a line of witness.sh. */
+  /** Adds a line of a witness, such as PostgreSQL's witness.sh. */
   public take(line: string): void {
     const [, microseconds, id, message] =
       /^(\d+) (?:acknowledged (\S+)|(.*(?:ERROR|FATAL|error):.*))$/.exec(line) ?? [];
