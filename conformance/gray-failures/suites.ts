@@ -19,7 +19,7 @@ function suite(target: Target, needs: Partial<Suite>): Suite {
     name: `gray-failures-${target.name}`,
     group: 'gray-failures',
     file: `gray-failures/tests/${target.name}.test.ts`,
-    about: `after frozen processes, hung and full disks and partitions, alone and in pairs, ${target.system} keeps its writes and recovers`,
+    about: `${target.system}: after frozen processes, hung and full disks and partitions, alone and in pairs, it keeps its writes and recovers`,
     worlds: [],
     declared: () => target.declared(),
     commands: ['status'],
