@@ -2,21 +2,21 @@
 const common = require('./test/setup/common.config.cjs');
 
 /** The tests that start other programs than Node.js. */
-const TOOL_TESTS = ['<rootDir>/test/**/scripts/**/*.test.ts', '<rootDir>/test/**/*.tools.test.ts'];
+const TOOL_TESTS = ['/test/.*/scripts/.*\\.test\\.ts$', '/test/.*\\.tools\\.test\\.ts$'];
 
 module.exports = {
   projects: [
     {
       ...common,
       displayName: 'node',
-      testMatch: ['<rootDir>/test/**/*.test.ts', ...TOOL_TESTS.map((pattern) => `!${pattern}`)],
+      testMatch: ['<rootDir>/test/**/*.test.ts'],
+      testPathIgnorePatterns: TOOL_TESTS,
       testEnvironment: '<rootDir>/test/setup/node-only-environment.cjs',
     },
     {
       ...common,
       displayName: 'tools',
-      // The example runs in both projects: with the stand-in for Helm, and with Helm.
-      testMatch: [...TOOL_TESTS, '<rootDir>/test/examples/shop.test.ts'],
+      testRegex: TOOL_TESTS,
       globalSetup: '<rootDir>/test/setup/required-tools.cjs',
     },
   ],

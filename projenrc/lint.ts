@@ -59,6 +59,12 @@ function configureEslint(project: cdk8s.ConstructLibraryCdk8s): javascript.Eslin
     ],
   });
   eslint.addOverride({ files: ['src/render/builtin/**'], rules: { '@typescript-eslint/no-explicit-any': 'error' } });
+  eslint.addOverride({
+    files: ['src/**/*.ts'],
+    excludedFiles: GENERATED.map((path) => path.slice(1)),
+    // The formatter wraps the code as far as it can, but leaves comments alone.
+    rules: { 'max-len': ['error', { code: Number.MAX_SAFE_INTEGER, comments: LINE_WIDTH, ignoreUrls: true }] },
+  });
   return eslint;
 }
 

@@ -1,5 +1,3 @@
-import { spawnSync } from 'child_process';
-import { join } from 'path';
 import { testFiles } from '../../conformance/harness/jest';
 import { ALL, CHANGED, SHORT, SUITES, suitesOf, UP } from '../../conformance/suites';
 
@@ -42,11 +40,4 @@ test('the short suites include no long one, even if no proof is valid', () => {
       .map(({ name }) => name)
       .sort(),
   ).toEqual(['kafka-smoke', 'operators', 'placement', 'reader', 'shop-smoke']);
-});
-
-test('npm run conformance passes a pattern with spaces and a pipe as one argument', () => {
-  const command = ['run', '--silent', 'conformance', '--', '--only', 'is installed|killed', 'missing'];
-  const { status, stderr } = spawnSync('npm', command, { cwd: join(__dirname, '../..'), encoding: 'utf8' });
-  expect(stderr).toContain('there is no suite missing.');
-  expect(status).not.toBe(0);
 });

@@ -1,15 +1,10 @@
-import { execFileSync } from 'child_process';
 import { existsSync, readdirSync, readFileSync } from 'fs';
 import { dirname, join, relative } from 'path';
 import { fragments, withoutCode } from './fragments';
+import { pagesIn, root } from './pages';
 import { forwardingPages } from '../../build/forwarding-md';
 import { releasedManifests, releasedPrograms, RELEASES } from '../released/releases';
 
-const root = join(__dirname, '..', '..');
-const pagesIn = (folder: string) =>
-  readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.md') && !file.includes('node_modules'))
-    .map((file) => join(root, folder, file));
 const pages = [
   ...['README.md', 'CONTRIBUTING.md', 'SECURITY.md'].map((file) => join(root, file)),
   ...['docs', 'conformance', 'examples'].flatMap(pagesIn),
@@ -85,16 +80,4 @@ test('the index of the manual links to each page, except those that only forward
     .filter((page) => !(page in forwardingPages()))
     .map((page) => relative(join(root, 'docs'), page));
   expect(listed.filter((page) => page !== 'README.md' && !index.includes(`](${page})`))).toEqual([]);
-});
-
-test('the package contains the manual', () => {
-  const [{ files }] = JSON.parse(
-    execFileSync('npm', ['pack', '--dry-run', '--json', '--ignore-scripts'], {
-      cwd: root,
-      encoding: 'utf8',
-      stdio: 'pipe',
-    }),
-  );
-  const packed = files.map(({ path }: { path: string }) => path);
-  expect(packed).toEqual(expect.arrayContaining(pagesIn('docs').map((page) => relative(root, page))));
 });

@@ -34,7 +34,11 @@ const APPLICATION_EXAMPLE =
  *
  * new BatchJob(chart, 'report', {
  *   schedule: '0 4 * * *',
- *   application: SparkApplication.python({ version: SparkVersion.V4_3_0, image: 'registry.example.com/report:1.0', file: 'local:///app/report.py' }),
+ *   application: SparkApplication.python({
+ *     version: SparkVersion.V4_3_0,
+ *     image: 'registry.example.com/report:1.0',
+ *     file: 'local:///app/report.py',
+ *   }),
  *   executors: 8,
  *   reads: [ObjectStore.s3({ bucket: 'shop-clicks' })],
  *   deadline: Duration.hours(2),

@@ -28,7 +28,7 @@ function remote(chart: string, values: object = {}, spec: object = {}): KubeObje
 
 const volume = (persistence: object) => remote('notes', { persistence });
 
-/** test/cli/repository/delivery.test.ts has whole repositories. */
+/** test/cli/repository/delivery.tools.test.ts has whole repositories. */
 export const DELIVERY_CASES: Record<string, Case[]> = {
   'change/owner': [
     {

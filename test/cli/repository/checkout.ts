@@ -7,11 +7,9 @@ import { findExecutable } from '../../../src/cli/repository/tools';
 import * as survives from '../../../src/cli/survives/cli';
 import { Folders } from '../check/folders';
 
-/** The real tools of this machine. The stand-in for Helm is none. */
+/** The real tools of this machine. */
 export const TOOLS = Object.fromEntries(
-  ['git', 'helm', 'kubectl', 'kustomize']
-    .map((name) => [name, findExecutable(name)])
-    .filter(([, path]) => path && !path.includes('stand-ins')),
+  ['git', 'helm', 'kubectl', 'kustomize'].map((name) => [name, findExecutable(name)!]),
 );
 
 /**

@@ -1,8 +1,5 @@
-import { spawnSync } from 'child_process';
 import { CASSANDRA, CLOUDNATIVE_PG, clusterWith, entryOf, KAFKA, POSTGRES, statusOf, VALKEY } from './programs';
-import { healthCheckScript } from '../../../src/cli/model/live';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
-import { Folders } from '../check/folders';
 import { FakeCluster } from '../cluster/fake-cluster';
 
 /** The output of the script in each pod. Kafka's have the subject of the question as their key. */
@@ -150,28 +147,4 @@ test('without --deep nothing runs in a pod, and the output says so', async () =>
   const cluster = clusterWith(VALKEY);
   expect(await statusOf(cluster)).toContain('the servers were not asked');
   expect(cluster.calls.filter(({ args }) => args.includes('exec'))).toEqual([]);
-});
-
-describe('the check of a volume', () => {
-  const folders = new Folders();
-  afterAll(() => folders.remove());
-
-  /** `tick` stands for the passing of a second. */
-  function check(state: string, tick: string = ':'): string {
-    const status = folders.write('proc/7/task/7/status', `State:\t${state}\nvoluntary_ctxt_switches:\t5\n`);
-    const script = `sleep() { ${tick}; }\n${healthCheckScript('pooler.sh')}\nreport_volume "$PROC"`;
-    return spawnSync('bash', ['-c', script], {
-      env: { PATH: process.env.PATH, PROC: `${folders.home}/proc`, status },
-      encoding: 'utf8',
-    }).stdout;
-  }
-
-  test('reports a thread that stays in one uninterruptible wait', () => {
-    expect(check('D (disk sleep)')).toBe('stalled-seconds 10\n');
-  });
-
-  test('reports the free space if threads are idle, or run between their waits', () => {
-    expect(check('S (sleeping)')).toMatch(/^free-kib \d+\n$/);
-    expect(check('D (disk sleep)', 'sed -i s/5/6/ "$status"')).toMatch(/^free-kib \d+\n$/);
-  });
 });

@@ -1,4 +1,5 @@
-// The negative controls edit the text of scripts and settings, and throw if they don't find it. Without these tests, only a run on a cluster would show that.
+// The negative controls edit the text of scripts and settings, and throw if they don't find it. Without these tests,
+// only a run on a cluster would show that.
 import * as cassandra from '../../../conformance/systems/cassandra/broken';
 import * as cassandraWorlds from '../../../conformance/systems/cassandra/declaration';
 import * as flink from '../../../conformance/systems/flink/broken';

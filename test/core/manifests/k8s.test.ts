@@ -29,7 +29,7 @@ const CORRECT = `const value: k8s.JobSpec = {
 
 const IMPORTS = `import type * as k8s from './core/manifests/k8s';
 import { lazy } from './core/manifests/write/lazy';
-import { containerSecurity } from './render/builtin/pod-security';`;
+import { containerSecurity } from './render/builtin/pods/pod-security';`;
 
 const samples = [...Object.values(MISTAKES), ...Object.values(HIDDEN_MISTAKES), UNTYPED, CORRECT];
 const samplePath = (sample: string) => join(ROOT, 'src', `sample-${samples.indexOf(sample)}.ts`);

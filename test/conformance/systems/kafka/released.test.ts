@@ -32,7 +32,8 @@ describe('until the released objects are deleted', () => {
     }
   });
 
-  // The Jobs for topics and users in that release don't check whether they are superseded. Without pruning they would continue, and undo later changes.
+  // The Jobs for topics and users in that release don't check whether they are superseded. Without pruning they would
+  // continue, and undo later changes.
   test('the network policy of the brokers admits only those Jobs of the release that end by themselves', () => {
     const policy = kind(now, 'NetworkPolicy').find((o) => o.metadata.name === 'events-broker')!;
     const admitted = policy.spec.ingress

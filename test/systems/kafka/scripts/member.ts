@@ -11,7 +11,7 @@ export function recorded(name: string): string {
 /** The exit code of a script that has handled SIGTERM. */
 export const TERMINATED = 143;
 
-const TIMEOUT = execFileSync('sh', ['-c', 'command -v timeout'], { encoding: 'utf8' }).trim();
+const findTimeoutProgram = () => execFileSync('sh', ['-c', 'command -v timeout'], { encoding: 'utf8' }).trim();
 
 /** The pod of one member, with stand-ins for Kafka's tools. */
 export class Member extends Sandbox {
@@ -40,7 +40,7 @@ export class Member extends Sandbox {
     this.unrecorded(
       'timeout',
       `case "$*" in *'<>/dev/tcp/'*) echo "\${*: -1}" >>'${this.path('connections')}'; exit ;; esac
-exec ${TIMEOUT} "$@"`,
+exec ${findTimeoutProgram()} "$@"`,
     );
     this.unrecorded('getent', '');
     this.unrecorded('sync', '');

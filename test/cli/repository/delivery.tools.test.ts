@@ -13,7 +13,6 @@ beforeEach(() => {
 });
 afterEach(() => repo.remove());
 
-const withTool = (tool: string) => (TOOLS[tool] ? describe : describe.skip);
 const remove = (path: string) => rmSync(join(repo.root, path), { recursive: true });
 const findings = (...words: string[]): any[] => JSON.parse(repo.check('.', '--json', ...words).out).findings;
 const systems = (...words: string[]): any[] => JSON.parse(repo.survives('--json', ...words).out).systems;
@@ -224,7 +223,7 @@ test('a file with only comments is no change', () => {
   expect(findings()).toEqual([]);
 });
 
-withTool('kustomize')('with kustomize', () => {
+describe('with kustomize', () => {
   beforeEach(() => repo.install('kustomize'));
 
   test.each(['db.yaml', 'sub/db.yaml'])('%s is removed when its kustomization no longer names it', (file) => {
@@ -290,7 +289,7 @@ withTool('kustomize')('with kustomize', () => {
   });
 });
 
-withTool('helm')('with helm', () => {
+describe('with helm', () => {
   function chart(folder: string): void {
     repo.write(`${folder}/Chart.yaml`, { apiVersion: 'v2', name: 'store', version: '1.0.0' });
     repo.write(`${folder}/values.yaml`, { copies: 1 });
@@ -323,7 +322,7 @@ withTool('helm')('with helm', () => {
     ]);
   });
 
-  (TOOLS.kustomize ? test : test.skip)('the post-renderers of a HelmRelease patch its chart', () => {
+  test('the post-renderers of a HelmRelease patch its chart', () => {
     repo.install('kustomize');
     chart('../pulled/store');
     const patches = [{ patch: '[{"op": "add", "path": "/spec/instances", "value": 3}]', target: { name: 'db' } }];

@@ -1,7 +1,7 @@
 import { symlinkSync } from 'fs';
 import { join } from 'path';
 import { stringify } from 'yaml';
-import { Checkout, TOOLS } from './checkout';
+import { Checkout } from './checkout';
 import { statefulSet, ZONED } from '../model/manifests';
 
 let repo: Checkout;
@@ -19,7 +19,6 @@ const patch = (replicas: number) => ({
   metadata: { name: 'db' },
   spec: { replicas },
 });
-const withTool = (tool: string) => (TOOLS[tool] ? describe : describe.skip);
 
 function overlays(): void {
   repo.write('base/db.yaml', DB);
@@ -113,7 +112,7 @@ test('helm is not started for a chart with a link out of the input', () => {
 });
 
 for (const tool of ['kustomize', 'kubectl']) {
-  withTool(tool)(`with ${tool}`, () => {
+  describe(`with ${tool}`, () => {
     beforeEach(() => {
       repo.install(tool);
       overlays();
@@ -143,7 +142,7 @@ for (const tool of ['kustomize', 'kubectl']) {
   });
 }
 
-withTool('kustomize')('an overlay', () => {
+describe('an overlay', () => {
   beforeEach(() => {
     repo.install('kustomize');
     overlays();
@@ -166,7 +165,7 @@ withTool('kustomize')('an overlay', () => {
   });
 });
 
-withTool('helm')('with helm', () => {
+describe('with helm', () => {
   beforeEach(() => {
     repo.install('helm');
     chart();

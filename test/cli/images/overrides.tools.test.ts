@@ -1,6 +1,6 @@
 import { run } from '../../../src/cli/images/cli';
 import { deployment, resource } from '../model/manifests';
-import { Checkout, TOOLS } from '../repository/checkout';
+import { Checkout } from '../repository/checkout';
 
 let repo: Checkout;
 beforeEach(() => {
@@ -13,12 +13,12 @@ beforeEach(() => {
 });
 afterEach(() => repo.remove());
 
-(TOOLS.kustomize ? test : test.skip)('lists the images of each overlay, and not those of the base', () => {
+test('lists the images of each overlay, and not those of the base', () => {
   repo.install('kustomize');
   expect(run([repo.root])).toEqual({ exitCode: 0, out: 'example.com/site:2.4.1\nexample.com/site:2.5.0\n', err: '' });
 });
 
-(TOOLS.kustomize ? test : test.skip)('lists the image after the override of Flux', () => {
+test('lists the image after the override of Flux', () => {
   repo.install('kustomize');
   repo.write(
     'clusters/site.yaml',
