@@ -1,7 +1,8 @@
 // npm run conformance -- [suite ...] [--prove] [--only pattern] [--kubeconfig file]
-// Builds missing parts, starts a cluster in its own namespaces, runs the suites there, and deletes everything afterwards. The whole
-// cluster runs in a process namespace, so the kernel ends it when this program ends for any reason. With --kubeconfig the
-// suites run on that cluster, except those that break nodes. Suites that need no cluster run first.
+// Builds missing parts, starts a cluster in its own namespaces, runs the suites there, and deletes everything
+// afterwards. The whole cluster runs in a process namespace, so the kernel ends it when this program ends for any
+// reason. With --kubeconfig the suites run on that cluster, except those that break nodes. Suites that need no cluster
+// run first.
 import { spawn } from 'child_process';
 import * as fs from 'fs';
 import * as path from 'path';
@@ -134,7 +135,8 @@ async function onOwnCluster(
   starts(parts.version);
   const { run, folder } = newRun(cache);
   writeParts({ ...parts, run, folder, apiServers: {}, definitions: [], complete: false });
-  // pdeathsig: if this program is killed, unshare also ends, and with it (--kill-child) the first process of the namespace.
+  // pdeathsig: if this program is killed, unshare also ends, and with it (--kill-child) the first process of the
+  // namespace.
   const inner = spawn(
     'setpriv',
     [

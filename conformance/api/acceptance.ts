@@ -18,10 +18,16 @@ export interface Acceptance {
 /** Kinds with a status that a controller may update between the two applies. A PodDisruptionBudget counts pods. */
 const COUNTED = ['PodDisruptionBudget'];
 
-/** The number of tries. A controller may update a status between a read and an apply, but a change that comes from the apply occurs each time. */
+/**
+ * The number of tries. A controller may update a status between a read and an apply, but a change that comes from the
+ * apply occurs each time.
+ */
 const LOOKS = 5;
 
-/** Whether an object is a webhook configuration. These are applied last and deleted first, because no webhook responds here. */
+/**
+ * Whether an object is a webhook configuration. These are applied last and deleted first, because no webhook responds
+ * here.
+ */
 function asks({ kind }: KubeObject): boolean {
   return /WebhookConfiguration$/.test(kind);
 }

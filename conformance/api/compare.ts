@@ -1,4 +1,5 @@
-// Compares a live object with the applied one. Each applied field must have the same value, and each additional field must be a known default.
+// Compares a live object with the applied one. Each applied field must have the same value, and each additional field
+// must be a known default.
 import { diffManifests } from '../../src/cli/check/diff/change';
 import { KubeObject } from '../../src/core/manifests/kube-object';
 import { isMap, isDeepEqual } from '../../src/core/manifests/value';

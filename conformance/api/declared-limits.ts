@@ -1,4 +1,5 @@
-// Lists each limit that a CRD has on a field of this library: a declaration that violates it with the library's error, or the reason why no declaration can.
+// Lists each limit that a CRD has on a field of this library: a declaration that violates it with the library's error,
+// or the reason why no declaration can.
 import { Duration } from 'cdk8s';
 import { builtIn, delivered, newChart, operator, strimzi, strimziConnect } from './objects-with-limits';
 import { Certificates, GitOpsTool, OperatorInstall, Platform, Scrape } from 'cdk8s-data';

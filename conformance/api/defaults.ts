@@ -4,12 +4,16 @@ import { Default } from './compare';
 const below = (kind: string, values: Record<string, unknown>): Default[] =>
   Object.entries(values).map(([path, value]) => ({ kinds: [kind], path: `spec.${path}`, value }));
 
-/** The manifests don't contain `suspend` and `managedBy`. Controllers of queues set these fields, and the next apply would revert them. */
+/**
+ * The manifests don't contain `suspend` and `managedBy`. Controllers of queues set these fields, and the next apply
+ * would revert them.
+ */
 export const DEFAULTS: readonly Default[] = [
   { kinds: ['TFJob', 'PyTorchJob'], path: 'spec.runPolicy.suspend', value: false },
   { kinds: ['TrainJob'], path: 'spec.suspend', value: false },
   { kinds: ['TrainJob'], path: 'spec.managedBy', value: 'trainer.kubeflow.org/trainjob-controller' },
-  { kinds: ['TrainingRuntime'], path: 'spec.mlPolicy.torch.numProcPerNode', value: 'auto' }, // in version 2.0.0 of the CRD
+  // in version 2.0.0 of the CRD
+  { kinds: ['TrainingRuntime'], path: 'spec.mlPolicy.torch.numProcPerNode', value: 'auto' },
   ...below('Cluster', {
     'enableSuperuserAccess': false,
     'failoverDelay': 0,

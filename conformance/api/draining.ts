@@ -23,7 +23,10 @@ async function patchAsComplete(api: Api, job: KubeObject): Promise<void> {
   await api.patch(job, { status }, '/status');
 }
 
-/** The controller of Jobs may set the start time between the read and the patch, and the API server then refuses another one. It is set only once. */
+/**
+ * The controller of Jobs may set the start time between the read and the patch, and the API server then refuses another
+ * one. It is set only once.
+ */
 async function complete(api: Api, job: KubeObject): Promise<void> {
   try {
     await patchAsComplete(api, job);
@@ -33,13 +36,18 @@ async function complete(api: Api, job: KubeObject): Promise<void> {
   }
 }
 
-/** Applies a cluster, and completes its Job. While that Job runs, both policies of the guard refuse fewer brokers, and the API server reports either. */
+/**
+ * Applies a cluster, and completes its Job. While that Job runs, both policies of the guard refuse fewer brokers, and
+ * the API server reports either.
+ */
 export async function installBrokers(api: Api, installed: KafkaDeclaration): Promise<void> {
   await api.applyAll(declare(installed));
   await complete(api, objectOf(installed, 'Job', 'sync'));
 }
 
-/** `installed` has six brokers, and is applied. Three of them drain, and are removed too early, twice, and then in time. */
+/**
+ * `installed` has six brokers, and is applied. Three of them drain, and are removed too early, twice, and then in time.
+ */
 export async function removeDrainedBrokers(
   cluster: LocalCluster,
   api: Api,

@@ -13,7 +13,10 @@ export const PATH_OF_EXAMPLES = `${process.env.PATH}${path.delimiter}${path.join
 /** Objects that an API server alone can't handle: those of Argo CD, and namespaces, which the suite creates. */
 const LEFT_OUT = ['Application', 'Namespace'];
 
-/** The oldest minor version of Kubernetes that supports all fields of an object. Programs that declare a newer version use newer fields. */
+/**
+ * The oldest minor version of Kubernetes that supports all fields of an object. Programs that declare a newer version
+ * use newer fields.
+ */
 export function sinceMinor({ kind, apiVersion, spec }: KubeObject): number {
   if (apiVersion !== 'batch/v1' || kind !== 'Job') return 0;
   if (spec?.successPolicy) return 31;
@@ -28,7 +31,10 @@ export interface Example {
 /** The examples that write a folder for each Kubernetes cluster. The objects of their clusters have the same names. */
 const OF_SEVERAL_CLUSTERS = ['two-clouds'];
 
-/** All TypeScript examples, with one entry for each Kubernetes cluster. Another check compares the Python examples with them. */
+/**
+ * All TypeScript examples, with one entry for each Kubernetes cluster. Another check compares the Python examples with
+ * them.
+ */
 export function examples(scratch: string): Example[] {
   return fs
     .readdirSync(EXAMPLES)

@@ -49,7 +49,10 @@ function definitionsIn(folder: string): KubeObject[] {
   return found;
 }
 
-/** Finds the missing CRDs in the folder. Its other CRDs are ignored, so that they don't replace those that the suite builds. */
+/**
+ * Finds the missing CRDs in the folder. Its other CRDs are ignored, so that they don't replace those that the suite
+ * builds.
+ */
 export function checkable(examples: readonly Example[], folder?: string): Checkable {
   const missing = new Set(
     examples

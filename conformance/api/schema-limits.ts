@@ -15,7 +15,10 @@ export interface Limit {
 type Schema = Record<string, any>;
 type Place = readonly (number | string)[];
 
-/** Returns values that violate a keyword, or undefined if none can. There are several if each of several fields is required. */
+/**
+ * Returns values that violate a keyword, or undefined if none can. There are several if each of several fields is
+ * required.
+ */
 const BEYOND: Record<string, (bound: any, value: any) => any[]> = {
   enum: () => ['none-of-these'],
   minimum: (bound) => [bound - 1],

@@ -170,7 +170,10 @@ export async function restore(world: BackupWorld): Promise<Figures> {
   return { keys: KEYS, readySeconds };
 }
 
-/** A new word permits an empty start. The Kubernetes cluster is lost again before the next backup, and the word is still in the program. */
+/**
+ * A new word permits an empty start. The Kubernetes cluster is lost again before the next backup, and the word is still
+ * in the program.
+ */
 export async function useWordTwice(world: BackupWorld): Promise<Figures> {
   world.declaration = { ...world.declaration, restore: undefined, initializeAgain: 'lost' };
   await applyToNewCluster(world);

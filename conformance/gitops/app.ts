@@ -1,5 +1,5 @@
-// A small app for GitOps tools: an operator with its CRD and permissions, custom resources, and a script. It is synthesized to a folder that
-// represents a git repository.
+// A small app for GitOps tools: an operator with its CRD and permissions, custom resources, and a script. It is
+// synthesized to a folder that represents a git repository.
 import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';

@@ -59,7 +59,10 @@ function deletion(name: string, deletes: boolean, commit: (namespace: string) =>
   return { namespace, before, after, deletes };
 }
 
-/** Returns functions for the kinds of commits that both tools have. `owner` returns the owner of a namespace, with further fields. */
+/**
+ * Returns functions for the kinds of commits that both tools have. `owner` returns the owner of a namespace, with
+ * further fields.
+ */
 function commitsFor(owner: (namespace: string, fields?: object) => KubeObject) {
   return {
     claimRemoved:

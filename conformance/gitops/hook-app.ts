@@ -1,4 +1,5 @@
-// An app as charts write it: a Job with Helm's hooks migrates a database, and a Deployment is Ready when the migration of its release has run.
+// An app as charts write it: a Job with Helm's hooks migrates a database, and a Deployment is Ready when the migration
+// of its release has run.
 import * as path from 'path';
 import { ApiObject, App, Chart } from 'cdk8s';
 import { KubeObject } from '../harness/kubernetes/api';

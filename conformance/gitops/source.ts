@@ -1,4 +1,5 @@
-// Simulates Flux's source-controller: serves the files of the newest commit over HTTP, and updates the status of a GitRepository.
+// Simulates Flux's source-controller: serves the files of the newest commit over HTTP, and updates the status of a
+// GitRepository.
 import { createHash } from 'crypto';
 import { once } from 'events';
 import * as http from 'http';

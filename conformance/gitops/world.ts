@@ -1,4 +1,5 @@
-// Applies the content of a repository according to the layout's objects: in order like a GitOps tool, or everything at once with retries.
+// Applies the content of a repository according to the layout's objects: in order like a GitOps tool, or everything at
+// once with retries.
 import { NAMESPACES, SHOP } from './app';
 import { Expected, Order, Told } from './told';
 import { Api, KubeObject } from '../harness/kubernetes/api';
@@ -53,7 +54,10 @@ export class GitOpsWorld {
     return names;
   }
 
-  /** Deletes applied objects that are no longer declared, unless the chart or the object excludes them. Returns the deleted objects. */
+  /**
+   * Deletes applied objects that are no longer declared, unless the chart or the object excludes them. Returns the
+   * deleted objects.
+   */
   public async prune(
     before: Order,
     now: Order,

@@ -62,7 +62,10 @@ export class Stage {
   public readonly secrets = new Map<string, Texts | undefined>();
   /** The ConfigMaps that Jobs have written. */
   public readonly configMaps = new Map<string, Texts>();
-  /** Is called after a Job has written a ConfigMap. If it returns true, the Job gets an error, and so ends at this point. */
+  /**
+   * Is called after a Job has written a ConfigMap. If it returns true, the Job gets an error, and so ends at this
+   * point.
+   */
   public endsJob?: (data: Texts) => boolean;
   private readonly api: Server;
   private readonly servers: ChildProcess[] = [];

@@ -72,7 +72,8 @@ export class Stage {
     const isUnseen = schedule.steps.some(({ fault }) => unseenByStatus.includes(fault));
     const wrong = watch.answers.filter(({ state }) => state === 'healthy').length;
     expected(wrong === 0 || isUnseen, 'status --deep said healthy while writes were blocked');
-    const blockedToEnd = course.blockedToEnd === 1 && figures.longestGap! >= LAST_SECONDS; // otherwise the writes were only slow
+    // otherwise the writes were only slow
+    const blockedToEnd = course.blockedToEnd === 1 && figures.longestGap! >= LAST_SECONDS;
     return {
       ...figures,
       ...course,

@@ -1,4 +1,5 @@
-// The faults. Each begins on one member, and returns the function that ends it. Pods of other namespaces are not affected.
+// The faults. Each begins on one member, and returns the function that ends it. Pods of other namespaces are not
+// affected.
 import { execFile } from 'child_process';
 import { setTimeout as sleep } from 'timers/promises';
 import { promisify } from 'util';
@@ -148,8 +149,8 @@ function openedBy(sources: readonly string[], destinations: readonly string[]): 
 }
 
 /**
- * Drops packets on the cluster's bridge, and renews the rules when pods get other addresses. The table `mangle` sees the
- * pod behind the address of a Service, and comes before the rules of NetworkPolicies.
+ * Drops packets on the cluster's bridge, and renews the rules when pods get other addresses. The table `mangle` sees
+ * the pod behind the address of a Service, and comes before the rules of NetworkPolicies.
  */
 async function dropPackets(
   { cluster, namespace }: Victim,

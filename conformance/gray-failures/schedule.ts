@@ -58,7 +58,10 @@ export function eachFaultAlone(roles: readonly Role[]): Record<string, Schedule>
   return schedules;
 }
 
-/** Returns two different faults, of which the second begins before the first has ended or soon after a crash. A third of the pairs have a rolling restart. */
+/**
+ * Returns two different faults, of which the second begins before the first has ended or soon after a crash. A third of
+ * the pairs have a rolling restart.
+ */
 export function seededPair(seed: number, roles: readonly Role[]): Schedule {
   let draws = 0;
   const pick = <T>(choices: readonly T[]) =>
@@ -85,7 +88,10 @@ export function seededPair(seed: number, roles: readonly Role[]): Schedule {
   return { steps: [first, second], rollingRestart: pick([undefined, undefined, pick([0, delay])]), seed };
 }
 
-/** Returns a schedule in which these members restart on full disks. Replicas grow at the same rate, so their disks fill together. */
+/**
+ * Returns a schedule in which these members restart on full disks. Replicas grow at the same rate, so their disks fill
+ * together.
+ */
 export function restartOnFullDisks(...members: string[]): string {
   return members.map((member) => `full-disk ${member} 0-${ALONE_SECONDS}, crash ${member} 10`).join(', ');
 }

@@ -75,7 +75,10 @@ export interface Target {
   readonly namespace: string;
   /** A fault that comes alone hits the first role to which it applies. */
   readonly roles: readonly Role[];
-  /** Schedules that have failed with this system or another, in the notation of schedule.ts, by a name for the experiment. */
+  /**
+   * Schedules that have failed with this system or another, in the notation of schedule.ts, by a name for the
+   * experiment.
+   */
   readonly kept: Readonly<Record<string, string>>;
   /** The kept schedules that get a row in the first table of the proof, with its text. */
   readonly events?: Readonly<Record<string, string>>;

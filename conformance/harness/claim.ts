@@ -8,7 +8,10 @@ export interface Claim {
   readonly rules: readonly Rule[];
   /** A one-line description of the experiment. */
   readonly done: string;
-  /** Its row in the first table of docs/reference/proof.md. proof/summary.ts names the figures that such an experiment must return. */
+  /**
+   * Its row in the first table of docs/reference/proof.md. proof/summary.ts names the figures that such an experiment
+   * must return.
+   */
   readonly summary?: { readonly system: string; readonly event: string };
 }
 
@@ -20,7 +23,10 @@ export const SURVIVES_ZONE = '`survives: ZONE`',
   POINT = '`recoveryPoint`',
   DERIVED = 'correct manifests';
 
-/** Returns a function that creates the claims of a suite. A claim with an `event` gets a row in the summary, under the name `system`. */
+/**
+ * Returns a function that creates the claims of a suite. A claim with an `event` gets a row in the summary, under the
+ * name `system`.
+ */
 export function claim(suite: string, system?: string) {
   return (experiment: string, guarantee: string, rules: readonly Rule[], done: string, event?: string): Claim => {
     if (event === undefined) {

@@ -1,4 +1,5 @@
-// Runs the commands that read a cluster, with the kubectl and a kubeconfig of this run. They never see the kubeconfig of the machine.
+// Runs the commands that read a cluster, with the kubectl and a kubeconfig of this run. They never see the kubeconfig
+// of the machine.
 import { dirname } from 'path';
 import { LocalCluster } from './cluster/cluster';
 import { processHost } from '../../src/cli/cluster/host';

@@ -7,7 +7,8 @@ import { sampleLoad } from './load';
 import { Suite } from './suite';
 
 /**
- * Runs all suites, also after one has failed, and notes those that pass in the journal. Returns the first exit code that is not 0.
+ * Runs all suites, also after one has failed, and notes those that pass in the journal. Returns the first exit code
+ * that is not 0.
  * @param enforcesPolicies whether the cluster enforces NetworkPolicies at this moment
  */
 export async function jest(suites: readonly Suite[], enforcesPolicies: () => boolean = () => false): Promise<number> {

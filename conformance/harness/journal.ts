@@ -1,4 +1,5 @@
-// The file in which the processes of a run collect their results, until run.ts writes them to docs/reference/proof.json.
+// The file in which the processes of a run collect their results, until run.ts writes them to
+// docs/reference/proof.json.
 import * as fs from 'fs';
 import { Load } from './load';
 
@@ -31,7 +32,10 @@ export function addToJournal(entry: Entry, file = process.env.CONFORMANCE_FIGURE
   }
 }
 
-/** Returns the suites that have passed and measured something. The experiments of a failed or interrupted suite are omitted. */
+/**
+ * Returns the suites that have passed and measured something. The experiments of a failed or interrupted suite are
+ * omitted.
+ */
 export function passedSuites(file: string): PassedSuite[] {
   const entries: Entry[] = fs.existsSync(file)
     ? fs

@@ -18,7 +18,10 @@ export function collectLogs(runFolder: string, destination: string): () => void 
   };
 }
 
-/** The kubelet deletes the logs of deleted pods and of earlier restarts. A hard link keeps the file, with the lines that are still to come. */
+/**
+ * The kubelet deletes the logs of deleted pods and of earlier restarts. A hard link keeps the file, with the lines that
+ * are still to come.
+ */
 function linkPodLogs(runFolder: string, pods: string): void {
   for (const node of fs.readdirSync(runFolder).filter((name) => /^node-\d+$/.test(name))) {
     // If the kubelet deletes a file in the meantime, cp fails, but links the others.

@@ -1,4 +1,5 @@
-// Deletes the folder and the cgroups of a run, which the kernel does not delete. This happens at the end of a run. If a run was killed, the next one does it.
+// Deletes the folder and the cgroups of a run, which the kernel does not delete. This happens at the end of a run. If a
+// run was killed, the next one does it.
 import * as fs from 'fs';
 import * as path from 'path';
 import { removeCgroups, runsWithCgroups } from './cluster/cgroups';

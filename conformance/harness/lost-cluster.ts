@@ -1,4 +1,5 @@
-// Simulates the loss of the Kubernetes cluster for one namespace: the volumes and the object store remain, and nothing else.
+// Simulates the loss of the Kubernetes cluster for one namespace: the volumes and the object store remain, and nothing
+// else.
 import { Api, KubeObject } from './kubernetes/api';
 
 const PATIENCE_SECONDS = 300;

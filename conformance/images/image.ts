@@ -1,4 +1,5 @@
-// Writes container images from root folders as archives that `ctr images import` reads (docker-archive). It needs no image builder.
+// Writes container images from root folders as archives that `ctr images import` reads (docker-archive). It needs no
+// image builder.
 import { createHash } from 'crypto';
 import { createReadStream, mkdirSync, mkdtempSync, rmSync, statSync, symlinkSync, writeFileSync } from 'fs';
 import { arch } from 'os';
@@ -9,7 +10,10 @@ import { command } from '../harness/artifacts/command';
 export interface Image {
   /** The name with its tag, as in manifests: `docker.io/apache/kafka:4.3.1`. */
   readonly name: string;
-  /** The layers, starting with the lowest: root folders, or tar archives of them (see `packed`), which several images may share. */
+  /**
+   * The layers, starting with the lowest: root folders, or tar archives of them (see `packed`), which several images
+   * may share.
+   */
   readonly layers: readonly string[];
   readonly entrypoint?: readonly string[];
   readonly cmd?: readonly string[];
@@ -20,7 +24,9 @@ export interface Image {
   readonly ports?: readonly string[];
 }
 
-/** The date of every file, in seconds since 1970. It is not 0, because some programs interpret that as a missing date. */
+/**
+ * The date of every file, in seconds since 1970. It is not 0, because some programs interpret that as a missing date.
+ */
 const DATE = 315532800;
 const SECONDS = 600;
 
@@ -57,7 +63,10 @@ export function packed(root: string, file: string): Promise<void> {
   return tar(root, file, []);
 }
 
-/** Sets the date that the files of a folder get in the layer. Java compares the dates of its jars with those in its class archive. */
+/**
+ * Sets the date that the files of a folder get in the layer. Java compares the dates of its jars with those in its
+ * class archive.
+ */
 export async function dated(root: string): Promise<void> {
   await command('find', [root, '-exec', 'touch', '--no-dereference', `--date=@${DATE}`, '{}', '+'], {
     seconds: SECONDS,

@@ -21,7 +21,10 @@ export interface TopLayer {
   fill(root: string): void | Promise<void>;
 }
 
-/** Returns an image as a tar archive in the cache. Its layers must be artifacts, because their paths stand for their content. */
+/**
+ * Returns an image as a tar archive in the cache. Its layers must be artifacts, because their paths stand for their
+ * content.
+ */
 export async function cachedImage(name: string, image: Image, top?: TopLayer): Promise<string> {
   return join(
     await artifact({

@@ -1,8 +1,12 @@
-// Generates manifests as people and programs write them, with and without mistakes. The seed is fixed, so the manifests are always the same.
+// Generates manifests as people and programs write them, with and without mistakes. The seed is fixed, so the manifests
+// are always the same.
 import * as fc from 'fast-check';
 import { stringify } from 'yaml';
 
-/** Returns the content of a file. The names of its objects start with the name of the file, to identify them in the output of kubectl. */
+/**
+ * Returns the content of a file. The names of its objects start with the name of the file, to identify them in the
+ * output of kubectl.
+ */
 type Sample = (name: string) => string | Buffer;
 
 const SEED = 20;

@@ -73,7 +73,9 @@ export class OwnEngine {
     return { rolloutSeconds, ...(await this.readBack(start)) };
   }
 
-  /** Each zone of the test cluster has one node. That of the client stays, because its log is the record of the writes. */
+  /**
+   * Each zone of the test cluster has one node. That of the client stays, because its log is the record of the writes.
+   */
   public async lostNode(): Promise<Figures> {
     const { cluster } = this;
     const start = (await this.attempts()).length;

@@ -64,7 +64,10 @@ export async function idle(subject: Subject): Promise<Figures> {
   };
 }
 
-/** Valkey has no such Deployment, because its client runs in the test's process. The programs of Flink and Spark generate their input. */
+/**
+ * Valkey has no such Deployment, because its client runs in the test's process. The programs of Flink and Spark
+ * generate their input.
+ */
 async function stopWitness({ cluster: { api }, namespace }: Subject): Promise<void> {
   const witness = await api.get('apps/v1', 'Deployment', WITNESS, namespace);
   if (!witness) {

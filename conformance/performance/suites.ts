@@ -1,4 +1,5 @@
-// The suites that measure what users wait and pay for. Each system has its own, so that nothing else runs in the cluster.
+// The suites that measure what users wait and pay for. Each system has its own, so that nothing else runs in the
+// cluster.
 import { CASSANDRA as MEASURED_CASSANDRA } from './declarations/cassandra';
 import { CLOUDNATIVE_PG as MEASURED_CLOUDNATIVE_PG } from './declarations/cloudnative-pg';
 import { FLINK as MEASURED_FLINK } from './declarations/flink';

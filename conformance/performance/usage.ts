@@ -7,7 +7,10 @@ import { KubeObject } from '../harness/kubernetes/api';
 /** The programs of the systems themselves. All other processes of a pod count as probes and scripts. */
 const SERVERS = ['haproxy', 'java', 'manager', 'pause', 'pgbouncer', 'postgres', 'valkey-server'];
 
-/** Servers that start processes for their own work. The ended children of other servers are those of the script that became the server. */
+/**
+ * Servers that start processes for their own work. The ended children of other servers are those of the script that
+ * became the server.
+ */
 const FORKING = ['manager', 'postgres'];
 
 /** USER_HZ, which is the same on all architectures that Kubernetes supports. */

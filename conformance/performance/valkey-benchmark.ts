@@ -10,7 +10,10 @@ const KEY = 'session:__rand_int__';
 const MANY = ['-c', '50', '-n', '20000'],
   ONE = ['-c', '1', '-n', '2000'];
 
-/** Returns the medians for the primary's own port and for the Service. Both run by turns, so that a change of the load affects both. */
+/**
+ * Returns the medians for the primary's own port and for the Service. Both run by turns, so that a change of the load
+ * affects both.
+ */
 export async function benchmark(world: ValkeyWorld): Promise<{ direct: Figures; proxy: Figures }> {
   const toPrimary = await world.login(CLIENT, { pod: await world.primary(), port: SERVER_PORT }),
     toService = await world.login(CLIENT);

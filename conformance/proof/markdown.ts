@@ -1,4 +1,5 @@
-// Creates docs/reference/proof.md from docs/reference/proof.json, the claims and by-hand.md: `npm run proof`. A test compares the committed file with the output.
+// Creates docs/reference/proof.md from docs/reference/proof.json, the claims and by-hand.md: `npm run proof`. A test
+// compares the committed file with the output.
 import * as fs from 'fs';
 import * as path from 'path';
 import { CLAIMS } from './claims';

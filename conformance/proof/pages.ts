@@ -1,4 +1,5 @@
-// The files that depend on the proofs: proof.json, proof.md, performance.md, the README, and each page that cites a proof.
+// The files that depend on the proofs: proof.json, proof.md, performance.md, the README, and each page that cites a
+// proof.
 import { readdirSync, readFileSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { CLAIMS } from './claims';

@@ -6,7 +6,10 @@ import { Figures } from '../harness/record';
 
 export const NONE = 'none';
 
-/** Returns the table. Its rows are in the order of the claims, and those of a system are together. Events without measurements are omitted. */
+/**
+ * Returns the table. Its rows are in the order of the claims, and those of a system are together. Events without
+ * measurements are omitted.
+ */
 export function summaryTable(claims: readonly Claim[], proof: Proof): string[] {
   const measured = claims.filter((claim) => claim.summary && proof[claim.suite]?.experiments[claim.experiment]);
   const systems = [...new Set(measured.map(({ summary }) => summary!.system))];

@@ -51,7 +51,9 @@ export class Customer {
     );
   }
 
-  /** The addresses of Services in a cluster from --kubeconfig can't be reached, so its API server forwards the request. */
+  /**
+   * The addresses of Services in a cluster from --kubeconfig can't be reached, so its API server forwards the request.
+   */
   private async pageByProxy(service: string, path: string): Promise<string> {
     const { status, body } = await this.world.api.request(
       'GET',

@@ -25,7 +25,10 @@ export function development(): KubeObject[] {
   return synthesized;
 }
 
-/** Returns all objects except the workloads that need a JVM or its results. Kafka's certificates stay, because the web application mounts one. */
+/**
+ * Returns all objects except the workloads that need a JVM or its results. Kafka's certificates stay, because the web
+ * application mounts one.
+ */
 export function withoutJvm(): KubeObject[] {
   return development().filter(
     ({ kind, metadata: { name } }) => !WORKLOADS.includes(kind) || !HEAVY.includes(name.split('-')[0]),

@@ -33,7 +33,10 @@ export function commandsOf(heading: string): string {
   return /```sh\n([^]*?)```/.exec(PAGE.split(`# ${heading}\n`)[1])![1];
 }
 
-/** The folder of a reader. It uses the sources and the packages of this repository; build/fresh-app.sh tests the installation. */
+/**
+ * The folder of a reader. It uses the sources and the packages of this repository; build/fresh-app.sh tests the
+ * installation.
+ */
 export class Project {
   public readonly folder = mkdtempSync(join(tmpdir(), 'shop-'));
   private readonly env: Record<string, string>;

@@ -1,4 +1,5 @@
-// Makes a mistake of the first day. `preflight` must find it if it can be known before, and one `status` must name its cause.
+// Makes a mistake of the first day. `preflight` must find it if it can be known before, and one `status` must name its
+// cause.
 import { declare, declareCertManager, PASSWORD_SECRET, POSTGRES } from './declaration';
 import { PATIENCE_SECONDS, StatusWorld } from './world';
 import { KubeObject } from '../harness/kubernetes/api';
@@ -60,7 +61,10 @@ export function missingIssuer(world: StatusWorld): Promise<Figures> {
   );
 }
 
-/** A policy refuses all that cert-manager writes in this namespace, which is the same for its pods, and leaves other namespaces alone. */
+/**
+ * A policy refuses all that cert-manager writes in this namespace, which is the same for its pods, and leaves other
+ * namespaces alone.
+ */
 export async function stoppedCertManager(world: StatusWorld): Promise<Figures> {
   const { namespace: name } = world;
   const admission = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name } };

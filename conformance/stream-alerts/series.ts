@@ -1,5 +1,6 @@
-// Extends the scrapes in recorded/ over hours. They are from Kafka Streams 4.3.1, Spark 4.3.0 and Flink 2.3.0, each reading one topic of Kafka with the
-// library's settings for metrics. In a `backlog` the records are an hour old; `idle` is after the last of them; `fresh` is after new records.
+// Extends the scrapes in recorded/ over hours. They are from Kafka Streams 4.3.1, Spark 4.3.0 and Flink 2.3.0, each
+// reading one topic of Kafka with the library's settings for metrics. In a `backlog` the records are an hour old;
+// `idle` is after the last of them; `fresh` is after new records.
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { NAMESPACE } from './declaration';
@@ -71,7 +72,9 @@ export interface Crashes {
   readonly restarts: (seconds: number) => number;
 }
 
-/** Returns a container that crashes `times` times, after `up` seconds each. It began `shift` seconds before the start. */
+/**
+ * Returns a container that crashes `times` times, after `up` seconds each. It began `shift` seconds before the start.
+ */
 export function crashes(up: number, down: number, { times = Infinity, shift = 0 } = {}): Crashes {
   const restarts = (seconds: number) => Math.min(times, Math.floor((seconds + shift) / (up + down)));
   return { restarts, isUp: (seconds) => restarts(seconds) === times || (seconds + shift) % (up + down) < up };

@@ -1,4 +1,5 @@
-// The data systems and jobs of examples/shop, and Cassandra, on a platform with all options for restricted clusters. It uses only the public API.
+// The data systems and jobs of examples/shop, and Cassandra, on a platform with all options for restricted clusters. It
+// uses only the public API.
 import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
 import { ContainerProps, Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import { KubeObject } from '../harness/kubernetes/api';
@@ -121,7 +122,10 @@ export function declareTrainingOn(claim: string): KubeObject[] {
   return chart.toJson();
 }
 
-/** Returns the synthesized manifests in the order of the file. `restored`: with a second PostgreSQL, which starts from the backup of the first. */
+/**
+ * Returns the synthesized manifests in the order of the file. `restored`: with a second PostgreSQL, which starts from
+ * the backup of the first.
+ */
 export function declare(restored = false): KubeObject[] {
   const chart = strictChart();
   const postgres = { ...ONE_POD, version: PostgresVersion.V17, resources: sized(512) },
@@ -186,7 +190,8 @@ function addStream(chart: Chart, web: Deployment, orders: PostgresDatabase): voi
       leaderResources: sized(1024),
       workerResources: withDisk(1280),
       environment: { JVM_ARGS: '-XX:TieredStopAtLevel=1' },
-      // Versitygw can't delete the marker of a folder that contains objects, and Hadoop would repeat that request for minutes.
+      // Versitygw can't delete the marker of a folder that contains objects, and Hadoop would repeat that request for
+      // minutes.
       config: { 's3.directory.marker.retention': 'keep' },
     }),
     parallelism: 1,

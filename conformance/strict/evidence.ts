@@ -52,7 +52,10 @@ export async function admissionRefuses(world: StrictWorld): Promise<Figures> {
   return { refusals: refusals.length };
 }
 
-/** A pod without policies reaches neither DNS, the API server nor the store, and the store does not reach the web application. */
+/**
+ * A pod without policies reaches neither DNS, the API server nor the store, and the store does not reach the web
+ * application.
+ */
 export async function networkDenies(world: StrictWorld): Promise<Figures> {
   const { cluster } = world;
   await world.api.apply(pod());

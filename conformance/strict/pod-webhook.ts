@@ -1,5 +1,5 @@
-// A mutating webhook in the test's process. It stands in for two policies: OpenShift's constraint restricted-v2, which assigns the ids of each pod and
-// rejects others, and one that sets `ndots: 1`.
+// A mutating webhook in the test's process. It stands in for two policies: OpenShift's constraint restricted-v2, which
+// assigns the ids of each pod and rejects others, and one that sets `ndots: 1`.
 import { readFileSync } from 'fs';
 import { createServer, Server } from 'https';
 import { AddressInfo } from 'net';

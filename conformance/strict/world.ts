@@ -87,7 +87,9 @@ export class StrictWorld extends World {
     await useDomain(this.cluster, DEFAULT_DOMAIN);
   }
 
-  /** Starts a run of the CronJob whose name begins with a word, and returns its log. It fails with the first failed pod. */
+  /**
+   * Starts a run of the CronJob whose name begins with a word, and returns its log. It fails with the first failed pod.
+   */
   public async runNow(name: string): Promise<string> {
     const { jobTemplate } = this.objects.find(
       ({ kind, metadata }) => kind === 'CronJob' && metadata.name.startsWith(name),

@@ -61,7 +61,10 @@ export async function dashboard(world: WatchedWorld): Promise<Figures> {
   return { queries: queries.length };
 }
 
-/** A pod in the collector's namespace reaches the exporter, but not the server. A pod beside the cluster reaches neither. */
+/**
+ * A pod in the collector's namespace reaches the exporter, but not the server. A pod beside the cluster reaches
+ * neither.
+ */
 export async function policies(world: WatchedWorld): Promise<Figures> {
   const {
     api,
@@ -91,7 +94,9 @@ export async function policies(world: WatchedWorld): Promise<Figures> {
   return {};
 }
 
-/** A file takes all but 12 % of the volume. The kubelet needs up to two minutes to notice, so `volumeAlert` comes later. */
+/**
+ * A file takes all but 12 % of the volume. The kubelet needs up to two minutes to notice, so `volumeAlert` comes later.
+ */
 export async function fillVolume(world: WatchedWorld): Promise<void> {
   const capacity = `kubelet_volume_stats_capacity_bytes{namespace="${world.namespace}", persistentvolumeclaim="data-${world.system.name}-server-0"}`;
   await world.eventually(
@@ -149,7 +154,10 @@ function setStoreKey(world: WatchedWorld, key: string): Promise<unknown> {
   );
 }
 
-/** The last good backup. Its age must grow beyond `recoveryPoint`, so other experiments run between `breakStore` and `backupAlerts`. */
+/**
+ * The last good backup. Its age must grow beyond `recoveryPoint`, so other experiments run between `breakStore` and
+ * `backupAlerts`.
+ */
 interface BrokenStore {
   readonly key: string;
   readonly lastBackup: number;
@@ -195,7 +203,10 @@ export async function backupAlerts(world: WatchedWorld, { key, lastBackup }: Bro
   return { ageSeconds };
 }
 
-/** No alert of the declaration lacks an experiment. The test cluster's cert-manager serves no metrics, so `certificate-alerts` has that on certificates. */
+/**
+ * No alert of the declaration lacks an experiment. The test cluster's cert-manager serves no metrics, so
+ * `certificate-alerts` has that on certificates.
+ */
 export function allFired(world: WatchedWorld): Figures {
   const declared = alertsIn(rulesIn(world.system.declare({ metrics: true })))
     .map(({ alert }) => alert)

@@ -1,4 +1,5 @@
-// PostgreSQL and Valkey with backups, with and without `metrics`. The declarations use only the public API of the library.
+// PostgreSQL and Valkey with backups, with and without `metrics`. The declarations use only the public API of the
+// library.
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { KubeObject } from '../harness/kubernetes/api';
@@ -22,7 +23,9 @@ export const USER = 'shop';
 
 export interface Variant {
   readonly metrics?: boolean;
-  /** Whether it has a further database or user, which the setup Job must create. That of PostgreSQL can't be created. */
+  /**
+   * Whether it has a further database or user, which the setup Job must create. That of PostgreSQL can't be created.
+   */
   readonly extended?: boolean;
 }
 

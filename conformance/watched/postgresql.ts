@@ -110,11 +110,15 @@ export async function postgresConnections(world: WatchedWorld): Promise<Figures>
   return { connections };
 }
 
-/** The disk hangs while a client commits. The position of the runbook stands still, and the commit completes when the disk returns. */
+/**
+ * The disk hangs while a client commits. The position of the runbook stands still, and the commit completes when the
+ * disk returns.
+ */
 export async function stalledDisk(world: WatchedWorld): Promise<Figures> {
   const untracked = 'PGOPTIONS=-c pg_stat_statements.track=none';
   const position = () => inServer(world, 'env', untracked, 'psql', '-At', '-c', 'SELECT pg_current_wal_flush_lsn()');
-  // The first login after a restart and the first insert write other files. They would hang before the commit, without a wait event.
+  // The first login after a restart and the first insert write other files. They would hang before the commit, without
+  // a wait event.
   await as(world, CLIENT, 'orders', 'INSERT INTO orders VALUES (-1)');
   await world.isSilent('DiskStalled');
   const disk = await Disk.at(world.disk);

@@ -156,7 +156,9 @@ export async function endlessScript(world: WatchedWorld): Promise<Figures> {
   return {};
 }
 
-/** A replica is cut off from the other pods. After the runbook's deletion, its new pod is not Ready until the cut ends. */
+/**
+ * A replica is cut off from the other pods. After the runbook's deletion, its new pod is not Ready until the cut ends.
+ */
 export async function replicaDisconnected(world: WatchedWorld): Promise<Figures> {
   const { cluster, namespace } = world;
   await world.ends('ReplicaDisconnected');

@@ -36,7 +36,10 @@ export class WatchedWorld {
     this.prometheus = new Prometheus(cluster, system.namespace, prometheusPort);
   }
 
-  /** Installs the system without metrics. Each server gets a small file system, because other volumes share that of the machine, which may be nearly full. */
+  /**
+   * Installs the system without metrics. Each server gets a small file system, because other volumes share that of the
+   * machine, which may be nearly full.
+   */
   public async install(): Promise<void> {
     const { api, cluster, namespace, system } = this;
     await api.apply(namespaceOf(namespace));
@@ -106,7 +109,9 @@ export class WatchedWorld {
     }
   }
 
-  /** Takes the remaining attempts from a Job as soon as a pod has logged an error. They would need ten minutes or more. */
+  /**
+   * Takes the remaining attempts from a Job as soon as a pod has logged an error. They would need ten minutes or more.
+   */
   public async giveUp(job: string, error: RegExp): Promise<void> {
     await this.eventually(`a pod of ${job} logs ${error}`, async () => {
       const logs = await Promise.all(
@@ -154,7 +159,10 @@ export class WatchedWorld {
     await this.eventually(`${alert} ends`, async () => (await this.active(alert)).length === 0);
   }
 
-  /** Repeats `attempt` until its result is truthy. The error has the active alerts, and the logs of the pods that are not Ready and of the exporters. */
+  /**
+   * Repeats `attempt` until its result is truthy. The error has the active alerts, and the logs of the pods that are
+   * not Ready and of the exporters.
+   */
   public eventually<T>(
     what: string,
     attempt: () => Promise<T | undefined | false>,

@@ -1,4 +1,5 @@
-// The CRDs of the Flink operator, from its Java API on Maven Central. No newer version is published there; its FlinkDeployment supports Flink up to 1.20.
+// The CRDs of the Flink operator, from its Java API on Maven Central. No newer version is published there; its
+// FlinkDeployment supports Flink up to 1.20.
 import { copyFileSync, mkdirSync, rmSync } from 'fs';
 import { join } from 'path';
 import { artifact } from '../../harness/artifacts/cache';

@@ -1,5 +1,6 @@
-// The CRDs of Strimzi. Its releases are in no package registry, but Maven Central has the Java classes and the generator from which the CRDs are created. They need
-// Java 21 or later, which PyPI provides. The result was compared with a release and is equal.
+// The CRDs of Strimzi. Its releases are in no package registry, but Maven Central has the Java classes and the
+// generator from which the CRDs are created. They need Java 21 or later, which PyPI provides. The result was compared
+// with a release and is equal.
 import { mkdirSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { artifact } from '../../harness/artifacts/cache';

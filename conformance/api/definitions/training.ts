@@ -6,7 +6,10 @@ import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
 
 const SECONDS = 600;
-/** An older version than the manifests are made for, because the oldest API server does not support the CEL rules of newer CRDs. */
+/**
+ * An older version than the manifests are made for, because the oldest API server does not support the CEL rules of
+ * newer CRDs.
+ */
 const JOBSET_DEFINITION = '0.8.0';
 
 interface Source {

@@ -37,7 +37,8 @@ beforeAll(async () => {
   for (const kind of further.unchecked) {
     process.stdout.write(`    not checked: ${kind}, because no folder in ${FOLDER_VARIABLE} has its CRD\n`);
   }
-  // Clusters of the experiments are included, because together they read the zone of a pod in every way that the library supports.
+  // Clusters of the experiments are included, because together they read the zone of a pod in every way that the
+  // library supports.
   const externalAccess = KafkaExternalAccess.loadBalancer({
     bootstrapHost: 'kafka.example.com',
     brokerHost: 'broker-{ordinal}.kafka.example.com',
@@ -47,7 +48,8 @@ beforeAll(async () => {
   all.push({ name: 'balanced', objects: declare({ ...THREE, namespace: 'balanced', externalAccess }) });
   all.push({ name: 'strimzi-connect', objects: Chart.of(strimziConnect(newChart('accepted-connect'))).toJson() });
   all.push({ name: 'watched', objects: declare({ ...WATCHED, namespace: 'accepted-watched' }) });
-  all.push({ name: 'three', objects: declare({ ...THREE, namespace: 'accepted' }) }); // other suites use the namespace `three`
+  // other suites use the namespace `three`
+  all.push({ name: 'three', objects: declare({ ...THREE, namespace: 'accepted' }) });
 });
 
 afterAll(() => {

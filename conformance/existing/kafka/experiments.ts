@@ -63,7 +63,9 @@ export class SharedKafka {
     return { secondsUntilReady };
   }
 
-  /** The clients of the declared cluster start when its broker is Ready, and so before its Job has created their ACLs. */
+  /**
+   * The clients of the declared cluster start when its broker is Ready, and so before its Job has created their ACLs.
+   */
   public async runSpring(): Promise<Figures> {
     // The name of a ClusterRole starts with the namespace and a colon.
     const names = /(^|:)dev\b|^spring-dev|^ui$/;

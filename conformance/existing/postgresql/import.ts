@@ -1,4 +1,5 @@
-// An import from the server of provider.ts that is killed midway, applied twice, met by an early client, and followed by the loss of its data.
+// An import from the server of provider.ts that is killed midway, applied twice, met by an early client, and followed
+// by the loss of its data.
 import { Secret } from 'cdk8s-plus-27';
 import { hostIn, PORT, PROVIDED, Provider } from './provider';
 import { LocalCluster } from '../../harness/cluster/cluster';

@@ -1,4 +1,5 @@
-// A server of PostgreSQL from hand-written manifests, restricted like a managed service, and an application that used it before.
+// A server of PostgreSQL from hand-written manifests, restricted like a managed service, and an application that used
+// it before.
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { Api, KubeObject } from '../../harness/kubernetes/api';

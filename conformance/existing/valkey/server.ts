@@ -18,7 +18,10 @@ export const REPORTER = { name: 'reporter@eu', password: 'reads-only' };
 
 export const CLIENTS = readFileSync(join(__dirname, 'clients.py'), 'utf8');
 
-/** https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/ClientConfig.RestrictedCommands.html, and the changes of users. */
+/**
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/ClientConfig.RestrictedCommands.html, and the changes of
+ * users.
+ */
 const RESTRICTED = '-acl -config -bgrewriteaof -bgsave -debug -migrate -replicaof -save -slaveof -shutdown -sync';
 
 const CONFIG = `port 0

@@ -1,4 +1,5 @@
-// Argo CD deploys commits to an empty cluster. The Applications of the layout are applied directly, and then through a root Application.
+// Argo CD deploys commits to an empty cluster. The Applications of the layout are applied directly, and then through a
+// root Application.
 import { ARGO_NAMESPACE } from '../../harness/cluster/argo-cd';
 import { clusterOfThisRun, Ground } from '../../harness/ground';
 import { Api, KubeObject } from '../../harness/kubernetes/api';
@@ -144,7 +145,8 @@ test('a synthesis without changes creates no commit, and another comparison chan
     return { objects: objects().length };
   }));
 
-// Argo CD does not track CRDs. So it never prunes one, and it notices an established CRD only at the next regular comparison:
+// Argo CD does not track CRDs. So it never prunes one, and it notices an established CRD only at the next regular
+// comparison:
 // https://github.com/argoproj/argo-cd/blob/v3.2.0/reposerver/repository/repository.go (IsCRD)
 test('objects that are removed from the repository are deleted, except protected namespaces and all CRDs', () =>
   record('prune', async () => {

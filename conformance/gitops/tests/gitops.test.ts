@@ -1,5 +1,5 @@
-// Applies the layout of an app with an operator like a GitOps tool: in order, all at once, a second time, and with removed objects. The tools are
-// simulated. The suites argo-cd and flux use the real ones.
+// Applies the layout of an app with an operator like a GitOps tool: in order, all at once, a second time, and with
+// removed objects. The tools are simulated. The suites argo-cd and flux use the real ones.
 import { clusterOfThisRun, Ground } from '../../harness/ground';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
@@ -39,7 +39,8 @@ describe.each(Object.keys(TOOLS) as Tool[])('the layout for %s', (tool) => {
         ['delivery-shop'],
       ]);
       const healthy = await seconds(() => world.inOrder(all));
-      expect((await world.podsOfShop()).filter(isReady)).toHaveLength(4); // the layout's health checks did not succeed too early
+      // the layout's health checks did not succeed too early
+      expect((await world.podsOfShop()).filter(isReady)).toHaveLength(4);
       return { objects: objects.length, healthy };
     }));
 

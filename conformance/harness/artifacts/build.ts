@@ -1,5 +1,5 @@
-// Builds the components of a cluster, all of them or the named ones: `npx tsx conformance/harness/artifacts/build.ts [name ...]`.
-// Prints the build time, the size and the folder of each.
+// Builds the components of a cluster, all of them or the named ones:
+// `npx tsx conformance/harness/artifacts/build.ts [name ...]`. Prints the build time, the size and the folder of each.
 import { lstatSync, readdirSync } from 'fs';
 import { join } from 'path';
 import { ARTIFACTS, missing } from './index';

@@ -24,7 +24,9 @@ import { withoutComments } from './comments';
 export type Input =
   /** A text, such as the version of a compiler. */
   | string
-  /** A file, or a folder with all its files. Only names and contents count, without lines that contain only a comment. */
+  /**
+   * A file, or a folder with all its files. Only names and contents count, without lines that contain only a comment.
+   */
   | { readonly path: string };
 
 export interface Recipe {
@@ -34,12 +36,17 @@ export interface Recipe {
   readonly title?: string;
   /** All inputs on which the result depends. */
   readonly inputs: readonly Input[];
-  /** Writes the artifact into an empty folder. The folder is renamed afterwards, so the files must not contain its path. */
+  /**
+   * Writes the artifact into an empty folder. The folder is renamed afterwards, so the files must not contain its path.
+   */
   make(folder: string): Promise<void>;
 }
 
 const DAY = 24 * 3600 * 1000;
-/** The number of days after which an unused artifact with other inputs is deleted. Recently used ones are kept for changes between branches. */
+/**
+ * The number of days after which an unused artifact with other inputs is deleted. Recently used ones are kept for
+ * changes between branches.
+ */
 const KEPT = 14;
 /** The number of days after which the folder of a killed build is deleted. No build takes this long. */
 const ABANDONED = 1;
@@ -55,8 +62,8 @@ export function cacheFolder(): string {
 const underWay = new Map<string, Promise<string>>();
 
 /**
- * Returns the folder of an artifact, and builds it if the cache has none with the same inputs. The folder is renamed after the build,
- * so a folder with the final name is always complete, even if builds are killed or run in parallel.
+ * Returns the folder of an artifact, and builds it if the cache has none with the same inputs. The folder is renamed
+ * after the build, so a folder with the final name is always complete, even if builds are killed or run in parallel.
  */
 export function artifact(recipe: Recipe): Promise<string> {
   if (!/^[a-z0-9][a-z0-9.-]*$/.test(recipe.name)) {
@@ -105,7 +112,10 @@ async function build(recipe: Recipe, all: string, folder: string): Promise<void>
   console.log(`built ${title} in ${seconds()}`);
 }
 
-/** Flushes a folder to the disk before it is renamed. Otherwise a crash could keep the new name but lose the content of its files. */
+/**
+ * Flushes a folder to the disk before it is renamed. Otherwise a crash could keep the new name but lose the content of
+ * its files.
+ */
 function written(file: string): void {
   if (!lstatSync(file).isFile()) return;
   const handle = openSync(file, 'r');

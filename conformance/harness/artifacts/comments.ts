@@ -8,8 +8,8 @@ const HASHES = new Set(['.properties', '.py', '.sh', '.yaml', '.yml']);
 const DIRECTIVE = /^\s*\/\/(go:| ?\+)/;
 
 /**
- * Removes lines that contain only a comment. Comments after code remain, because finding them needs a parser for each language.
- * Files in other formats are returned unchanged.
+ * Removes lines that contain only a comment. Comments after code remain, because finding them needs a parser for each
+ * language. Files in other formats are returned unchanged.
  */
 export function withoutComments(file: string, content: Buffer): string | Buffer {
   if (SLASHES.has(extname(file))) return withoutSlashes(content.toString());

@@ -8,9 +8,15 @@ import { need } from './machine';
 const FOLDER = join(__dirname, 'go');
 /** The longest build, of an API server or Argo CD without a cache, takes up to 15 minutes on two cores. */
 const SECONDS = 3600;
-/** The environment does not depend on the machine, so the same inputs give the same program. The programs are static, so that they run in an empty image. */
+/**
+ * The environment does not depend on the machine, so the same inputs give the same program. The programs are static, so
+ * that they run in an empty image.
+ */
 const ENV = { CGO_ENABLED: '0', GOFLAGS: '', GOTOOLCHAIN: 'local', GOWORK: 'off' };
-/** By default, the compiler spends much of its time collecting garbage. These settings don't change the program, so they are no input of an artifact. */
+/**
+ * By default, the compiler spends much of its time collecting garbage. These settings don't change the program, so they
+ * are no input of an artifact.
+ */
 const LARGER_HEAP = { GOGC: '1000', GOMEMLIMIT: '4GiB' };
 
 interface GoProgram {

@@ -98,7 +98,10 @@ export async function certManager(): Promise<{ readonly program: string; readonl
   return { program: join(folder, 'cert-manager'), crds: join(folder, crds) };
 }
 
-/** The module contains the CRDs as Helm templates. Only their labels, annotations and comments are templated, which the API server does not need. */
+/**
+ * The module contains the CRDs as Helm templates. Only their labels, annotations and comments are templated, which the
+ * API server does not need.
+ */
 function withoutTemplates(crd: string): string {
   const plain = crd.replace(/^ {2}(# START annotations|labels:)[^]*?(?=^spec:)/m, '').replace(/^#.*\n/gm, '');
   if (plain.includes('{{')) {
@@ -109,7 +112,10 @@ function withoutTemplates(crd: string): string {
   return plain;
 }
 
-/** The policy controller of kube-router, which enforces NetworkPolicies. It has the versions of cert-manager's modules, so that they are compiled once. */
+/**
+ * The policy controller of kube-router, which enforces NetworkPolicies. It has the versions of cert-manager's modules,
+ * so that they are compiled once.
+ */
 export async function networkPolicies(): Promise<{ readonly program: string }> {
   return { program: join(await goProgram({ name: 'network-policies', module: KUBE_ROUTER }), 'network-policies') };
 }
@@ -151,7 +157,10 @@ export async function kustomizeController(): Promise<{ readonly program: string;
 const ARGO_PARTS = ['argocd-application-controller', 'argocd-repo-server', 'argocd-redis'];
 export const ARGO_CD_VERSION = pinned('argocd', ARGO_CD);
 
-/** Argo CD without its API server. `bin` is the folder with argocd-application-controller, argocd-repo-server and argocd-redis. */
+/**
+ * Argo CD without its API server. `bin` is the folder with argocd-application-controller, argocd-repo-server and
+ * argocd-redis.
+ */
 export async function argoCd(): Promise<{ readonly bin: string; readonly crds: string }> {
   const crds = 'crds.yaml';
   const bin = await goProgram({
@@ -174,7 +183,10 @@ export async function pause(): Promise<{ readonly program: string }> {
 
 export const PROMTOOL_VERSION = pinned('promtool', PROMETHEUS);
 
-/** promtool, which checks Prometheus rules and tests them with artificial series. Its version is that of the Go module: v0.316 is Prometheus 3.16. */
+/**
+ * promtool, which checks Prometheus rules and tests them with artificial series. Its version is that of the Go module:
+ * v0.316 is Prometheus 3.16.
+ */
 export async function promtool(): Promise<{ readonly program: string }> {
   // Without service discovery for clouds, half of the source files remain.
   const folder = await goProgram({
@@ -197,7 +209,10 @@ export interface TrainingController {
   readonly manifests: string;
 }
 
-/** The controllers share one go.mod, so that their dependencies are compiled once. `manifests`: their folder in the module. */
+/**
+ * The controllers share one go.mod, so that their dependencies are compiled once. `manifests`: their folder in the
+ * module.
+ */
 async function trainingController(
   name: string,
   module: string,
@@ -268,7 +283,10 @@ export async function cloudNativePg(): Promise<{ readonly program: string; reado
   return { program: join(folder, 'manager'), release: join(folder, release) };
 }
 
-/** CloudNativePG's plugin for backups, and the manifest of its release. It shares the operator's go.mod, so that their dependencies are compiled once. */
+/**
+ * CloudNativePG's plugin for backups, and the manifest of its release. It shares the operator's go.mod, so that their
+ * dependencies are compiled once.
+ */
 export async function barmanPlugin(): Promise<{ readonly program: string; readonly release: string }> {
   const release = 'manifest.yaml';
   const folder = await goProgram({
@@ -283,7 +301,10 @@ export async function barmanPlugin(): Promise<{ readonly program: string; readon
   return { program: join(folder, 'manager'), release: join(folder, release) };
 }
 
-/** Copies a file or folder of a module. The copy is writable, so that it can be deleted, because Go stores modules read-only. */
+/**
+ * Copies a file or folder of a module. The copy is writable, so that it can be deleted, because Go stores modules
+ * read-only.
+ */
 async function copied(from: string, to: string): Promise<void> {
   await command('cp', ['-r', '--no-preserve=mode', from, to], { seconds: 60 });
 }

@@ -1,4 +1,5 @@
-// The tools of a node besides Kubernetes. They come from Debian packages that are unpacked into the cache and not installed.
+// The tools of a node besides Kubernetes. They come from Debian packages that are unpacked into the cache and not
+// installed.
 import { spawnSync } from 'child_process';
 import {
   chmodSync,
@@ -30,7 +31,10 @@ const PACKAGES = [
 /** Packages that are taken from the machine: the C library must match the loader that starts every program. */
 const MACHINES = /^(libc6|libgcc-s1|gcc-\d+-base|libcrypt1|libseccomp2|debconf|netbase)_/;
 
-/** Programs that only need libraries of every Debian system. runc restarts itself with another environment, so it must be one of them. */
+/**
+ * Programs that only need libraries of every Debian system. runc restarts itself with another environment, so it must
+ * be one of them.
+ */
 const PLAIN = {
   'containerd': 'usr/bin',
   'containerd-shim-runc-v2': 'usr/bin',
@@ -80,7 +84,9 @@ async function make(folder: string): Promise<void> {
         .map((name) => join(lib, name).slice(folder.length + 1)),
     );
   const plain = (to: string, program: string) => symlinkSync(join('..', to), join(folder, 'bin', program));
-  /** Wraps a program so that only it uses these libraries. In the environment of a node, all programs would use them. */
+  /**
+   * Wraps a program so that only it uses these libraries. In the environment of a node, all programs would use them.
+   */
   const wrapped = (bin: string, program: string, to: string) => {
     const env = [
       `LD_LIBRARY_PATH=${libraries.map((lib) => `"$root/${lib}"`).join(':')}`,
@@ -117,8 +123,8 @@ function within(folder: string, program: string): string {
 }
 
 /**
- * Downloads the packages with all dependencies from the configured package sources. The installed packages and the package
- * lists of the machine are not changed.
+ * Downloads the packages with all dependencies from the configured package sources. The installed packages and the
+ * package lists of the machine are not changed.
  */
 async function downloaded(scratch: string): Promise<string[]> {
   const archives = join(scratch, 'cache/archives');
@@ -163,7 +169,10 @@ async function tried(folder: string): Promise<void> {
   for (const variant of VARIANTS) await command(join(folder, variant, 'iptables'), ['--version'], { seconds: 20 });
 }
 
-/** Returns the variant that supports the rules of kube-proxy on this kernel. It is tested in a separate network namespace. */
+/**
+ * Returns the variant that supports the rules of kube-proxy on this kernel. It is tested in a separate network
+ * namespace.
+ */
 function supported(folder: string): string {
   const rule =
     '-t nat -A POSTROUTING -m comment --comment tried -m mark ! --mark 1/1 -m statistic --mode random --probability 0.5 -j MASQUERADE --random-fully';

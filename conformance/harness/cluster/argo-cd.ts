@@ -7,7 +7,10 @@ const PART_OF = { 'app.kubernetes.io/part-of': 'argocd' };
 const REDIS = '127.0.0.1:16379',
   REPOSITORY_PORT = '18081';
 
-/** The interval between two checks of an Application. The default is two to three minutes; here it is shorter to save time. */
+/**
+ * The interval between two checks of an Application. The default is two to three minutes; here it is shorter to save
+ * time.
+ */
 const LOOK_SECONDS = 20;
 
 /** The objects of an installation that the processes need: the settings, and a project that allows everything. */

@@ -29,7 +29,8 @@ export function prepareCgroup(name: string): void {
   for (const hierarchy of hierarchies().filter((h) => path.basename(h) !== 'unified')) {
     fs.mkdirSync(path.join(hierarchy, name), { recursive: true });
     for (const file of ['cpuset.cpus', 'cpuset.mems'].filter((f) => fs.existsSync(path.join(hierarchy, f)))) {
-      fs.writeFileSync(path.join(hierarchy, name, file), fs.readFileSync(path.join(hierarchy, file))); // a process can't join an empty cpuset
+      // a process can't join an empty cpuset
+      fs.writeFileSync(path.join(hierarchy, name, file), fs.readFileSync(path.join(hierarchy, file)));
     }
   }
 }
@@ -79,7 +80,8 @@ export function removeCgroups(run: string): void {
             if (tries === 50) {
               throw failed;
             }
-            Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50); // the kernel releases an ended process with a delay
+            // the kernel releases an ended process with a delay
+            Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
           }
         }
       }

@@ -198,7 +198,10 @@ export class LocalCluster {
     );
   }
 
-  /** Prevents pods from starting on the existing nodes until the returned function is called. The objects are still accepted and scheduled. */
+  /**
+   * Prevents pods from starting on the existing nodes until the returned function is called. The objects are still
+   * accepted and scheduled.
+   */
   public async closeNodes(): Promise<() => void> {
     const names = (await this.api.list({ apiVersion: 'v1', kind: 'Node' })).map(({ metadata: { name } }) => name);
     const tell = (verb: 'cordon' | 'uncordon') => {

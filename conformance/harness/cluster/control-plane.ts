@@ -6,7 +6,10 @@ import { Parts } from './parts';
 import { Pki } from './pki';
 import { Processes } from './processes';
 
-/** Seconds without a heartbeat after which a node counts as lost. The default in Kubernetes is 40 s or 50 s; here it is shorter to save time. */
+/**
+ * Seconds without a heartbeat after which a node counts as lost. The default in Kubernetes is 40 s or 50 s; here it is
+ * shorter to save time.
+ */
 export const NODE_GRACE_SECONDS = 20;
 
 /** Feature gates of Kubernetes, by name. */
@@ -116,7 +119,9 @@ export function schedulerArgv(parts: Parts, pki: Pki, kubeconfig: string, gates:
   ];
 }
 
-/** Starts kube-proxy. All pods are on the same bridge, so responses must return through it, which needs masquerade-all. */
+/**
+ * Starts kube-proxy. All pods are on the same bridge, so responses must return through it, which needs masquerade-all.
+ */
 export function startProxy(parts: Parts, processes: Processes, kubeconfig: string): void {
   processes.start('proxy', [
     path.join(parts.kube, 'kube-proxy'),

@@ -1,4 +1,5 @@
-// Small ext4 file systems on loop devices. Unlike a folder, such a volume can hang or be full without harm to the machine.
+// Small ext4 file systems on loop devices. Unlike a folder, such a volume can hang or be full without harm to the
+// machine.
 import { execFile, execFileSync, spawnSync } from 'child_process';
 import * as fs from 'fs';
 import * as path from 'path';
@@ -42,7 +43,10 @@ export function removeDisks(runFolder: string, namespace: string): void {
   fs.rmSync(images, { recursive: true, force: true });
 }
 
-/** Thaws the disks of a run that was interrupted, because processes that wait for a frozen disk outlive it. Works outside of the run's namespaces. */
+/**
+ * Thaws the disks of a run that was interrupted, because processes that wait for a frozen disk outlive it. Works
+ * outside of the run's namespaces.
+ */
 export function thawDisks(runFolder: string): void {
   const folder = imageFolder(runFolder, '');
   for (const name of fs.existsSync(folder) ? fs.readdirSync(folder, { recursive: true, encoding: 'utf8' }) : []) {
@@ -56,7 +60,9 @@ export function thawDisks(runFolder: string): void {
 }
 
 export class Disk {
-  /** Throws unless the folder is the mount point of a loop device, because any other folder is on the machine's disk. */
+  /**
+   * Throws unless the folder is the mount point of a loop device, because any other folder is on the machine's disk.
+   */
   public static async at(folder: string): Promise<Disk> {
     const { stdout } = await run('findmnt', ['--noheadings', '--output', 'SOURCE', '--mountpoint', folder]).catch(
       () => ({ stdout: '' }),

@@ -1,4 +1,5 @@
-// Gives a running cluster another DNS domain. Pods that start afterwards search in it, and the former names no longer resolve.
+// Gives a running cluster another DNS domain. Pods that start afterwards search in it, and the former names no longer
+// resolve.
 import * as fs from 'fs';
 import * as path from 'path';
 import { LocalCluster } from './cluster';

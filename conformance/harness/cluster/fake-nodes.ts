@@ -26,7 +26,8 @@ export async function addFakeNodes(api: Api, count: number): Promise<void> {
       },
     });
   }
-  // Without leases the nodes are Ready until the node controller misses their heartbeat. Pods that it then marks as not ready remain in this state.
+  // Without leases the nodes are Ready until the node controller misses their heartbeat. Pods that it then marks as not
+  // ready remain in this state.
   await api.until(
     `${count} fake nodes have a lease`,
     { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', namespace: 'kube-node-lease' },

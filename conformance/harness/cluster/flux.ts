@@ -1,9 +1,13 @@
-// Runs Flux's kustomize-controller as a process. The source-controller is simulated (gitops/source.ts), because one of its modules is not available from the Go proxy.
+// Runs Flux's kustomize-controller as a process. The source-controller is simulated (gitops/source.ts), because one of
+// its modules is not available from the Go proxy.
 import { KubeObject } from '../kubernetes/api';
 
 /** The namespace that `flux bootstrap` creates. */
 export const FLUX_NAMESPACE = 'flux-system';
-/** The interval between two checks of a Kustomization's dependencies. The default is 30 s; here it is shorter to save time. */
+/**
+ * The interval between two checks of a Kustomization's dependencies. The default is 30 s; here it is shorter to save
+ * time.
+ */
 const DEPENDENCY_SECONDS = 3;
 
 /** The kinds that the controller watches, with arbitrary fields, because only the suite creates such objects. */

@@ -1,5 +1,5 @@
-// Unpacks images once with a separate containerd, and stores them in the cache. Each node starts with hard links to these files.
-// Unpacking takes seconds for each image and node; links take milliseconds.
+// Unpacks images once with a separate containerd, and stores them in the cache. Each node starts with hard links to
+// these files. Unpacking takes seconds for each image and node; links take milliseconds.
 import { execFileSync } from 'child_process';
 import { createHash } from 'crypto';
 import * as fs from 'fs';
@@ -52,7 +52,10 @@ function contentsOf(store: string): Contents {
   return fs.existsSync(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : {};
 }
 
-/** Returns the store that has most bytes of the archives. A new store shares its files, which saves minutes and gigabytes. */
+/**
+ * Returns the store that has most bytes of the archives. A new store shares its files, which saves minutes and
+ * gigabytes.
+ */
 function mostSimilar(stores: string[], archives: readonly string[]): string | undefined {
   const sharedBytes = (contents: Contents) =>
     archives.filter((file) => file in contents).reduce((sum, file) => sum + fs.statSync(file).size, 0);

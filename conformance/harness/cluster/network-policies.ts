@@ -1,5 +1,5 @@
-// Enforces NetworkPolicies. All kubelets report the same address, so one enforcer treats the pods of all nodes as its own.
-// Like most enforcers it admits all connections from the node, which includes those of the tests' own process.
+// Enforces NetworkPolicies. All kubelets report the same address, so one enforcer treats the pods of all nodes as its
+// own. Like most enforcers it admits all connections from the node, which includes those of the tests' own process.
 import { spawnSync } from 'child_process';
 import * as fs from 'fs';
 import { SERVICE_NETWORK } from './network';

@@ -21,12 +21,13 @@ export function raise(env: NodeJS.ProcessEnv): void {
     );
   }
   ip('link', 'set', 'lo', 'up');
-  // A fixed MAC address. Otherwise the bridge uses the lowest one of its ports, which changes with the pods. The ARP caches of the pods
-  // would then be wrong for seconds (observed as failed name lookups).
+  // A fixed MAC address. Otherwise the bridge uses the lowest one of its ports, which changes with the pods. The ARP
+  // caches of the pods would then be wrong for seconds (observed as failed name lookups).
   ip('link', 'add', BRIDGE, 'address', '0a:58:0a:f4:00:01', 'type', 'bridge');
   ip('addr', 'add', `${HOST}/16`, 'dev', BRIDGE);
   ip('link', 'set', BRIDGE, 'up');
-  // The API server calls webhooks through their Services. Without a route, its packets would not leave the host, and kube-proxy could not redirect them.
+  // The API server calls webhooks through their Services. Without a route, its packets would not leave the host, and
+  // kube-proxy could not redirect them.
   ip('route', 'add', SERVICE_NETWORK, 'dev', BRIDGE);
   execFileSync('sysctl', ['-qw', 'net.ipv4.ip_forward=1'], { env });
 }

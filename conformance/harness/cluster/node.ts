@@ -1,4 +1,5 @@
-// Starts a node: a kubelet with its own containerd, in a zone. The nodes share the machine, so they use different ports and folders.
+// Starts a node: a kubelet with its own containerd, in a zone. The nodes share the machine, so they use different ports
+// and folders.
 import * as fs from 'fs';
 import * as path from 'path';
 import { nodeCgroup, prepareCgroup } from './cgroups';
@@ -15,7 +16,10 @@ function healthzPort(index: number): number {
   return 10251 + index * 100;
 }
 
-/** Waits for a node's kubelet and restarts it like a service manager, because the kubelet exits if its containerd is not ready yet. */
+/**
+ * Waits for a node's kubelet and restarts it like a service manager, because the kubelet exits if its containerd is not
+ * ready yet.
+ */
 export async function kubeletRuns(processes: Processes, index: number): Promise<void> {
   const name = `kubelet-${index}`;
   for (const end = Date.now() + 60_000; ;) {

@@ -1,5 +1,5 @@
-// The parts of a run: the folders with built programs and images, and the folder with the run's state. The process that builds them
-// writes this file, and the processes inside the run's namespaces read it.
+// The parts of a run: the folders with built programs and images, and the folder with the run's state. The process that
+// builds them writes this file, and the processes inside the run's namespaces read it.
 import * as fs from 'fs';
 import * as path from 'path';
 
@@ -44,7 +44,8 @@ const FILE = 'parts.json';
 export function writeParts(parts: Parts): void {
   fs.mkdirSync(parts.folder, { recursive: true });
   const file = path.join(parts.folder, FILE);
-  fs.writeFileSync(`${file}.new`, JSON.stringify(parts, undefined, 1)); // renamed when it is complete, because other processes read it
+  // renamed when it is complete, because other processes read it
+  fs.writeFileSync(`${file}.new`, JSON.stringify(parts, undefined, 1));
   fs.renameSync(`${file}.new`, file);
 }
 

@@ -4,7 +4,10 @@ import { promisify } from 'util';
 import { LocalCluster } from './cluster';
 import { KubeObject } from '../kubernetes/api';
 
-/** The enforcer rejects a connection at once. The limit is long, so that a slow connection on a busy machine does not count as refused. */
+/**
+ * The enforcer rejects a connection at once. The limit is long, so that a slow connection on a busy machine does not
+ * count as refused.
+ */
 const CONNECT_SECONDS = 20;
 /** The state of a listening socket in /proc/net/tcp. */
 const LISTENING = '0A';

@@ -1,5 +1,5 @@
-// Simulates a storage provider. Each claim gets a folder as a local volume in the zone of the node that the scheduler chose. ReadWriteMany
-// volumes belong to no zone, like those of file servers.
+// Simulates a storage provider. Each claim gets a folder as a local volume in the zone of the node that the scheduler
+// chose. ReadWriteMany volumes belong to no zone, like those of file servers.
 import * as fs from 'fs';
 import * as path from 'path';
 import { mountDisk } from './disks';

@@ -1,4 +1,5 @@
-// A client for the Kubernetes API. It uses HTTP through `kubectl proxy` on a Unix socket, because kubectl supports all types of logins.
+// A client for the Kubernetes API. It uses HTTP through `kubectl proxy` on a Unix socket, because kubectl supports all
+// types of logins.
 import { ChildProcess, spawn, spawnSync } from 'child_process';
 import * as fs from 'fs';
 import * as http from 'http';
@@ -148,7 +149,10 @@ export class Api {
     return answer;
   }
 
-  /** Returns the answer to a server-side apply that is a dry run, and that takes no field from another manager. A conflict has the status 409. */
+  /**
+   * Returns the answer to a server-side apply that is a dry run, and that takes no field from another manager. A
+   * conflict has the status 409.
+   */
   public async tryApply(object: KubeObject): Promise<Answer> {
     const url = `${await this.pathOf(object)}?fieldManager=${MANAGER}&fieldValidation=Strict&dryRun=All`;
     return this.request('PATCH', url, object, 'application/apply-patch+yaml');
@@ -181,7 +185,10 @@ export class Api {
     }
   }
 
-  /** Waits until the discovery API lists the kind, which takes longer, especially if a CRD with the same name was deleted before. */
+  /**
+   * Waits until the discovery API lists the kind, which takes longer, especially if a CRD with the same name was
+   * deleted before.
+   */
   private async discovers(apiVersion: string, kind: string, seconds: number): Promise<void> {
     for (const end = Date.now() + seconds * 1000; ;) {
       const known = await this.resource(apiVersion, kind).then(
@@ -304,7 +311,10 @@ export class Api {
     return out;
   }
 
-  /** Passes each line of a command's output to `enough` until that returns true or the command ends. Returns the other output. */
+  /**
+   * Passes each line of a command's output to `enough` until that returns true or the command ends. Returns the other
+   * output.
+   */
   public execLines(
     namespace: string,
     pod: string,
@@ -333,7 +343,10 @@ export class Api {
     });
   }
 
-  /** Passes each line of a streamed response to `enough` until that returns true or the stream ends. Returns false if there is no such stream. */
+  /**
+   * Passes each line of a streamed response to `enough` until that returns true or the stream ends. Returns false if
+   * there is no such stream.
+   */
   public lines(url: string, enough: (line: string) => boolean): Promise<boolean> {
     return new Promise((resolve) => {
       let rest = '';
@@ -370,8 +383,8 @@ export class Api {
   }
 
   /**
-   * Watches the selected objects until `holds` returns true, and returns them. Throws an error after `seconds`, with the description of the last state by
-   * `describe`. `holds` can also throw an error to stop earlier.
+   * Watches the selected objects until `holds` returns true, and returns them. Throws an error after `seconds`, with
+   * the description of the last state by `describe`. `holds` can also throw an error to stop earlier.
    */
   public async until(
     what: string,

@@ -17,7 +17,10 @@ export async function removeNamespace(api: Api, name: string, seconds: number): 
   await namespaceGone(api, name, seconds);
 }
 
-/** Deletes a namespace without waiting for the graceful shutdown of its pods, and the cluster-scoped objects in `objects`. */
+/**
+ * Deletes a namespace without waiting for the graceful shutdown of its pods, and the cluster-scoped objects in
+ * `objects`.
+ */
 export async function removeAtOnce(
   api: Api,
   name: string,

@@ -5,7 +5,10 @@ function policy(namespace: string, name: string, spec: object): KubeObject {
   return { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name, namespace }, spec };
 }
 
-/** Denies all connections in both directions, except those to the object store of the experiment, which belongs to no program. */
+/**
+ * Denies all connections in both directions, except those to the object store of the experiment, which belongs to no
+ * program.
+ */
 export function denyByDefault(namespace: string): KubeObject[] {
   return [
     policy(namespace, 'object-store', { podSelector: { matchLabels: { app: 's3' } }, ingress: [{}] }),
@@ -13,7 +16,10 @@ export function denyByDefault(namespace: string): KubeObject[] {
   ];
 }
 
-/** Opens a port of a cluster to all pods of its namespace, for experiments with the system's own checks behind the policies. */
+/**
+ * Opens a port of a cluster to all pods of its namespace, for experiments with the system's own checks behind the
+ * policies.
+ */
 export function openPort(namespace: string, cluster: string, port: number): KubeObject {
   return policy(namespace, `open-${port}`, {
     podSelector: { matchLabels: { 'app.kubernetes.io/instance': cluster } },

@@ -25,7 +25,10 @@ interface ContainerStatus {
   readonly state?: { readonly running?: { readonly startedAt: string } };
 }
 
-/** Describes objects for the error of a wait. A pod is Pending while an init container runs, so the text names that container. */
+/**
+ * Describes objects for the error of a wait. A pod is Pending while an init container runs, so the text names that
+ * container.
+ */
 export function describeStates(objects: readonly KubeObject[]): string {
   return (
     objects

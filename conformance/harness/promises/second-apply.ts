@@ -1,4 +1,5 @@
-// A GitOps tool applies the same manifests again and again. That must change nothing, also after operators and their webhooks have acted on the objects.
+// A GitOps tool applies the same manifests again and again. That must change nothing, also after operators and their
+// webhooks have acted on the objects.
 import { expected } from './broken';
 import { isMap, unionOfKeys, isDeepEqual } from '../../../src/core/manifests/value';
 import { Api, KubeObject } from '../kubernetes/api';
@@ -6,7 +7,10 @@ import { Api, KubeObject } from '../kubernetes/api';
 /** A controller may update an object between the read and the dry run. Both are then repeated. */
 const ATTEMPTS = 20;
 
-/** Throws `Broken` if a server-side apply of the objects would conflict with another manager, be refused, or change a field. */
+/**
+ * Throws `Broken` if a server-side apply of the objects would conflict with another manager, be refused, or change a
+ * field.
+ */
 export async function secondApply(api: Api, objects: readonly KubeObject[]): Promise<{ appliedAgain: number }> {
   const effects: string[] = [];
   for (const object of objects) {
@@ -18,7 +22,10 @@ export async function secondApply(api: Api, objects: readonly KubeObject[]): Pro
   return { appliedAgain: objects.length };
 }
 
-/** Uses a dry run, as Flux and `kubectl diff` do. It passes through all webhooks, and its result has the version of the object that it began with. */
+/**
+ * Uses a dry run, as Flux and `kubectl diff` do. It passes through all webhooks, and its result has the version of the
+ * object that it began with.
+ */
 async function findEffects(api: Api, object: KubeObject): Promise<string[]> {
   const { apiVersion, kind, metadata } = object;
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {

@@ -18,7 +18,10 @@ export interface Access {
   readonly granted: string;
 }
 
-/** Runs the control for any number of systems of an installation. It also works in a namespace that is restricted, has a quota, and denies by default. */
+/**
+ * Runs the control for any number of systems of an installation. It also works in a namespace that is restricted, has a
+ * quota, and denies by default.
+ */
 export async function onlyGrantedPodsConnect(
   cluster: LocalCluster,
   namespace: string,
@@ -36,7 +39,10 @@ export async function onlyGrantedPodsConnect(
   }
 }
 
-/** A pod without a grant. Its own policy allows it to connect everywhere, so only the policies of a system can refuse it. */
+/**
+ * A pod without a grant. Its own policy allows it to connect everywhere, so only the policies of a system can refuse
+ * it.
+ */
 export class Stranger {
   public static async start(cluster: LocalCluster, namespace: string): Promise<Stranger> {
     const stranger = new Stranger(cluster, namespace);
@@ -56,8 +62,9 @@ export class Stranger {
   ) {}
 
   /**
-   * Checks that the stranger is refused on each port on which a server listens, and returns their number. A refusal looks like a closed port, so the granted
-   * pod must connect first, and the stranger must connect once a policy admits it.
+   * Checks that the stranger is refused on each port on which a server listens, and returns their number. A refusal
+   * looks like a closed port, so the granted pod must connect first, and the stranger must connect once a policy admits
+   * it.
    */
   public async isRefused({ servers, granted }: Access): Promise<number> {
     const [server] = await this.running(servers);

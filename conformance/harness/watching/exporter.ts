@@ -1,5 +1,5 @@
-// The Java agent of the JMX exporter: its jar from Maven, and an image from which Kafka's pods copy it. Versions after 1.0.1 are not in a Maven repository,
-// only on the project's release page.
+// The Java agent of the JMX exporter: its jar from Maven, and an image from which Kafka's pods copy it. Versions after
+// 1.0.1 are not in a Maven repository, only on the project's release page.
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { basename, dirname, join } from 'path';
 import { baseEnv, baseLayer } from '../../images/base/recipe';
@@ -39,7 +39,10 @@ export async function exporterJar(): Promise<string> {
   return join(folder, `${JAR}.jar`);
 }
 
-/** Returns the image as a tar archive. It has the jar in its root folder, and the base layer of Kafka's image, which contains `cp`. */
+/**
+ * Returns the image as a tar archive. It has the jar in its root folder, and the base layer of Kafka's image, which
+ * contains `cp`.
+ */
 export async function exporterImage(): Promise<string> {
   const base = await baseLayer();
   const jar = await exporterJar();

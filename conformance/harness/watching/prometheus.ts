@@ -1,4 +1,5 @@
-// A real Prometheus server for one namespace, with kube-state-metrics. Both are processes beside the test, and scrape as kube-prometheus-stack does.
+// A real Prometheus server for one namespace, with kube-state-metrics. Both are processes beside the test, and scrape
+// as kube-prometheus-stack does.
 import { mkdirSync, renameSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { PrometheusApi } from './prometheus-api';
@@ -9,7 +10,9 @@ import { HOST } from '../cluster/network';
 import { KubeObject } from '../kubernetes/api';
 
 const INTERVAL = '5s';
-/** Replaces the `for` of each alert, so that an experiment need not wait for 15 minutes. The expressions are unchanged. */
+/**
+ * Replaces the `for` of each alert, so that an experiment need not wait for 15 minutes. The expressions are unchanged.
+ */
 const HELD = '5s';
 
 export class Prometheus extends PrometheusApi {

@@ -46,7 +46,10 @@ export async function checkRules(folder: string, rules: Rules): Promise<string> 
   });
 }
 
-/** Evaluates the alerts with the series of each moment. Throws an error if an expected alert is missing, another one fires, or a summary is different. */
+/**
+ * Evaluates the alerts with the series of each moment. Throws an error if an expected alert is missing, another one
+ * fires, or a summary is different.
+ */
 export async function tryMoments(folder: string, rules: Rules, moments: readonly Moment[]): Promise<string> {
   written(folder, 'rules.yaml', rules);
   const file = written(folder, 'moments.yaml', {

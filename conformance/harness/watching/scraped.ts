@@ -12,7 +12,10 @@ export interface Sample {
   readonly value: number;
 }
 
-/** Parses the metrics of a system in Prometheus' text format. `system` is the prefix of their names. Values that are not numbers yet are omitted. */
+/**
+ * Parses the metrics of a system in Prometheus' text format. `system` is the prefix of their names. Values that are not
+ * numbers yet are omitted.
+ */
 export function samples(system: string, pod: string, answer: string): Sample[] {
   return [...answer.matchAll(/^(\w+)\{(.*?),?\} (\S+)\r?$/gm)]
     .filter(([, metric]) => metric.startsWith(`${system}_`))
@@ -25,7 +28,9 @@ export function lasting(seen: readonly Sample[]): Record<string, string> {
   return Object.fromEntries(seen.map(({ metric, labels, value }) => [`${metric}{${labels}}`, `${value}x240`]));
 }
 
-/** Returns the series of scrapes that were 30 s apart. A missing sample makes a series stale, as after a failed scrape. */
+/**
+ * Returns the series of scrapes that were 30 s apart. A missing sample makes a series stale, as after a failed scrape.
+ */
 export function recordedSeries(scrapes: readonly (readonly Sample[])[]): Record<string, string> {
   const series: Record<string, (number | 'stale')[]> = {};
   scrapes.forEach((seen, i) => {
@@ -41,7 +46,10 @@ export function valuesOf(seen: readonly Sample[], metric: string): number[] {
   return seen.filter((sample) => sample.metric === metric).map(({ value }) => value);
 }
 
-/** Reads the metrics of pods from inside their containers. With HTTP 1.0 the response is not chunked, and the server closes the connection at its end. */
+/**
+ * Reads the metrics of pods from inside their containers. With HTTP 1.0 the response is not chunked, and the server
+ * closes the connection at its end.
+ */
 export async function scrape(
   api: Api,
   namespace: string,

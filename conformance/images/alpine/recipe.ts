@@ -1,4 +1,5 @@
-// The programs in which Alpine differs from Debian, for the stand-ins of images that are based on Alpine. They are built from Debian's sources.
+// The programs in which Alpine differs from Debian, for the stand-ins of images that are based on Alpine. They are
+// built from Debian's sources.
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { arch } from 'os';
 import { basename, dirname, join } from 'path';
@@ -9,7 +10,10 @@ const DOWNLOAD = join(__dirname, '..', 'base', 'download.sh');
 const PACKAGES = ['musl-dev', 'linux-libc-dev', 'libssl-dev', 'src:busybox', 'src:bash'];
 const SECONDS = 1800;
 
-/** The programs of Alpine's BusyBox that base/applets.txt lacks, because coreutils and procps replace them in the image of Kafka. */
+/**
+ * The programs of Alpine's BusyBox that base/applets.txt lacks, because coreutils and procps replace them in the image
+ * of Kafka.
+ */
 const REPLACED_APPLETS = `
   [ [[ arch base64 basename cat chgrp chmod chown chroot cksum comm cp cut date dd df dirname du echo env expand expr factor false fold free groups head hostid
   install kill link ln ls md5sum mkdir mkfifo mknod mktemp mv nice nl nohup nproc od paste pgrep pkill pmap printenv printf ps pwd pwdx readlink realpath rm rmdir

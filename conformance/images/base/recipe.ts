@@ -1,4 +1,5 @@
-// The base layer for images of Java engines. It replaces the layers below Kafka in the official image, and consists of Debian packages.
+// The base layer for images of Java engines. It replaces the layers below Kafka in the official image, and consists of
+// Debian packages.
 import { mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { arch } from 'os';
 import { join } from 'path';
@@ -6,7 +7,10 @@ import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
 import { dated, packed } from '../image';
 
-/** The packages, without dependencies. No version is pinned, because a mirror has only one of each until the next point release of Debian. */
+/**
+ * The packages, without dependencies. No version is pinned, because a mirror has only one of each until the next point
+ * release of Debian.
+ */
 const PACKAGES = [
   'openjdk-21-jre-headless',
   'bash',

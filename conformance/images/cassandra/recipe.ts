@@ -1,4 +1,5 @@
-// The image docker.io/library/cassandra, with Cassandra's jars from Maven and this project's scripts, at the paths of the official image.
+// The image docker.io/library/cassandra, with Cassandra's jars from Maven and this project's scripts, at the paths of
+// the official image.
 import {
   appendFileSync,
   chmodSync,

@@ -1,4 +1,5 @@
-// The layers with Barman's programs for object stores. Barman is from PyPI, as in the official image; its libraries for S3 are Debian's.
+// The layers with Barman's programs for object stores. Barman is from PyPI, as in the official image; its libraries for
+// S3 are Debian's.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { artifact } from '../../harness/artifacts/cache';

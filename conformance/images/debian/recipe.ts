@@ -1,4 +1,5 @@
-// The lowest layer of images that are based on debian:trixie-slim: its packages without apt, and further Debian packages.
+// The lowest layer of images that are based on debian:trixie-slim: its packages without apt, and further Debian
+// packages.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'fs';
 import { arch } from 'os';
 import { join } from 'path';
@@ -6,7 +7,10 @@ import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
 import { packed } from '../image';
 
-/** The packages, without dependencies. No version is pinned, because a mirror has only one of each until the next point release of Debian. */
+/**
+ * The packages, without dependencies. No version is pinned, because a mirror has only one of each until the next point
+ * release of Debian.
+ */
 const SLIM = [
   'base-files',
   'base-passwd',
@@ -40,7 +44,10 @@ interface DebianLayer {
   /** The name in the cache and in messages: `postgresql`. */
   readonly name: string;
   readonly packages: readonly string[];
-  /** The path of a bash script that does the work of a Dockerfile's RUN lines. It runs as root in the root folder (chroot), without a network. */
+  /**
+   * The path of a bash script that does the work of a Dockerfile's RUN lines. It runs as root in the root folder
+   * (chroot), without a network.
+   */
   readonly script?: string;
 }
 

@@ -1,5 +1,5 @@
-// Downloads Flink's distribution from PyPI. It consists of two packages: one with the jars, and the one of the Python API with the scripts and the
-// configuration.
+// Downloads Flink's distribution from PyPI. It consists of two packages: one with the jars, and the one of the Python
+// API with the scripts and the configuration.
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { arch } from 'os';
 import { join } from 'path';
@@ -11,8 +11,8 @@ export const FLINK_VERSIONS: readonly string[] = ['2.3.0'];
 
 const PLUGIN = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1';
 /**
- * Jars of the distribution's folder opt/ that PyPI lacks, and that are downloaded with Maven. Plugins in that folder can be enabled with
- * ENABLE_BUILT_IN_PLUGINS.
+ * Jars of the distribution's folder opt/ that PyPI lacks, and that are downloaded with Maven. Plugins in that folder
+ * can be enabled with ENABLE_BUILT_IN_PLUGINS.
  */
 const OPTIONAL = ['flink-s3-fs-hadoop', 'flink-s3-fs-presto'];
 /** The options of pip name one version of Python. The packages for other versions contain the same scripts. */

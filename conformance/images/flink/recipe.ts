@@ -1,4 +1,5 @@
-// The image docker.io/library/flink, with Flink's distribution from PyPI at the paths of the official image, and images of applications based on it.
+// The image docker.io/library/flink, with Flink's distribution from PyPI at the paths of the official image, and images
+// of applications based on it.
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'fs';
 import { arch } from 'os';
 import { basename, dirname, join } from 'path';
@@ -12,7 +13,10 @@ const SECONDS = 900;
 /** The ID of the image's user `flink` and of its group. */
 const USER = 9999;
 const HOME = '/opt/flink';
-/** Packages with programs and a library that the official image has and the base layer lacks. The libraries that they need are added, too. */
+/**
+ * Packages with programs and a library that the official image has and the base layer lacks. The libraries that they
+ * need are added, too.
+ */
 const PACKAGES = ['curl', 'gettext-base', 'libjemalloc2'];
 const PROGRAMS = ['curl', 'envsubst'];
 

@@ -1,4 +1,5 @@
-// The image docker.io/apache/kafka, with Kafka's jars from Maven and this project's scripts, at the paths of the official image.
+// The image docker.io/apache/kafka, with Kafka's jars from Maven and this project's scripts, at the paths of the
+// official image.
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { basename, dirname, join } from 'path';
 import { artifact } from '../../harness/artifacts/cache';
@@ -97,7 +98,8 @@ async function layOut(layer: string, below: string, version: string): Promise<vo
     writeFileSync(join(kafka, 'bin', `${name}.sh`), launcher(tool));
   }
   cpSync(join(__dirname, 'config'), join(kafka, 'config'), { recursive: true });
-  for (const from of ['config', 'docker']) cpSync(join(__dirname, from), docker, { recursive: true }); // docker/ has its own server.properties
+  // docker/ has its own server.properties
+  for (const from of ['config', 'docker']) cpSync(join(__dirname, from), docker, { recursive: true });
 
   // Files of this layer replace those of the layers below.
   for (const [file, line] of [

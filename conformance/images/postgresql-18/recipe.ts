@@ -1,4 +1,5 @@
-// The official image of PostgreSQL 18, and that of pgvector. Debian trixie lacks this version, so its programs are those of conda-forge.
+// The official image of PostgreSQL 18, and that of pgvector. Debian trixie lacks this version, so its programs are
+// those of conda-forge.
 import { mkdtempSync, rmSync } from 'fs';
 import { join } from 'path';
 import { artifact } from '../../harness/artifacts/cache';
@@ -44,7 +45,10 @@ export async function postgresql18Layers(): Promise<{ debian: string; server: st
   };
 }
 
-/** PGDATA and the volume are those of the official image. PGHOST stands for the socket folder that its programs are compiled with. */
+/**
+ * PGDATA and the volume are those of the official image. PGHOST stands for the socket folder that its programs are
+ * compiled with.
+ */
 function official(name: string, layers: string[]): Image {
   return {
     name,

@@ -1,4 +1,5 @@
-// The images of the Prometheus operator, of its config reloader, and of the Prometheus server that it starts by default.
+// The images of the Prometheus operator, of its config reloader, and of the Prometheus server that it starts by
+// default.
 import { join } from 'path';
 import { moduleDefinitions } from '../../api/definitions/go-module';
 import { pinned } from '../../harness/artifacts/go';
@@ -44,7 +45,9 @@ export const PROMETHEUS_OPERATOR_IMAGES: readonly SuiteImage[] = [
   }),
 ];
 
-/** Returns the folder with `bundle.yaml`, which installs the operator, and with the permissions of a Prometheus server. */
+/**
+ * Returns the folder with `bundle.yaml`, which installs the operator, and with the permissions of a Prometheus server.
+ */
 export function prometheusOperatorManifests(): Promise<string> {
   return moduleDefinitions({
     name: 'prometheus-operator-manifests',

@@ -1,4 +1,5 @@
-// Flink's image with what users add for SQL and Python: Kafka's SQL connector, Python, PyFlink, and the program of examples/pyflink.
+// Flink's image with what users add for SQL and Python: Kafka's SQL connector, Python, PyFlink, and the program of
+// examples/pyflink.
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { arch } from 'os';
 import { join } from 'path';
@@ -19,7 +20,10 @@ const REQUIREMENTS = join(__dirname, 'requirements.txt');
 const PROGRAM = '../examples/pyflink/totals.py';
 const FLINK_HOME = '/opt/flink',
   PYTHON_HOME = '/opt/python';
-/** The modules that leaders and workers load. Python would otherwise compile them at each start, because the root folder is read-only. */
+/**
+ * The modules that leaders and workers load. Python would otherwise compile them at each start, because the root folder
+ * is read-only.
+ */
 const LOADED = [
   'pyflink.datastream.connectors.kafka',
   'pyflink.fn_execution.beam.beam_boot',
@@ -31,7 +35,10 @@ export const PYFLINK_IMAGE = `conformance/pyflink:${FLINK}`;
 
 const run = (program: string, ...args: string[]) => command(program, args, { seconds: 1800 });
 
-/** Returns Python and PyFlink as a layer in a tar archive. It omits the package with Flink's jars, which the layer below has. */
+/**
+ * Returns Python and PyFlink as a layer in a tar archive. It omits the package with Flink's jars, which the layer below
+ * has.
+ */
 async function pythonLayer(): Promise<string> {
   return join(
     await artifact({
@@ -63,7 +70,10 @@ async function pythonLayer(): Promise<string> {
   );
 }
 
-/** Adds the connector, the program, and the jar of the SQL gateway, which the official image has and the distribution from PyPI lacks. */
+/**
+ * Adds the connector, the program, and the jar of the SQL gateway, which the official image has and the distribution
+ * from PyPI lacks.
+ */
 async function addFiles(root: string, program: string): Promise<void> {
   const home = join(root, FLINK_HOME);
   for (const [jar, folder] of [

@@ -6,7 +6,10 @@ import { artifact } from '../../harness/artifacts/cache';
 import { command } from '../../harness/artifacts/command';
 import { dated, packed } from '../image';
 
-/** The packages, without dependencies. No version is pinned, because a mirror has only one of each until the next point release of Debian. */
+/**
+ * The packages, without dependencies. No version is pinned, because a mirror has only one of each until the next point
+ * release of Debian.
+ */
 const PACKAGES = [
   'base-files',
   'bash',
@@ -30,7 +33,10 @@ export const pythonEnv = {
 /** The user and the group of the images, which need no root permissions. */
 export const TRAINER = '1000:1000';
 
-/** Returns the layer as a tar archive. `mend` is a Python program that changes files of the packages. Its argument is the root folder. */
+/**
+ * Returns the layer as a tar archive. `mend` is a Python program that changes files of the packages. Its argument is
+ * the root folder.
+ */
 export async function pythonLayer(name: string, packages: readonly string[], mend?: string): Promise<string> {
   return join(
     await artifact({

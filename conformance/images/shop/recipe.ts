@@ -1,4 +1,5 @@
-// The images of examples/shop that need no JVM: Django with Celery, BullMQ, and Miniflux. They have the names that the example uses.
+// The images of examples/shop that need no JVM: Django with Celery, BullMQ, and Miniflux. They have the names that the
+// example uses.
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'fs';
 import { arch } from 'os';
 import { join } from 'path';
@@ -22,7 +23,10 @@ const SECONDS = 900;
 const versionOf = (name: string) => REQUIREMENTS.find((line) => line.startsWith(`${name}==`))!.split('==')[1];
 const readable = (root: string) => command('chmod', ['-R', 'u=rwX,go=rX', root], { seconds: 60 });
 
-/** Returns the packages as a layer in a tar archive. They are compiled, because each start of Django would take several seconds longer. */
+/**
+ * Returns the packages as a layer in a tar archive. They are compiled, because each start of Django would take several
+ * seconds longer.
+ */
 async function packagesLayer(base: string): Promise<string> {
   return join(
     await artifact({

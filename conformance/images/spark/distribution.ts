@@ -52,7 +52,8 @@ export function sparkDistribution(): Promise<string> {
       for (const part of ['lib', 'pyspark']) {
         renameSync(join(work, part), join(folder, 'python', part));
       }
-      writeFileSync(join(folder, 'RELEASE'), `Spark ${SPARK_VERSION}\n`); // Spark's scripts look for jars/ only if this file exists
+      // Spark's scripts look for jars/ only if this file exists
+      writeFileSync(join(folder, 'RELEASE'), `Spark ${SPARK_VERSION}\n`);
 
       for (const jar of readdirSync(jars).filter((name) => UNUSED.test(name))) {
         rmSync(join(jars, jar), { recursive: true });

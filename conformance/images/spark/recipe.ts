@@ -1,4 +1,5 @@
-// Images of Spark applications: the user, paths and entry point of docker.io/apache/spark, with connectors and Python programs.
+// Images of Spark applications: the user, paths and entry point of docker.io/apache/spark, with connectors and Python
+// programs.
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, rmSync } from 'fs';
 import { join } from 'path';
 import { SPARK_VERSION, sparkDistribution } from './distribution';

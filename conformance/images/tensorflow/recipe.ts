@@ -8,7 +8,10 @@ import { dated, packed, writeImage } from '../image';
 import { compiled, pythonEnv, pythonLayer, TRAINER } from '../python/recipe';
 import { keyOf, trainersLayer } from '../trainers';
 
-/** TensorFlow and its dependencies, except those that are only needed to build software on top of it: libclang, setuptools, wheel. */
+/**
+ * TensorFlow and its dependencies, except those that are only needed to build software on top of it: libclang,
+ * setuptools, wheel.
+ */
 const REQUIREMENTS = join(__dirname, 'requirements.txt');
 const VERSION = /^tensorflow-cpu==(.+)$/m.exec(readFileSync(REQUIREMENTS, 'utf8'))![1];
 /** The Python version of Debian trixie, and the folder of its packages. */

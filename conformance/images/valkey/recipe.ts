@@ -6,7 +6,10 @@ import { DEBIAN_PATH, debianLayer } from '../debian/recipe';
 import { cachedImage, SuiteImage } from '../suite-image';
 import { ValkeyVersion } from 'cdk8s-data';
 
-/** Debian trixie has Valkey 8.1.1 and HAProxy 3.0.11 with security fixes. The images have the library's tags, which name later patch versions. */
+/**
+ * Debian trixie has Valkey 8.1.1 and HAProxy 3.0.11 with security fixes. The images have the library's tags, which name
+ * later patch versions.
+ */
 export const VALKEY_IMAGE = `docker.io/valkey/valkey:${ValkeyVersion.V8.version}`,
   HAPROXY_IMAGE = 'docker.io/library/haproxy:3.0.26';
 

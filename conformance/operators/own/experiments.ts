@@ -100,7 +100,10 @@ export async function meddle(world: OperatorWorld): Promise<Figures> {
   return { scaleRestored, serviceRestored };
 }
 
-/** Changes the Cache right after the leader is gone. Another pod must become the leader and apply the change: the standby, or the replacement of the leader. */
+/**
+ * Changes the Cache right after the leader is gone. Another pod must become the leader and apply the change: the
+ * standby, or the replacement of the leader.
+ */
 async function withoutLeader(
   world: OperatorWorld,
   replicas: number,
@@ -121,7 +124,10 @@ async function withoutLeader(
   return { converged };
 }
 
-/** Kills the leader with SIGKILL and deletes its pod, so that it does not restart. It holds the lease until the lease expires. */
+/**
+ * Kills the leader with SIGKILL and deletes its pod, so that it does not restart. It holds the lease until the lease
+ * expires.
+ */
 export async function killLeader(cluster: LocalCluster, world: OperatorWorld): Promise<Figures> {
   return withoutLeader(world, 4, async (leader) => {
     cluster.killContainer(leader, 'controller');
@@ -134,7 +140,10 @@ export async function stopLeader(world: OperatorWorld): Promise<Figures> {
   return withoutLeader(world, 3, (leader) => world.api.delete(leader));
 }
 
-/** Removes a permission of the controller. Changes can't be applied, and the status of the Cache must name the reason. Then restores the permission. */
+/**
+ * Removes a permission of the controller. Changes can't be applied, and the status of the Cache must name the reason.
+ * Then restores the permission.
+ */
 export async function takeRight(world: OperatorWorld, patience: number): Promise<Figures> {
   const role = world.objects.find((o) => o.kind === 'Role' && o.metadata.namespace === world.namespace)!;
   const rules = role.rules.filter((rule: { resources: string[] }) => !rule.resources.includes('deployments'));
@@ -160,7 +169,10 @@ export async function takeRight(world: OperatorWorld, patience: number): Promise
   return { recovered: await seconds(() => world.converged()) };
 }
 
-/** Creates a Cache with the name of an existing Deployment. The schema can't detect that, so the webhook must reject it. Other names are accepted. */
+/**
+ * Creates a Cache with the name of an existing Deployment. The schema can't detect that, so the webhook must reject it.
+ * Other names are accepted.
+ */
 export async function refuse(world: OperatorWorld): Promise<Figures> {
   const { namespace, cache } = world;
   const labels = { app: 'theirs' };
@@ -190,7 +202,10 @@ export async function refuse(world: OperatorWorld): Promise<Figures> {
   return { answered };
 }
 
-/** Stops all controllers. The API server must reject new Caches in the watched namespace, and accept them in namespaces without the webhook. */
+/**
+ * Stops all controllers. The API server must reject new Caches in the watched namespace, and accept them in namespaces
+ * without the webhook.
+ */
 export async function silence(world: OperatorWorld): Promise<Figures> {
   const controller = world.objects.find((o) => o.kind === 'Deployment')!;
   const pods = (count: number) => world.api.patch(controller, { spec: { replicas: count } });

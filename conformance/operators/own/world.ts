@@ -15,7 +15,10 @@ const OPERATOR = 'cache-operator';
 export class OperatorWorld {
   /** The manifests of the example. */
   public readonly objects = manifests();
-  /** The Cache of the example with the pause image and without a probe. The cluster has no registry, and pause does not listen on a port. */
+  /**
+   * The Cache of the example with the pause image and without a probe. The cluster has no registry, and pause does not
+   * listen on a port.
+   */
   public readonly cache: KubeObject;
 
   public constructor(public readonly api: Api) {
@@ -40,7 +43,10 @@ export class OperatorWorld {
     await this.trustWebhook();
   }
 
-  /** Adds the CA of the certificate to the webhook configuration. Normally cert-manager's CA injector does this, but it does not run here. */
+  /**
+   * Adds the CA of the certificate to the webhook configuration. Normally cert-manager's CA injector does this, but it
+   * does not run here.
+   */
   private async trustWebhook(): Promise<void> {
     const asking = this.objects.find((o) => o.kind === 'ValidatingWebhookConfiguration')!;
     const [namespace, name] = asking.metadata.annotations!['cert-manager.io/inject-ca-from'].split('/');

@@ -40,7 +40,10 @@ export async function loadAllSystems({ cluster: { api }, prometheus }: Installed
   return { objects: objects.length, alerts: new Set(alerts).size };
 }
 
-/** The control for the NetworkPolicies. The test's process reaches the exporters, because connections from nodes are always admitted. */
+/**
+ * The control for the NetworkPolicies. The test's process reaches the exporters, because connections from nodes are
+ * always admitted.
+ */
 export async function admitOtherCollector(installed: InstalledPrometheus): Promise<Figures> {
   const { cluster, prometheus } = installed;
   await cluster.api.applyAll(declareServers('elsewhere'));

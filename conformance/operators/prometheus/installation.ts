@@ -1,4 +1,5 @@
-// Installs the Prometheus operator with the manifests of its release, and a Prometheus server. As in kube-prometheus-stack, the operator serves the webhooks.
+// Installs the Prometheus operator with the manifests of its release, and a Prometheus server. As in
+// kube-prometheus-stack, the operator serves the webhooks.
 import { mkdtempSync, readFileSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';

@@ -1,5 +1,5 @@
-// Installs, changes and removes a vendored release of an operator, like a pipeline with pruning. The release is a stand-in with the same structure as
-// the real one, which is on no package registry.
+// Installs, changes and removes a vendored release of an operator, like a pipeline with pruning. The release is a
+// stand-in with the same structure as the real one, which is on no package registry.
 import { App, Chart, Testing } from 'cdk8s';
 import { strimzi, vendored } from '../../../test/operators/vendor/stand-ins';
 import { LocalCluster } from '../../harness/cluster/cluster';
@@ -46,7 +46,10 @@ function declared(watches: string[], replicas: number): KubeObject[] {
   return Testing.synth(chart);
 }
 
-/** Applies objects like a pipeline with pruning: deletes previous objects that are no longer declared, unless they are protected. Returns their number. */
+/**
+ * Applies objects like a pipeline with pruning: deletes previous objects that are no longer declared, unless they are
+ * protected. Returns their number.
+ */
 async function deploy(objects: readonly KubeObject[]): Promise<number> {
   const name = (o: KubeObject) => `${o.kind} ${o.metadata.namespace} ${o.metadata.name}`;
   const gone = before.filter((o) => !objects.some((each) => name(each) === name(o)));

@@ -1,4 +1,5 @@
-// The real Prometheus operator turns the library's PodMonitors and PrometheusRules into the configuration of a Prometheus server.
+// The real Prometheus operator turns the library's PodMonitors and PrometheusRules into the configuration of a
+// Prometheus server.
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { secondApply } from '../../harness/promises/second-apply';
 import { recorder, seconds } from '../../harness/record';

@@ -10,7 +10,10 @@ export const CLIENTS = readFileSync(join(__dirname, 'clients.py'), 'utf8');
 const NODE_POSTGRES = `const client = new (require('/app/node_modules/pg').Client)(process.env[process.argv[1]]);
 client.connect().then(() => client.query('SELECT ssl FROM pg_stat_ssl WHERE pid = pg_backend_pid()')).then(({ rows }) => client.end(() => console.log(rows[0].ssl)));`;
 
-/** The clients of PostgreSQL, with their pod, their command, and the variable with their URL. Each prints whether its connection is encrypted. */
+/**
+ * The clients of PostgreSQL, with their pod, their command, and the variable with their URL. Each prints whether its
+ * connection is encrypted.
+ */
 const DIALECTS: [pod: string, command: string[], variable: string][] = [
   ['python', ['python3', '-c', CLIENTS, 'with_psycopg'], 'STANDARD_URL'],
   ['python', ['python3', '-c', CLIENTS, 'with_asyncpg'], 'STANDARD_URL'],

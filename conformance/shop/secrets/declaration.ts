@@ -1,4 +1,5 @@
-// Clients of CloudNativePG and Kafka that get Secrets or a bundle of authorities. They use only the public API of the library.
+// Clients of CloudNativePG and Kafka that get Secrets or a bundle of authorities. They use only the public API of the
+// library.
 import { App, Chart, Duration } from 'cdk8s';
 import { BasicAuthSecret } from 'cdk8s-plus-27';
 import { CLOUDNATIVE_PG_VERSION } from '../../harness/artifacts';

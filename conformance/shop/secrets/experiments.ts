@@ -33,7 +33,10 @@ export async function connectFromOtherNamespace(other: World, copying: KubeObjec
   return { ...(await connectByUrl(other, 'ledger')), copies };
 }
 
-/** Does what the External Secrets Operator does for each of its objects, with the ServiceAccount that they name. Returns the number of copies. */
+/**
+ * Does what the External Secrets Operator does for each of its objects, with the ServiceAccount that they name. Returns
+ * the number of copies.
+ */
 export async function copySecrets(other: World, copying: KubeObject[]): Promise<number> {
   const requests = copying.filter(({ kind }) => kind === 'ExternalSecret');
   for (const { spec } of requests) {

@@ -24,7 +24,8 @@ export const CARELESS: readonly Defect[] = [
   replaced('enabled: true\n  optional: false', 'enabled: true\n  optional: true'),
   // no repair is scheduled
   replaced('"full":{"enabled":true', '"full":{"enabled":false'),
-  // a member with an empty volume takes its place in the ring without copying data, as a seed does, and without a repair
+  // a member with an empty volume takes its place in the ring without copying data, as a seed does, and without a
+  // repair
   replaced(
     ' -Dcassandra.replace_address_first_boot=',
     ' -Dcassandra.auto_bootstrap=false -Dcassandra.allow_unsafe_replace=true -Dcassandra.replace_address_first_boot=',

@@ -1,4 +1,5 @@
-// Applications that use a keyspace as documented: the witness, whose acknowledged rows must not be lost, and clients that run single statements.
+// Applications that use a keyspace as documented: the witness, whose acknowledged rows must not be lost, and clients
+// that run single statements.
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { ApiObject, Chart, Duration, Size } from 'cdk8s';
@@ -37,7 +38,10 @@ export interface Outcome {
   readonly error?: string;
 }
 
-/** Adds a workload that only waits. The witness writes instead, and has pods in two zones, so that one of them still writes after any zone is lost. */
+/**
+ * Adds a workload that only waits. The witness writes instead, and has pods in two zones, so that one of them still
+ * writes after any zone is lost.
+ */
 export function addClient(chart: Chart, name: string): Deployment {
   const labels = { [LABEL]: name },
     writes = name === WITNESS;

@@ -20,7 +20,10 @@ export const MEMBER = 'node',
 export interface CassandraDeclaration {
   readonly namespace: string;
   readonly replicas: number;
-  /** Whether a member that joins waits 10 s instead of 30 s for each step to reach the others, and its script pauses for a third of the time. */
+  /**
+   * Whether a member that joins waits 10 s instead of 30 s for each step to reach the others, and its script pauses for
+   * a third of the time.
+   */
   readonly shortDelays?: boolean;
   readonly metrics?: boolean;
   /** Whether the scheduler starts a repair as soon as it is due. */
@@ -65,7 +68,10 @@ export const HANGING: CassandraDeclaration = {
 };
 export const FAULTY: CassandraDeclaration = { ...DISKS, namespace: 'cassandra-faulty', promptRepairs: true };
 
-/** The scheduler of repairs checks every ten seconds instead of every five minutes whether one is due, and does not pause between keyspaces. */
+/**
+ * The scheduler of repairs checks every ten seconds instead of every five minutes whether one is due, and does not
+ * pause between keyspaces.
+ */
 const PROMPT = {
   repair_check_interval: '10s',
   repair_task_min_duration: '0s',

@@ -45,9 +45,13 @@ function ringWhenUp(world: CassandraWorld, reporter: KubeObject): Promise<Status
   });
 }
 
-/** Each of these pods must report a ring of exactly these pods, all of them up. Unless there is only one, each rack must be the zone of its pod, and have its share of the members. */
+/**
+ * Each of these pods must report a ring of exactly these pods, all of them up. Unless there is only one, each rack must
+ * be the zone of its pod, and have its share of the members.
+ */
 export async function oneRing(world: CassandraWorld, pods: readonly KubeObject[]): Promise<void> {
-  // All members answer before the first check. Otherwise a failed check can leave the others polling a deleted namespace.
+  // All members answer before the first check. Otherwise a failed check can leave the others polling a deleted
+  // namespace.
   const rings = await Promise.all(pods.map((reporter) => ringWhenUp(world, reporter)));
   for (const [index, ring] of rings.entries()) {
     const { name } = pods[index].metadata;
@@ -101,7 +105,10 @@ export async function stored(world: CassandraWorld, member?: string): Promise<st
   return (await world.query({ cql: `SELECT id FROM ${TABLE}`, member })).map(({ id }) => String(id));
 }
 
-/** Waits until writes continue, and returns the measurements of an event that began at `since`. A quorum must return each acknowledged row. */
+/**
+ * Waits until writes continue, and returns the measurements of an event that began at `since`. A quorum must return
+ * each acknowledged row.
+ */
 export async function nothingLost(
   world: CassandraWorld,
   since: number,
@@ -111,7 +118,10 @@ export async function nothingLost(
   return { ...world.ledger.keptIn(await stored(world), now), longestGap: world.ledger.longestGap(since, now) };
 }
 
-/** Runs an event during which a quorum must always be available, unless writes may pause. Afterwards the ring must be complete, and no row may be lost. */
+/**
+ * Runs an event during which a quorum must always be available, unless writes may pause. Afterwards the ring must be
+ * complete, and no row may be lost.
+ */
 export async function survived(
   world: CassandraWorld,
   event: (pods: KubeObject[]) => Promise<Figures | void>,

@@ -69,7 +69,10 @@ export class CassandraWorld {
       .sort((a, b) => a.metadata.name.localeCompare(b.metadata.name));
   }
 
-  /** Waits until all members have the newest template and are Ready. None may still run in the containers of the `former` pods. */
+  /**
+   * Waits until all members have the newest template and are Ready. None may still run in the containers of the
+   * `former` pods.
+   */
   public async settled(former: readonly KubeObject[] = []): Promise<KubeObject[]> {
     const {
         api,
@@ -134,7 +137,10 @@ export class CassandraWorld {
     return this.api.output(this.namespace, pod.metadata.name, MEMBER, command, PATIENCE_SECONDS);
   }
 
-  /** Repeats `action` until it neither fails nor returns false, and returns its result. It pauses in between, because actions start programs in pods. */
+  /**
+   * Repeats `action` until it neither fails nor returns false, and returns its result. It pauses in between, because
+   * actions start programs in pods.
+   */
   public eventually<T>(what: string, action: () => Promise<T | false>): Promise<T> {
     return poll(what, action, { seconds: PATIENCE_SECONDS, pauseMs: 3000 });
   }

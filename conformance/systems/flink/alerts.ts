@@ -13,7 +13,10 @@ const CHECKPOINTS = 'flink_jobmanager_job_numberOfCompletedCheckpoints',
   FAILED = 'flink_jobmanager_job_numberOfFailedCheckpoints',
   WORKERS = 'flink_jobmanager_numRegisteredTaskManagers';
 
-/** In a healthy processor, all metrics that the alerts need exist, and no alert fires. Each alert fires when its metric has a wrong value. */
+/**
+ * In a healthy processor, all metrics that the alerts need exist, and no alert fires. Each alert fires when its metric
+ * has a wrong value.
+ */
 export async function alerts(
   world: FlinkWorld,
   folder: string,
@@ -77,8 +80,8 @@ export async function alerts(
 }
 
 /**
- * Repeats the metrics for two hours, with a value every 30 s. The number of checkpoints grows, and the other values are constant.
- * `other` replaces one metric.
+ * Repeats the metrics for two hours, with a value every 30 s. The number of checkpoints grows, and the other values are
+ * constant. `other` replaces one metric.
  */
 function played(
   seen: readonly Sample[],

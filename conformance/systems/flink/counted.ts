@@ -7,7 +7,10 @@ export interface Counted {
   readonly twice: number;
   /** The number of missing numbers between others. */
   readonly missing: number;
-  /** The number of missing or repeated counts of a key. They mean that state was lost, or that a number changed it twice. */
+  /**
+   * The number of missing or repeated counts of a key. They mean that state was lost, or that a number changed it
+   * twice.
+   */
   readonly miscounted: number;
   /** The number of lines by the argument `--graph` of main(). */
   readonly graphs: Readonly<Record<string, number>>;
@@ -17,7 +20,8 @@ export interface Counted {
 
 /**
  * @param lines the output of the job: `number key count graph code`
- * @param splits the number of ranges into which the source split the numbers. This is its parallelism when the job started without state.
+ * @param splits the number of ranges into which the source split the numbers. This is its parallelism when the job
+ * started without state.
  */
 export function counted(lines: readonly string[], splits: number): Counted {
   const numbers: bigint[] = [],

@@ -1,4 +1,5 @@
-// The declaration for the experiments: a stream processor that runs the counting job, declared as a user would declare it.
+// The declaration for the experiments: a stream processor that runs the counting job, declared as a user would declare
+// it.
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { countingImageName, JOB_CLASS } from './job';
@@ -24,7 +25,10 @@ import {
 export const VERSION = FlinkVersion.V2_3_0;
 /** The name of all processors. Each one has its own namespace. */
 export const PROCESSOR = 'counting';
-/** Folders that the library uses in the containers: the mount path of a `SharedVolume`, and the working directory of Flink. */
+/**
+ * Folders that the library uses in the containers: the mount path of a `SharedVolume`, and the working directory of
+ * Flink.
+ */
 const VOLUME = '/var/lib/flink/state',
   WORK = '/var/lib/flink/work';
 /** The folder for the output of the job, inside one of these folders or in the bucket. */
@@ -91,10 +95,12 @@ export function declare(d: FlinkDeclaration): KubeObject[] {
       logLevel: d.logLevel,
       leaderResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.gibibytes(1) } },
       workerResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(1280) } },
-      // Without Java's second compiler (C2), because it uses more CPU time than it saves in processes that run for minutes on two cores
+      // Without Java's second compiler (C2), because it uses more CPU time than it saves in processes that run for
+      // minutes on two cores
       environment: { JVM_ARGS: '-XX:TieredStopAtLevel=1' },
       ...(d.localRecovery && { localRecovery: { size: Size.gibibytes(1) } }),
-      // Versitygw can't delete the marker of a folder that contains objects, and Hadoop would repeat that request for minutes.
+      // Versitygw can't delete the marker of a folder that contains objects, and Hadoop would repeat that request for
+      // minutes.
       ...(d.inBucket && { config: { 's3.directory.marker.retention': 'keep' } }),
     }),
     parallelism: d.parallelism,

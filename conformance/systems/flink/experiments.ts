@@ -57,7 +57,10 @@ export async function killOnlyLeader(world: FlinkWorld): Promise<Figures> {
   );
 }
 
-/** Kills the process of a worker with SIGKILL. Fails if the job does not store its state, because it then can't start from a checkpoint. */
+/**
+ * Kills the process of a worker with SIGKILL. Fails if the job does not store its state, because it then can't start
+ * from a checkpoint.
+ */
 export async function killWorkerOfNothing(world: FlinkWorld): Promise<Figures> {
   await world.apply();
   await world.running();
@@ -89,8 +92,8 @@ export async function loseLeadersNode(world: FlinkWorld): Promise<Figures> {
 }
 
 /**
- * Requests the evictions of the leader and the standby at the same time, as a node drain does. Only the first is granted, and the evicted
- * leader releases its lease.
+ * Requests the evictions of the leader and the standby at the same time, as a node drain does. Only the first is
+ * granted, and the evicted leader releases its lease.
  */
 export async function evictLeaders(world: FlinkWorld): Promise<Figures> {
   const leader = await leads(world);
@@ -115,8 +118,8 @@ export async function evictLeaders(world: FlinkWorld): Promise<Figures> {
 }
 
 /**
- * Changes the image and the arguments without a savepoint. The API server rejects the change of the leaders, and new workers refuse to start.
- * After the change is reverted, the job continues.
+ * Changes the image and the arguments without a savepoint. The API server rejects the change of the leaders, and new
+ * workers refuse to start. After the change is reverted, the job continues.
  */
 export async function editInPlace(world: FlinkWorld): Promise<Figures> {
   const before = world.declaration;
@@ -167,8 +170,8 @@ export async function editInPlace(world: FlinkWorld): Promise<Figures> {
 }
 
 /**
- * Applies a job whose main() fails until both leaders have exited. The job must then start, although Flink stores the result of the
- * first failure.
+ * Applies a job whose main() fails until both leaders have exited. The job must then start, although Flink stores the
+ * result of the first failure.
  */
 export async function failedStart(world: FlinkWorld): Promise<Figures> {
   await world.apply();
@@ -187,8 +190,8 @@ export async function failedStart(world: FlinkWorld): Promise<Figures> {
 }
 
 /**
- * Applies a changed program that should start from a savepoint, but the savepoint was never made, as when two commits are applied at once.
- * The job starts from the last checkpoint.
+ * Applies a changed program that should start from a savepoint, but the savepoint was never made, as when two commits
+ * are applied at once. The job starts from the last checkpoint.
  */
 export async function release(world: FlinkWorld): Promise<Figures> {
   const began = Date.now();
@@ -205,7 +208,10 @@ export async function release(world: FlinkWorld): Promise<Figures> {
   return { running, records };
 }
 
-/** Applies the second commit of a release as soon as the Job of the first one has started, without waiting for its savepoint. */
+/**
+ * Applies the second commit of a release as soon as the Job of the first one has started, without waiting for its
+ * savepoint.
+ */
 export async function bothCommits(world: FlinkWorld): Promise<Figures> {
   await world.apply({ ...world.declaration, upgrade: RELEASE.restoreFrom });
   await world.api.until(
@@ -231,7 +237,10 @@ export async function deleteBroken(world: FlinkWorld): Promise<Figures> {
   return { gone: secondsSince(began) };
 }
 
-/** Restores the previous program and the state from which the last run started. The records of the last run are written again. */
+/**
+ * Restores the previous program and the state from which the last run started. The records of the last run are written
+ * again.
+ */
 export async function rollBack(world: FlinkWorld): Promise<Figures> {
   const {
     graphs: { b: again },
@@ -253,8 +262,8 @@ export async function rollBack(world: FlinkWorld): Promise<Figures> {
 }
 
 /**
- * Applies the current manifests to a processor that the first release of the library installed. The API server accepts them, the leaders stay
- * unchanged, and the job continues.
+ * Applies the current manifests to a processor that the first release of the library installed. The API server accepts
+ * them, the leaders stay unchanged, and the job continues.
  */
 export async function takeOver(world: FlinkWorld, released: KubeObject[]): Promise<Figures> {
   await world.apply(world.declaration, released);
@@ -297,7 +306,10 @@ export async function stop(world: FlinkWorld): Promise<Figures> {
   return { saved, ended: leadersEnded, records: (await world.exactlyOnce()).records };
 }
 
-/** Deletes the Job of the stopped leaders, and applies the manifests again, as a GitOps tool does every few minutes. The job must not run again. */
+/**
+ * Deletes the Job of the stopped leaders, and applies the manifests again, as a GitOps tool does every few minutes. The
+ * job must not run again.
+ */
 export async function stoppedStays(world: FlinkWorld): Promise<Figures> {
   const before = (await world.counted()).records;
   const job = world.objects.find((o) => o.kind === 'Job' && o.metadata.name === 'counting-leader')!;
@@ -335,7 +347,10 @@ export async function restore(world: FlinkWorld): Promise<Figures> {
   return { running, records };
 }
 
-/** Kills the leader after the change. The job continues from a checkpoint of the new run, and does not start from the savepoint again. */
+/**
+ * Kills the leader after the change. The job continues from a checkpoint of the new run, and does not start from the
+ * savepoint again.
+ */
 export async function killLeaderAfterChange(world: FlinkWorld): Promise<Figures> {
   const figures = await killLeader(world);
   expected((await world.beganWith()) === 'checkpoint', 'the changed job did not continue from a checkpoint');
@@ -361,7 +376,10 @@ export async function changeOverOldId(world: FlinkWorld): Promise<Figures> {
   return {};
 }
 
-/** Stops the job through Flink's REST API, as the Job that makes the savepoint does. Fails if the standby runs the job again. */
+/**
+ * Stops the job through Flink's REST API, as the Job that makes the savepoint does. Fails if the standby runs the job
+ * again.
+ */
 export async function stopByHand(world: FlinkWorld): Promise<Figures> {
   const job = await world.running();
   const { 'request-id': request } = await world.rest('POST', `/jobs/${job}/stop`, { drain: false });
@@ -395,8 +413,8 @@ const restarts = ({ status }: KubeObject): number => status?.containerStatuses?.
 const beganAnew = async (world: FlinkWorld) => (await world.job())?.whole ?? false;
 
 /**
- * Causes a failure with `done`, and waits with `noticed` until it has an effect. Then all tasks must run again from a checkpoint, and each record
- * must be counted once.
+ * Causes a failure with `done`, and waits with `noticed` until it has an effect. Then all tasks must run again from a
+ * checkpoint, and each record must be counted once.
  */
 export async function recovers(
   world: Processor,
@@ -419,7 +437,10 @@ const lessThanWhole = (world: Processor) =>
 const silence = (world: Processor) =>
   world.until('the REST API stops responding', async () => ((await world.job()) ? undefined : true), 60);
 
-/** Waits until the standby leads. The killed leader restarts in its pod, and may get the lease first, so each of its new processes is killed too. */
+/**
+ * Waits until the standby leads. The killed leader restarts in its pod, and may get the lease first, so each of its new
+ * processes is killed too.
+ */
 async function standbyTakesOver(world: Processor, killed: KubeObject): Promise<void> {
   const isKilled = (pod: KubeObject) => pod.metadata.name === killed.metadata.name;
   const containerOf = (pod: KubeObject) =>

@@ -59,7 +59,10 @@ export async function hangStore(world: FlinkWorld): Promise<Figures> {
   return { faultSeconds: OBSERVED_SECONDS, blockedToEnd, heal, pause, records };
 }
 
-/** The job commits its results with each checkpoint. Returns the last one, when it was first seen, and the longest wait for one. */
+/**
+ * The job commits its results with each checkpoint. Returns the last one, when it was first seen, and the longest wait
+ * for one.
+ */
 async function watchCheckpoints(world: FlinkWorld): Promise<{ lastId?: number; lastSeen: number; longestGap: number }> {
   const began = Date.now();
   let seen = { lastId: await world.lastCheckpoint(), lastSeen: began, longestGap: 0 };

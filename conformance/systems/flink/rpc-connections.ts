@@ -1,4 +1,5 @@
-// Checks the precaution of src/systems/flink/rpc-connections.ts. The race that it prevents is too rare to provoke with a few restarts.
+// Checks the precaution of src/systems/flink/rpc-connections.ts. The race that it prevents is too rare to provoke with
+// a few restarts.
 import { Processor } from './processor';
 import { WORKER_RPC_PORT } from '../../../src/systems/flink/ports';
 import { expected } from '../../harness/promises/broken';

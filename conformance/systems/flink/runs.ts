@@ -49,7 +49,10 @@ export class History {
     return this.runsFromGoodState(COMMITS.fixedRollback);
   }
 
-  /** Goes back to the start of a run that was a rollback itself, in a Kubernetes cluster that has none of the ConfigMaps. */
+  /**
+   * Goes back to the start of a run that was a rollback itself, in a Kubernetes cluster that has none of the
+   * ConfigMaps.
+   */
   public async rollBackAgainAfterLoss(): Promise<Figures> {
     await loseObjects(this.world.api, this.world.namespace, this.world.objects);
     return this.runsFromGoodState(COMMITS.secondRollback);

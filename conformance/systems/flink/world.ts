@@ -43,8 +43,8 @@ export class FlinkWorld extends Processor {
   }
 
   /**
-   * Applies the namespace and the manifests, and deletes objects that are no longer declared, like a GitOps tool that prunes.
-   * `written`: the manifests, if another release of the library synthesized them.
+   * Applies the namespace and the manifests, and deletes objects that are no longer declared, like a GitOps tool that
+   * prunes. `written`: the manifests, if another release of the library synthesized them.
    */
   public async apply(
     declaration: FlinkDeclaration = this.declaration,
@@ -78,8 +78,8 @@ export class FlinkWorld extends Processor {
   }
 
   /**
-   * Deletes all workloads, and waits until their pods have ended gracefully, because a pod that is deleted by force may keep running. The ConfigMaps
-   * of Flink remain.
+   * Deletes all workloads, and waits until their pods have ended gracefully, because a pod that is deleted by force may
+   * keep running. The ConfigMaps of Flink remain.
    */
   public async withoutProcesses(): Promise<void> {
     for (const object of this.objects.filter(({ kind }) => ['Job', 'Deployment', 'StatefulSet'].includes(kind))) {
@@ -131,7 +131,10 @@ export class FlinkWorld extends Processor {
     return found;
   }
 
-  /** The tasks commit the files of a checkpoint at different times, so records only count as missing if they stay missing. */
+  /**
+   * The tasks commit the files of a checkpoint at different times, so records only count as missing if they stay
+   * missing.
+   */
   public async counted(): Promise<Counted> {
     const end = Date.now() + COMMIT_SECONDS * 1000;
     return this.until('the files are committed', async () => {

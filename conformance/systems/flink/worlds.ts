@@ -28,7 +28,10 @@ export const ROLL_BACK = { code: 1, graph: 'c', parallelism: 2, restoreFrom: 'r2
 /** Changes for the release of a program that never starts. */
 export const BROKEN = { restoreFrom: 'r4', run: undefined, needs: 'missing' };
 
-/** A processor that is installed with the manifests of the first release of the library, and updated with the current ones. */
+/**
+ * A processor that is installed with the manifests of the first release of the library, and updated with the current
+ * ones.
+ */
 export const TAKEN_OVER: FlinkDeclaration = { ...PAIR, namespace: 'released' };
 
 /** One leader, and workers that restore their state from their own volumes. */

@@ -1,4 +1,5 @@
-// Tests a pause, and the loss of the Kubernetes cluster, after which the same manifests are applied to the same volumes.
+// Tests a pause, and the loss of the Kubernetes cluster, after which the same manifests are applied to the same
+// volumes.
 import { CLUSTER, NAMESPACE, PROCESSOR, ROLLED, SUSPENDED } from './declaration';
 import { restoredBy } from './experiments';
 import { PATIENCE_SECONDS, PODS, StreamsWorld, WORKER } from './world';
@@ -47,7 +48,10 @@ export async function loseClusterAndOneVolume(world: StreamsWorld): Promise<void
   await world.api.applyAll(world.objects.filter((object) => !ofKafka(object) && object.kind !== 'Deployment'));
 }
 
-/** Without Kafka the pods can't finish their rebalance, so all are unready. A drain may evict them only if the budget has `AlwaysAllow`. */
+/**
+ * Without Kafka the pods can't finish their rebalance, so all are unready. A drain may evict them only if the budget
+ * has `AlwaysAllow`.
+ */
 export async function evictUnready({ api }: StreamsWorld): Promise<Figures> {
   const isUnready = (pod: KubeObject) => pod.status.phase === 'Running' && !isReady(pod);
   await api.until(

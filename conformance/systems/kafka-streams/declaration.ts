@@ -1,5 +1,6 @@
-// The declarations for the experiments: one Kafka broker, a Kafka Streams program between two topics, and a test client (the witness) that writes to
-// the first topic and reads the second. The broker and the witness stay in one zone, which no experiment breaks.
+// The declarations for the experiments: one Kafka broker, a Kafka Streams program between two topics, and a test client
+// (the witness) that writes to the first topic and reads the second. The broker and the witness stay in one zone, which
+// no experiment breaks.
 import { App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { ZONE_LABEL, ZONES } from '../../harness/cluster/zones';
@@ -81,7 +82,8 @@ export function declare(d: StreamsDeclaration): KubeObject[] {
         '-XX:TieredStopAtLevel=1',
         '-XX:+UseSerialGC',
         '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn',
-        '-Dorg.slf4j.simpleLogger.log.org.apache.kafka.clients.consumer.internals.ConsumerCoordinator=info', // the generations of the group
+        // the generations of the group
+        '-Dorg.slf4j.simpleLogger.log.org.apache.kafka.clients.consumer.internals.ConsumerCoordinator=info',
       ],
       config: {
         'probing.rebalance.interval.ms': '60000',

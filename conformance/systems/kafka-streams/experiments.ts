@@ -18,7 +18,10 @@ export async function install(world: StreamsWorld, declaration = INSTALLED): Pro
   return { running: secondsSince(began), ...(await world.exactlyOnce()) };
 }
 
-/** Applies a change that restarts all pods. No pod may restore its state, neither after its own restart nor during that of the other pod. */
+/**
+ * Applies a change that restarts all pods. No pod may restore its state, neither after its own restart nor during that
+ * of the other pod.
+ */
 async function restartAll(world: StreamsWorld, to: StreamsDeclaration): Promise<Figures> {
   const before = await world.settled(1),
     generation = await world.generation(),
@@ -50,7 +53,10 @@ export async function roll(world: StreamsWorld): Promise<Figures> {
   return figures;
 }
 
-/** Changes `topologyVersion`. The group must be rebalanced, and the transactions must outlast the wait for the former members. */
+/**
+ * Changes `topologyVersion`. The group must be rebalanced, and the transactions must outlast the wait for the former
+ * members.
+ */
 export async function rejoin(world: StreamsWorld): Promise<Figures> {
   const figures = await restartAll(world, REJOINED);
   expected(figures.rebalances! > 0, 'the group was not rebalanced');
@@ -80,7 +86,10 @@ export async function loseVolume(world: StreamsWorld): Promise<Figures> {
   return { restored, ...(await world.exactlyOnce()), pause: world.totals.longestPause(began) };
 }
 
-/** Scales from two pods to four, of which two share a zone. Each must get a task, and each standby replica must be in another zone than its task. */
+/**
+ * Scales from two pods to four, of which two share a zone. Each must get a task, and each standby replica must be in
+ * another zone than its task.
+ */
 export async function scaleOut(world: StreamsWorld): Promise<Figures> {
   const before = await world.settled(1),
     began = Date.now();
@@ -116,7 +125,10 @@ export async function scaleIn(world: StreamsWorld): Promise<Figures> {
   return { scaled, ...(await world.exactlyOnce()), pause: world.totals.longestPause(began) };
 }
 
-/** Stops the zone of one of two pods. The other must take over its tasks without restoring their state. Then the zone comes back. */
+/**
+ * Stops the zone of one of two pods. The other must take over its tasks without restoring their state. Then the zone
+ * comes back.
+ */
 export async function loseZone(world: StreamsWorld, standbys = 1): Promise<Figures> {
   const members = await world.settled(standbys);
   const victim = members.find(({ zone }) => zone !== SAFE_ZONE)!;

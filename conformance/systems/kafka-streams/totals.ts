@@ -55,7 +55,10 @@ export class Totals {
   }
 }
 
-/** Counts the records from an index on that repeat an order, and those whose count does not follow the previous count of their key. */
+/**
+ * Counts the records from an index on that repeat an order, and those whose count does not follow the previous count of
+ * their key.
+ */
 export function faultsOf(
   totals: readonly Omit<Total, 'at'>[],
   from = 0,

@@ -42,7 +42,10 @@ export class StreamsWorld {
     this.totals = new Totals(this.api);
   }
 
-  /** Applies all objects but the pods of the clients, and waits for topics and rights. Clients that restart until then would slow down the Job. */
+  /**
+   * Applies all objects but the pods of the clients, and waits for topics and rights. Clients that restart until then
+   * would slow down the Job.
+   */
   public async installKafka(declaration: StreamsDeclaration): Promise<void> {
     this.objects = declare(declaration);
     await this.api.apply(namespaceOf(NAMESPACE));
@@ -179,7 +182,10 @@ export class StreamsWorld {
     return records;
   }
 
-  /** Checks that no acknowledged order is missing, and that from an index of the output on, none is repeated and each count follows the previous one. */
+  /**
+   * Checks that no acknowledged order is missing, and that from an index of the output on, none is repeated and each
+   * count follows the previous one.
+   */
   public async exactlyOnce(from = 0): Promise<{ readonly records: number }> {
     const records = await this.caughtUp();
     const { twice, wrong } = faultsOf(this.totals.all, from);

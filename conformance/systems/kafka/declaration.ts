@@ -1,4 +1,5 @@
-// The declarations for the experiments: a Kafka cluster and a test client (the witness). They use only the public API of the library.
+// The declarations for the experiments: a Kafka cluster and a test client (the witness). They use only the public API
+// of the library.
 import { App, Chart, Duration, JsonPatch, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { addWitness } from './witness';
@@ -52,7 +53,10 @@ export interface KafkaDeclaration {
   readonly otherTopic?: { readonly partitions: number; readonly config?: Record<string, string> };
   /** The failure to survive. Default: a zone, which needs the same number of brokers in each zone. */
   readonly survives?: Failure;
-  /** The lifetime of certificates, and the interval in seconds at which members check for a new one. Default: those of the library. */
+  /**
+   * The lifetime of certificates, and the interval in seconds at which members check for a new one. Default: those of
+   * the library.
+   */
   readonly renewal?: { readonly validFor: Duration; readonly roundSeconds?: number };
   /** The external access. */
   readonly externalAccess?: KafkaExternalAccess;
@@ -70,7 +74,9 @@ export interface KafkaDeclaration {
   readonly acceptedRisks?: Risk[];
   /** Whether the witness writes to the topic with a single copy. */
   readonly single?: boolean;
-  /** Whether the witness writes to all partitions in turn. Otherwise it fills a batch for one partition before the next. */
+  /**
+   * Whether the witness writes to all partitions in turn. Otherwise it fills a batch for one partition before the next.
+   */
   readonly allPartitions?: boolean;
   /** Whether members export metrics. */
   readonly metrics?: boolean;
@@ -99,7 +105,8 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
       },
     },
     certificates: d.renewal ? Certificates.selfSigned({ validFor: d.renewal.validFor }) : undefined,
-    // By default a consumer group waits 3 s for more members (group.initial.rebalance.delay.ms). Here each group has only one.
+    // By default a consumer group waits 3 s for more members (group.initial.rebalance.delay.ms). Here each group has
+    // only one.
     config: { 'group.initial.rebalance.delay.ms': '0', ...d.config },
     draining: d.draining,
     externalAccess: d.externalAccess,

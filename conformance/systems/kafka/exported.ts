@@ -7,7 +7,10 @@ import { exporterJar } from '../../harness/watching/exporter';
 
 const SECONDS = 600;
 
-/** Returns the sorted series, without those about the exporter itself: `name{label="value"} 1`. Integers have no decimal point. */
+/**
+ * Returns the sorted series, without those about the exporter itself: `name{label="value"} 1`. Integers have no decimal
+ * point.
+ */
 export async function exported(folder: string, rules: string, beans: readonly MBean[]): Promise<string[]> {
   const [rulesFile, beansFile] = ['exporter.yaml', 'beans.txt'].map((name) => join(folder, name));
   writeFileSync(rulesFile, rules);

@@ -48,7 +48,10 @@ export class KafkaInstallation implements Installation {
     return this.world.remove();
   }
 
-  /** Also gives each broker its preferred partitions. After a restart it would lead none for up to five minutes, and a fault would be harmless. */
+  /**
+   * Also gives each broker its preferred partitions. After a restart it would lead none for up to five minutes, and a
+   * fault would be harmless.
+   */
   public async members(): Promise<Member[]> {
     const status = await this.world.insist(
       `kafka_tool 60 kafka-leader-election.sh ${CONNECTED.replace('--command-config', '--admin.config')} --election-type PREFERRED --all-topic-partitions &&

@@ -1,6 +1,7 @@
 // The MBeans of a Kafka 4.3 member with their attributes, to test the exporter's rules. Some of them must
-// not be exported. Names and roles: https://kafka.apache.org/42/operations/monitoring/, compared with the classes of the 4.3.1 jars
-// that register them; attributes: com.yammer.metrics 2.2.0, reporting.JmxReporter (GaugeMBean, MeterMBean, HistogramMBean).
+// not be exported. Names and roles: https://kafka.apache.org/42/operations/monitoring/, compared with the classes of
+// the 4.3.1 jars that register them; attributes: com.yammer.metrics 2.2.0, reporting.JmxReporter (GaugeMBean,
+// MeterMBean, HistogramMBean).
 
 export interface MBean {
   readonly name: string;
@@ -128,7 +129,8 @@ export const MBEANS: readonly MBean[] = [
 ];
 
 /**
- * The series that the exporter must create from them, without the labels of the cluster. Everything else must not be exported.
+ * The series that the exporter must create from them, without the labels of the cluster. Everything else must not be
+ * exported.
  */
 export const SERIES: readonly string[] = [
   'kafka_controller_controllerstats_uncleanleaderelections_total 0',

@@ -1,5 +1,5 @@
-// Simulated series of a cluster, with the alerts that must fire. There is one value every 30 s (`0x9` is ten zeros; `_` is a scrape without a response).
-// Each alert fires in at least one moment, and does not fire in a similar one.
+// Simulated series of a cluster, with the alerts that must fire. There is one value every 30 s (`0x9` is ten zeros; `_`
+// is a scrape without a response). Each alert fires in at least one moment, and does not fire in a similar one.
 import { CLUSTER } from './declaration';
 import { WATCHED } from './worlds';
 import { Firing, Moment } from '../../harness/watching/promtool';

@@ -1,5 +1,6 @@
-// Reads the topic from the beginning and compares it with the writer's log. Each acknowledged message must be at its reported offset
-// with its value, no message may be duplicated, and the messages of each writer process must be in order within a partition.
+// Reads the topic from the beginning and compares it with the writer's log. Each acknowledged message must be at its
+// reported offset with its value, no message may be duplicated, and the messages of each writer process must be in
+// order within a partition.
 import { Acknowledged } from './writer';
 import { Api } from '../../harness/kubernetes/api';
 import { Broken } from '../../harness/promises/broken';
@@ -18,7 +19,10 @@ interface Consumer {
   readonly options?: string;
 }
 
-/** Reads from the beginning, and passes each message to `enough` until that returns true. Returns the other output of the tool. */
+/**
+ * Reads from the beginning, and passes each message to `enough` until that returns true. Returns the other output of
+ * the tool.
+ */
 export async function consume(
   api: Api,
   { namespace, pod, client, patience, seconds, options = '' }: Consumer,
@@ -40,7 +44,8 @@ export async function consume(
       return value !== undefined && enough(partition, offset, value);
     },
   );
-  // The consumer may outlive this program. While it is a member of the group, the next consumer would only get some of the partitions.
+  // The consumer may outlive this program. While it is a member of the group, the next consumer would only get some of
+  // the partitions.
   const ended = await api.exec(namespace, pod, 'reader', [
     'bash',
     '-c',
@@ -67,8 +72,8 @@ const PATIENCE_MS = 45_000;
 const SECONDS = 300;
 
 /**
- * Reads up to the last acknowledged message of each partition. Throws if a log exists but can't be read up to that message, which does not mean
- * that its messages are lost.
+ * Reads up to the last acknowledged message of each partition. Throws if a log exists but can't be read up to that
+ * message, which does not mean that its messages are lost.
  */
 export async function readAll(
   api: Api,

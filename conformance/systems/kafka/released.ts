@@ -6,7 +6,9 @@ import { KubeObject } from '../../harness/kubernetes/api';
 
 const WEEK = String(7 * 24 * 3600 * 1000);
 
-/** The current declaration. A changed broker setting makes the pods restart even if the manifests are otherwise equal. */
+/**
+ * The current declaration. A changed broker setting makes the pods restart even if the manifests are otherwise equal.
+ */
 export const TAKEN_OVER: KafkaDeclaration = {
   ...THREE,
   namespace: 'taken-over',
@@ -19,7 +21,10 @@ export function releasedCluster(): KubeObject[] {
   return manifests('installed');
 }
 
-/** The objects that change in the release's manifests with another retention, another topic and another speed of rebalances. */
+/**
+ * The objects that change in the release's manifests with another retention, another topic and another speed of
+ * rebalances.
+ */
 export function releasedChange(): KubeObject[] {
   return manifests('changed');
 }

@@ -1,4 +1,5 @@
-// The witness: an application that writes and reads as documented. The messages that were acknowledged to it must not be lost.
+// The witness: an application that writes and reads as documented. The messages that were acknowledged to it must not
+// be lost.
 import { ApiObject, Chart, JsonPatch, Size } from 'cdk8s';
 import { Cpu, Deployment, ImagePullPolicy } from 'cdk8s-plus-27';
 import { KafkaCluster, KafkaTopic } from 'cdk8s-data';
@@ -21,7 +22,8 @@ export function addWitness(
   const witness = new Deployment(chart, 'witness', { replicas: 1, metadata: { name: 'witness' } });
   const files = `/etc/kafka/${events.node.id}`;
   for (const [name, command] of [
-    // Without retries, so that every rejected message is seen. Each start uses another prefix, so that values are unique.
+    // Without retries, so that every rejected message is seen. Each start uses another prefix, so that values are
+    // unique.
     [
       'writer',
       `until [ -s ${files}/user/tls.key ]; do sleep 1; done
@@ -37,7 +39,8 @@ exec /opt/kafka/bin/kafka-verifiable-producer.sh --bootstrap-server ${events.boo
       command: ['bash', '-c', command],
       envVariables: {
         KAFKA_HEAP_OPTS: { value: '-Xmx96m' },
-        // Java tools need half the CPU time with the class archive of the image and without the optimizing compiler (C2).
+        // Java tools need half the CPU time with the class archive of the image and without the optimizing compiler
+        // (C2).
         KAFKA_JVM_PERFORMANCE_OPTS: {
           value: '-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:SharedArchiveFile=/opt/kafka/kafka.jsa',
         },

@@ -50,8 +50,8 @@ export class KafkaWorld {
   }
 
   /**
-   * Applies the namespace and the manifests, deletes Jobs that are no longer declared, like a pipeline with pruning, and follows the witness. Otherwise an
-   * old Job would count as done if the same content is declared again.
+   * Applies the namespace and the manifests, deletes Jobs that are no longer declared, like a pipeline with pruning,
+   * and follows the witness. Otherwise an old Job would count as done if the same content is declared again.
    */
   public async apply(declaration: KafkaDeclaration = this.declaration): Promise<void> {
     this.declaration = declaration;
@@ -109,7 +109,9 @@ export class KafkaWorld {
     return pod;
   }
 
-  /** Waits until all members are Ready, with other containers than those in `not` (by container ID), which were killed. */
+  /**
+   * Waits until all members are Ready, with other containers than those in `not` (by container ID), which were killed.
+   */
   public async allReady(seconds = PATIENCE_SECONDS, not: readonly KubeObject[] = []): Promise<KubeObject[]> {
     const count = this.count('broker') + this.count('controller');
     const gone = new Set(not.map(containerId));
@@ -175,7 +177,10 @@ export class KafkaWorld {
     await poll(`${this.namespace}: all members are in sync`, attempt, { seconds, pauseMs: 3000 });
   }
 
-  /** Returns the Job that creates topics and users, applies settings, upgrades the metadata version and moves partitions. The first release had a Job for each `task`. */
+  /**
+   * Returns the Job that creates topics and users, applies settings, upgrades the metadata version and moves
+   * partitions. The first release had a Job for each `task`.
+   */
   public jobName(task = 'sync'): string {
     return this.objects.find((o) => o.kind === 'Job' && o.metadata.name.startsWith(`${CLUSTER}-${task}-`))!.metadata
       .name;

@@ -56,7 +56,9 @@ export const WATCHED: KafkaDeclaration = { ...THREE, namespace: 'watched', metri
 /** The same for faults that block only some partitions. */
 export const HANGING: KafkaDeclaration = { ...WATCHED, namespace: 'kafka-hangs', allPartitions: true };
 
-/** Three brokers of an older Kafka, for upgrades, changed settings and replaced disks. They also have external clients. */
+/**
+ * Three brokers of an older Kafka, for upgrades, changed settings and replaced disks. They also have external clients.
+ */
 export const AGED: KafkaDeclaration = {
   ...THREE,
   namespace: 'aged',

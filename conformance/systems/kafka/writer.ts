@@ -1,5 +1,6 @@
-// The writer's log: each acknowledged message with its offset and time, and each rejected message with the error name. It is read from the output of the
-// witness (kafka-verifiable-producer, the tool of Kafka's system tests, which does not retry, so that no error is hidden).
+// The writer's log: each acknowledged message with its offset and time, and each rejected message with the error name.
+// It is read from the output of the witness (kafka-verifiable-producer, the tool of Kafka's system tests, which does
+// not retry, so that no error is hidden).
 import { PARTITIONS } from './declaration';
 import { Api } from '../../harness/kubernetes/api';
 import { PodLogs } from '../../harness/kubernetes/pod-logs';

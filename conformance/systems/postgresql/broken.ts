@@ -1,7 +1,10 @@
 import { Defect } from '../../harness/promises/defect';
 // Negative controls: defects of the manifests. Each affects another experiment, so one cluster has all of them.
 
-/** Replaces a text in the manifests. `within` is the beginning of the name of the objects that must contain it, if they are declared. */
+/**
+ * Replaces a text in the manifests. `within` is the beginning of the name of the objects that must contain it, if they
+ * are declared.
+ */
 function replaced(text: string, by: string, within = ''): Defect {
   const quoted = (plain: string) => JSON.stringify(plain).slice(1, -1);
   return (objects) => {
@@ -13,7 +16,10 @@ function replaced(text: string, by: string, within = ''): Defect {
   };
 }
 
-/** Commits are acknowledged before they are written. The short grace period only shortens the experiment with a slow shutdown. */
+/**
+ * Commits are acknowledged before they are written. The short grace period only shortens the experiment with a slow
+ * shutdown.
+ */
 const asynchronous: Defect = (objects) =>
   objects.map((object) => {
     if (object.kind !== 'StatefulSet') {

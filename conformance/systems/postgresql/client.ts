@@ -26,7 +26,10 @@ export class Client {
     private readonly name: string,
   ) {}
 
-  /** Tries again if the command could not start, because a pod can count as Ready for some seconds after its container has ended. */
+  /**
+   * Tries again if the command could not start, because a pod can count as Ready for some seconds after its container
+   * has ended.
+   */
   public async run(...command: string[]): Promise<Outcome> {
     for (const end = Date.now() + PATIENCE_SECONDS * 1000; ; await new Promise((go) => setTimeout(go, 1000))) {
       const outcome = await this.runOnce(command);

@@ -1,4 +1,5 @@
-// Applications that use a database as documented: a client for commands, and the witness, whose acknowledged rows must not be lost.
+// Applications that use a database as documented: a client for commands, and the witness, whose acknowledged rows must
+// not be lost.
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { ApiObject, Chart, Duration, Size } from 'cdk8s';
@@ -14,7 +15,9 @@ export const WITNESS = 'witness',
 /** The label with the name of a client. */
 export const CLIENT_LABEL = 'conformance/client';
 
-/** Adds a workload with PostgreSQL's tools, which only waits unless it has a script. The caller grants it a database. */
+/**
+ * Adds a workload with PostgreSQL's tools, which only waits unless it has a script. The caller grants it a database.
+ */
 export function addClient(
   chart: Chart,
   name: string,
@@ -45,7 +48,10 @@ export function addClient(
   return client;
 }
 
-/** Adds the witness. By default it has two pods in different zones, so that one of them still writes after any zone is lost. */
+/**
+ * Adds the witness. By default it has two pods in different zones, so that one of them still writes after any zone is
+ * lost.
+ */
 export function addWitness(
   chart: Chart,
   database: { grantReadWrite(workload: Deployment): unknown },

@@ -52,7 +52,10 @@ export class Writer extends Ledger {
     return reader.query('SELECT id FROM witness');
   }
 
-  /** Waits until writes continue, and returns the measurements of an event that began at `since`. Throws a Broken error if a row is lost. */
+  /**
+   * Waits until writes continue, and returns the measurements of an event that began at `since`. Throws a Broken error
+   * if a row is lost.
+   */
   public async judge(
     since: number,
     seconds = PATIENCE_SECONDS,

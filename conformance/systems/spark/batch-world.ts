@@ -71,7 +71,10 @@ export class BatchWorld extends SparkWorld {
     return this.api.list({ apiVersion: 'batch/v1', kind: 'Job', namespace: this.namespace });
   }
 
-  /** Waits until a driver other than `earlier` has written its shuffle files, and returns its pod. It then waits for an order. */
+  /**
+   * Waits until a driver other than `earlier` has written its shuffle files, and returns its pod. It then waits for an
+   * order.
+   */
   public shuffled(earlier?: KubeObject): Promise<KubeObject> {
     return this.until('a driver has shuffled', async () => {
       await this.notFailed();
@@ -94,7 +97,10 @@ export class BatchWorld extends SparkWorld {
     fs.writeFileSync(`${this.output(driver)}.${order}`, '');
   }
 
-  /** Waits until the driver's Job is complete, and compares its result with the known one. Returns the number of repeated map tasks. */
+  /**
+   * Waits until the driver's Job is complete, and compares its result with the known one. Returns the number of
+   * repeated map tasks.
+   */
   public async result(driver: KubeObject): Promise<number> {
     const name = driver.metadata.labels!['batch.kubernetes.io/job-name'];
     await this.until(`the Job ${name} is complete`, async () => {

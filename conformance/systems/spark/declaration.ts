@@ -135,7 +135,10 @@ export const STREAM: StreamDeclaration = { namespace: 'stream' };
 export const CHANGED_STREAM: StreamDeclaration = { ...STREAM, environment: { RELEASE: '2' } };
 export const SUSPENDED_STREAM: StreamDeclaration = { ...STREAM, suspended: true };
 
-/** Returns the manifests of a Kafka cluster with one broker, a stream processor between two of its topics, and a client that writes and reads them. */
+/**
+ * Returns the manifests of a Kafka cluster with one broker, a stream processor between two of its topics, and a client
+ * that writes and reads them.
+ */
 export function declareStream({ namespace, environment, suspended }: StreamDeclaration): KubeObject[] {
   const chart = chartIn(namespace);
   const small = { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(768) } };

@@ -1,4 +1,5 @@
-// A stream processor that runs applications/blocks.py between two Kafka topics. A test client (the witness) writes to the first and reads the second.
+// A stream processor that runs applications/blocks.py between two Kafka topics. A test client (the witness) writes to
+// the first and reads the second.
 import * as fs from 'fs';
 import * as path from 'path';
 import { CLUSTER, declareStream, PROCESSOR, SINK, StreamDeclaration } from './declaration';
@@ -73,7 +74,10 @@ export class StreamWorld extends SparkWorld {
     }
   }
 
-  /** Waits until a micro-batch has written state and is not committed yet. A driver that is killed then leaves work that the next one must repeat. */
+  /**
+   * Waits until a micro-batch has written state and is not committed yet. A driver that is killed then leaves work that
+   * the next one must repeat.
+   */
   public async midBatch(): Promise<void> {
     const newest = (pattern: RegExp) =>
       Math.max(
@@ -105,8 +109,9 @@ export class StreamWorld extends SparkWorld {
   }
 
   /**
-   * Checks the sink up to the commit `now`. Each result must count each offset of its block once, and no block may lack its last result.
-   * A driver that started after the commit `before` must not process the records of that commit again. Results may be repeated.
+   * Checks the sink up to the commit `now`. Each result must count each offset of its block once, and no block may lack
+   * its last result. A driver that started after the commit `before` must not process the records of that commit again.
+   * Results may be repeated.
    */
   public async countedOnce(
     now: Commit,

@@ -23,7 +23,10 @@ function lose({ api, namespace, declaration }: TrainingWorld): Promise<void> {
   return loseObjects(api, namespace, declare(declaration, RUN));
 }
 
-/** Loses the cluster after a checkpoint. The same manifests must continue from it, and end with the loss of an undisturbed run. */
+/**
+ * Loses the cluster after a checkpoint. The same manifests must continue from it, and end with the loss of an
+ * undisturbed run.
+ */
 export function loseWhileTraining(world: TrainingWorld): Promise<Figures> {
   return interrupt(world, RUN, async () => {
     await lose(world);

@@ -1,5 +1,5 @@
-// Training jobs as users declare them, small enough to run on CPUs. The declarations do not depend on the Kubernetes objects that the library
-// creates for them.
+// Training jobs as users declare them, small enough to run on CPUs. The declarations do not depend on the Kubernetes
+// objects that the library creates for them.
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { JOBSET_VERSION, TRAINING_OPERATOR_VERSION } from '../../harness/artifacts';
 import { KubeObject } from '../../harness/kubernetes/api';
@@ -151,7 +151,10 @@ export const TF_JOB_WORKERS: TrainingDeclaration = {
   framework: threeWorkers,
   ...inStep,
 };
-/** The operator restarts each node separately, and the nodes can then wait for each other until their timeout: see docs/training/controllers.md. */
+/**
+ * The operator restarts each node separately, and the nodes can then wait for each other until their timeout: see
+ * docs/training/controllers.md.
+ */
 export const PYTORCH_JOB: TrainingDeclaration = {
   namespace: 'pytorchjob',
   controller: operator,

@@ -29,7 +29,10 @@ export async function train(world: TrainingWorld, run: string): Promise<Figures>
   return { trains, done, ...failedPods(await world.jobNow()) };
 }
 
-/** Starts a broken job, and waits for the symptom in its pods or events. Throws if it does not train within `patience` seconds after that. */
+/**
+ * Starts a broken job, and waits for the symptom in its pods or events. Throws if it does not train within `patience`
+ * seconds after that.
+ */
 export async function beginBroken(world: TrainingWorld, run: string, symptom: RegExp, patience: number): Promise<void> {
   await world.apply(run);
   await world.shows(symptom);
@@ -37,7 +40,8 @@ export async function beginBroken(world: TrainingWorld, run: string, symptom: Re
 }
 
 /**
- * Waits for a checkpoint, and then calls `happens`, which interrupts all workers. They must continue from that checkpoint or from a newer one.
+ * Waits for a checkpoint, and then calls `happens`, which interrupts all workers. They must continue from that
+ * checkpoint or from a newer one.
  */
 export async function interrupt(world: TrainingWorld, run: string, happens: () => Promise<unknown>): Promise<Figures> {
   await world.apply(run);
@@ -78,7 +82,8 @@ export function hangStore(world: TrainingWorld, run: string): Promise<Figures> {
 }
 
 /**
- * Kills a worker that computes for a chief. The chief must continue without a restart, and a replacement with the same name joins the others.
+ * Kills a worker that computes for a chief. The chief must continue without a restart, and a replacement with the same
+ * name joins the others.
  */
 export async function outlive(world: TrainingWorld, run: string, killed: string): Promise<Figures> {
   const done = await seconds(async () => {
@@ -92,8 +97,8 @@ export async function outlive(world: TrainingWorld, run: string, killed: string)
 }
 
 /**
- * Simulates the sudden loss of a pod's node. When Kubernetes has marked the node as lost, it gets the taint `out-of-service`, which Kubernetes
- * expects from an administrator.
+ * Simulates the sudden loss of a pod's node. When Kubernetes has marked the node as lost, it gets the taint
+ * `out-of-service`, which Kubernetes expects from an administrator.
  */
 export async function loseNode(world: TrainingWorld, run: string, name: string): Promise<Figures> {
   const { local, api } = world;
@@ -183,7 +188,10 @@ export async function change(world: TrainingWorld, run: string): Promise<Figures
   return { refused: 1 };
 }
 
-/** Applies the same run with another image to an operator that accepts it. The pods keep their image, and complete the run. */
+/**
+ * Applies the same run with another image to an operator that accepts it. The pods keep their image, and complete the
+ * run.
+ */
 export async function accept(world: TrainingWorld, run: string): Promise<Figures> {
   await world.apply(run);
   await world.trains(0);
@@ -256,7 +264,10 @@ export function hang(world: TrainingWorld, run: string): Promise<Figures> {
   return fail(world, run, { command: ['sleep', '3600'], deadline: Duration.seconds(45) }, /deadline/);
 }
 
-/** Declares more pods than there are GPUs, so that some wait for the others until the start deadline. Then the job fails. */
+/**
+ * Declares more pods than there are GPUs, so that some wait for the others until the start deadline. Then the job
+ * fails.
+ */
 export async function giveUp(world: TrainingWorld, run: string, reason: RegExp): Promise<Figures> {
   const nodes = await world.api.list({ apiVersion: 'v1', kind: 'Node' });
   await addDevice(world, nodes[1].metadata.name);
@@ -268,7 +279,10 @@ export async function giveUp(world: TrainingWorld, run: string, reason: RegExp):
   );
 }
 
-/** Gives a GPU to all nodes except one. The running pods must wait for the pending one, and train when the last node has a GPU, too. */
+/**
+ * Gives a GPU to all nodes except one. The running pods must wait for the pending one, and train when the last node has
+ * a GPU, too.
+ */
 export async function waitForRoom(world: TrainingWorld, run: string, patience: number): Promise<Figures> {
   const nodes = (await world.api.list({ apiVersion: 'v1', kind: 'Node' })).map((node) => node.metadata.name);
   for (const node of nodes.slice(1)) {

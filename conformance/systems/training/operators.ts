@@ -1,5 +1,5 @@
-// Installs the operators for training jobs with the manifests of their releases. The programs in their images are built from the operators' Go
-// modules.
+// Installs the operators for training jobs with the manifests of their releases. The programs in their images are built
+// from the operators' Go modules.
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { join } from 'path';
 import { parse, parseAllDocuments, stringify } from 'yaml';
@@ -26,11 +26,13 @@ const STAGING = 'us-central1-docker.pkg.dev/k8s-staging-images/jobset/jobset';
 const JOBSET_IMAGE = `registry.k8s.io/jobset/jobset:v${JOBSET_VERSION}`;
 const TRAINER_IMAGE = `ghcr.io/kubeflow/trainer/trainer-controller-manager:v${TRAINER_VERSION}`;
 const KUEUE_IMAGE = `registry.k8s.io/kueue/kueue:v${KUEUE_VERSION}`;
-/** The image of an init container. In it, a worker of a PyTorchJob waits until the name of the master can be resolved. */
+/**
+ * The image of an init container. In it, a worker of a PyTorchJob waits until the name of the master can be resolved.
+ */
 const WAITING_IMAGE = 'docker.io/library/alpine:3.10';
 /**
- * A replacement for `nslookup`. Alpine's program exits with 0 if at least one search domain has the name. That of Debian's busybox fails if another
- * search domain does not have it.
+ * A replacement for `nslookup`. Alpine's program exits with 0 if at least one search domain has the name. That of
+ * Debian's busybox fails if another search domain does not have it.
  */
 const NSLOOKUP = '#!/bin/sh\nexec getent hosts "$1"\n';
 
@@ -210,8 +212,9 @@ export class InstalledRelease {
   }
 
   /**
-   * Waits until the operator is ready. The operator creates a certificate, and then looks for it in its volume at growing intervals, which can take
-   * minutes. After a restart it finds the certificate immediately, so this method restarts it.
+   * Waits until the operator is ready. The operator creates a certificate, and then looks for it in its volume at
+   * growing intervals, which can take minutes. After a restart it finds the certificate immediately, so this method
+   * restarts it.
    */
   public async ready(): Promise<void> {
     const { namespace, deployment } = this.release;

@@ -15,7 +15,10 @@ import { TrainingJobProps } from 'cdk8s-data';
 /** A time limit that is longer than any experiment takes. */
 export const PATIENCE_SECONDS = 600;
 const WEBHOOK_TRIES = 30;
-/** For some seconds after an operator has restarted, the Service of its webhook may lead to the old pod. A webhook's cache may lack a new runtime. */
+/**
+ * For some seconds after an operator has restarted, the Service of its webhook may lead to the old pod. A webhook's
+ * cache may lack a new runtime.
+ */
 const PASSING_REFUSAL = /failed calling webhook|runtime.* not found/i;
 
 /** The conditions of finished and failed jobs, by kind. */
@@ -72,7 +75,10 @@ export class TrainingWorld {
     await this.deliver(run);
   }
 
-  /** Applies the same manifests again, and returns their number. Throws if that is rejected, or changes an object or replaces a pod. */
+  /**
+   * Applies the same manifests again, and returns their number. Throws if that is rejected, or changes an object or
+   * replaces a pod.
+   */
   public async applyAgain(): Promise<number> {
     const before = await this.states();
     await this.deliverAgain();
@@ -116,7 +122,10 @@ export class TrainingWorld {
     }
   }
 
-  /** Returns the identity and the generation of the job, of its other objects and of its active pods. Each change of a spec raises the generation. */
+  /**
+   * Returns the identity and the generation of the job, of its other objects and of its active pods. Each change of a
+   * spec raises the generation.
+   */
   private async states(): Promise<Record<string, string>> {
     const states: Record<string, string> = {};
     for (const { apiVersion, kind, metadata } of this.applied) {
@@ -197,7 +206,8 @@ export class TrainingWorld {
   }
 
   private log(pod: KubeObject): Promise<string> {
-    return this.api.logs(this.namespace, pod.metadata.name, containerOf(pod)).catch(() => ''); // not started yet, or its node is lost
+    // not started yet, or its node is lost
+    return this.api.logs(this.namespace, pod.metadata.name, containerOf(pod)).catch(() => '');
   }
 
   /** Waits until the job trains, and returns its first step. Events before `since` (in milliseconds) don't count. */
@@ -295,7 +305,9 @@ export class TrainingWorld {
     });
   }
 
-  /** Describes each pod, with the last event and the last other line of its trainer, and the warnings in the namespace. */
+  /**
+   * Describes each pod, with the last event and the last other line of its trainer, and the warnings in the namespace.
+   */
   private async doing(): Promise<string> {
     const pods = await Promise.all(
       (await this.pods()).map(async (pod) => {

@@ -33,7 +33,10 @@ export const noPause = edited('stop.sh', /^pause_writes\nwait_until 5 .*\n/m, ''
 /** HAProxy leaves the clients of sessions open that it shuts down while they connect. */
 export const noFilter = edited('haproxy.cfg', / {2}filter trace .*\n/, '');
 
-/** Sessions try a stopped server again, which is HAProxy's default. So they are still connecting when it is marked as down. */
+/**
+ * Sessions try a stopped server again, which is HAProxy's default. So they are still connecting when it is marked as
+ * down.
+ */
 export const retries = edited('haproxy.cfg', / {2}retries 0\n/, '');
 
 export const noBudget: Defect = (objects) => objects.filter(({ kind }) => kind !== 'PodDisruptionBudget');

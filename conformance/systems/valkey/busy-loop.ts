@@ -1,4 +1,5 @@
-// The experiment with a Sentinel whose connections are rejected at first, which starts a busy loop (src/systems/valkey/scripts/busy-loop.sh).
+// The experiment with a Sentinel whose connections are rejected at first, which starts a busy loop
+// (src/systems/valkey/scripts/busy-loop.sh).
 import { setTimeout as sleep } from 'timers/promises';
 import { planned } from './judge';
 import { filterPackets } from './packet-filter';

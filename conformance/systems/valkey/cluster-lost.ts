@@ -9,7 +9,10 @@ import { Figures } from '../../harness/record';
 
 const claimName = (pod: KubeObject) => `data-${pod.metadata.name}`;
 
-/** Creates a claim again, with its former volume. Reserving the volume is not enough: the scheduler may choose another zone, and ask for a new one. */
+/**
+ * Creates a claim again, with its former volume. Reserving the volume is not enough: the scheduler may choose another
+ * zone, and ask for a new one.
+ */
 async function restoreClaim({ api, namespace }: ValkeyWorld, { metadata: { name }, spec }: KubeObject): Promise<void> {
   await api.patch(
     { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: spec.volumeName } },
@@ -24,7 +27,10 @@ async function restoreClaim({ api, namespace }: ValkeyWorld, { metadata: { name 
   );
 }
 
-/** Creates an empty claim in the former zone of a pod. Otherwise the pod might take the only place of a pod whose volume is restored. */
+/**
+ * Creates an empty claim in the former zone of a pod. Otherwise the pod might take the only place of a pod whose volume
+ * is restored.
+ */
 function emptyClaim(
   { api, namespace }: ValkeyWorld,
   { metadata: { name }, spec }: KubeObject,
@@ -90,7 +96,10 @@ export async function loseCluster(world: ValkeyWorld, volumes: 'all' | 'of one r
   return { volumes: restored.length, acknowledged: writer.acknowledged.size, lost };
 }
 
-/** Nothing is left that could show that the cluster existed. It starts empty, as the manual says, and the primary logs that. */
+/**
+ * Nothing is left that could show that the cluster existed. It starts empty, as the manual says, and the primary logs
+ * that.
+ */
 export async function loseClusterAndVolumes(world: ValkeyWorld): Promise<Figures> {
   await loseAndApply(world, []);
   const keys = Number(await world.send(CLIENT, 'DBSIZE')),

@@ -1,4 +1,5 @@
-// The declarations for the experiments: a Valkey cluster, and a workload with a grant. They use only the public API of the library.
+// The declarations for the experiments: a Valkey cluster, and a workload with a grant. They use only the public API of
+// the library.
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import { ConfigMap, Cpu, Deployment, ImagePullPolicy, Secret } from 'cdk8s-plus-27';
 import { KubeObject } from '../../harness/kubernetes/api';
@@ -24,7 +25,10 @@ export interface ValkeyDeclaration {
   readonly maxClients?: number;
   /** Whether the servers try to load snapshots of newer versions of Redis. */
   readonly readsOtherFormats?: boolean;
-  /** Whether there is a user for programs outside of the app, with its password in `OUTSIDER_SECRET`. They get the certificate authority from `caSecretName`. */
+  /**
+   * Whether there is a user for programs outside of the app, with its password in `OUTSIDER_SECRET`. They get the
+   * certificate authority from `caSecretName`.
+   */
   readonly outsider?: boolean;
   readonly image?: string;
   /** The version of the client's image. Default: that of the servers. */

@@ -54,7 +54,10 @@ export async function restore(world: ValkeyWorld): Promise<Figures> {
   return { keys: Number(await world.send(CLIENT, 'DBSIZE')) };
 }
 
-/** Without DNS, the primary crashes and stays away, and a replica restarts. The other replica must not be promoted until a person decides that. */
+/**
+ * Without DNS, the primary crashes and stays away, and a replica restarts. The other replica must not be promoted until
+ * a person decides that.
+ */
 export function continueWithoutMissing(world: ValkeyWorld): Promise<Figures> {
   return unplanned(world, async (writer) => {
     const { api, cluster, namespace } = world;

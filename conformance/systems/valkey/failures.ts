@@ -19,7 +19,10 @@ async function restarted(world: ValkeyWorld, former: KubeObject[]): Promise<void
   );
 }
 
-/** Kills all containers of the pods, empties the volume of one, and deletes the pods. The kubelet would restart crashed containers with a growing delay. */
+/**
+ * Kills all containers of the pods, empties the volume of one, and deletes the pods. The kubelet would restart crashed
+ * containers with a growing delay.
+ */
 async function crash(world: ValkeyWorld, pods: KubeObject[], emptied?: KubeObject): Promise<void> {
   const { cluster, api, namespace } = world;
   const reopen = await cluster.closeNodes();
@@ -94,8 +97,8 @@ function cutOff(world: ValkeyWorld, pod: KubeObject, others: KubeObject[]): () =
 }
 
 /**
- * The primary's zone is cut off from the others. One client writes directly to the primary, and one through a proxy in another zone.
- * Clients without a timeout use that proxy too, and may wait for `seconds` afterwards.
+ * The primary's zone is cut off from the others. One client writes directly to the primary, and one through a proxy in
+ * another zone. Clients without a timeout use that proxy too, and may wait for `seconds` afterwards.
  */
 export async function partition(world: ValkeyWorld, seconds = PATIENCE_SECONDS): Promise<Figures> {
   const primary = await world.primary(),

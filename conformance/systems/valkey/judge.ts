@@ -21,7 +21,10 @@ export async function writeOldKey(world: ValkeyWorld): Promise<void> {
   }
 }
 
-/** Stops a writer, and returns the times at which its lost writes were acknowledged. Throws a Broken error if older data is lost. */
+/**
+ * Stops a writer, and returns the times at which its lost writes were acknowledged. Throws a Broken error if older data
+ * is lost.
+ */
 export async function lostWrites(world: ValkeyWorld, writer: Writer): Promise<number[]> {
   await writer.stop();
   const read = (...command: string[]) => world.eventually(command[0], () => world.send(CLIENT, ...command));
@@ -30,7 +33,10 @@ export async function lostWrites(world: ValkeyWorld, writer: Writer): Promise<nu
   return [...writer.acknowledged].filter(([member]) => !stored.has(member)).map(([, at]) => at);
 }
 
-/** Runs a planned event while clients are connected. No acknowledged write may be lost, and no client without a timeout may wait for longer than `seconds` afterwards. */
+/**
+ * Runs a planned event while clients are connected. No acknowledged write may be lost, and no client without a timeout
+ * may wait for longer than `seconds` afterwards.
+ */
 export async function planned(
   world: ValkeyWorld,
   event: () => Promise<Figures | void>,

@@ -16,7 +16,10 @@ const MIB = 1024 * 1024;
 /** It counts CPU time, because TIME stands still during a script. */
 export const BUSY_LOOP = "local stop = os.clock() + ARGV[1] while os.clock() < stop do end return 'done'";
 
-/** Runs a script for 12 s, or longer on a busy machine. It must get its answer, another client must keep its connection, and the primary must stay. */
+/**
+ * Runs a script for 12 s, or longer on a busy machine. It must get its answer, another client must keep its connection,
+ * and the primary must stay.
+ */
 export async function longScript(world: ValkeyWorld): Promise<Figures> {
   const primary = await world.primary(),
     login = await world.login(CLIENT);
@@ -44,7 +47,10 @@ function usedBytes(folder: string): number {
   return files.reduce((sum, file) => sum + (statSync(join(folder, file), { throwIfNoEntry: false })?.size ?? 0), 0);
 }
 
-/** Overwrites 90 MiB of keys that can't be compressed, four times. The volumes of the test cluster have no limit, so their use is measured. */
+/**
+ * Overwrites 90 MiB of keys that can't be compressed, four times. The volumes of the test cluster have no limit, so
+ * their use is measured.
+ */
 export async function overwrite(world: ValkeyWorld): Promise<Figures> {
   const {
     api,

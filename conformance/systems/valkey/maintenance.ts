@@ -27,7 +27,10 @@ export function refusal(attempt: Promise<unknown>): Promise<string> {
   );
 }
 
-/** The workload connects with the variables of its grant and can do only what was granted. A Sentinel names the primary to it. */
+/**
+ * The workload connects with the variables of its grant and can do only what was granted. A Sentinel names the primary
+ * to it.
+ */
 export async function useGrant(world: ValkeyWorld): Promise<Figures> {
   const { api, namespace } = world;
   const isClient = (name: string) => name.startsWith(`${CLIENT}-`);
@@ -103,7 +106,10 @@ export function handOver(world: ValkeyWorld, patienceSeconds = PATIENCE_SECONDS)
   );
 }
 
-/** Evicts the primary from a closed node. The budget must protect the others, and writes must continue until the node is open again. */
+/**
+ * Evicts the primary from a closed node. The budget must protect the others, and writes must continue until the node is
+ * open again.
+ */
 export function drain(world: ValkeyWorld): Promise<Figures> {
   return planned(world, async () => {
     const { api } = world,
@@ -216,7 +222,10 @@ export function scale(world: ValkeyWorld, replicas: number): Promise<Figures> {
   });
 }
 
-/** Writes more than the memory limit, and keeps overwriting keys while a replica copies all data. The primary must evict keys and not be killed. */
+/**
+ * Writes more than the memory limit, and keeps overwriting keys while a replica copies all data. The primary must evict
+ * keys and not be killed.
+ */
 export async function overfill(world: ValkeyWorld): Promise<Figures> {
   const primary = await world.primary(),
     replica = (await world.pods()).find((pod) => pod.metadata.uid !== primary.metadata.uid)!;

@@ -1,4 +1,5 @@
-// Moves the data of a server like those of Bitnami's charts into a cluster, with the commands of docs/valkey/moving-in.md.
+// Moves the data of a server like those of Bitnami's charts into a cluster, with the commands of
+// docs/valkey/moving-in.md.
 import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu, Deployment, EnvValue, ImagePullPolicy, Secret, Volume } from 'cdk8s-plus-27';
 import { CLIENT, SERVERS } from './declaration';
@@ -185,7 +186,10 @@ export async function moveIn(world: ValkeyWorld, release: OldRelease): Promise<F
   return finish(world, move);
 }
 
-/** The old server gets a command of Redis 8. A second one restores the number of keys, so only the count of errors shows the dropped write. */
+/**
+ * The old server gets a command of Redis 8. A second one restores the number of keys, so only the count of errors shows
+ * the dropped write.
+ */
 export async function moveWithDroppedWrite(world: ValkeyWorld, release: OldRelease): Promise<Figures> {
   const move = await startMove(world, release);
   await move.waitForCopy();

@@ -1,4 +1,5 @@
-// Experiments with a client that has no grant: its password is in a Secret of the user, and its certificate authority in `caSecretName`.
+// Experiments with a client that has no grant: its password is in a Secret of the user, and its certificate authority
+// in `caSecretName`.
 import { randomBytes, X509Certificate } from 'crypto';
 import { once } from 'events';
 import { connect } from 'tls';

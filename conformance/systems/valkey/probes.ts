@@ -1,4 +1,5 @@
-// Experiments with the probes. A frozen process must be restarted. A busy one must not, and its pod must stay in the Service if it serves.
+// Experiments with the probes. A frozen process must be restarted. A busy one must not, and its pod must stay in the
+// Service if it serves.
 import { randomBytes } from 'crypto';
 import { setMaxListeners } from 'events';
 import { setTimeout as sleep } from 'timers/promises';
@@ -134,7 +135,10 @@ export async function slowServer(world: ValkeyWorld): Promise<Figures> {
   });
 }
 
-/** The primary runs scripts of about half of `failoverAfter`. The pauses let the proxies and Sentinels see that each has ended. */
+/**
+ * The primary runs scripts of about half of `failoverAfter`. The pauses let the proxies and Sentinels see that each has
+ * ended.
+ */
 export async function longScripts(world: ValkeyWorld): Promise<Figures> {
   const connection = await Connection.open(await world.login(CLIENT), PATIENCE_SECONDS);
   const run = (cpuSeconds: number) => connection.send('EVAL', BUSY_LOOP, '0', String(cpuSeconds));
@@ -144,7 +148,10 @@ export async function longScripts(world: ValkeyWorld): Promise<Figures> {
   return leftAlone(world, await world.pods(), runAndPause).finally(() => connection.close());
 }
 
-/** A replica copies all data. The hidden setting delays each key, so that `line` stays in its INFO for the whole observation. */
+/**
+ * A replica copies all data. The hidden setting delays each key, so that `line` stays in its INFO for the whole
+ * observation.
+ */
 async function slowCopy(world: ValkeyWorld, slow: 'primary' | 'replica', setting: string, line: string) {
   const { primary, replicas } = await roles(world);
   const [replica, other] = replicas;
@@ -176,7 +183,9 @@ export function longLoad(world: ValkeyWorld): Promise<Figures> {
   return slowCopy(world, 'replica', 'key-load-delay', '\nloading:1');
 }
 
-/** Clients want more connections than `maxclients`. Through the Service they wait in the proxies, and all pods serve. */
+/**
+ * Clients want more connections than `maxclients`. Through the Service they wait in the proxies, and all pods serve.
+ */
 export async function fullProxies(world: ValkeyWorld): Promise<Figures> {
   return tooManyClients(world, await world.login(CLIENT), await world.pods());
 }

@@ -23,7 +23,10 @@ export function releasedCluster({ namespace }: ValkeyDeclaration): KubeObject[] 
   return objects.filter(({ metadata }) => metadata.namespace === namespace);
 }
 
-/** Installs the release, and applies the current manifests while a client writes. Keys, passwords and the certificate authority must stay. */
+/**
+ * Installs the release, and applies the current manifests while a client writes. Keys, passwords and the certificate
+ * authority must stay.
+ */
 export async function takeOver(cluster: LocalCluster, declaration: ValkeyDeclaration): Promise<Figures> {
   const world = new ValkeyWorld(cluster, declaration),
     { api, namespace } = world;

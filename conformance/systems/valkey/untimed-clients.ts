@@ -1,10 +1,14 @@
-// Clients without timeouts, which is the default of redis-py and Celery. They notice a failure only if their connection is closed.
+// Clients without timeouts, which is the default of redis-py and Celery. They notice a failure only if their connection
+// is closed.
 import { setMaxListeners } from 'events';
 import { setTimeout as sleep } from 'timers/promises';
 import { Connection, Login } from './connection';
 import { expected } from '../../harness/promises/broken';
 
-/** The clients that keep their connection, and connect again at once after an error. Further clients connect for one command. */
+/**
+ * The clients that keep their connection, and connect again at once after an error. Further clients connect for one
+ * command.
+ */
 const WORKERS = 6;
 
 /** The longest time that the clients run, if an experiment fails without stopping them. */

@@ -1,4 +1,5 @@
-// A Valkey cluster in its own namespace, with the means to observe it. Clients run in the test's process, which reaches pods and Services.
+// A Valkey cluster in its own namespace, with the means to observe it. Clients run in the test's process, which reaches
+// pods and Services.
 import { randomUUID } from 'crypto';
 import { Connection, Login, Reply } from './connection';
 import { CLIENT, CLUSTER, declare, SERVERS, ValkeyDeclaration } from './declaration';
@@ -51,7 +52,9 @@ export class ValkeyWorld {
     await removeAtOnce(this.api, this.namespace, [], PATIENCE_SECONDS);
   }
 
-  /** Waits until all pods have the newest template and are Ready, and the primary has all replicas. Returns the pods. */
+  /**
+   * Waits until all pods have the newest template and are Ready, and the primary has all replicas. Returns the pods.
+   */
   public async settled(): Promise<KubeObject[]> {
     const {
       api,

@@ -1,4 +1,5 @@
-// Runs the newest Kafka, which the other suites don't, because the operators lack it. One broker and one controller keep that cheap.
+// Runs the newest Kafka, which the other suites don't, because the operators lack it. One broker and one controller
+// keep that cheap.
 import { NEWEST_KAFKA } from './declaration';
 import { condition } from '../../harness/kubernetes/status';
 import { expected } from '../../harness/promises/broken';

@@ -23,7 +23,10 @@ export async function install17(world: PostgresWorld): Promise<Figures> {
   return { ready, rows: ROWS };
 }
 
-/** The image of version 18 has another default folder for its data. It must find the old data and refuse it, instead of starting empty. */
+/**
+ * The image of version 18 has another default folder for its data. It must find the old data and refuse it, instead of
+ * starting empty.
+ */
 export async function changeOnlyVersion(world: PostgresWorld): Promise<Figures> {
   const { declaration } = world;
   const before = await world.asSuperuser(CHECKSUM);

@@ -18,7 +18,9 @@ async function runsVersion(world: ValkeyWorld, major: number): Promise<void> {
   }
 }
 
-/** The primary is not in the first pod, which restarts last. So it hands over while the servers have different versions. */
+/**
+ * The primary is not in the first pod, which restarts last. So it hands over while the servers have different versions.
+ */
 export async function upgrade(world: ValkeyWorld): Promise<Figures> {
   await runsVersion(world, 8);
   await handOver(world);
@@ -27,7 +29,10 @@ export async function upgrade(world: ValkeyWorld): Promise<Figures> {
   return figures;
 }
 
-/** Version 8 is applied although `check` stops it. The first restarted pod can't read its volume, and the others continue until 9 is applied again. */
+/**
+ * Version 8 is applied although `check` stops it. The first restarted pod can't read its volume, and the others
+ * continue until 9 is applied again.
+ */
 export function revertInPlace(world: ValkeyWorld): Promise<Figures> {
   const { api, namespace } = world;
   return withoutLoss(world, async () => {

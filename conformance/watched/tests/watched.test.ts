@@ -1,4 +1,5 @@
-// Each alert of PostgreSQL and Valkey fires in a real Prometheus for a real fault. The systems run at the same time, because both wait for a backup to age.
+// Each alert of PostgreSQL and Valkey fires in a real Prometheus for a real fault. The systems run at the same time,
+// because both wait for a backup to age.
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { Figures, recorder } from '../../harness/record';
 import {

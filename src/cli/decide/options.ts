@@ -91,8 +91,9 @@ function candidateOption(candidate: MechanismAssessment, chosen?: MechanismAsses
     standing,
     reasons,
   });
-  if (gaps.length > 0)
+  if (gaps.length > 0) {
     return option(hasNeededFeatures ? 'ruled out, although it has the needed features' : 'ruled out', gaps);
+  }
   if (chosen === undefined) return option('ruled out', [{ text: 'it has no gap apart from those above' }]);
   if (candidate !== chosen) return option('possible', [{ text: describeDrawback(candidate, chosen) }]);
   const text =

@@ -200,7 +200,8 @@ function judgeLeftoverUpgrade(before: DeclaredRun, after: DeclaredRun): Optional
 }
 
 function judgeSuspension(before: DeclaredRun, after: DeclaredRun): OptionalChange {
-  if (before.suspended || !after.suspended || (before.stopSavepoint ?? after.stopSavepoint) !== undefined)
+  if (before.suspended || !after.suspended || (before.stopSavepoint ?? after.stopSavepoint) !== undefined) {
     return undefined;
+  }
   return suspensionFinding(after.transactions ? '<new name>' : undefined);
 }

@@ -120,8 +120,9 @@ export function judgeUnreadableCheckpoint(
 
 /** Returns the finding for a run that restores state, and may skip a part of it. */
 export function judgeUnclaimedState(before: DeclaredRun, after: DeclaredRun): ProcessorChange | undefined {
-  if (!after.ignoresUnclaimedState || (before.ignoresUnclaimedState && !hasOtherProgram(before, after)))
+  if (!after.ignoresUnclaimedState || (before.ignoresUnclaimedState && !hasOtherProgram(before, after))) {
     return undefined;
+  }
   const remedy =
     'the job drops the state of each operator whose uid the program no longer has. Remove ignoreUnclaimedState unless this release removes an operator';
   return {

@@ -1,4 +1,4 @@
-// Made by `npx tsx build/kafka-streams-settings.ts`; do not edit.
+// Made by `npm run generate`; do not edit.
 
 /** The settings of Kafka Streams 3.9.2 and 4.3.1, of its clients and of topics. `clients`: those that all three clients have. */
 export const SETTING_NAMES = {

@@ -263,8 +263,9 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
       authentication: passwordAuthentication(path, name, options),
       successorOf: options.successorOf,
       create: (credentials) => {
-        for (const { databaseName, _groupNames } of this.databases)
+        for (const { databaseName, _groupNames } of this.databases) {
           checkUserIsNotGroup(path, name, databaseName, _groupNames);
+        }
         const user = PostgresUser._of(name, credentials, options);
         if (user._createsDatabases && !this.users.all.some(({ _createsDatabases }) => _createsDatabases)) {
           this.addGroup(CREATORS);

@@ -320,8 +320,9 @@ export class DataCluster extends Construct implements IPodSelector, INetworkPoli
 
   /** Adds a Secret with a random password, which is created in the cluster. @internal */
   protected _addPassword(secretName: string): void {
-    if (this.passwordSecretNames.length === 0)
+    if (this.passwordSecretNames.length === 0) {
       this._addTask('passwords', () => passwordsTask(this.basePlan, this.passwordSecretNames));
+    }
     this.passwordSecretNames.push(secretName);
   }
 

@@ -55,7 +55,10 @@ export async function useGrants(world: CassandraWorld): Promise<Figures> {
   return { rejected: forbidden.length };
 }
 
-/** Connects to the port between members with the certificate in a folder. With TLS 1.2, the server refuses a certificate during the handshake. */
+/**
+ * Connects to the port between members with the certificate in a folder. With TLS 1.2, the server refuses a certificate
+ * during the handshake.
+ */
 const HANDSHAKE = `
 import socket, ssl, sys
 host, folder = sys.argv[1:]
@@ -64,7 +67,10 @@ tls.maximum_version = ssl.TLSVersion.TLSv1_2
 tls.load_cert_chain(folder + '/tls.crt', folder + '/tls.key')
 tls.wrap_socket(socket.create_connection((host, 7000), 30), server_hostname=host)`;
 
-/** A client without a grant verifies the members with `caSecretName`. The members must not take the key in that Secret for one of theirs. */
+/**
+ * A client without a grant verifies the members with `caSecretName`. The members must not take the key in that Secret
+ * for one of theirs.
+ */
 export async function useAuthority(world: CassandraWorld): Promise<Figures> {
   const { api, namespace } = world;
   expected((await world.query({ cql: READ }, OUTSIDER)).length === 1, 'the client without a grant finds no row');

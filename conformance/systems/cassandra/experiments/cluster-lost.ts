@@ -18,7 +18,10 @@ function moveFiles(from: string, to: string): void {
   }
 }
 
-/** Starts only the first pod, with an empty volume, as if the snapshots of the others took longer. Returns its log when it has decided. */
+/**
+ * Starts only the first pod, with an empty volume, as if the snapshots of the others took longer. Returns its log when
+ * it has decided.
+ */
 async function startAloneAndEmpty(world: CassandraWorld, objects: KubeObject[]): Promise<string> {
   const { api, namespace, cluster } = world;
   const volume = volumeFolder(
@@ -40,7 +43,10 @@ async function startAloneAndEmpty(world: CassandraWorld, objects: KubeObject[]):
   return log;
 }
 
-/** An empty pod must not found a second ring. With the volumes and the Secret of the superuser, the ring must have all rows. */
+/**
+ * An empty pod must not found a second ring. With the volumes and the Secret of the superuser, the ring must have all
+ * rows.
+ */
 export async function loseCluster(world: CassandraWorld): Promise<Figures> {
   const { api, namespace } = world,
     objects = declare(world.declaration);

@@ -20,7 +20,9 @@ export const inNewPod: Loss = async (world, pod) => {
   await world.api.delete(pod, { gracePeriodSeconds: 1 });
 };
 
-/** The same, and the replacement is killed after it has announced itself to the others, before it has copied their data. */
+/**
+ * The same, and the replacement is killed after it has announced itself to the others, before it has copied their data.
+ */
 export const withInterruption: Loss = async (world, pod) => {
   await inNewPod(world, pod);
   const { name, uid } = pod.metadata,
@@ -39,7 +41,10 @@ async function complete(world: CassandraWorld, ordinal: number, lostAt: number):
   world.ledger.keptIn(await stored(world, address), lostAt);
 }
 
-/** The member must come back by itself, while writes continue. They pause while a replacement is down, because they need its acknowledgement too. */
+/**
+ * The member must come back by itself, while writes continue. They pause while a replacement is down, because they need
+ * its acknowledgement too.
+ */
 export function loseDisk(world: CassandraWorld, ordinal: number, loss: Loss): Promise<Figures> {
   return survived(
     world,

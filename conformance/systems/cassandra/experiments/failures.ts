@@ -24,7 +24,10 @@ export function freeze(world: CassandraWorld): Promise<Figures> {
   });
 }
 
-/** The zone of the first member is lost. Writes must continue, a new client must log in, and a quorum must return all rows before the zone is back. */
+/**
+ * The zone of the first member is lost. Writes must continue, a new client must log in, and a quorum must return all
+ * rows before the zone is back.
+ */
 export function loseZone(world: CassandraWorld): Promise<Figures> {
   return survived(world, async ([pod, ...others]) => {
     const { cluster } = world,
@@ -44,7 +47,10 @@ export function loseZone(world: CassandraWorld): Promise<Figures> {
   });
 }
 
-/** All members are killed at the same time, and come back in new pods with new addresses. `meanwhile` runs before the pods are deleted. */
+/**
+ * All members are killed at the same time, and come back in new pods with new addresses. `meanwhile` runs before the
+ * pods are deleted.
+ */
 export async function stopAll(
   world: CassandraWorld,
   meanwhile?: (pods: KubeObject[]) => Promise<void>,

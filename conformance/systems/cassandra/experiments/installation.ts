@@ -36,8 +36,8 @@ export async function installWithoutZone(world: CassandraWorld, zone: string): P
 }
 
 /**
- * Only the number changes. No container may exit, as a member does that joins at the same time as another. The old pods are replaced afterwards,
- * because the limit of members in a zone is part of their template.
+ * Only the number changes. No container may exit, as a member does that joins at the same time as another. The old pods
+ * are replaced afterwards, because the limit of members in a zone is part of their template.
  */
 export function grow(world: CassandraWorld, replicas: number): Promise<Figures> {
   return survived(world, async () => {

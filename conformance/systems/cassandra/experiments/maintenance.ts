@@ -21,7 +21,10 @@ export function roll(world: CassandraWorld): Promise<Figures> {
   });
 }
 
-/** Evicts a member from a closed zone. The budget must protect the others, writes must continue, and an alert must warn of it. */
+/**
+ * Evicts a member from a closed zone. The budget must protect the others, writes must continue, and an alert must warn
+ * of it.
+ */
 export function drain(world: CassandraWorld): Promise<Figures> {
   return survived(world, async ([evicted, ...others]) => {
     const { api } = world,

@@ -42,7 +42,10 @@ async function ringAccepts(world: CassandraWorld, leaked: LeakedKey): Promise<bo
   return answers[0];
 }
 
-/** The handshake is the only login at this port. In TLS 1.2 it ends after the server has checked the client's certificate. */
+/**
+ * The handshake is the only login at this port. In TLS 1.2 it ends after the server has checked the client's
+ * certificate.
+ */
 async function memberAccepts(host: string, leaked: LeakedKey): Promise<boolean> {
   const socket = connect({ ...leaked, host, port: INTERNODE_PORT, maxVersion: 'TLSv1.2', rejectUnauthorized: false });
   try {

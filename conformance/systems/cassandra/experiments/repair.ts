@@ -27,7 +27,10 @@ async function missWrites(world: CassandraWorld, [absent, ...others]: KubeObject
   await onAll(world, others, 'enablehandoff');
 }
 
-/** Only a repair can bring the missed rows, because the table has no read repair. The experiment makes the next repairs due, but starts none. */
+/**
+ * Only a repair can bring the missed rows, because the table has no read repair. The experiment makes the next repairs
+ * due, but starts none.
+ */
 export function repair(world: CassandraWorld, seconds = PATIENCE_SECONDS): Promise<Figures> {
   return survived(world, async (pods) => {
     const address = await addressOf(world, pods[0]);

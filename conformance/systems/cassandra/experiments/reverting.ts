@@ -7,7 +7,10 @@ import { CassandraWorld } from '../world';
 
 const WRITE = { cql: `DELETE FROM ${TABLE} WHERE id = 'none'` };
 
-/** A reader gets the right to write, and the commit is reverted. The Job of the first declaration has run before, and must run again. */
+/**
+ * A reader gets the right to write, and the commit is reverted. The Job of the first declaration has run before, and
+ * must run again.
+ */
 export async function revertGrant(world: CassandraWorld): Promise<Figures> {
   await world.apply({ readerWrites: true });
   await world.setUp();

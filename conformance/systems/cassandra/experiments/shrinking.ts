@@ -18,7 +18,10 @@ async function count(world: CassandraWorld, table: string): Promise<number> {
   return (await world.query({ cql: `SELECT id FROM ${KEYSPACE}.${table}` })).length;
 }
 
-/** Writes rows, adds a member, and deletes the rows. Without a grace period, a compaction forgets the deletions at once instead of after ten days. */
+/**
+ * Writes rows, adds a member, and deletes the rows. Without a grace period, a compaction forgets the deletions at once
+ * instead of after ten days.
+ */
 export async function growAndDelete(world: CassandraWorld): Promise<Figures> {
   for (const table of TABLES) {
     await world.query({
@@ -55,7 +58,10 @@ function refusal(world: CassandraWorld, changes: Partial<CassandraDeclaration>):
   return world.api.apply(statefulSet(world, changes), { dryRun: true }).then(() => '', String);
 }
 
-/** A person declares the last member as decommissioned without running nodetool. The guard must refuse that, and without the guard the Job must say it. */
+/**
+ * A person declares the last member as decommissioned without running nodetool. The guard must refuse that, and without
+ * the guard the Job must say it.
+ */
 export async function skipDecommission(world: CassandraWorld): Promise<Figures> {
   const { api, namespace } = world,
     last = lastOrdinal(world);

@@ -29,7 +29,8 @@ test(
   'each missing precaution breaks its guarantee',
   () =>
     withWorld(cluster, FAULTY, CARELESS, async (world) => {
-      await Promise.all([install(world), foundSeveralRings()]); // at the same time, because an installation mostly waits
+      // at the same time, because an installation mostly waits
+      await Promise.all([install(world), foundSeveralRings()]);
       await mustFail('default-login', /cassandra\/cassandra is accepted/, () => noDefaultLogin(world));
       await mustFail('plaintext', /without TLS is accepted/, () => noPlaintext(world));
       await mustFail('no-repair', /no repair: .* still lacks (\d+) of \1 rows/, () => repair(world, 120));

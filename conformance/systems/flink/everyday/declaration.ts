@@ -1,4 +1,5 @@
-// The declarations for the programs of examples/flink-sql and examples/pyflink: a small Kafka cluster, one of the processors, and a client.
+// The declarations for the programs of examples/flink-sql and examples/pyflink: a small Kafka cluster, one of the
+// processors, and a client.
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { ApiObject, App, Chart, Duration, JsonPatch, Size } from 'cdk8s';

@@ -14,7 +14,10 @@ export async function install(world: EverydayWorld): Promise<Figures> {
   return { running, ...(await world.exactlyOnce()) };
 }
 
-/** Changes a condition in the SQL with one commit. The new run continues from the last checkpoint, with its open files and transactions. */
+/**
+ * Changes a condition in the SQL with one commit. The new run continues from the last checkpoint, with its open files
+ * and transactions.
+ */
 export async function changeSql(world: EverydayWorld): Promise<Figures> {
   const began = Date.now();
   await world.apply(CHANGED_SQL);

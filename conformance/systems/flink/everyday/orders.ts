@@ -18,7 +18,10 @@ function amountOf(id: number): number {
   return (id % 20) * 10;
 }
 
-/** Counts the faults of an output: orders that it has twice, and orders up to the ID `last` that it should have but lacks. */
+/**
+ * Counts the faults of an output: orders that it has twice, and orders up to the ID `last` that it should have but
+ * lacks.
+ */
 export function faultsOf(
   output: readonly Order[],
   last: number,
@@ -29,7 +32,10 @@ export function faultsOf(
   return { twice: output.length - ids.size, missing: wanted.filter((id) => !ids.has(id)).length };
 }
 
-/** Counts the totals that are not the customer's previous total plus the amount, up to those of the order `last`. Later ones may be incomplete. */
+/**
+ * Counts the totals that are not the customer's previous total plus the amount, up to those of the order `last`. Later
+ * ones may be incomplete.
+ */
 export function wrongTotals(output: readonly Order[], last: number): number {
   let wrong = 0;
   for (const customer of new Set(output.map((order) => order.customer))) {

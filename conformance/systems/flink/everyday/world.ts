@@ -1,4 +1,5 @@
-// A Kafka cluster, an object store, and a processor with the program of an example. A client writes orders, and follows the topics with the output.
+// A Kafka cluster, an object store, and a processor with the program of an example. A client writes orders, and follows
+// the topics with the output.
 import * as fs from 'fs';
 import * as path from 'path';
 import {
@@ -81,7 +82,10 @@ export class EverydayWorld extends Processor {
     }
   }
 
-  /** Starts the producer and the consumer, unless they run. Kafka must already have the topics and the client's permissions. */
+  /**
+   * Starts the producer and the consumer, unless they run. Kafka must already have the topics and the client's
+   * permissions.
+   */
   public async startClient(): Promise<void> {
     const connect = `--bootstrap-server ${CLUSTER}.${NAMESPACE}.svc:9092 --command-config /etc/kafka/${CLUSTER}/config/client.properties`;
     const consume = `--include '${LARGE_ORDERS}|${TOTALS}' --group ${CLIENT} --from-beginning --isolation-level read_committed`;
@@ -96,7 +100,10 @@ export class EverydayWorld extends Processor {
     return all.filter(({ total }) => (total !== undefined) === (this.name === 'totals'));
   }
 
-  /** Waits until the program has committed orders that the client wrote after this call, and checks both outputs up to these. */
+  /**
+   * Waits until the program has committed orders that the client wrote after this call, and checks both outputs up to
+   * these.
+   */
   public async exactlyOnce(): Promise<{ readonly records: number }> {
     const newest = async () => (await this.records()).reduce((most, { id }) => Math.max(most, id), 0);
     const before = await newest();

@@ -1,5 +1,5 @@
-// The declarations for the experiments: a Kafka cluster, a stream processor between two topics, and a test client (the witness) that writes to the
-// first topic and reads the second.
+// The declarations for the experiments: a Kafka cluster, a stream processor between two topics, and a test client (the
+// witness) that writes to the first topic and reads the second.
 import { App, Chart, Duration, Size } from 'cdk8s';
 import { Cpu } from 'cdk8s-plus-27';
 import { TOTALS_CLASS, TOTALS_IMAGE } from './job';

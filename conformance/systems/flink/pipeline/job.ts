@@ -1,5 +1,5 @@
-// Builds the jar of the job between the topics, and collects the jars that it needs. The Kafka connector is the plain one, in which the Kafka
-// classes keep their names.
+// Builds the jar of the job between the topics, and collects the jars that it needs. The Kafka connector is the plain
+// one, in which the Kafka classes keep their names.
 import { mkdirSync, readdirSync, rmSync } from 'fs';
 import { join } from 'path';
 import { artifact } from '../../../harness/artifacts/cache';

@@ -1,5 +1,5 @@
-// A Kafka cluster and a stream processor between two topics, on which the experiments run. A test client (the witness) writes to the first topic and
-// reads the second.
+// A Kafka cluster and a stream processor between two topics, on which the experiments run. A test client (the witness)
+// writes to the first topic and reads the second.
 import { CLUSTER, declare, PipelineDeclaration, PROCESSOR, TOTALS } from './declaration';
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { KubeObject } from '../../../harness/kubernetes/api';
@@ -65,8 +65,8 @@ export class PipelineWorld extends Processor {
   }
 
   /**
-   * Checks that each order that was acknowledged before this call is counted once, and that the counts of each key have no gap up to the last of
-   * these orders.
+   * Checks that each order that was acknowledged before this call is counted once, and that the counts of each key have
+   * no gap up to the last of these orders.
    */
   public async exactlyOnce(): Promise<{ readonly records: number }> {
     const orders = new Set(this.writer.acknowledged.map(({ value }) => value));
@@ -75,7 +75,8 @@ export class PipelineWorld extends Processor {
       const [value, key, count] = line.split(' ');
       return { value, key, count: Number(count) };
     });
-    // Later counts may be incomplete, because the counts of a key are in several partitions, which end at different orders.
+    // Later counts may be incomplete, because the counts of a key are in several partitions, which end at different
+    // orders.
     const last = new Map<string, number>();
     for (const { value, key, count } of lines) {
       if (orders.has(value)) {

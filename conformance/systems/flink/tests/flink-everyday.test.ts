@@ -1,4 +1,5 @@
-// The programs of examples/flink-sql and examples/pyflink write each order exactly once to topics, a bucket and a volume.
+// The programs of examples/flink-sql and examples/pyflink write each order exactly once to topics, a bucket and a
+// volume.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { removeAtOnce } from '../../../harness/kubernetes/namespace';
 import { recorder } from '../../../harness/record';

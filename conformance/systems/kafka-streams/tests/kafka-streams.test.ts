@@ -1,4 +1,5 @@
-// A Kafka Streams program between two topics counts each record exactly once. The negative controls follow on the same broker.
+// A Kafka Streams program between two topics counts each record exactly once. The negative controls follow on the same
+// broker.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { GATES } from '../../../harness/cluster/control-plane';
 import { Broken } from '../../../harness/promises/broken';

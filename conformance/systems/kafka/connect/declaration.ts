@@ -1,4 +1,5 @@
-// One broker, one instance of PostgreSQL, two workers of Kafka Connect with a capture, mirrors and a sink, the mirror's source, and the clients of the experiments.
+// One broker, one instance of PostgreSQL, two workers of Kafka Connect with a capture, mirrors and a sink, the mirror's
+// source, and the clients of the experiments.
 import { Chart } from 'cdk8s';
 import { Deployment } from 'cdk8s-plus-27';
 import { DEBEZIUM, FILES } from './plugin';

@@ -64,7 +64,10 @@ export class MovingReader {
     return { records: RECORDS };
   }
 
-  /** Kills the source for good after the group's position was copied. The group must get all other records at the target, without starting again. */
+  /**
+   * Kills the source for good after the group's position was copied. The group must get all other records at the
+   * target, without starting again.
+   */
   public async loseSource(): Promise<Figures> {
     const { world, atSource } = this,
       { api, namespace } = world;

@@ -1,4 +1,5 @@
-// Plugins from Maven, and a server from which the workers download them, because the cluster has no access to the internet.
+// Plugins from Maven, and a server from which the workers download them, because the cluster has no access to the
+// internet.
 import { createReadStream, statSync } from 'fs';
 import { createServer, Server } from 'http';
 import { basename, join } from 'path';

@@ -10,7 +10,10 @@ export class Replay {
   public changes = 0;
   /** The changes that the topic has more than once. */
   public twice = 0;
-  /** The longest times between two records, and between two commits in the database, since `measurePauses()`. In seconds. */
+  /**
+   * The longest times between two records, and between two commits in the database, since `measurePauses()`. In
+   * seconds.
+   */
   public pauses = { streamPause: 0, writePause: 0 };
   public closed = false;
   private readonly seen = new Set<string>();
@@ -18,7 +21,10 @@ export class Replay {
   private arrived = Date.now();
   private committed?: number;
 
-  /** Takes a line of the console consumer, with the offset in the topic's only partition. It ignores tombstones, and records that the consumer reads again. */
+  /**
+   * Takes a line of the console consumer, with the offset in the topic's only partition. It ignores tombstones, and
+   * records that the consumer reads again.
+   */
   public take(line: string): void {
     const [, offset, value] = /^Offset:(\d+)\t(\{.*)/.exec(line) ?? [];
     if (value === undefined || Number(offset) <= this.offset) {

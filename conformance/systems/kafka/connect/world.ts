@@ -30,7 +30,10 @@ export class ConnectWorld {
     this.allPods = { apiVersion: 'v1', kind: 'Pod', namespace };
   }
 
-  /** Applies all objects but the workers and their Jobs, and waits for topics, rights and tables. Workers that restart until then would slow down the Jobs. */
+  /**
+   * Applies all objects but the workers and their Jobs, and waits for topics, rights and tables. Workers that restart
+   * until then would slow down the Jobs.
+   */
   public async prepare(objects: KubeObject[]): Promise<void> {
     this.objects = objects;
     await this.api.apply(namespaceOf(this.namespace));
@@ -148,7 +151,10 @@ export class ConnectWorld {
     ];
   }
 
-  /** Returns the command that prints the committed records of a topic. It starts at the position of the group, or else at the beginning. */
+  /**
+   * Returns the command that prints the committed records of a topic. It starts at the position of the group, or else
+   * at the beginning.
+   */
   public consumer(cluster: string, topic: string, group: string, ...options: string[]): string[] {
     return this.tool(
       'console-consumer',
@@ -164,7 +170,10 @@ export class ConnectWorld {
     );
   }
 
-  /** Waits for a condition that needs a command in a pod. A command that fails is repeated, because its server may be restarting. */
+  /**
+   * Waits for a condition that needs a command in a pod. A command that fails is repeated, because its server may be
+   * restarting.
+   */
   public async until(what: string, holds: () => Promise<boolean>, seconds = PATIENCE_SECONDS): Promise<void> {
     await poll(what, holds, { seconds, explain: (message) => this.withLogs(message) });
   }

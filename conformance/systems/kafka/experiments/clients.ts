@@ -58,7 +58,8 @@ const REFUSALS: Record<string, RegExp> = {
 export async function clients(world: KafkaWorld): Promise<{ served: number; refused: number }> {
   const witness = await identityIn(world, `${CLUSTER}-witness-tls`),
     { ca } = witness;
-  await world.api.apply(openPort(world.namespace, CLUSTER, 9094)); // the witness is only admitted to the port for certificates
+  // the witness is only admitted to the port for certificates
+  await world.api.apply(openPort(world.namespace, CLUSTER, 9094));
   const own = clientProperties(witness);
   const password = textOf(
     (await world.api.get('v1', 'Secret', `${CLUSTER}-report-password`, world.namespace))!,
@@ -99,7 +100,9 @@ export async function clients(world: KafkaWorld): Promise<{ served: number; refu
   return { served: visits.length, refused: refused.length };
 }
 
-/** An external client can connect to every broker at its advertised address, and undeclared clients are rejected there. */
+/**
+ * An external client can connect to every broker at its advertised address, and undeclared clients are rejected there.
+ */
 export async function outside(world: KafkaWorld): Promise<{ reached: number; refused: number }> {
   const witness = await identityIn(world, `${CLUSTER}-witness-tls`);
   const reach = async (name: string, properties: string) => {

@@ -22,7 +22,10 @@ export async function loseCluster(world: KafkaWorld): Promise<Figures> {
   return { ...(await nothingLost(world)), ready };
 }
 
-/** Follows the manual to replace the disk of the controller that bootstrapped the quorum. It must not bootstrap a second one. */
+/**
+ * Follows the manual to replace the disk of the controller that bootstrapped the quorum. It must not bootstrap a second
+ * one.
+ */
 export async function replaceFirstDisk(world: KafkaWorld): Promise<Figures> {
   const { api, namespace } = world;
   const pod = await world.member('controller', 0);
@@ -47,7 +50,10 @@ export async function replaceFirstDisk(world: KafkaWorld): Promise<Figures> {
   return nothingLost(world);
 }
 
-/** Controller 0 has no volume, and starts before the others. It must wait for them instead of bootstrapping a second quorum. */
+/**
+ * Controller 0 has no volume, and starts before the others. It must wait for them instead of bootstrapping a second
+ * quorum.
+ */
 export async function loseClusterAndFirstDisk(world: KafkaWorld): Promise<Figures> {
   const { api, namespace } = world,
     first = `${CLUSTER}-controller-0`;

@@ -10,7 +10,10 @@ import { Broken } from '../../../harness/promises/broken';
 import { CLUSTER } from '../declaration';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 
-/** The time after which an unresponsive broker counts as lost, and its partitions get new leaders: broker.session.timeout.ms, 9 s by default. */
+/**
+ * The time after which an unresponsive broker counts as lost, and its partitions get new leaders:
+ * broker.session.timeout.ms, 9 s by default.
+ */
 const SESSION_TIMEOUT_SECONDS = 9;
 
 /** Kills the process of a member with SIGKILL. */
@@ -41,7 +44,10 @@ export async function activeController(world: KafkaWorld): Promise<number> {
   return Number(leader) % 1000; // the node IDs of controllers start at 1000
 }
 
-/** Kills the processes of all members at once. Writes stop and resume automatically, and no acknowledged message is lost. */
+/**
+ * Kills the processes of all members at once. Writes stop and resume automatically, and no acknowledged message is
+ * lost.
+ */
 export async function killAll(cluster: LocalCluster, world: KafkaWorld): Promise<Figures> {
   return underLoad(world, { copiesSuffice: false }, async () => {
     const pods = await world.members();
@@ -57,12 +63,18 @@ export function loseDisks(cluster: LocalCluster, world: KafkaWorld, ordinal: num
   return restartAll(cluster, world, (before) => world.allReady(PATIENCE_SECONDS, before), ordinal);
 }
 
-/** The same without waiting for that broker, which may never become ready: data without other copies is lost, and its partitions may have no leader. */
+/**
+ * The same without waiting for that broker, which may never become ready: data without other copies is lost, and its
+ * partitions may have no leader.
+ */
 export function loseOnlyDisks(cluster: LocalCluster, world: KafkaWorld, ordinal: number): Promise<Figures> {
   return restartAll(cluster, world, (before) => world.othersReady(ordinal, before), ordinal);
 }
 
-/** Deletes all pods at once, as in a power failure, and empties the disks of the members with the ordinal `emptied`. `back` waits for the new pods. */
+/**
+ * Deletes all pods at once, as in a power failure, and empties the disks of the members with the ordinal `emptied`.
+ * `back` waits for the new pods.
+ */
 async function restartAll(
   cluster: LocalCluster,
   world: KafkaWorld,
@@ -86,8 +98,8 @@ async function restartAll(
 }
 
 /**
- * Simulates the loss of a zone. Meanwhile a broker in another zone restarts. Then the zone returns. Several clusters may run there, and all of them
- * must keep their guarantees.
+ * Simulates the loss of a zone. Meanwhile a broker in another zone restarts. Then the zone returns. Several clusters
+ * may run there, and all of them must keep their guarantees.
  */
 export async function loseZone(cluster: LocalCluster, worlds: readonly KafkaWorld[], zone: string): Promise<Figures[]> {
   const inner = async (rest: readonly KafkaWorld[], deed: () => Promise<void>): Promise<Figures[]> => {
@@ -97,7 +109,8 @@ export async function loseZone(cluster: LocalCluster, worlds: readonly KafkaWorl
     }
     const [world, ...others] = rest;
     let inside: Figures[] = [];
-    // With a lost zone and a restarting broker, only one of three copies may be left. Writes then wait, so only lost messages are checked here.
+    // With a lost zone and a restarting broker, only one of three copies may be left. Writes then wait, so only lost
+    // messages are checked here.
     const own = await underLoad(world, { copiesSuffice: false }, async () => {
       inside = await inner(others, deed);
     });
@@ -144,16 +157,20 @@ export async function loseZone(cluster: LocalCluster, worlds: readonly KafkaWorl
   return figures.map((f, i) => ({ ...f, gapWithoutZone: served[worlds[i].namespace] }));
 }
 
-/** How long the members are observed after the change. Without the guard, the StatefulSet controller deletes the first ones immediately. */
+/**
+ * How long the members are observed after the change. Without the guard, the StatefulSet controller deletes the first
+ * ones immediately.
+ */
 const WATCHED_SECONDS = 30;
 
 /**
- * Changes a setting that restarts all brokers while a zone is lost. With `guards.rollout`, no member of another zone may stop until
- * the zone returns. Then the rolling restart continues automatically.
+ * Changes a setting that restarts all brokers while a zone is lost. With `guards.rollout`, no member of another zone
+ * may stop until the zone returns. Then the rolling restart continues automatically.
  */
 export async function rollWithoutZone(cluster: LocalCluster, world: KafkaWorld): Promise<Figures> {
   const brokers = await world.members('broker');
-  // The StatefulSet controller starts with the last broker, which must be a healthy one. The witness runs in the first zone.
+  // The StatefulSet controller starts with the last broker, which must be a healthy one. The witness runs in the first
+  // zone.
   const healthy = [world.declaration.zones[0], cluster.zoneOfNode(brokers[brokers.length - 1].spec.nodeName)];
   const zone = world.declaration.zones.find((one) => !healthy.includes(one))!;
   const others = (await world.members())
@@ -197,8 +214,8 @@ export async function rollWithoutZone(cluster: LocalCluster, world: KafkaWorld):
 }
 
 /**
- * Stops a broker while writes continue. Then the other brokers stop, and the one that missed messages returns first. It must not become
- * leader, because messages that the others acknowledged would be lost.
+ * Stops a broker while writes continue. Then the other brokers stop, and the one that missed messages returns first. It
+ * must not become leader, because messages that the others acknowledged would be lost.
  */
 export async function laggardComesBackFirst(world: KafkaWorld): Promise<Figures> {
   return underLoad(world, { copiesSuffice: false }, async () => {

@@ -19,7 +19,9 @@ export interface Figures extends Measured {
 interface Expectation {
   /** The limit for interrupted writes in seconds, which follows from the guarantee. */
   readonly gapBelow?: number;
-  /** Whether no message may be rejected because of too few copies in sync. The guarantees allow for one missing member. */
+  /**
+   * Whether no message may be rejected because of too few copies in sync. The guarantees allow for one missing member.
+   */
   readonly copiesSuffice: boolean;
 }
 

@@ -15,8 +15,8 @@ export async function install(world: KafkaWorld, seconds = PATIENCE_SECONDS): Pr
 }
 
 /**
- * Installs a cluster while a zone is missing. The others must bootstrap the cluster, on any of the remaining nodes, and keep space for the missing
- * members. A topic with three copies needs the third broker, so its Job retries until then.
+ * Installs a cluster while a zone is missing. The others must bootstrap the cluster, on any of the remaining nodes, and
+ * keep space for the missing members. A topic with three copies needs the third broker, so its Job retries until then.
  */
 export async function installWithZoneMissing(
   cluster: LocalCluster,
@@ -40,7 +40,10 @@ export async function installWithZoneMissing(
   return { readyWithoutZone, readyAfterZone };
 }
 
-/** Delays the disk of the controller that bootstraps the cluster by minutes. No other member may do it instead, and none may fail. */
+/**
+ * Delays the disk of the controller that bootstraps the cluster by minutes. No other member may do it instead, and none
+ * may fail.
+ */
 export async function installWithFounderLate(
   cluster: LocalCluster,
   world: KafkaWorld,
@@ -58,7 +61,8 @@ export async function installWithFounderLate(
       world.count('broker') + world.count('controller') - 1,
     PATIENCE_SECONDS,
   );
-  await new Promise((go) => setTimeout(go, Math.max(0, began + seconds * 1000 - Date.now()))); // the delay is part of the experiment
+  // the delay is part of the experiment
+  await new Promise((go) => setTimeout(go, Math.max(0, began + seconds * 1000 - Date.now())));
   const tooEarly = (await world.members()).filter(isReady).map((p) => p.metadata.name);
   if (tooEarly.length > 0) {
     throw new Broken(`Ready before there was a quorum: ${tooEarly}`);

@@ -8,8 +8,8 @@ import { CLUSTER } from '../declaration';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 
 /**
- * The limit for writes during maintenance. Leadership moves during a controlled shutdown, and clients learn it immediately. A request to
- * a stopped broker waits for `request.timeout.ms`, 30 s by default.
+ * The limit for writes during maintenance. Leadership moves during a controlled shutdown, and clients learn it
+ * immediately. A request to a stopped broker waits for `request.timeout.ms`, 30 s by default.
  */
 export const REQUEST_TIMEOUT_SECONDS = 30;
 
@@ -42,7 +42,10 @@ export async function roll(world: KafkaWorld, components: readonly Component[]):
   return { ...figures, mostDown };
 }
 
-/** How long a broker that can't catch up is observed. Without the readiness probe the next one would restart within a second. */
+/**
+ * How long a broker that can't catch up is observed. Without the readiness probe the next one would restart within a
+ * second.
+ */
 const WATCHED_SECONDS = 30;
 
 /**
@@ -98,7 +101,9 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
   });
 }
 
-/** Throttles replication of the witness's topic to brokers that are not in sync. Brokers in sync are never throttled. */
+/**
+ * Throttles replication of the witness's topic to brokers that are not in sync. Brokers in sync are never throttled.
+ */
 async function throttle(world: KafkaWorld, on: boolean): Promise<void> {
   const change = (entity: string, key: string, value: string) =>
     `kafka_tool 60 kafka-configs.sh ${CONNECTED} --alter ${entity} ${on ? `--add-config '${key}=${value}'` : `--delete-config ${key}`}`;

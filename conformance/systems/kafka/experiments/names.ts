@@ -10,7 +10,10 @@ import { CONNECTED, KafkaWorld } from '../world';
 
 const HOST_NAME = /[a-z0-9.-]+\.svc[a-z0-9.-]*/g;
 
-/** Returns the names in the manifests that pods connect to, those that brokers advertise, and those of the voters in the metadata log. */
+/**
+ * Returns the names in the manifests that pods connect to, those that brokers advertise, and those of the voters in the
+ * metadata log.
+ */
 async function namesInUse(world: KafkaWorld): Promise<string[]> {
   const pods = world.objects.flatMap(({ kind, spec }) =>
     kind === 'StatefulSet' || kind === 'Job' ? [spec.template.spec] : [],
@@ -43,7 +46,10 @@ export async function resolveWithMusl(world: KafkaWorld): Promise<Figures> {
   return { names: names.length };
 }
 
-/** Applies a declaration with `fullDnsNames` and `egress`, and lets the namespace deny by default while the members restart. */
+/**
+ * Applies a declaration with `fullDnsNames` and `egress`, and lets the namespace deny by default while the members
+ * restart.
+ */
 export function restrictNetwork(world: KafkaWorld, declaration: KafkaDeclaration): Promise<Figures> {
   return underLoad(world, { copiesSuffice: true, gapBelow: REQUEST_TIMEOUT_SECONDS }, async () => {
     await world.apply(declaration);

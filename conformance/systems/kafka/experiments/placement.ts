@@ -11,9 +11,9 @@ import { Component, KafkaWorld } from '../world';
 const PLACED_SECONDS = 120;
 
 /**
- * Installs a cluster while a zone accepts no pods. The other zones must only hold their share. Then the zone becomes available. Then it is lost again,
- * and its members lose their disks. They must stay pending, although only the placement keeps them from the other zones. A member of
- * another zone that loses its disk must be scheduled again.
+ * Installs a cluster while a zone accepts no pods. The other zones must only hold their share. Then the zone becomes
+ * available. Then it is lost again, and its members lose their disks. They must stay pending, although only the
+ * placement keeps them from the other zones. A member of another zone that loses its disk must be scheduled again.
  */
 export async function placeAmongDozens(
   cluster: LocalCluster,
@@ -44,7 +44,8 @@ export async function placeAmongDozens(
 
   await open(cluster, zone, false);
   await world.applyUnwatched();
-  // If a zone could hold more than its share, all pods would be scheduled, and this would fail with an error about the placement.
+  // If a zone could hold more than its share, all pods would be scheduled, and this would fail with an error about the
+  // placement.
   await api.until(
     `${world.namespace}: every member is Ready or unschedulable`,
     world.pods(),

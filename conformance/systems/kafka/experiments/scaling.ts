@@ -27,7 +27,10 @@ async function moved(world: KafkaWorld): Promise<void> {
   }
 }
 
-/** Kills the rebalance task with SIGKILL while partitions move. The next run must finish the work and remove the throttles. */
+/**
+ * Kills the rebalance task with SIGKILL while partitions move. The next run must finish the work and remove the
+ * throttles.
+ */
 export async function killRebalance(world: KafkaWorld): Promise<void> {
   const pods = {
     apiVersion: 'v1',
@@ -86,7 +89,10 @@ async function leaveOut(world: KafkaWorld, brokers: number): Promise<void> {
   }
 }
 
-/** Checks that all copies are on `brokers`, in sync, in as many zones as possible and evenly distributed, and that no throttle is left. */
+/**
+ * Checks that all copies are on `brokers`, in sync, in as many zones as possible and evenly distributed, and that no
+ * throttle is left.
+ */
 async function settled(world: KafkaWorld, brokers: readonly number[]): Promise<void> {
   const [all, zoneOf, left] = [await partitions(world), await zones(world), await throttles(world)];
   const behind = all.filter(isBehind),

@@ -32,8 +32,9 @@ export async function installReleased(world: KafkaWorld): Promise<{ ready: numbe
 }
 
 /**
- * Changes the declaration of the release while a broker is down, so the rebalance Job of that change can't succeed. Then applies all current objects
- * except the StatefulSets. The rebalance Job of the release must end while the broker is still down, and the broker must start from its previous pod template.
+ * Changes the declaration of the release while a broker is down, so the rebalance Job of that change can't succeed.
+ * Then applies all current objects except the StatefulSets. The rebalance Job of the release must end while the broker
+ * is still down, and the broker must start from its previous pod template.
  */
 export async function interrupt(world: KafkaWorld): Promise<Figures & { superseded: number }> {
   let superseded = 0;
@@ -82,8 +83,9 @@ export async function takeOver(world: KafkaWorld): Promise<Figures & { replaced:
 }
 
 /**
- * Does the same, and immediately deletes all objects that are no longer declared. When the first pod is replaced, the processes of the broker and the
- * controller that are replaced last are killed. They must start again, although the ConfigMaps and other objects of their pods are deleted.
+ * Does the same, and immediately deletes all objects that are no longer declared. When the first pod is replaced, the
+ * processes of the broker and the controller that are replaced last are killed. They must start again, although the
+ * ConfigMaps and other objects of their pods are deleted.
  */
 export async function takeOverAndPrune(
   cluster: LocalCluster,
@@ -108,7 +110,10 @@ export async function takeOverAndPrune(
   return { ...figures, replaced, pruned };
 }
 
-/** Waits until the last member is replaced, and then kills the process of the first one. It must become Ready again in the same pod. */
+/**
+ * Waits until the last member is replaced, and then kills the process of the first one. It must become Ready again in
+ * the same pod.
+ */
 async function crash(
   cluster: LocalCluster,
   world: KafkaWorld,
@@ -173,8 +178,9 @@ async function rolledOnce(world: KafkaWorld): Promise<number> {
 }
 
 /**
- * The last change of the release set another retention, and its Job for topics still tries. The current network policy locks that Job out, so it uses
- * up its attempts, which takes 40 minutes. Waits until it has lost one more attempt, and all other Jobs have ended. The topic must have the current retention.
+ * The last change of the release set another retention, and its Job for topics still tries. The current network policy
+ * locks that Job out, so it uses up its attempts, which takes 40 minutes. Waits until it has lost one more attempt, and
+ * all other Jobs have ended. The topic must have the current retention.
  */
 export async function topicsAsDeclared(world: KafkaWorld): Promise<{ jobs: number }> {
   const lockedOut = releasedChange().find(

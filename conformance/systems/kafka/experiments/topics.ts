@@ -1,4 +1,5 @@
-// Tests changes of a topic: creating it, adding partitions, and changing settings. Removing partitions must be rejected.
+// Tests changes of a topic: creating it, adding partitions, and changing settings. Removing partitions must be
+// rejected.
 import { condition } from '../../../harness/kubernetes/status';
 import { Broken } from '../../../harness/promises/broken';
 import { Figures } from '../../../harness/record';

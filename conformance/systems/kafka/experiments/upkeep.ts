@@ -11,8 +11,8 @@ import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 const MAINTAINED = { copiesSuffice: true, gapBelow: REQUEST_TIMEOUT_SECONDS };
 
 /**
- * Installs Kafka 4.2.0. If a controller's registration times out once, as on a busy machine, it never retries (KAFKA-20247). It is then not Ready,
- * and must be restarted, as docs/kafka/changes.md describes.
+ * Installs Kafka 4.2.0. If a controller's registration times out once, as on a busy machine, it never retries
+ * (KAFKA-20247). It is then not Ready, and must be restarted, as docs/kafka/changes.md describes.
  */
 export async function installOld(world: KafkaWorld): Promise<{ ready: number; restarted: number }> {
   const began = Date.now();
@@ -35,8 +35,9 @@ export async function installOld(world: KafkaWorld): Promise<{ ready: number; re
 }
 
 /**
- * Changes the version of binaries and metadata in one commit while the first member of each kind can't restart. The metadata version must only be
- * raised after that member runs the new version. A manual attempt must be rejected as well.
+ * Changes the version of binaries and metadata in one commit while the first member of each kind can't restart. The
+ * metadata version must only be raised after that member runs the new version. A manual attempt must be rejected as
+ * well.
  */
 export async function upgrade(world: KafkaWorld, declaration: KafkaDeclaration): Promise<Figures> {
   const before = world.declaration.metadataVersion!,
@@ -87,7 +88,10 @@ export async function lower(world: KafkaWorld, metadataVersion: string): Promise
   return { refused: 1 };
 }
 
-/** Changes a setting that Kafka applies at run time. No process restarts, and all brokers have the value. Without the declaration it returns to the default. */
+/**
+ * Changes a setting that Kafka applies at run time. No process restarts, and all brokers have the value. Without the
+ * declaration it returns to the default.
+ */
 export async function configureLive(world: KafkaWorld, key: string, value: string): Promise<Figures> {
   const { config, ...rest } = world.declaration;
   const fallback = await effective(world, key);
@@ -113,14 +117,18 @@ export async function configureByRoll(world: KafkaWorld, key: string, value: str
 }
 
 /**
- * Members check for a new certificate one after the other, a 24th of a round apart. That must be longer than a restart, like the default of
- * 15 minutes. Otherwise a member stops as soon as the previous one is in sync, which is before its probe makes it Ready.
+ * Members check for a new certificate one after the other, a 24th of a round apart. That must be longer than a restart,
+ * like the default of 15 minutes. Otherwise a member stops as soon as the previous one is in sync, which is before its
+ * probe makes it Ready.
  */
 const SHORTEST_ROUND_SECONDS = 24 * 90;
 /** The time for a rolling restart and a renewal. If they take longer, the experiment waits for the next round. */
 const PREPARATION_SECONDS = 300;
 
-/** Returns the length of a round that begins within half a minute after a time. Rounds are counted from the start of Unix time. */
+/**
+ * Returns the length of a round that begins within half a minute after a time. Rounds are counted from the start of
+ * Unix time.
+ */
 function roundThatBegins(unixSeconds: number): number {
   let round = SHORTEST_ROUND_SECONDS;
   while (round - (unixSeconds % round) > 30) {
@@ -129,7 +137,10 @@ function roundThatBegins(unixSeconds: number): number {
   return round;
 }
 
-/** Renews the members' certificates, as cert-manager does. Each member restarts itself, and only one of each kind at a time. */
+/**
+ * Renews the members' certificates, as cert-manager does. Each member restarts itself, and only one of each kind at a
+ * time.
+ */
 export async function renew(world: KafkaWorld): Promise<Figures & { mostDown: number }> {
   const names = (['broker', 'controller'] as const).map((component) => `${CLUSTER}-${component}`);
   const roundSeconds = roundThatBegins(Math.floor(Date.now() / 1000) + PREPARATION_SECONDS);
@@ -220,7 +231,8 @@ async function jobLog(world: KafkaWorld): Promise<string> {
     namespace: world.namespace,
     labels: `batch.kubernetes.io/job-name=${world.jobName()}`,
   });
-  const said = await Promise.all(pods.map((pod) => world.api.logs(world.namespace, pod.metadata.name).catch(() => ''))); // not started yet
+  // not started yet
+  const said = await Promise.all(pods.map((pod) => world.api.logs(world.namespace, pod.metadata.name).catch(() => '')));
   return said.join('');
 }
 

@@ -30,7 +30,10 @@ export async function silent(world: KafkaWorld, folder: string): Promise<{ serie
   return { series: seen.length, alerts: expressions.length };
 }
 
-/** Stops two of three brokers. Exactly the alerts for this case must fire, with the right numbers. Restarts the brokers at the end. */
+/**
+ * Stops two of three brokers. Exactly the alerts for this case must fire, with the right numbers. Restarts the brokers
+ * at the end.
+ */
 export async function twoGone(world: KafkaWorld, folder: string): Promise<{ underMinIsr: number; alerts: number }> {
   const rules = rulesOf(world);
   const brokers = world.objects.find((o) => o.kind === 'StatefulSet' && o.metadata.name.endsWith('-broker'))!;

@@ -1,4 +1,5 @@
-// Places dozens of brokers on dozens of fake nodes with the real scheduler, because three real nodes are too few to test the placement.
+// Places dozens of brokers on dozens of fake nodes with the real scheduler, because three real nodes are too few to
+// test the placement.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { addFakeNodes, removeFakeNodes } from '../../../harness/cluster/fake-nodes';
 import { Broken } from '../../../harness/promises/broken';

@@ -1,4 +1,5 @@
-// Tests the alerts without a cluster: the JMX exporter creates the metrics that they need, Prometheus can parse them, and each fires only when it should.
+// Tests the alerts without a cluster: the JMX exporter creates the metrics that they need, Prometheus can parse them,
+// and each fires only when it should.
 import * as fs from 'fs';
 import * as os from 'os';
 import * as path from 'path';

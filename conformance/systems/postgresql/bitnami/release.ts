@@ -1,4 +1,5 @@
-// A stand-in for a release of Bitnami's chart, because its image is in no package registry. It has the chart's names, Secret, user ID and data layout.
+// A stand-in for a release of Bitnami's chart, because its image is in no package registry. It has the chart's names,
+// Secret, user ID and data layout.
 import { readFileSync } from 'fs';
 import { join } from 'path';
 import { KubeObject } from '../../../harness/kubernetes/api';

@@ -1,4 +1,5 @@
-// Intentional defects of a Cluster, for the negative controls. Each restores a default of CloudNativePG or of PostgreSQL.
+// Intentional defects of a Cluster, for the negative controls. Each restores a default of CloudNativePG or of
+// PostgreSQL.
 import { Defect } from './world';
 
 /** Instances only prefer different nodes, and may share a zone. */

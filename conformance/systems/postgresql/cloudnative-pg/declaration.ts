@@ -53,7 +53,10 @@ export interface Declaration {
   readonly auditor?: 'allowReadWrite' | 'allowRead';
   /** Whether the cluster has one instance, and a client without a script in place of the witness. */
   readonly single?: boolean;
-  /** The paths in the store of the backups, and of those from which the cluster starts. Default: the root, and no restore. */
+  /**
+   * The paths in the store of the backups, and of those from which the cluster starts. Default: the root, and no
+   * restore.
+   */
   readonly paths?: { readonly backup: string; readonly restore: string | undefined };
   /** Default: 512. */
   readonly mebibytes?: number;

@@ -1,4 +1,5 @@
-// Installs CloudNativePG and its backup plugin as users do: `cdk8s-data vendor` stores their releases, and the construct installs them.
+// Installs CloudNativePG and its backup plugin as users do: `cdk8s-data vendor` stores their releases, and the
+// construct installs them.
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'fs';
 import { tmpdir } from 'os';
 import { join } from 'path';
@@ -88,7 +89,10 @@ export class InstalledCloudNativePg {
     );
   }
 
-  /** Moves a pod of the plugin to the node of the operator's leader, and returns that node. The other two pods run on other nodes afterwards. */
+  /**
+   * Moves a pod of the plugin to the node of the operator's leader, and returns that node. The other two pods run on
+   * other nodes afterwards.
+   */
   public async gather(): Promise<string> {
     const pods = await this.ready();
     const { holderIdentity } = (await this.api.get('coordination.k8s.io/v1', 'Lease', LEASE, OPERATOR_NAMESPACE))!.spec;

@@ -1,4 +1,5 @@
-// Decides on which nodes pods start. It uses a taint, because CloudNativePG moves the primary away from a cordoned node.
+// Decides on which nodes pods start. It uses a taint, because CloudNativePG moves the primary away from a cordoned
+// node.
 import { Api, KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
 import { PATIENCE_SECONDS } from '../client';

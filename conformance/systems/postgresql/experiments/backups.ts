@@ -81,7 +81,10 @@ export class Backups {
     return { ...world.writer.keptIn(stored, covered), ready };
   }
 
-  /** After the loss of its volume, the cluster starts from its newest complete backup. Its clients continue with their passwords. */
+  /**
+   * After the loss of its volume, the cluster starts from its newest complete backup. Its clients continue with their
+   * passwords.
+   */
   public async initializeAgain(): Promise<Figures> {
     const { world } = this;
     fs.rmSync(path.join(this.folder, this.plant(1, '1'), 'complete'));
@@ -94,7 +97,10 @@ export class Backups {
     return { ...world.writer.keptIn(stored, this.covered), ready };
   }
 
-  /** Backs up and restores a table that needs an upload in several parts. Its text is random, so it can only be compressed to about a half. */
+  /**
+   * Backs up and restores a table that needs an upload in several parts. Its text is random, so it can only be
+   * compressed to about a half.
+   */
   public async large(): Promise<Figures> {
     const { world } = this,
       count = 'SELECT count(*), sum(hashtext(body)) FROM ballast';

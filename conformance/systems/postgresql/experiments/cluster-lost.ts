@@ -1,4 +1,5 @@
-// Tests the loss of the Kubernetes cluster: all objects are gone, the store and possibly the volumes remain, and the same manifests are applied.
+// Tests the loss of the Kubernetes cluster: all objects are gone, the store and possibly the volumes remain, and the
+// same manifests are applied.
 import * as fs from 'fs';
 import { refuses } from './failures';
 import { namespaceOf } from '../../../harness/kubernetes/namespace';
@@ -21,7 +22,9 @@ async function loseCluster(
   }
 }
 
-/** The client has only the variables of its grant, so it also shows that the new password and the new authority work. */
+/**
+ * The client has only the variables of its grant, so it also shows that the new password and the new authority work.
+ */
 async function hasNotes(world: PostgresWorld, ...notes: string[]): Promise<void> {
   const rows = await world.client(SECOND_WRITER).query('SELECT note FROM notes ORDER BY id');
   expected(rows.join() === notes.join(), `the rows: got ${rows}, expected ${notes}`);
@@ -75,7 +78,10 @@ export async function loseClusterAndVolume(world: PostgresWorld): Promise<Figure
   return figures;
 }
 
-/** Follows the steps of a major upgrade. The old database is made read-only before its last backup, so that no client writes later. */
+/**
+ * Follows the steps of a major upgrade. The old database is made read-only before its last backup, so that no client
+ * writes later.
+ */
 export async function restoreFrozen(old: PostgresWorld, next: PostgresWorld): Promise<Figures> {
   await old.asSuperuser(`ALTER DATABASE ${DATABASE} SET default_transaction_read_only = on`);
   await old.backUp('frozen');

@@ -34,7 +34,10 @@ export function kill(world: PostgresWorld): Promise<Figures> {
   return interrupted(world, async (pod) => world.cluster.killContainer(pod, SERVER));
 }
 
-/** Deletes the pod while the witness keeps its sessions open. The server must end them instead of waiting until it is killed. */
+/**
+ * Deletes the pod while the witness keeps its sessions open. The server must end them instead of waiting until it is
+ * killed.
+ */
 export function restart(world: PostgresWorld): Promise<Figures> {
   return interrupted(
     world,

@@ -92,7 +92,8 @@ export async function renew(world: PostgresWorld): Promise<Figures> {
   };
   await api.patch(certificate, { status: { conditions: [...certificate.status.conditions, issuing] } }, '/status');
   const arrived = await world.eventually(async () => {
-    await api.patch(pod, { metadata: { annotations: { 'conformance/sync': String(Date.now()) } } }); // otherwise the kubelet updates the files once a minute
+    // otherwise the kubelet updates the files once a minute
+    await api.patch(pod, { metadata: { annotations: { 'conformance/sync': String(Date.now()) } } });
     return (await mounted()) !== old;
   });
   if (!arrived) {
@@ -144,7 +145,10 @@ export async function certificates(world: PostgresWorld): Promise<Figures> {
   return { rejected: withoutRights.length };
 }
 
-/** pg_stat_statements works, a query can't fill the volume with its temporary files, and the order of text does not depend on the C library. */
+/**
+ * pg_stat_statements works, a query can't fill the volume with its temporary files, and the order of text does not
+ * depend on the C library.
+ */
 export async function defaults(world: PostgresWorld): Promise<Figures> {
   const { client } = world.writer;
   const statistics = await client.attempt('SELECT count(*) FROM pg_stat_statements');

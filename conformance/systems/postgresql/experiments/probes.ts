@@ -1,4 +1,5 @@
-// Tests the liveness probe and the preStop hook: a frozen server is restarted, and a server that is only slow or busy is not.
+// Tests the liveness probe and the preStop hook: a frozen server is restarted, and a server that is only slow or busy
+// is not.
 import * as fs from 'fs';
 import * as path from 'path';
 import { setTimeout as sleep } from 'timers/promises';

@@ -13,7 +13,10 @@ function rejected(what: string, { code, err }: Outcome, reason: RegExp): void {
   expected(code !== 0 && reason.test(err), `${what}: got ${err.trim() || 'no error'}, expected ${reason}`);
 }
 
-/** A second writer can use and alter the tables of the first one, also in a new schema. A reader can read them, and change nothing. */
+/**
+ * A second writer can use and alter the tables of the first one, also in a new schema. A reader can read them, and
+ * change nothing.
+ */
 export async function grants(world: PostgresWorld): Promise<Figures> {
   const reader = world.client(READER);
   await world.writer.client.query(
@@ -59,7 +62,10 @@ async function openSession(world: PostgresWorld, login: Record<string, string>):
   return { ended };
 }
 
-/** A removed user has neither LOGIN nor a password. The server checks the password first, so only the catalog shows both. */
+/**
+ * A removed user has neither LOGIN nor a password. The server checks the password first, so only the catalog shows
+ * both.
+ */
 async function lockedOut(what: string, world: PostgresWorld, login: Record<string, string>): Promise<void> {
   rejected(
     `a login of ${what}`,
@@ -73,8 +79,8 @@ async function lockedOut(what: string, world: PostgresWorld, login: Record<strin
 }
 
 /**
- * Removes the grant of the second writer: its session ends, and its tables stay. Then the Job of the earlier manifests runs again, as if its node had
- * returned. It must not bring the grant back.
+ * Removes the grant of the second writer: its session ends, and its tables stay. Then the Job of the earlier manifests
+ * runs again, as if its node had returned. It must not bring the grant back.
  */
 export async function removeGrant(world: PostgresWorld): Promise<Figures> {
   const { client } = world.writer,
@@ -159,7 +165,10 @@ export async function reduceGrant(world: PostgresWorld): Promise<Figures> {
   return { done };
 }
 
-/** A user with a grant for data changes rows of tables from before and after the grant, within their policies, and cancels its own query. */
+/**
+ * A user with a grant for data changes rows of tables from before and after the grant, within their policies, and
+ * cancels its own query.
+ */
 export async function dataGrant(world: PostgresWorld): Promise<Figures> {
   const { client } = world.writer;
   await client.query(`CREATE SCHEMA crm; CREATE TABLE crm.leads (id serial, tenant text); INSERT INTO crm.leads (tenant) VALUES ('clerk'), ('other');
@@ -221,7 +230,10 @@ export async function createDatabases(world: PostgresWorld): Promise<Figures> {
   return { rejected: 3 };
 }
 
-/** A database that is set up earlier has a typing error in its `initSql`. A new user of another database must get its password and its rights. */
+/**
+ * A database that is set up earlier has a typing error in its `initSql`. A new user of another database must get its
+ * password and its rights.
+ */
 export async function wrongInitSql(world: PostgresWorld): Promise<Figures> {
   const { declaration, api, namespace } = world;
   await world.apply({

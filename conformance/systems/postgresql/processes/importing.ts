@@ -126,7 +126,10 @@ function refusedWith(outcome: Outcome, ...texts: string[]): void {
   same(String(outcome.code), String(REFUSED), 'the exit code');
 }
 
-/** All objects arrive, clients are admitted only then, and a grant that is added meanwhile applies. The source writes nothing. */
+/**
+ * All objects arrive, clients are admitted only then, and a grant that is added meanwhile applies. The source writes
+ * nothing.
+ */
 export async function copy(move: Move): Promise<Figures> {
   const nextTransaction = () => move.source.query('app', SOURCE, 'SELECT pg_snapshot_xmax(pg_current_snapshot())');
   const before = await nextTransaction();
@@ -241,7 +244,10 @@ export async function newerSource(move: Move): Promise<Figures> {
   return { rejected: 1 };
 }
 
-/** After each failure before the commit, the database is closed and empty. After one behind it, the next pod only records the import. */
+/**
+ * After each failure before the commit, the database is closed and empty. After one behind it, the next pod only
+ * records the import.
+ */
 export async function failures(move: Move): Promise<Figures> {
   const { source, stage } = move;
   const miscounting = move.declare();
@@ -277,7 +283,10 @@ export async function failures(move: Move): Promise<Figures> {
   return { rejected: attempts.length };
 }
 
-/** A Job that is superseded while it copies commits nothing. Its successor accepts writers, and copies the rows of its snapshot. */
+/**
+ * A Job that is superseded while it copies commits nothing. Its successor accepts writers, and copies the rows of its
+ * snapshot.
+ */
 export async function acceptedWriters(move: Move): Promise<Figures> {
   const accepting = move.declare({ source: { acceptsWriters: true } });
   await move.setUp();

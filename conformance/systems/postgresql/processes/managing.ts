@@ -36,7 +36,9 @@ async function addForeignApplication(server: Provider): Promise<void> {
   await server.query('postgres', 'crm', "SELECT pg_create_logical_replication_slot('cdk8s_data_crm', 'pgoutput')");
 }
 
-/** Returns the definitions of all roles, databases and slots whose names match a pattern, and the publications in `crm`. */
+/**
+ * Returns the definitions of all roles, databases and slots whose names match a pattern, and the publications in `crm`.
+ */
 function describe(server: Provider, pattern: string): Promise<string> {
   return server.query(
     'postgres',
@@ -61,7 +63,10 @@ async function waitForSession(server: Provider, user: string): Promise<void> {
   });
 }
 
-/** Each grant permits exactly its access, also after changes. The foreign application and a second program stay as they are. */
+/**
+ * Each grant permits exactly its access, also after changes. The foreign application and a second program stay as they
+ * are.
+ */
 export async function grants(server: Provider): Promise<Figures> {
   await addForeignApplication(server);
   succeeded(await setUp(server, BLOG));
@@ -125,7 +130,9 @@ export async function conflicts(server: Provider): Promise<Figures> {
   return { rejected: reported.length };
 }
 
-/** From version 16 on, the Job names the statements that only another administrator can run, and succeeds after them. */
+/**
+ * From version 16 on, the Job names the statements that only another administrator can run, and succeeds after them.
+ */
 export async function otherAdministrator(server: Provider): Promise<Figures> {
   const followAdvice = async (user: string, pattern: RegExp, program: ManagingProgram) => {
     const outcome = await setUp(server, program);
@@ -168,8 +175,8 @@ const slotOf = (server: Provider) =>
   server.query('postgres', 'orders', "SELECT pubname FROM pg_publication WHERE pubname LIKE '%connect_cdc'");
 
 /**
- * A capture gets its publication and the right to replicate, and loses its slot when it is removed. On version 15 only a superuser can give that
- * right, so there the server has the group with which RDS does it.
+ * A capture gets its publication and the right to replicate, and loses its slot when it is removed. On version 15 only
+ * a superuser can give that right, so there the server has the group with which RDS does it.
  */
 export async function capture(server: Provider): Promise<Figures> {
   await addForeignApplication(server);

@@ -1,4 +1,5 @@
-// A PostgreSQL server that the library did not create, as a process on loopback. Its administrator is restricted like that of a managed service.
+// A PostgreSQL server that the library did not create, as a process on loopback. Its administrator is restricted like
+// that of a managed service.
 import { join } from 'path';
 import { startPostgres, UNPRIVILEGED } from '../../../grant-histories/postgresql';
 import { LOOPBACK, Outcome, run, Stage } from '../../../grant-histories/stage';

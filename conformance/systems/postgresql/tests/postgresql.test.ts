@@ -1,4 +1,5 @@
-// One instance of PostgreSQL without an operator. A witness writes all the time, and each acknowledged row must be in the database afterwards.
+// One instance of PostgreSQL without an operator. A witness writes all the time, and each acknowledged row must be in
+// the database afterwards.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { removeDisks, useDisks } from '../../../harness/cluster/disks';
 import { recorder } from '../../../harness/record';

@@ -6,7 +6,10 @@ import { BatchWorld } from '../batch-world';
 import { DAYS, declareBackfill, JOB } from '../declaration';
 import { names } from '../world';
 
-/** The first day succeeds and the second fails. Each must start only after the previous one has succeeded, so the later ones never start. */
+/**
+ * The first day succeeds and the second fails. Each must start only after the previous one has succeeded, so the later
+ * ones never start.
+ */
 export async function backfill(world: BatchWorld): Promise<Figures> {
   const started = async () => names(await world.jobs()).filter((name) => name.endsWith('-driver')).length;
   await world.applyRun(DAYS[0], declareBackfill());

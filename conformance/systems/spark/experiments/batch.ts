@@ -1,4 +1,5 @@
-// The experiments with one run of a batch job. Each compares the result with the known one, and returns its measurements.
+// The experiments with one run of a batch job. Each compares the result with the known one, and returns its
+// measurements.
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { condition } from '../../../harness/kubernetes/status';
 import { expected } from '../../../harness/promises/broken';
@@ -20,7 +21,9 @@ async function finish(world: BatchWorld, driver: KubeObject, since: number): Pro
   return { done, repeated };
 }
 
-/** Runs the job without failures. Only its executors use spot nodes, and the API server denies the driver no request. */
+/**
+ * Runs the job without failures. Only its executors use spot nodes, and the API server denies the driver no request.
+ */
 export async function complete(world: BatchWorld): Promise<Figures> {
   const began = Date.now();
   await world.apply(RUNS.plain);
@@ -107,7 +110,10 @@ export async function failTwice(world: BatchWorld): Promise<Figures> {
   return { failedPods: drivers.length };
 }
 
-/** Loses the node of an executor that has shuffle files. Nothing removes the node or its pods, and the same driver finishes. */
+/**
+ * Loses the node of an executor that has shuffle files. Nothing removes the node or its pods, and the same driver
+ * finishes.
+ */
 export async function loseExecutorNode(world: BatchWorld): Promise<Figures> {
   await world.apply(RUNS.lostNode);
   const driver = await world.shuffled(),
@@ -140,7 +146,10 @@ export async function loseDriverNode(world: BatchWorld): Promise<Figures> {
   });
 }
 
-/** With dynamic allocation, waiting tasks add an executor. Idle executors stay while they have shuffle files, or copy them first. */
+/**
+ * With dynamic allocation, waiting tasks add an executor. Idle executors stay while they have shuffle files, or copy
+ * them first.
+ */
 export async function allocate(world: BatchWorld): Promise<Figures> {
   const began = Date.now();
   await world.apply(RUNS.dynamic);

@@ -1,4 +1,5 @@
-// Tests a pause of a stream, and the loss of the Kubernetes cluster, after which the same manifests are applied with the same store.
+// Tests a pause of a stream, and the loss of the Kubernetes cluster, after which the same manifests are applied with
+// the same store.
 import { continued } from './stream';
 import { loseObjects } from '../../../harness/lost-cluster';
 import { Figures } from '../../../harness/record';

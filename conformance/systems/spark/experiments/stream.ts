@@ -10,7 +10,10 @@ export async function install(world: StreamWorld): Promise<Figures> {
   return world.countedOnce(await world.caughtUp());
 }
 
-/** Kills all executors, which hold the state in memory. The same driver starts new ones, which load it from the checkpoint. */
+/**
+ * Kills all executors, which hold the state in memory. The same driver starts new ones, which load it from the
+ * checkpoint.
+ */
 export async function killExecutors(world: StreamWorld): Promise<Figures> {
   const before = await world.caughtUp(),
     executors = await world.running('executor');
@@ -36,7 +39,10 @@ export async function continued(world: StreamWorld, before: Commit, began: numbe
   return { caughtUp, ...(await world.countedOnce(now, before)) };
 }
 
-/** Kills the driver during a micro-batch. With `losesCheckpoint`, for a negative control, the checkpoint is deleted before the next one starts. */
+/**
+ * Kills the driver during a micro-batch. With `losesCheckpoint`, for a negative control, the checkpoint is deleted
+ * before the next one starts.
+ */
 export async function killDriver(world: StreamWorld, losesCheckpoint = false): Promise<Figures> {
   const before = await world.caughtUp(),
     driver = await world.driver(),

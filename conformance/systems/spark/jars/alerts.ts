@@ -1,4 +1,5 @@
-// The alerts of Spark with simulated series. There is one value every 30 s; each alert fires in one moment, and not in a similar one.
+// The alerts of Spark with simulated series. There is one value every 30 s; each alert fires in one moment, and not in
+// a similar one.
 import { Duration } from 'cdk8s';
 import { declareDistinct, declareTotals, NAMESPACE, RUN } from './declaration';
 import { KubeObject } from '../../../harness/kubernetes/api';

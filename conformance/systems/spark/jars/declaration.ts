@@ -41,7 +41,10 @@ function program(entryClass: string, { config, ...options }: Partial<SparkJarOpt
   });
 }
 
-/** Returns the manifests of a batch job with event logs, a volume for shuffle data, and output in S3 and on a shared volume. */
+/**
+ * Returns the manifests of a batch job with event logs, a volume for shuffle data, and output in S3 and on a shared
+ * volume.
+ */
 export function declareTotals(props: Partial<BatchJobProps> = { run: RUN }): KubeObject[] {
   const chart = chartIn(NAMESPACE);
   new BatchJob(chart, JOB, {

@@ -84,7 +84,10 @@ export async function killDriver(world: DistinctWorld): Promise<Figures> {
   return { resumedAfter: secondsSince(began), records: world.writtenOnce() };
 }
 
-/** The driver serves the metrics that the alerts read. Those of the query end with it, although the driver keeps running. */
+/**
+ * The driver serves the metrics that the alerts read. Those of the query end with it, although the driver keeps
+ * running.
+ */
 export async function metrics(world: DistinctWorld): Promise<Figures> {
   const driver = await world.driver(),
     served = await servesAlerts(driver, world.objects);

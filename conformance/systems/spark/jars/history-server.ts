@@ -1,4 +1,5 @@
-// Spark's history server, which reads the event logs of a job with the job's own settings for the store, and trusts the same authority.
+// Spark's history server, which reads the event logs of a job with the job's own settings for the store, and trusts the
+// same authority.
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
 import { PATIENCE_SECONDS, SparkWorld } from '../world';

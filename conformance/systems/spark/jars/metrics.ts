@@ -13,7 +13,10 @@ export async function scrape({ metadata: { annotations = {} }, status }: KubeObj
   );
 }
 
-/** The alerts must select the driver, which must serve each of Spark's metrics that they read. Returns the number of these metrics. */
+/**
+ * The alerts must select the driver, which must serve each of Spark's metrics that they read. Returns the number of
+ * these metrics.
+ */
 export async function servesAlerts(driver: KubeObject, objects: readonly KubeObject[]): Promise<number> {
   const rules = Object.values<string>(objects.find(({ metadata }) => metadata.name.endsWith('-alerts'))!.data).join();
   const matches = (pattern: string, name: string) => new RegExp(`^(?:${pattern})$`).test(name);

@@ -46,7 +46,10 @@ export async function metrics(world: BatchWorld): Promise<Figures> {
   return { metrics: served };
 }
 
-/** The run completes although a thread remains. The magic committer writes its output, and the volume of the executor is deleted. */
+/**
+ * The run completes although a thread remains. The magic committer writes its output, and the volume of the executor is
+ * deleted.
+ */
 export async function commit(world: BatchWorld): Promise<Figures> {
   const driver = await world.shuffled(),
     began = Date.now();

@@ -1,4 +1,5 @@
-// Negative controls: the same experiments fail with manifests that have an intentional defect, each with the expected error.
+// Negative controls: the same experiments fail with manifests that have an intentional defect, each with the expected
+// error.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { Broken } from '../../../harness/promises/broken';
 import { mustFailWith } from '../../../harness/promises/must-fail';

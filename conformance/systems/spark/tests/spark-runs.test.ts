@@ -1,4 +1,5 @@
-// Runs of Spark have a limited number of attempts, add executors on demand, and overlap on a schedule only if that is allowed.
+// Runs of Spark have a limited number of attempts, add executors on demand, and overlap on a schedule only if that is
+// allowed.
 import { LocalCluster } from '../../../harness/cluster/cluster';
 import { recorder } from '../../../harness/record';
 import { BatchWorld } from '../batch-world';

@@ -12,7 +12,10 @@ export function withoutAffinity(objects: KubeObject[]): KubeObject[] {
   return changed(objects, 'Job', ({ spec }) => delete spec.template.spec.affinity);
 }
 
-/** The failures of all trials count against one limit, as in other Jobs. One trial runs at a time, so that the failing one is not overtaken. */
+/**
+ * The failures of all trials count against one limit, as in other Jobs. One trial runs at a time, so that the failing
+ * one is not overtaken.
+ */
 export function withSharedLimit(objects: KubeObject[]): KubeObject[] {
   return changed(objects, 'Job', ({ spec }) => {
     if (spec.backoffLimitPerIndex === undefined) {

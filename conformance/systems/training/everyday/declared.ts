@@ -11,7 +11,9 @@ export const SPOT_LABEL = 'example.com/spot',
   ADAPTER = 'rdma/ib';
 export const EVALUATION = 'evaluation',
   REPORT = 'report';
-/** The first trial always fails. The third has the rate with which the loss is known, and which is the best of these. */
+/**
+ * The first trial always fails. The third has the rate with which the loss is known, and which is the best of these.
+ */
 export const RATES = ['-1', '0.001', '0.02', '0.002'];
 
 const TRAIN = ['python3', `${AT}/train.py`];

@@ -28,7 +28,10 @@ async function nodeNames({ api }: TrainingWorld): Promise<string[]> {
   return (await api.list({ apiVersion: 'v1', kind: 'Node' })).map(({ metadata }) => metadata.name);
 }
 
-/** Scrapes the first pod at its annotated port before and after a checkpoint. The job's alerts must use no other gauge of the trainer. */
+/**
+ * Scrapes the first pod at its annotated port before and after a checkpoint. The job's alerts must use no other gauge
+ * of the trainer.
+ */
 export async function progress(world: TrainingWorld, run: string): Promise<Figures> {
   await world.apply(run);
   await world.checkpoint();
@@ -107,7 +110,10 @@ export async function reclaim(world: TrainingWorld, run: string): Promise<Figure
   }
 }
 
-/** Makes each node a separate fabric with room for one pod. The other pods must wait until their nodes join the fabric of the first. */
+/**
+ * Makes each node a separate fabric with room for one pod. The other pods must wait until their nodes join the fabric
+ * of the first.
+ */
 export async function placeTogether(world: TrainingWorld, run: string): Promise<Figures> {
   const nodes = await nodeNames(world);
   for (const node of nodes) {

@@ -43,7 +43,10 @@ export async function trainOnOneClaim(world: TrainingWorld): Promise<Figures> {
   return { trains };
 }
 
-/** Returns three jobs without a framework, on one claim. Only the training has checkpoints, and the evaluation reads both others. */
+/**
+ * Returns three jobs without a framework, on one claim. Only the training has checkpoints, and the evaluation reads
+ * both others.
+ */
 export function steps(namespace: string): KubeObject[] {
   const chart = new Chart(new App(), 'training', { namespace });
   const common = { run: 'r1', image: JAX_IMAGE, resources: { memory: { limit: Size.mebibytes(64) } }, attempts: 0 };

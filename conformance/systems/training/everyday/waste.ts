@@ -1,4 +1,5 @@
-// The experiments with the limits for trainers that hang and for evictions. Each returns its measurements, or throws an error.
+// The experiments with the limits for trainers that hang and for evictions. Each returns its measurements, or throws an
+// error.
 import { hasEnded, Jobs } from './jobs';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { expected } from '../../../harness/promises/broken';
@@ -7,7 +8,9 @@ import { JOB } from '../declared';
 import { PATIENCE_SECONDS, TrainingWorld } from '../world';
 
 const NAME = `${JOB}-r1-node`;
-/** Longer than stalledAfter, the probes, the grace period, the delay before replacements and the start of JAX together. */
+/**
+ * Longer than stalledAfter, the probes, the grace period, the delay before replacements and the start of JAX together.
+ */
 const RESTART_SECONDS = 240;
 
 function reasonOf({ status }: KubeObject): string | undefined {
@@ -21,7 +24,10 @@ async function exitCodes(jobs: Jobs): Promise<string> {
     .join();
 }
 
-/** One process stops in the middle of the training without exiting, and the other waits for it. Both must restart from the last checkpoint. */
+/**
+ * One process stops in the middle of the training without exiting, and the other waits for it. Both must restart from
+ * the last checkpoint.
+ */
 export async function hang(world: TrainingWorld, run: string): Promise<Figures> {
   await world.apply(run);
   await world.shows(/"hanging"/);
@@ -66,7 +72,10 @@ export async function overrun(jobs: Jobs): Promise<Figures> {
   return { failedPods: failed };
 }
 
-/** Evicts each pod of a job that allows one interruption. It must restart after the first eviction, and fail after the second. */
+/**
+ * Evicts each pod of a job that allows one interruption. It must restart after the first eviction, and fail after the
+ * second.
+ */
 export async function evictTwice(jobs: Jobs): Promise<Figures> {
   const { api } = jobs.local,
     evicted: string[] = [];

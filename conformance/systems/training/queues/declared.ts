@@ -85,7 +85,10 @@ export function localQueue({ namespace, queueName }: QueuedDeclaration): KubeObj
   };
 }
 
-/** Like a job with GPUs, it has a node selector and a toleration. It has no attempts, so it fails if a preemption counts as one. */
+/**
+ * Like a job with GPUs, it has a node selector and a toleration. It has no attempts, so it fails if a preemption counts
+ * as one.
+ */
 function queued(namespace: string, queueName: QueueName, controller?: ITrainingController): QueuedDeclaration {
   return {
     ...DISTRIBUTED,

@@ -34,7 +34,10 @@ async function whileUrgentJobRuns(world: QueuedWorld, meanwhile: () => Promise<v
   }
 }
 
-/** Lets a job wait for quota, train, be preempted and continue. The same manifests are applied again in each of these states. */
+/**
+ * Lets a job wait for quota, train, be preempted and continue. The same manifests are applied again in each of these
+ * states.
+ */
 export async function preempt(world: QueuedWorld, run: string): Promise<Figures> {
   await whileUrgentJobRuns(world, async () => {
     await world.apply(run);
@@ -71,7 +74,9 @@ export async function admit(world: QueuedWorld, run: string): Promise<Figures> {
   return { unchangedObjects: await world.applyAgain() };
 }
 
-/** Commits another run of a TrainJob. Flux must create it with its runtime, and prune both objects of the former run. */
+/**
+ * Commits another run of a TrainJob. Flux must create it with its runtime, and prune both objects of the former run.
+ */
 export async function replaceRun(world: FluxWorld, run: string): Promise<Figures> {
   const figures = await admit(world, run);
   for (const kind of ['TrainJob', 'TrainingRuntime']) {

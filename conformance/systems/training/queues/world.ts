@@ -31,7 +31,10 @@ export class QueuedWorld extends TrainingWorld {
     super(local.api, local, queued, (objects) => [localQueue(queued), ...objects]);
   }
 
-  /** Deletes the job. If its LocalQueue were deleted first, as with its namespace, Kueue would not offer the free quota to waiting jobs. */
+  /**
+   * Deletes the job. If its LocalQueue were deleted first, as with its namespace, Kueue would not offer the free quota
+   * to waiting jobs.
+   */
   public async deleteJob(): Promise<void> {
     await this.api.delete(this.job);
     await this.api.until('the Workload is gone', this.workloads, (all) => all.length === 0, PATIENCE_SECONDS);
@@ -61,7 +64,10 @@ const KUSTOMIZATIONS = {
 };
 /** The Kustomization of the chart with the job. */
 const OF_CHART = 'delivery-training';
-/** Flux's shortest timeout. A job is healthy only when it is done, so until then each reconciliation ends after this time, with the second reason. */
+/**
+ * Flux's shortest timeout. A job is healthy only when it is done, so until then each reconciliation ends after this
+ * time, with the second reason.
+ */
 const HEALTH_SECONDS = 30;
 const APPLIED = ['ReconciliationSucceeded', 'HealthCheckFailed'];
 

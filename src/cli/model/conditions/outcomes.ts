@@ -14,8 +14,9 @@ export function interruptionOutcome(
   if (waiting.length === 0 || !interrupts(waiting)) {
     return { verdict: 'pauses', reason: problem, change, lacksCopies: true };
   }
-  if (waiting.some(({ alreadyDown }) => alreadyDown))
+  if (waiting.some(({ alreadyDown }) => alreadyDown)) {
     return { verdict: 'stops-until-repaired', reason: problem, change };
+  }
   const disks = waiting.length === 1 ? 'its disk stays' : 'their disks stay';
   const waitReason = waiting.every(({ pod, hasLostData }) => pod.pool.storage.value === 'zone' && !hasLostData)
     ? `${disks} in the lost zone`

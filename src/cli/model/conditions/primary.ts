@@ -67,8 +67,9 @@ export function fixedPrimaryCondition(pools: readonly Pool[], options: FixedPrim
     fields: options.fields ?? [],
     judge({ down, cause }) {
       const primary = findPrimary(down);
-      if (primary?.hasLostData)
+      if (primary?.hasLostData) {
         return judgeEmptyPrimary(down, cause === 'crash' ? adviceAfterDataLoss : options.change);
+      }
       if (primary && cause === 'crash' && options.unflushedLoss) {
         return { verdict: 'loses-data', ...options.unflushedLoss };
       }

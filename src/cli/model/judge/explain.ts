@@ -297,9 +297,9 @@ function evictionCause(state: SystemState, pools: readonly Pool[], tolerated: nu
   };
 }
 
-function describeBudgetGap(unguarded: boolean, budgets: readonly { readonly allowed: number }[]): string {
+function describeBudgetGap(unguarded: boolean, budgets: readonly { readonly allowedEvictions: number }[]): string {
   if (unguarded) return 'no PDB covers them';
-  return budgets.length > 1 ? 'they have separate PDBs' : `the PDB allows ${budgets[0].allowed} evictions`;
+  return budgets.length > 1 ? 'they have separate PDBs' : `the PDB allows ${budgets[0].allowedEvictions} evictions`;
 }
 
 function restartCause(pools: readonly Pool[]): Cause {

@@ -1,7 +1,7 @@
 import { readSchedulingRules, SelectPodSets } from './scheduling-rules';
 import { SystemState } from './system-state';
-import { RunningPod } from '../live';
 import { statelessCondition } from '../conditions/stateless';
+import { RunningPod } from '../live';
 import { hasKnownZones, runningPositions } from '../read/running';
 import { Judgement } from '../report';
 import {

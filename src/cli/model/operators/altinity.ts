@@ -9,8 +9,8 @@ import {
   ZONE_KEY,
 } from './pools';
 import { Fields } from '../../../core/manifests/value';
-import { OperatorDefinition } from '../definition';
 import { quorumCondition } from '../conditions/quorum';
+import { OperatorDefinition } from '../definition';
 import { DataVolume } from '../read/storage';
 import { SourcedValue, Pool } from '../system';
 import { CLICKHOUSE, tablesCondition } from '../systems/clickhouse';

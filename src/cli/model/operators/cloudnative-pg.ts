@@ -11,9 +11,9 @@ import {
   ZONE_KEY,
 } from './pools';
 import { at, Fields, asMaps } from '../../../core/manifests/value';
-import { OperatorDefinition } from '../definition';
 import { failoverCondition } from '../conditions/primary';
 import { statelessCondition } from '../conditions/stateless';
+import { OperatorDefinition } from '../definition';
 import { DisruptionBudget, HelperPods, ServingCondition, Pool } from '../system';
 import { commitsLocally, POSTGRESQL, manualFailoverCondition } from '../systems/postgresql';
 

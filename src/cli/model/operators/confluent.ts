@@ -1,9 +1,9 @@
 import { podDemand, HOSTNAME_KEY, withAntiAffinity, operatorPool, SpecField } from './pools';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { objectNameOf } from '../../../core/manifests/kube-object';
+import { quorumCondition } from '../conditions/quorum';
 import { OperatorDefinition } from '../definition';
 import { isZoneKey } from '../judge/scheduling-rules';
-import { quorumCondition } from '../conditions/quorum';
 import { Pool } from '../system';
 import { KAFKA, kafkaDesign } from '../systems/kafka';
 import { ZOOKEEPER } from '../systems/zookeeper';

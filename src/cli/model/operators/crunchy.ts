@@ -1,6 +1,6 @@
 import { podDemand, operatorPool, withoutEmptyPools, SpecField, withSurgeRollout } from './pools';
-import { OperatorDefinition } from '../definition';
 import { statelessCondition } from '../conditions/stateless';
+import { OperatorDefinition } from '../definition';
 import { Settings } from '../read/settings';
 import { DisruptionBudget } from '../system';
 import { patroniCondition, POSTGRESQL } from '../systems/postgresql';

@@ -1,6 +1,6 @@
 import { operatorPool, SpecField } from './pools';
-import { OperatorDefinition } from '../definition';
 import { quorumCondition } from '../conditions/quorum';
+import { OperatorDefinition } from '../definition';
 import { ETCD } from '../systems/etcd';
 
 /** The operator creates no budget and no readiness probe. Without `storageSpec`, data is in the pod. */

@@ -1,7 +1,7 @@
 import { podDemand, HOSTNAME_KEY, withAntiAffinity, operatorPool, SpecField, findVersionTag } from './pools';
-import { OperatorDefinition } from '../definition';
 import { failoverCondition } from '../conditions/primary';
 import { quorumCondition } from '../conditions/quorum';
+import { OperatorDefinition } from '../definition';
 import { ServingCondition, Pool } from '../system';
 import { GALERA_QUORUM, MARIADB, MYSQL, sourceReplicaCondition } from '../systems/mysql';
 

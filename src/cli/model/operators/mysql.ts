@@ -1,7 +1,7 @@
 import { operatorPool, withoutEmptyPools, SpecField, withSurgeRollout } from './pools';
-import { OperatorDefinition } from '../definition';
 import { quorumCondition } from '../conditions/quorum';
 import { statelessCondition } from '../conditions/stateless';
+import { OperatorDefinition } from '../definition';
 import { MYSQL } from '../systems/mysql';
 
 /**

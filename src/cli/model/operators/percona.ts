@@ -9,10 +9,10 @@ import {
   ZONE_KEY,
 } from './pools';
 import { Fields, asMaps } from '../../../core/manifests/value';
-import { ManagedSystem, OperatorDefinition } from '../definition';
 import { failoverCondition } from '../conditions/primary';
 import { QuorumOptions, quorumCondition } from '../conditions/quorum';
 import { statelessCondition } from '../conditions/stateless';
+import { ManagedSystem, OperatorDefinition } from '../definition';
 import { DataVolume } from '../read/storage';
 import { Pool, poolsWithRole } from '../system';
 import { MONGODB, replicaSetCondition } from '../systems/mongodb';

@@ -2,9 +2,9 @@ import { podDemand, helperPods, operatorPool, SpecField, withSharedBudget } from
 import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { memoize } from '../../../core/manifests/lookups';
 import { Fields, asMaps } from '../../../core/manifests/value';
+import { quorumCondition } from '../conditions/quorum';
 import { ManagedSystem, OperatorDefinition } from '../definition';
 import { isZoneKey } from '../judge/scheduling-rules';
-import { quorumCondition } from '../conditions/quorum';
 import { Inventory } from '../read/inventory';
 import { DataVolume } from '../read/storage';
 import { podSpecOf } from '../read/workload';

@@ -1,6 +1,6 @@
 import { podDemand, operatorPool, SpecField } from './pools';
-import { OperatorDefinition } from '../definition';
 import { quorumCondition } from '../conditions/quorum';
+import { OperatorDefinition } from '../definition';
 import { ZOOKEEPER } from '../systems/zookeeper';
 
 /** Pravega's operator. Its default anti-affinity is a preference. */

@@ -7,10 +7,10 @@ import { FolderSharing, folderSharingByServer } from './sharing';
 import { readPodSet, WORKLOAD_KINDS } from './workload';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
-import { OPERATORS } from '../operators';
 import { changingIdentityConditions } from '../conditions/changing-identity';
 import { sharedFolderCondition } from '../conditions/shared-folder';
 import { statelessCondition } from '../conditions/stateless';
+import { OPERATORS } from '../operators';
 import { System, PodSet } from '../system';
 
 export interface FoundSystems {

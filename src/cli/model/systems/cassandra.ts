@@ -1,9 +1,9 @@
 import { CASSANDRA_LIVE } from './cassandra-live';
 import { annotationOf, KubeObject } from '../../../core/manifests/kube-object';
 import { FIXED_ANNOTATION_PREFIX } from '../../../render/builtin/annotations/member-state';
+import { replicatedDataCondition, ReplicatedDataOptions } from '../conditions/replicated-data';
 import { bitnamiFamily, singleFolderFamily, officialFamily } from '../data-definition';
 import { ServerContainer, splitBy, SystemDefinition } from '../definition';
-import { replicatedDataCondition, ReplicatedDataOptions } from '../conditions/replicated-data';
 import { Settings } from '../read/settings';
 import { SourcedValue, decidingFields, UncertainCondition, ServingCondition, Pool } from '../system';
 import { decidingField } from '../words';

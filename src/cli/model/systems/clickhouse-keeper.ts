@@ -1,6 +1,6 @@
+import { quorumCondition } from '../conditions/quorum';
 import { bitnamiFamily, singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorumCondition } from '../conditions/quorum';
 
 export const CLICKHOUSE_KEEPER: SystemDefinition = {
   engine: 'clickhouse-keeper',

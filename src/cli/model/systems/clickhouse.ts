@@ -1,6 +1,6 @@
+import { replicatedDataCondition } from '../conditions/replicated-data';
 import { bitnamiFamily, officialFamily } from '../data-definition';
 import { ServerPool, splitBy, SystemDefinition } from '../definition';
-import { replicatedDataCondition } from '../conditions/replicated-data';
 import { UncertainCondition, Pool } from '../system';
 import { describeShards } from '../words';
 

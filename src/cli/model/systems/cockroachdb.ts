@@ -1,6 +1,6 @@
+import { replicatedDataCondition } from '../conditions/replicated-data';
 import { singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
 import { mergedSettings, SystemDefinition } from '../definition';
-import { replicatedDataCondition } from '../conditions/replicated-data';
 
 export const COCKROACHDB: SystemDefinition = {
   engine: 'cockroachdb',

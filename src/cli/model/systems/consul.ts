@@ -1,6 +1,6 @@
+import { quorumCondition } from '../conditions/quorum';
 import { bitnamiFamily, officialFamily } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorumCondition } from '../conditions/quorum';
 
 export const CONSUL: SystemDefinition = {
   engine: 'consul',

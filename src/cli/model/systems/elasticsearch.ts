@@ -1,8 +1,8 @@
-import { bitnamiFamily, singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
-import { mergedSettings, splitBy, SystemDefinition } from '../definition';
 import { quorumCondition } from '../conditions/quorum';
 import { replicatedDataCondition } from '../conditions/replicated-data';
 import { statelessCondition } from '../conditions/stateless';
+import { bitnamiFamily, singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { mergedSettings, splitBy, SystemDefinition } from '../definition';
 import { Settings } from '../read/settings';
 import { SystemDesign, Pool } from '../system';
 

@@ -1,7 +1,7 @@
-import { bitnamiFamily, singleFolderFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
-import { SystemDefinition } from '../definition';
 import { quorumCondition } from '../conditions/quorum';
 import { startDeadlockConditions } from '../conditions/start-order';
+import { bitnamiFamily, singleFolderFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
+import { SystemDefinition } from '../definition';
 
 /** Probes that make a linearizable read. */
 const QUORUM_PROBE = /endpoint health|^\/(health|readyz)$/;

@@ -1,6 +1,6 @@
+import { replicatedDataCondition } from '../conditions/replicated-data';
 import { bitnamiFamily, OFFICIAL_IMAGE } from '../data-definition';
 import { ServerPool, SystemDefinition } from '../definition';
-import { replicatedDataCondition } from '../conditions/replicated-data';
 import { claimTemplatesOf } from '../read/workload';
 import { decidingFields, ServingCondition } from '../system';
 

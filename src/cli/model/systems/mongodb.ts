@@ -1,10 +1,10 @@
 import { majorityOf } from '../../../core/guarantees/arithmetic';
 import { majorOf } from '../../../core/props/version';
-import { bitnamiFamily, singleFolderFamily, officialFamily, settingPattern } from '../data-definition';
-import { ServerPool, splitBy, SystemDefinition } from '../definition';
 import { failoverCondition, fixedPrimaryCondition } from '../conditions/primary';
 import { quorumCondition } from '../conditions/quorum';
 import { statelessCondition } from '../conditions/stateless';
+import { bitnamiFamily, singleFolderFamily, officialFamily, settingPattern } from '../data-definition';
+import { ServerPool, splitBy, SystemDefinition } from '../definition';
 import { UncertainCondition, ServingCondition, Pool, totalReplicas, poolsWithRole } from '../system';
 
 export const MONGODB: SystemDefinition = {

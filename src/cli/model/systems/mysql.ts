@@ -1,7 +1,7 @@
-import { bitnamiFamily, singleFolderFamily, officialFamily, settingPattern } from '../data-definition';
-import { isNamedReplica, groupByPrimary, ServerContainer, mergedSettings, SystemDefinition } from '../definition';
 import { fixedPrimaryCondition } from '../conditions/primary';
 import { quorumCondition } from '../conditions/quorum';
+import { bitnamiFamily, singleFolderFamily, officialFamily, settingPattern } from '../data-definition';
+import { isNamedReplica, groupByPrimary, ServerContainer, mergedSettings, SystemDefinition } from '../definition';
 import { decidingFields, ServingCondition, Pool } from '../system';
 
 /** MySQL and MariaDB, also with Galera or Group Replication. */

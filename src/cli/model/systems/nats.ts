@@ -1,9 +1,9 @@
 import { at } from '../../../core/manifests/value';
-import { BITNAMI_IMAGE, singleFolderFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
-import { mergedSettings, SystemDefinition } from '../definition';
 import { quorumCondition } from '../conditions/quorum';
 import { replicatedDataCondition } from '../conditions/replicated-data';
 import { statelessCondition } from '../conditions/stateless';
+import { BITNAMI_IMAGE, singleFolderFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
 import { explainMissingConfig } from '../read/settings';
 import { parseCount } from '../read/workload';
 import { decidingField } from '../words';

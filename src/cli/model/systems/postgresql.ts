@@ -1,8 +1,8 @@
 import { POSTGRESQL_LIVE } from './postgresql-live';
-import { bitnamiFamily, singleFolderFamily, ImageLayout, OFFICIAL_IMAGE } from '../data-definition';
-import { isNamedReplica, groupByPrimary, mergedSettings, SystemDefinition } from '../definition';
 import { failoverCondition, fixedPrimaryCondition } from '../conditions/primary';
 import { statelessCondition } from '../conditions/stateless';
+import { bitnamiFamily, singleFolderFamily, ImageLayout, OFFICIAL_IMAGE } from '../data-definition';
+import { isNamedReplica, groupByPrimary, mergedSettings, SystemDefinition } from '../definition';
 import { Settings } from '../read/settings';
 import { SourcedValue, decidingFields, ServingCondition, Pool, totalReplicas, poolsWithRole } from '../system';
 import { settingField } from '../words';
@@ -72,8 +72,9 @@ export const POSTGRESQL: SystemDefinition = {
         ],
       };
     }
-    if (manager === 'patroni')
+    if (manager === 'patroni') {
       return { form: 'with Patroni', conditions: [patroniCondition(instances, settings), ...proxies] };
+    }
     const standbys = readSynchronousStandbys(settings);
     const synchronousReplicas = standbys?.value ?? 0;
     const safePromotion = { change: 'keep each instance in another zone' };

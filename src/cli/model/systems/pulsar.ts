@@ -1,7 +1,7 @@
-import { singleFolderFamily, ServerIdentity, OFFICIAL_IMAGE } from '../data-definition';
-import { mergedSettings, SystemDefinition } from '../definition';
 import { replicatedDataCondition } from '../conditions/replicated-data';
 import { statelessCondition } from '../conditions/stateless';
+import { singleFolderFamily, ServerIdentity, OFFICIAL_IMAGE } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
 import { PodNames } from '../read/identity';
 import { explainMissingConfig, Settings } from '../read/settings';
 import { decidingFields, poolsWithRole } from '../system';

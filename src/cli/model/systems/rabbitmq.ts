@@ -1,3 +1,6 @@
+import { quorumCondition } from '../conditions/quorum';
+import { replicatedDataCondition } from '../conditions/replicated-data';
+import { startDeadlockConditions } from '../conditions/start-order';
 import {
   BITNAMI_IMAGE,
   bitnamiFamily,
@@ -7,9 +10,6 @@ import {
   settingPattern,
 } from '../data-definition';
 import { mergedSettings, SystemDefinition } from '../definition';
-import { quorumCondition } from '../conditions/quorum';
-import { replicatedDataCondition } from '../conditions/replicated-data';
-import { startDeadlockConditions } from '../conditions/start-order';
 import { PodNames } from '../read/identity';
 import { Settings } from '../read/settings';
 import { SystemDesign, decidingFields, Pool } from '../system';

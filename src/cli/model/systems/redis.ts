@@ -1,6 +1,8 @@
 import { VALKEY_LIVE } from './valkey-live';
 import { memoize } from '../../../core/manifests/lookups';
 import { at } from '../../../core/manifests/value';
+import { failoverCondition, FailoverOptions, fixedPrimaryCondition } from '../conditions/primary';
+import { replicatedDataCondition } from '../conditions/replicated-data';
 import { bitnamiFamily, singleFolderFamily, officialFamily } from '../data-definition';
 import {
   isNamedReplica,
@@ -10,8 +12,6 @@ import {
   mergedSettings,
   SystemDefinition,
 } from '../definition';
-import { failoverCondition, FailoverOptions, fixedPrimaryCondition } from '../conditions/primary';
-import { replicatedDataCondition } from '../conditions/replicated-data';
 import { Inventory } from '../read/inventory';
 import { explainMissingConfig, Settings } from '../read/settings';
 import { SourcedValue, decidingFields, UncertainCondition, ServingCondition, Pool, totalReplicas } from '../system';

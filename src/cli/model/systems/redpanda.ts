@@ -1,7 +1,7 @@
-import { officialFamily, settingPattern } from '../data-definition';
-import { mergedSettings, SystemDefinition } from '../definition';
 import { quorumCondition } from '../conditions/quorum';
 import { replicatedDataCondition } from '../conditions/replicated-data';
+import { officialFamily, settingPattern } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
 import { explainMissingConfig } from '../read/settings';
 import { decidingFields } from '../system';
 

@@ -1,7 +1,7 @@
-import { singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
-import { mergedSettings, SystemDefinition } from '../definition';
 import { quorumCondition } from '../conditions/quorum';
 import { statelessCondition } from '../conditions/stateless';
+import { singleFolderFamily, OFFICIAL_IMAGE } from '../data-definition';
+import { mergedSettings, SystemDefinition } from '../definition';
 import { explainMissingConfig } from '../read/settings';
 import { ServingCondition } from '../system';
 

@@ -1,6 +1,6 @@
+import { quorumCondition } from '../conditions/quorum';
 import { bitnamiFamily, OFFICIAL_IMAGE, settingPattern } from '../data-definition';
 import { SystemDefinition } from '../definition';
-import { quorumCondition } from '../conditions/quorum';
 
 const CONFLUENT_FOLDERS = ['/var/lib/zookeeper/data', '/var/lib/zookeeper/log'];
 

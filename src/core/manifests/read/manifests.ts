@@ -103,9 +103,11 @@ export function readObjects({ name: file, text, replaced }: ManifestFile): FileC
   )) {
     for (const object of flattenLists(value)) {
       const problem = findSkipReason(object);
-      if (problem === undefined)
+      if (problem === undefined) {
         content.objects.push({ object: object as KubeObject, line, isListItem: object !== value });
-      else skip(line, problem, object);
+      } else {
+        skip(line, problem, object);
+      }
     }
   }
   return content;

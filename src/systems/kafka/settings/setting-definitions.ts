@@ -1,4 +1,4 @@
-// Made by `npx tsx build/kafka-settings.ts`; do not edit.
+// Made by `npm run generate`; do not edit.
 
 /** Settings of brokers and controllers in Kafka 4.2.0, 4.3.1, 4.4.0, without those that the library owns: name, type, bounds or words. */
 export const BROKER_SETTINGS: readonly string[] = [

@@ -138,8 +138,9 @@ export class ExistingPostgres extends ExistingCluster implements IPostgresCluste
     const { path } = this.node;
     if (this.adminAccess) {
       checkUserRole(path, name);
-      for (const { databaseName, _groupNames } of this.databases)
+      for (const { databaseName, _groupNames } of this.databases) {
         checkUserIsNotGroup(path, name, databaseName, _groupNames);
+      }
     }
     const login = this.adminAccess ? undefined : options.login;
     return this.users.add(name, {

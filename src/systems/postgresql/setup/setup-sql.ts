@@ -168,8 +168,9 @@ function databaseSql(
   if (hasImportSource(database)) statements.push(...ALLOW_IMPORT);
   if (captures) statements.push(...setUpCapturesSql(name, captures, hasOperator));
   statements.push(...definerWarningSql(database));
-  if (hasOperator)
+  if (hasOperator) {
     statements.push(`\\set readers '${groupMembers(database, readerRole, users)}'`, '\\ir late-roles.sql');
+  }
   return statements;
 }
 

@@ -46,8 +46,9 @@ export function findWrapper([file, subcommand, ...rest]: string[]): Wrapper | un
     return { name, launcher, replacement: `torchrun -m axolotl.cli.${subcommand}` };
   }
   // autotrain/commands.py of AutoTrain Advanced 0.8
-  if (program === 'autotrain' && /^(--config\b|llm$)/.test(subcommand))
+  if (program === 'autotrain' && /^(--config\b|llm$)/.test(subcommand)) {
     return { name: program, launcher: 'accelerate' };
+  }
   // llamafactory/launcher.py of LLaMA-Factory 0.9
   if (['llamafactory-cli', 'lmf'].includes(program) && subcommand === 'train') {
     return { name, launcher: 'own-torchrun', replacement: 'torchrun -m llamafactory.launcher' };

@@ -113,8 +113,9 @@ export class ClusterUsers<User extends ClientUser> {
 
   /** Adds the task that creates users, unless it exists. */
   public ensureUsersTask(): void {
-    if (!this.hasTask && this.protocol.usersTask)
+    if (!this.hasTask && this.protocol.usersTask) {
       this.context.addTask('users', () => this.protocol.usersTask!(this.all));
+    }
     this.hasTask = true;
   }
 

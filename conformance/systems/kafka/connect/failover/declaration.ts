@@ -1,4 +1,5 @@
-// Three instances on CloudNativePG, three brokers and two workers with a capture. Until it is removed, a second capture has a slot that standbys don't copy.
+// Three instances on CloudNativePG, three brokers and two workers with a capture. Until it is removed, a second capture
+// has a slot that standbys don't copy.
 import { CLOUDNATIVE_PG_VERSION } from '../../../../harness/artifacts';
 import { chartIn } from '../../../../harness/chart';
 import { KubeObject } from '../../../../harness/kubernetes/api';

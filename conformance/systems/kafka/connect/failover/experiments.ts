@@ -30,7 +30,9 @@ export async function killPrimary(world: FailoverWorld): Promise<Figures> {
   });
 }
 
-/** Removes the control. The workers restart, because they no longer mount its password. No instance may keep its slot. */
+/**
+ * Removes the control. The workers restart, because they no longer mount its password. No instance may keep its slot.
+ */
 export async function rollWorkers(world: FailoverWorld): Promise<Figures> {
   const before = await world.pods(WORKERS, 2);
   const figures = await world.table.exactAfter(async () => {
@@ -56,7 +58,9 @@ export async function rollKafka(world: FailoverWorld): Promise<Figures> {
   });
 }
 
-/** Gives the instances more memory. The operator replaces the standbys, switches over, and replaces the former primary. */
+/**
+ * Gives the instances more memory. The operator replaces the standbys, switches over, and replaces the former primary.
+ */
 export async function rollDatabase(world: FailoverWorld): Promise<Figures> {
   await world.copied();
   const before = await world.db.instances();

@@ -1,4 +1,5 @@
-// The situations in which a capture pauses or loses its slot: the control without a failover slot, and two traps of CloudNativePG.
+// The situations in which a capture pauses or loses its slot: the control without a failover slot, and two traps of
+// CloudNativePG.
 import { firing, standbyMissing } from './alerts';
 import { CONTROL, KEPT_FILES } from './declaration';
 import { FailoverWorld } from './world';
@@ -22,7 +23,10 @@ export async function readControl(world: FailoverWorld): Promise<Replay> {
   return replay;
 }
 
-/** After a switchover, the control's task must fail instead of continuing after the gap, and its topic must lack changes. */
+/**
+ * After a switchover, the control's task must fail instead of continuing after the gap, and its topic must lack
+ * changes.
+ */
 export async function withoutFailoverSlot(world: FailoverWorld, replay: Replay): Promise<Figures> {
   try {
     await world.until(
@@ -38,7 +42,10 @@ export async function withoutFailoverSlot(world: FailoverWorld, replay: Replay):
   }
 }
 
-/** While one standby is down, the database must accept writes and Kafka gets none of them, which fires alerts. They arrive when it is back. */
+/**
+ * While one standby is down, the database must accept writes and Kafka gets none of them, which fires alerts. They
+ * arrive when it is back.
+ */
 export async function missingStandby(world: FailoverWorld): Promise<Figures> {
   const { api, db, table } = world;
   await world.copied();
@@ -66,7 +73,10 @@ export async function missingStandby(world: FailoverWorld): Promise<Figures> {
   });
 }
 
-/** Writes log until the slot of an instance is lost, in steps after which the connector catches up. Returns the amount in MiB. */
+/**
+ * Writes log until the slot of an instance is lost, in steps after which the connector catches up. Returns the amount
+ * in MiB.
+ */
 async function outrun(world: FailoverWorld, instance: KubeObject): Promise<number> {
   const { db, table } = world;
   const step = KEPT_FILES / 2 - 2;
@@ -86,8 +96,9 @@ async function outrun(world: FailoverWorld, instance: KubeObject): Promise<numbe
 }
 
 /**
- * Without the library's CronJob, the instance on which the slot was created keeps it as a standby, instead of a copy. That slot is lost after enough log, and a
- * switchover back ends the capture. The slot must have been created on the present primary.
+ * Without the library's CronJob, the instance on which the slot was created keeps it as a standby, instead of a copy.
+ * That slot is lost after enough log, and a switchover back ends the capture. The slot must have been created on the
+ * present primary.
  */
 export async function withoutCronJob(world: FailoverWorld): Promise<Figures> {
   const { api, db, table, namespace } = world;

@@ -1,4 +1,5 @@
-// Replaying the topic of a capture gives exactly its table on CloudNativePG, after maintenance and failures of all three systems.
+// Replaying the topic of a capture gives exactly its table on CloudNativePG, after maintenance and failures of all
+// three systems.
 import { Server } from 'http';
 import { LocalCluster } from '../../../../harness/cluster/cluster';
 import { KubeObject } from '../../../../harness/kubernetes/api';
@@ -45,7 +46,8 @@ afterAll(async () => {
   cluster?.api.close();
 });
 
-// A standby needs a minute or two for its first copy of a slot, and for the copy that replaces its own. Experiments that need no copy run meanwhile.
+// A standby needs a minute or two for its first copy of a slot, and for the copy that replaces its own. Experiments
+// that need no copy run meanwhile.
 test('the topic gives the table after its worker is killed', () =>
   record('kill-worker', () => killWorker(world, world.table)));
 

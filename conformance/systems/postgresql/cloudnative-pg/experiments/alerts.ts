@@ -182,7 +182,10 @@ export async function alerts(world: CloudNativePgWorld): Promise<Figures> {
   };
 }
 
-/** Evaluates the alert for an isolated primary with simulated gaps in the metrics of both standbys. The values are 30 s apart. */
+/**
+ * Evaluates the alert for an isolated primary with simulated gaps in the metrics of both standbys. The values are 30 s
+ * apart.
+ */
 export function gapsInMetrics(world: CloudNativePgWorld): Promise<Figures> {
   const alert = 'PostgresPrimaryIsolated';
   const rules = onlyAlerts(rulesOf(world), (name) => name === alert);

@@ -33,7 +33,8 @@ export async function rights(world: CloudNativePgWorld): Promise<Figures> {
   ];
   const ways = [{}, direct(world)];
   for (const way of ways) {
-    // The witness created the first table after the grants; initSql created the second one, with a type of the extension.
+    // The witness created the first table after the grants; initSql created the second one, with a type of the
+    // extension.
     const rows = await reader.query("SELECT (SELECT count(*) > 0 FROM witness), place <-> '[0,0]' FROM items", way);
     expected(rows.join() === 't|5', `the reader got ${rows}`);
     for (const [client, sql, variables, reason] of forbidden) {
@@ -43,7 +44,10 @@ export async function rights(world: CloudNativePgWorld): Promise<Figures> {
   return { refused: forbidden.length * ways.length };
 }
 
-/** The poolers must have a client for each pod of the witness, and all sessions must use TLS. Addresses don't show it, because kube-proxy replaces them. */
+/**
+ * The poolers must have a client for each pod of the witness, and all sessions must use TLS. Addresses don't show it,
+ * because kube-proxy replaces them.
+ */
 export async function pooled(world: CloudNativePgWorld): Promise<Figures> {
   let clients = 0;
   for (const { status } of await world.api.list(world.of('Pod', 'v1', POOLERS))) {
@@ -61,7 +65,9 @@ export async function pooled(world: CloudNativePgWorld): Promise<Figures> {
   return { clients };
 }
 
-/** The default database has the built-in locale provider, and the one with a locale and pg_stat_statements works too. */
+/**
+ * The default database has the built-in locale provider, and the one with a locale and pg_stat_statements works too.
+ */
 export async function databases(world: CloudNativePgWorld): Promise<Figures> {
   const providers = await world
     .client(STRANGER)
@@ -71,7 +77,10 @@ export async function databases(world: CloudNativePgWorld): Promise<Figures> {
   return { databases: providers.length };
 }
 
-/** A user that owns the tables and creates databases keeps only a grant for data, while it has a session that acts as the owner. */
+/**
+ * A user that owns the tables and creates databases keeps only a grant for data, while it has a session that acts as
+ * the owner.
+ */
 export async function reduce(world: CloudNativePgWorld, declaration: Declaration): Promise<Figures> {
   const { client } = world.writer,
     primary = await world.primary();

@@ -1,4 +1,5 @@
-// Tests the loss of the Kubernetes cluster: all objects are gone, the store and possibly the volumes remain, and the same manifests are applied.
+// Tests the loss of the Kubernetes cluster: all objects are gone, the store and possibly the volumes remain, and the
+// same manifests are applied.
 import { readdirSync } from 'fs';
 import { join } from 'path';
 import { archiveAll, backupFolder, firstBackup } from './backups';

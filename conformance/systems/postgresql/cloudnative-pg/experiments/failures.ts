@@ -13,8 +13,9 @@ import { CloudNativePgWorld, CONTAINER, HEALING_SECONDS } from '../world';
 const BEHIND_SECONDS = 4;
 
 /**
- * Stops the processes that send the log to some standbys, so that these lack the newest commits. On one machine a standby is otherwise never behind, and
- * asynchronous replication would lose nothing either. The postmaster is stopped too, because a standby connects again after 5 s; open sessions continue.
+ * Stops the processes that send the log to some standbys, so that these lack the newest commits. On one machine a
+ * standby is otherwise never behind, and asynchronous replication would lose nothing either. The postmaster is stopped
+ * too, because a standby connects again after 5 s; open sessions continue.
  */
 async function holdBack(
   world: CloudNativePgWorld,
@@ -32,7 +33,10 @@ async function holdBack(
   await new Promise((go) => setTimeout(go, BEHIND_SECONDS * 1000));
 }
 
-/** Kills the primary's node, which is the only one of its zone, while the standbys on other nodes are behind. Returns the former primary. */
+/**
+ * Kills the primary's node, which is the only one of its zone, while the standbys on other nodes are behind. Returns
+ * the former primary.
+ */
 async function losePrimaryNode(
   world: CloudNativePgWorld,
 ): Promise<{ primary: KubeObject; since: number; regain: () => Promise<void> }> {
@@ -114,7 +118,10 @@ export async function freezePooler(world: CloudNativePgWorld): Promise<Figures> 
   return { restartedAfter: await seconds(() => world.poolers(restarted, PATIENCE_SECONDS)) };
 }
 
-/** Empties the primary's disk. After the fail-over its claim and its pod are deleted, as the documentation says, and the operator copies the data. */
+/**
+ * Empties the primary's disk. After the fail-over its claim and its pod are deleted, as the documentation says, and the
+ * operator copies the data.
+ */
 export async function loseDisk(world: CloudNativePgWorld): Promise<Figures> {
   const { api, local, namespace } = world;
   const primary = await world.primary(),

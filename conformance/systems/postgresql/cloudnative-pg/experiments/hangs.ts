@@ -1,4 +1,5 @@
-// Tests the probe for a frozen primary, and the alerts and the runbook for one that stays Ready while it blocks all commits.
+// Tests the probe for a frozen primary, and the alerts and the runbook for one that stays Ready while it blocks all
+// commits.
 import { setTimeout as sleep } from 'timers/promises';
 import { needed, rulesOf, scrapeInstance } from './alerts';
 import { Fault, FaultName, FAULTS } from '../../../../gray-failures/faults';
@@ -51,7 +52,10 @@ export class CloudNativePgHangs extends Hangs {
     });
   }
 
-  /** The instance manager, which is process 1, keeps running. So it passes the liveness probe, and renews the primary's lease. */
+  /**
+   * The instance manager, which is process 1, keeps running. So it passes the liveness probe, and renews the primary's
+   * lease.
+   */
   public frozenServer(): Promise<Figures> {
     const freezeServer: Fault = async (victim) => {
       const thaw = await FAULTS['frozen-process'](victim);
@@ -89,7 +93,10 @@ export class CloudNativePgHangs extends Hangs {
     }
   }
 
-  /** A server that waits for its disk outlives its pod's deletion, and the operator promotes no standby that still streams from it. */
+  /**
+   * A server that waits for its disk outlives its pod's deletion, and the operator promotes no standby that still
+   * streams from it.
+   */
   private async replacePrimary(primary: Member): Promise<void> {
     const old = await this.pod(primary);
     await this.cluster.api.delete(old, NOW);

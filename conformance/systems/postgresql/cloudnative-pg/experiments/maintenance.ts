@@ -44,7 +44,10 @@ export async function switchOver(world: CloudNativePgWorld): Promise<Figures> {
   return world.writer.judge(since);
 }
 
-/** Drains the primary's node. Its instance stays Pending until the node is uncordoned, because its zone has no other node. */
+/**
+ * Drains the primary's node. Its instance stays Pending until the node is uncordoned, because its zone has no other
+ * node.
+ */
 export async function drain(world: CloudNativePgWorld): Promise<Figures> {
   const primary = await world.primary(),
     { nodeName } = primary.spec,

@@ -75,7 +75,10 @@ export async function noTraffic({ east, west }: Pair): Promise<Figures> {
   return { refused: 2 };
 }
 
-/** A planned move, or with the same site twice a cancelled one. The second commit also adds a database, for which the setup Job must log in. */
+/**
+ * A planned move, or with the same site twice a cancelled one. The second commit also adds a database, for which the
+ * setup Job must log in.
+ */
 export async function move(pair: Pair, from: Site, to: Site): Promise<Figures> {
   await pair.commit({ primary: PostgresPrimary.demoted() });
   const token = await from.demotionToken();
@@ -107,7 +110,10 @@ export async function move(pair: Pair, from: Site, to: Site): Promise<Figures> {
   };
 }
 
-/** Promotes a site without a token, and measures the loss of the rows that the other has acknowledged before it was lost. */
+/**
+ * Promotes a site without a token, and measures the loss of the rows that the other has acknowledged before it was
+ * lost.
+ */
 async function failOver(pair: Pair, from: Site, to: Site, lostAt: number, storeLost: boolean): Promise<Figures> {
   const promoted = await seconds(async () => {
     await pair.commit({ primary: PostgresPrimary.failover(to.namespace, { storeLost }) }, [to]);
@@ -130,7 +136,10 @@ export async function loseSiteAndStore(pair: Pair): Promise<Figures> {
   return failOver(pair, pair.east, pair.west, lostAt, true);
 }
 
-/** The lost site gets the commit of the failover. It stops its writes, keeps the rows that the other site lacks, and can't follow it. */
+/**
+ * The lost site gets the commit of the failover. It stops its writes, keeps the rows that the other site lacks, and
+ * can't follow it.
+ */
 export async function fenceReturnedSite(pair: Pair): Promise<Figures> {
   const { east, west } = pair;
   await east.scale(STORE, 1);
@@ -163,7 +172,10 @@ export async function cloneAgain(pair: Pair): Promise<Figures> {
   return { cloned };
 }
 
-/** Without a client, the replica still receives commits, because the primary is scraped. The alert of the returned site ends. */
+/**
+ * Without a client, the replica still receives commits, because the primary is scraped. The alert of the returned site
+ * ends.
+ */
 export async function idlePrimary({ east, west }: Pair): Promise<Figures> {
   await west.scale(WITNESS, 0);
   await west.watch();

@@ -1,6 +1,6 @@
 // Runs in the browser. It shows the scenarios that the command has judged, and writes only text and copies of templates into the page.
 
-/** @import { MemberState } from '../../report.js' */
+/** @import { MemberState } from '../../../model/report.js' */
 /** @import { Scenario } from '../scenarios.js' */
 
 /** @type {Record<MemberState, { one: string, several: string }>} */

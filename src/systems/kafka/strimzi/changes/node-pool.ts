@@ -176,7 +176,7 @@ function readVolumes(pool: KubeObject): Volume[] {
   if (storage.type !== 'jbod') return [{ name: '', fieldPath: STORAGE_PATH, fields: storage }];
   return asMaps(storage.volumes).map((fields, i) => ({
     name: String(fields.id),
-    path: [...STORAGE_PATH, 'volumes', `[${i}]`],
+    fieldPath: [...STORAGE_PATH, 'volumes', `[${i}]`],
     fields,
   }));
 }
