@@ -46,7 +46,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
   tsconfig: { compilerOptions: { inlineSourceMap: false, inlineSources: false } },
   tsconfigDev: {
     compilerOptions: { paths: { 'cdk8s-data': ['../src/index.ts'] } }, // examples import the library by its name
-    include: ['../examples/**/*.ts', '../bench/**/*.ts', '../conformance/**/*.ts'],
+    include: ['../examples/**/*.ts', '../bench/**/*.ts', '../build/**/*.ts', '../conformance/**/*.ts'],
     exclude: ['../examples/*/node_modules'],
   },
   jest: false, // see configureTests

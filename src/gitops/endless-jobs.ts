@@ -13,7 +13,7 @@ const JOB_MANAGER_LABELS = {
   'app.kubernetes.io/name': 'flink',
 };
 
-const WORKLOAD_KINDS = ['apps/DaemonSet', 'apps/Deployment', 'apps/StatefulSet', 'batch/Job'];
+const BUILTIN_KINDS_WITH_HEALTH = ['apps/DaemonSet', 'apps/Deployment', 'apps/StatefulSet', 'batch/Job'];
 
 export function isEndlessJob(object: ApiObject): boolean {
   return (
@@ -29,7 +29,7 @@ export function isEndlessJob(object: ApiObject): boolean {
  */
 export function fluxHealthChecks(objects: ApiObject[], health: ResourceHealth[]): object[] | undefined {
   if (!objects.some(isEndlessJob)) return undefined;
-  const kinds = [...WORKLOAD_KINDS, ...health.map(({ group, kind }) => `${group}/${kind}`)];
+  const kinds = [...BUILTIN_KINDS_WITH_HEALTH, ...health.map(({ group, kind }) => `${group}/${kind}`)];
   return objects
     .filter((object) => kinds.includes(groupAndKind(object)) && !isEndlessJob(object))
     .map((object) => object.toJson())

@@ -68,7 +68,7 @@ const layouts = new WeakSet<IConstruct>();
  */
 export class GitOpsLayout extends Chart {
   private readonly stagedCharts: StagedChart[];
-  private readonly adapter: GitOpsAdapter;
+  private readonly toolAdapter: GitOpsAdapter;
   private readonly deployedCharts: DeployedChart[];
   private readonly existingNamespaces: string[];
   private lastValidation?: { readonly constructCount: number; readonly errors: string[] };
@@ -78,7 +78,7 @@ export class GitOpsLayout extends Chart {
     const adapter = resolveAdapter(path, props.tool);
     super(scope, id, { namespace: adapter.namespaceName });
     layouts.add(this);
-    this.adapter = adapter;
+    this.toolAdapter = adapter;
     this.existingNamespaces = props.existingNamespaces ?? [];
     const health = props.health ?? [];
     for (const kind of health) checkHealth(path, kind);
@@ -148,7 +148,7 @@ export class GitOpsLayout extends Chart {
       });
     }
     stageByChart.set(chart, `${stage} of ${path}`);
-    markDeployedSeparately(chart, this.adapter.runsHooks);
+    markDeployedSeparately(chart, this.toolAdapter.runsHooks);
     return {
       chart,
       stage,
@@ -176,9 +176,9 @@ export class GitOpsLayout extends Chart {
     const constructCount = this.node.root.node.findAll().length;
     if (this.lastValidation?.constructCount !== constructCount) {
       for (const { chart } of this.stagedCharts) {
-        chartApiObjects(chart).forEach((object) => this.adapter.annotate(object));
+        chartApiObjects(chart).forEach((object) => this.toolAdapter.annotate(object));
       }
-      this.addMissingObjects(this.adapter.lateObjects?.(this.deployedCharts) ?? {});
+      this.addMissingObjects(this.toolAdapter.lateObjects?.(this.deployedCharts) ?? {});
       warnOfUndeployedCharts(this.node.root);
       this.lastValidation = {
         constructCount,

@@ -69,8 +69,8 @@ export function addUniqueNameValidation(scope: IConstruct, naming?: Naming): voi
 }
 
 /**
- * Returns the collision errors of an app. cdk8s validates it several times, so they are reused until constructs are
- * added to a chart.
+ * Returns the errors for an app's colliding names, output files and node ports. cdk8s validates it several times, so
+ * they are reused until constructs are added directly to a chart.
  */
 function cachedCollisionErrors(root: IConstruct): ErrorsByConstruct {
   const constructCount = countTopLevelConstructs(root);

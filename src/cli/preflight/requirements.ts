@@ -7,7 +7,7 @@ import { findSystems } from '../model/read/find';
 import { Inventory } from '../model/read/inventory';
 import { RELEASE_KINDS } from '../model/read/not-judged';
 import { toLabels } from '../model/read/selectors';
-import { claimTemplatesOf, parseCount, podSpecOf, readMinReplicas, WORKLOAD_KINDS } from '../model/read/workload';
+import { claimTemplatesOf, parseCount, podSpecOf, readMinReplicas, REPLICATED_KINDS } from '../model/read/workload';
 
 export const CRD_KIND = 'apiextensions.k8s.io/CustomResourceDefinition';
 
@@ -115,7 +115,7 @@ function readPodSets(source: KubeObject, inventory: Inventory): RequiredPodSet[]
     return podSet(at(spec, 'template'), parallelPods, { startsOnApply });
   };
   const kind = groupKindOf(source);
-  if (WORKLOAD_KINDS.includes(kind)) return [podSet(source.spec?.template, readMinReplicas(source, inventory).value)];
+  if (REPLICATED_KINDS.includes(kind)) return [podSet(source.spec?.template, readMinReplicas(source, inventory).value)];
   if (kind === 'batch/Job') return [jobPodSet(source.spec, !source.spec?.suspend)];
   if (kind === 'batch/CronJob') return [jobPodSet(at(source, 'spec', 'jobTemplate', 'spec'), false)];
   if (kind === 'Pod') return [podSet({ ...source, spec: podSpecOf(source) }, 1)];

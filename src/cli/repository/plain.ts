@@ -125,8 +125,8 @@ export class PlainManifests {
   }
 
   /**
-   * Groups the files by environment. A folder is one environment, unless it has two manifests for one object, or
-   * folders for several stages.
+   * Groups the files by environment. A folder is one environment, unless it has two different manifests for one object,
+   * or folders for several stages.
    */
   private splitIntoEnvironments(files: readonly ParsedFile[], folder: string, depth: number): Environment[] {
     if (files.length === 0) return [];

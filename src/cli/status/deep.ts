@@ -62,6 +62,7 @@ async function runHealthCheck(
   return { failure };
 }
 
+/** Parses lines of the form `key value`, and returns all values of each key. */
 function parseFacts(output: string): Map<string, string[]> {
   const facts = new Map<string, string[]>();
   for (const [, key, value] of output.matchAll(/^(\S+) ?(.*)$/gm)) {

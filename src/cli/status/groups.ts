@@ -18,7 +18,7 @@ export interface ObjectGroup {
   readonly externalMarker?: KubeObject;
 }
 
-const WORKLOADS = ['StatefulSet', 'Deployment', 'Job', 'CronJob'];
+const KINDS_WITH_OWN_ENTRY = ['StatefulSet', 'Deployment', 'Job', 'CronJob'];
 
 function instanceKey(object: KubeObject, system: unknown, instance: unknown): string {
   return `${namespaceOf(object)} ${system} ${instance}`;
@@ -43,7 +43,7 @@ function rootOwner(object: KubeObject, view: ClusterView): KubeObject {
  * except those of cert-manager.
  */
 function needsOwnEntry(object: KubeObject): boolean {
-  if (WORKLOADS.includes(object.kind)) return true;
+  if (KINDS_WITH_OWN_ENTRY.includes(object.kind)) return true;
   return !object.apiVersion.startsWith('cert-manager.io/') && resourceHealth(object) !== undefined;
 }
 

@@ -3,7 +3,7 @@ import { KubeObject } from '../manifests/kube-object';
 /** The effect of a changed field on data and clients. */
 export enum Effect {
   /** From now on, volumes are deleted where they were kept before. */
-  RETENTION_DISABLED = 'kept no more',
+  VOLUME_RETENTION_DISABLED = 'kept no more',
   /** A volume is removed. */
   VOLUME_REMOVED = 'volume gone',
   /** Members are removed, even if they hold data. */
@@ -35,7 +35,7 @@ export enum Effect {
   /** The primary changes to another site, which may lack its last writes. */
   PROMOTED = 'promoted',
   /** Topics, users and the like change without a loss of data. */
-  RESOURCES_CHANGED = 'contents',
+  CONTENTS_CHANGED = 'contents',
 }
 
 /** Keys of maps, and `[name]` for an element of a list. */

@@ -55,7 +55,7 @@ export class Operator extends Construct {
   public readonly namespaceName: string;
   private readonly workloadPlan: WorkloadPlan;
   private readonly resources: ResolvedResource[];
-  private readonly watchedNamespaces?: string[];
+  private readonly resolvedWatches?: string[];
   private readonly workload: BuiltinWorkload;
   private readonly warnOnce = createWarnOnce();
   private readonly clusterObjects: PlannedObject[] = [];
@@ -88,7 +88,7 @@ export class Operator extends Construct {
       ...resource,
       hasConversionWebhook: resource.hasConversionWebhook || (webhook?.converting?.includes(resource.kind) ?? false),
     }));
-    this.watchedNamespaces = controller.watchedNamespaces;
+    this.resolvedWatches = controller.watchedNamespaces;
     this.checkResources(props, site.kubernetesMinor);
 
     const certificates =
@@ -152,7 +152,7 @@ export class Operator extends Construct {
         resources: this.resources,
         webhook,
         target,
-        watchedNamespaces: this.watchedNamespaces,
+        watchedNamespaces: this.resolvedWatches,
         name,
         labels,
         annotations: caAnnotations,
@@ -185,7 +185,7 @@ export class Operator extends Construct {
         expected: `one of ${kinds.join(', ')}`,
         change: `did you mean ${nearestWord(kind, kinds).word}?`,
       });
-    return OperatorResource._of(found, this.node.path, this.watchedNamespaces);
+    return OperatorResource._of(found, this.node.path, this.resolvedWatches);
   }
 
   /**

@@ -80,7 +80,7 @@ export function suspensionFinding(savepoint?: string): ProcessorChange {
       : '. If its last transactions are not yet committed, a pause longer than their timeout loses their records: for such a pause, ' +
         `apply upgrade: Savepoint.to('${savepoint}') first`;
   const remedy = `its pods stop without a savepoint, and the job continues from its last checkpoint when suspended is removed${transactionHint}`;
-  return { effect: Effect.RESOURCES_CHANGED, path: ['suspended'], is: true, remedy };
+  return { effect: Effect.CONTENTS_CHANGED, path: ['suspended'], is: true, remedy };
 }
 
 /**

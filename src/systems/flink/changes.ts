@@ -213,7 +213,7 @@ function judgeStopWithSavepoint(before: DeclaredRun, after: DeclaredRun): Proces
     relativeRunAge(after.name, stopSavepoint) === RunAge.UNKNOWN
       ? `. No savepoint is taken if an earlier run had the name ${stopSavepoint}`
       : '';
-  return { ...change, effect: Effect.RESOURCES_CHANGED, remedy: `${remedy}${nameReuseNote}` };
+  return { ...change, effect: Effect.CONTENTS_CHANGED, remedy: `${remedy}${nameReuseNote}` };
 }
 
 /** Reports an `upgrade` that is removed or renamed after it has stopped the run. */
@@ -278,7 +278,7 @@ function judgeEarlierMaxParallelism(before: DeclaredRun, after: DeclaredRun): Pr
   if (before.maxParallelism === after.maxParallelism && !before.startsEmpty) return undefined;
   const remedy = `the job only starts if run ${after.restoreSavepoint} had the maxParallelism ${after.maxParallelism} too`;
   return {
-    effect: Effect.RESOURCES_CHANGED,
+    effect: Effect.CONTENTS_CHANGED,
     path: ['maxParallelism'],
     was: before.maxParallelism,
     is: after.maxParallelism,
@@ -340,7 +340,7 @@ function judgeStartFromCheckpoint(before: DeclaredRun, after: DeclaredRun): Proc
       ? `. Run ${after.name} must be new: Flink doesn't start a run again that has ended`
       : '';
   const remedy = `no savepoint is written first: the new run starts from the last checkpoint, and processes all later records again${nameReuseNote}${describeUnappliedRestore(before, after)}`;
-  return { effect: Effect.RESOURCES_CHANGED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
+  return { effect: Effect.CONTENTS_CHANGED, path: ['restoreFrom'], was: before.name, is: after.name, remedy };
 }
 
 /**
@@ -366,7 +366,7 @@ function judgeStartFromSavepoint(before: DeclaredRun, after: DeclaredRun): Proce
     return judgeStateFolder(before, after);
   }
   return {
-    effect: Effect.RESOURCES_CHANGED,
+    effect: Effect.CONTENTS_CHANGED,
     path: ['restoreFrom'],
     was: before.name,
     is: after.name,

@@ -115,7 +115,7 @@ function judgeEarlierMaxParallelism(before: DeclaredRun, after: DeclaredRun): Op
   if (before.maxParallelism === after.maxParallelism) return undefined;
   const remedy = `the job only starts if that state has the maxParallelism ${after.maxParallelism} too`;
   return {
-    effect: Effect.RESOURCES_CHANGED,
+    effect: Effect.CONTENTS_CHANGED,
     path: ['maxParallelism'],
     was: before.maxParallelism,
     is: after.maxParallelism,
@@ -156,7 +156,7 @@ function judgeRemovedRestore(before: DeclaredRun, after: DeclaredRun): OptionalC
   const restore = findRestoreCode(before);
   if (restore === undefined || after.restoreCode !== undefined) return undefined;
   const remedy = `if no TaskManager has started since restoreFrom was added, it is never applied. If one has, removing it doesn't undo it. Keep restoreFrom: ${restore}, which takes effect only once`;
-  return { effect: Effect.RESOURCES_CHANGED, path: ['restoreFrom'], was: restore, remedy };
+  return { effect: Effect.CONTENTS_CHANGED, path: ['restoreFrom'], was: restore, remedy };
 }
 
 function judgeStopWithSavepoint(before: DeclaredRun, after: DeclaredRun): OptionalChange {
@@ -167,7 +167,7 @@ function judgeStopWithSavepoint(before: DeclaredRun, after: DeclaredRun): Option
     return { ...change, effect: Effect.PREREQUISITE_MISSING, remedy };
   }
   const remedy = `the job stops with a savepoint, and continues with the next release without upgrade. No savepoint is taken if the name ${after.stopSavepoint} was used before`;
-  return { ...change, effect: Effect.RESOURCES_CHANGED, remedy };
+  return { ...change, effect: Effect.CONTENTS_CHANGED, remedy };
 }
 
 /**

@@ -20,7 +20,7 @@ export function incompatibleStateChanges(
   return isRollback
     ? findings.map(({ remedy: _, ...change }) => ({
         ...change,
-        effect: Effect.RESOURCES_CHANGED,
+        effect: Effect.CONTENTS_CHANGED,
         remedy: EARLIER_STATE_NOTE,
       }))
     : findings;

@@ -115,7 +115,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   private readonly plaintext: boolean;
   private readonly activeBrokers: number;
   private readonly config: Record<string, string>;
-  private readonly externalAccess?: KafkaExternalAccess;
+  private readonly resolvedExternalAccess?: KafkaExternalAccess;
   private readonly canCheckSettings: boolean;
 
   /**
@@ -129,7 +129,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     this.activeBrokers = props.replicas - resolveDrainingBrokers(this.node.path, props.replicas, props.draining).length;
     this.config = props.config ?? {};
     this.promise = this.plan.promise;
-    this.externalAccess = props.externalAccess;
+    this.resolvedExternalAccess = props.externalAccess;
     this.canCheckSettings = props.version.proven; // newer versions may have other settings
     this.users = this._manageUsers<KafkaUser>({
       serverCertificate: BROKER,
@@ -157,7 +157,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
       defaultReplicationFactor: this.defaultReplicationFactor(),
       operator: props.operator,
       hasUsers: !this.plaintext,
-      externalAddresses: () => (this.externalAccess ? [this.externalBootstrapServers()] : []),
+      externalAddresses: () => (this.resolvedExternalAccess ? [this.externalBootstrapServers()] : []),
       connectionOf: (user) =>
         declaredClusterConnection(this.bootstrapServers(user), this.users.clients.mountPath, user),
     });
@@ -261,7 +261,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    * @throws without `externalAccess`, and for a user with another type of credentials
    */
   public externalBootstrapServers(user?: KafkaUser): string {
-    if (!this.externalAccess) {
+    if (!this.resolvedExternalAccess) {
       refuse({
         path: this.node.path,
         what: 'externalBootstrapServers',
@@ -269,7 +269,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         change: "write externalAccess: KafkaExternalAccess.loadBalancer({ bootstrapHost: 'kafka.example.com', ... })",
       });
     }
-    const { _bootstrap: bootstrap, _requiresPassword: password } = this.externalAccess;
+    const { _bootstrap: bootstrap, _requiresPassword: password } = this.resolvedExternalAccess;
     if (user && user.authentication.password !== password) {
       refuse({
         path: this.node.path,
@@ -363,7 +363,8 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
    */
   private warnOfUnreachableUsers(): string[] {
     const users = this.users.all.filter(
-      (user) => this.externalAccess && user.authentication.password !== this.externalAccess._requiresPassword,
+      (user) =>
+        this.resolvedExternalAccess && user.authentication.password !== this.resolvedExternalAccess._requiresPassword,
     );
     if (users.length === 0 || this.warnedOfUnreachable || this.users.clients.isPortOpenFor(users[0])) return [];
     this.warnedOfUnreachable = true;

@@ -148,7 +148,7 @@ function removedRunChanges(previous: Run, added: Run[]): RunChange[] {
   }
   return [
     {
-      effect: Effect.RESOURCES_CHANGED,
+      effect: Effect.CONTENTS_CHANGED,
       path: [],
       remedy: 'pruning stops the run if it still trains. No other run continues from its checkpoints by itself',
     },

@@ -129,7 +129,7 @@ function majorUpgradeChanges(
   const remedy =
     `a revert of this change does not work, because Valkey ${majorOf(before)} can't read the files of version ${majorOf(after)}. ` +
     'Make a backup first, and use no new commands until all pods have restarted: docs/valkey/README.md#upgrade-to-valkey-9';
-  return [{ path: ['version'], was: before, is: after, effect: Effect.RESOURCES_CHANGED, remedy }];
+  return [{ path: ['version'], was: before, is: after, effect: Effect.CONTENTS_CHANGED, remedy }];
 }
 
 function memoryChanges({ settings: before }: DeclaredCluster, { settings: after }: DeclaredCluster): ClusterChange[] {
@@ -160,7 +160,7 @@ function memoryChanges({ settings: before }: DeclaredCluster, { settings: after 
           evicts
             ? settingChange(
                 'maxmemory',
-                Effect.RESOURCES_CHANGED,
+                Effect.CONTENTS_CHANGED,
                 `keys are evicted until the data fits, and a server that can't load all data is killed: ${advice}`,
               )
             : settingChange('maxmemory', Effect.CLIENTS_BROKEN, `writes fail if the data does not fit: ${advice}`),
@@ -179,7 +179,7 @@ function initializeAgainChanges(previous: DeclaredSystem, next: DeclaredSystem):
     {
       path: ['initializeAgain'],
       is: after,
-      effect: Effect.RESOURCES_CHANGED,
+      effect: Effect.CONTENTS_CHANGED,
       remedy: `if all volumes are empty, the primary starts ${start}, although the cluster had data`,
     },
   ];
@@ -190,7 +190,7 @@ function lostAclChanges(before: string, after?: string): ClusterChange[] {
     return [
       {
         path: [],
-        effect: Effect.RESOURCES_CHANGED,
+        effect: Effect.CONTENTS_CHANGED,
         remedy:
           'the servers remove the user and close its connections within two minutes. A later user of this name gets the same password, unless it has a new passwordSecret',
       },

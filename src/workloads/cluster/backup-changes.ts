@@ -53,7 +53,7 @@ export function rcloneRestoreChanges(previous: DeclaredSystem, next: DeclaredSys
       path: ['restore'],
       was: before && formatBackupLocation(before),
       is: formatBackupLocation(after),
-      effect: Effect.RESOURCES_CHANGED,
+      effect: Effect.CONTENTS_CHANGED,
       remedy,
     },
   ];

@@ -43,7 +43,7 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
   private readonly asEarlierJob: EarlierJob;
   private readonly output?: RunFolder;
   /** The job in `after`, the job in that one's `after`, and so on. */
-  private readonly predecessors: TrainingJob[];
+  private readonly awaitedJobs: TrainingJob[];
 
   /**
    * @throws if the declaration is not valid; the error contains the construct's path, the problem and the fix
@@ -109,8 +109,8 @@ export class TrainingJob extends Construct implements IPodSelector, INetworkPoli
     };
     this.asEarlierJob = { construct: this, plan, checkpoints: runCheckpointFolder(path, name, props) };
     this.output = runOutputFolder(path, name, props);
-    this.predecessors = props.after ? [props.after, ...props.after.predecessors] : [];
-    checkDataFromOtherJobs(this, props.data ?? [], this.predecessors);
+    this.awaitedJobs = props.after ? [props.after, ...props.after.awaitedJobs] : [];
+    checkDataFromOtherJobs(this, props.data ?? [], this.awaitedJobs);
     this.workload = new PlannedWorkload(this, plan, mechanism, trainingNaming(name, props.run), props.pods);
     registerJobGrantee(this, this.namespaceName, name).attachWorkload(this.workload);
     props.queue?._attach(this, plan);

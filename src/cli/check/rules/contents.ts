@@ -10,5 +10,5 @@ export const CONTENTS: ChangeRule = {
     'Changes of topics, permissions and other resources inside of a system that lose no data, but that clients or operators should know about.',
   source:
     "Kafka, Basic Operations, Modifying topics: https://kafka.apache.org/43/operations/basic-kafka-operations/ (additional partitions don't move existing records)",
-  judge: (change, remaining, diff) => judgementsWithEffect(Effect.RESOURCES_CHANGED, change, remaining, diff),
+  judge: (change, remaining, diff) => judgementsWithEffect(Effect.CONTENTS_CHANGED, change, remaining, diff),
 };

@@ -33,7 +33,7 @@ export const RETENTION: ChangeRule = {
   judge: (change, remaining, diff) => {
     const { kind, before, after } = change;
     if (!before || !after || !Object.hasOwn(POLICY_PATHS, kind)) {
-      return judgementsWithEffect(Effect.RETENTION_DISABLED, change, remaining, diff);
+      return judgementsWithEffect(Effect.VOLUME_RETENTION_DISABLED, change, remaining, diff);
     }
     if (restoresState(before)) return [];
     // a suspended StatefulSet retains claims only because it has no pods

@@ -97,6 +97,7 @@ function findSecretMountedAt(file: string, container: Fields, workload: KubeObje
   );
 }
 
+/** Returns the decoded values of a ConfigMap or a Secret, by their keys. */
 function readDataEntries(holder: KubeObject | undefined): Map<string, string> {
   const stringEntries = (field: string) =>
     Object.entries(asMap(holder?.[field])).map(([key, value]): [string, string] => [key, scalarText(value) ?? '']);

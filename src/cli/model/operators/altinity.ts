@@ -128,7 +128,7 @@ function hostPool(
     replicas,
     labels: [spec.source.metadata?.labels, pod.at('metadata.labels').value, labels],
     scheduling: pod.at('spec'),
-    schedulingRules: pod
+    effectiveScheduling: pod
       .at('podDistribution')
       .items.reduce(
         (rules, one) => withPodDistribution(rules, one, prefix, labels),

@@ -122,7 +122,7 @@ function rackPools(datacenter: SpecField, shared: SpecField, medusa: SpecField):
         { [`${API_GROUP}/rack`]: rackName, 'app.kubernetes.io/name': 'cassandra' },
       ],
       scheduling: rack,
-      schedulingRules: mayShare ? rules : withAntiAffinity(rules, HOSTNAME_KEY, selector),
+      effectiveScheduling: mayShare ? rules : withAntiAffinity(rules, HOSTNAME_KEY, selector),
       advice: {
         node: "keep the operator's anti-affinity",
         zone: 'define three racks, each with nodeAffinityLabels for another zone',
@@ -156,7 +156,7 @@ function readScyllaCluster(spec: SpecField): ManagedSystem {
           },
         ],
         scheduling: rack.at('placement'),
-        schedulingRules: { affinity: rack.map.placement },
+        effectiveScheduling: { affinity: rack.map.placement },
         advice: { zone: 'define three racks, each with a node affinity for another zone' },
         volume: rack.at('storage.storageClassName').volumeOfClass(),
         demand: {

@@ -43,7 +43,7 @@ export const CLOUDNATIVE_PG: OperatorDefinition = {
         },
       ],
       scheduling: spec,
-      schedulingRules: schedulingFields(spec, selector),
+      effectiveScheduling: schedulingFields(spec, selector),
       advice: {
         node: 'set affinity.podAntiAffinityType: required',
         zone: `set affinity.podAntiAffinityType: required and affinity.topologyKey: ${ZONE_KEY}`,

@@ -70,7 +70,7 @@ function componentPool(spec: SpecField, role: string): Pool {
       { 'app': spec.resourceName, type, clusterId, 'platform.confluent.io/type': type, 'confluent-platform': 'true' },
     ],
     scheduling: pod,
-    schedulingRules:
+    effectiveScheduling:
       spec.map.oneReplicaPerNode === true
         ? withAntiAffinity(pod.map, HOSTNAME_KEY, { app: spec.resourceName })
         : pod.map,

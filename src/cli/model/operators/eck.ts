@@ -74,7 +74,7 @@ function nodeSetPool(set: SpecField): Pool {
       { 'common.k8s.elastic.co/type': 'elasticsearch' },
     ],
     scheduling: pod,
-    schedulingRules:
+    effectiveScheduling:
       zones.isSet && !pod.at('topologySpreadConstraints').isSet
         ? withNodeAffinity(withSpreadConstraint(pod.map, key, selector), key, zones.at('zones').texts)
         : pod.map,

@@ -36,7 +36,7 @@ export const MARIADB_OPERATOR: OperatorDefinition = {
         { 'app.kubernetes.io/name': 'mariadb' },
       ],
       scheduling: spec,
-      schedulingRules:
+      effectiveScheduling:
         spec.at('affinity.antiAffinityEnabled').value === true && !spec.at('affinity.podAntiAffinity').isSet
           ? withAntiAffinity(spec.map, HOSTNAME_KEY, selector)
           : spec.map,

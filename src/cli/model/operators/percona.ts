@@ -180,7 +180,7 @@ function componentPool(
     replicas,
     labels: [spec.at('labels').value, selector],
     scheduling: spec,
-    schedulingRules: advanced.isSet || key === 'none' ? rules : withAntiAffinity(rules, key, selector),
+    effectiveScheduling: advanced.isSet || key === 'none' ? rules : withAntiAffinity(rules, key, selector),
     advice: {
       node: `set affinity.antiAffinityTopologyKey: ${HOSTNAME_KEY}`,
       zone: `set affinity.antiAffinityTopologyKey: ${ZONE_KEY}`,

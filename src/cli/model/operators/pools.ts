@@ -138,7 +138,7 @@ interface PoolOptions {
   /** The field with `affinity`, `nodeSelector` and `topologySpreadConstraints`. */
   readonly scheduling: SpecField;
   /** The scheduling fields, if the operator writes others than those in `scheduling`. */
-  readonly schedulingRules?: Fields;
+  readonly effectiveScheduling?: Fields;
   readonly advice?: PlacementAdvice;
   /** The volume with the data. By default the pods have no data. */
   readonly volume?: DataVolume;
@@ -161,7 +161,7 @@ export function operatorPool(options: PoolOptions): Pool {
     replicas,
     labels,
     scheduling,
-    schedulingRules,
+    effectiveScheduling,
     advice,
     volume,
     readiness = 'member',
@@ -177,7 +177,7 @@ export function operatorPool(options: PoolOptions): Pool {
     replicas: replicas.value,
     replicasField: replicas.field,
     labels: toLabels(...labels),
-    scheduling: { spec: schedulingRules ?? scheduling.map, path: scheduling.path, advice },
+    scheduling: { spec: effectiveScheduling ?? scheduling.map, path: scheduling.path, advice },
     ...(volume ?? unboundVolume(source, 'spec', 'none')),
     readiness: { value: readiness, field: decidingField(source, 'readiness probe', 'set by the operator') },
     restartBatchSize: {

@@ -27,7 +27,7 @@ export const RABBITMQ_OPERATOR: OperatorDefinition = {
         template.at('metadata.labels').value,
       ],
       scheduling: spec,
-      schedulingRules: { affinity: spec.map.affinity, ...template.at('spec').map },
+      effectiveScheduling: { affinity: spec.map.affinity, ...template.at('spec').map },
       volume: isEphemeral ? size.ephemeralVolume() : spec.at('persistence.storageClassName').volumeOfClass(),
       demand: podDemand(
         spec.at('resources'),

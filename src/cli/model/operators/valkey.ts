@@ -41,7 +41,7 @@ export const VALKEY_OPERATOR: OperatorDefinition = {
           replicas: { field: replicas.field, value: shardIndices.length === shards.value ? replicas.value + 1 : NaN },
           labels: [spec.at('podMetadata.labels').value, selector, { 'app.kubernetes.io/name': 'valkey' }],
           scheduling,
-          schedulingRules: schedulingFields(scheduling, selector),
+          effectiveScheduling: schedulingFields(scheduling, selector),
           volume: persistence.isSet ? persistence.claimVolume() : persistence.ephemeralVolume(),
           demand: podDemand(spec.at('resources'), claims, exporterSidecar(spec.at('exporter'), true)),
         });

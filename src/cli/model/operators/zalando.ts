@@ -27,7 +27,7 @@ export const ZALANDO: OperatorDefinition = {
       replicas,
       labels: [{ 'application': 'spilo', 'cluster-name': spec.resourceName, 'team': spec.map.teamId }],
       scheduling: spec,
-      schedulingRules: {
+      effectiveScheduling: {
         affinity: { nodeAffinity: spec.map.nodeAffinity },
         topologySpreadConstraints: spec.map.topologySpreadConstraints,
       },

@@ -4,7 +4,7 @@ import { UnjudgedObject, unjudgedObjects } from './not-judged';
 import { recognizeWorkload, RecognizedServer } from './recognize';
 import { scalarText } from './selectors';
 import { FolderSharing, folderSharingByServer } from './sharing';
-import { readPodSet, WORKLOAD_KINDS } from './workload';
+import { readPodSet, REPLICATED_KINDS } from './workload';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
 import { changingIdentityConditions } from '../conditions/changing-identity';
@@ -48,7 +48,7 @@ export function findSystems(inventory: Inventory): FoundSystems {
       owners.has(`${scalarText(kind)} ${objectNameOf(object).namespace} ${scalarText(name)}`),
     );
   const workloadPodSets = inventory.objects
-    .filter((object) => WORKLOAD_KINDS.includes(groupKindOf(object)) && !isOwned(object))
+    .filter((object) => REPLICATED_KINDS.includes(groupKindOf(object)) && !isOwned(object))
     .map((object) => readPodSet(object, inventory))
     .filter(({ replicas }) => replicas !== 0);
   const servers = workloadPodSets.flatMap((template) => recognizeWorkload(template, inventory));

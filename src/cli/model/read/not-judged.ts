@@ -7,7 +7,7 @@ import { Inventory } from './inventory';
 import { findSimilarSystem } from './recognize';
 import { scalarText } from './selectors';
 import { readClaimVolume } from './storage';
-import { claimTemplatesOf, podSpecOf, readPodSet, WORKLOAD_KINDS } from './workload';
+import { claimTemplatesOf, podSpecOf, readPodSet, REPLICATED_KINDS } from './workload';
 import { holdsData, runsNoDataSystem } from '../../../catalogue/data-kinds';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { annotationOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
@@ -60,7 +60,7 @@ const MANUAL_CHECK_HINT = 'check by hand what happens to its data';
 export function unjudgedObjects(inventory: Inventory, judged: ReadonlySet<KubeObject>): UnjudgedObject[] {
   // the output of `kubectl get` also has the objects that controllers made
   const isControllerCreated = (object: KubeObject) =>
-    asMaps(at(object, 'metadata', 'ownerReferences')).length > 0 && !WORKLOAD_KINDS.includes(groupKindOf(object));
+    asMaps(at(object, 'metadata', 'ownerReferences')).length > 0 && !REPLICATED_KINDS.includes(groupKindOf(object));
   const mountedClaims = new Set(
     inventory.objects
       .filter(isWorkload)
@@ -98,7 +98,7 @@ function explainUnjudged(
 }
 
 export function isWorkload(object: KubeObject): boolean {
-  return WORKLOAD_KINDS.includes(groupKindOf(object)) || OTHER_WORKLOADS.includes(groupKindOf(object));
+  return REPLICATED_KINDS.includes(groupKindOf(object)) || OTHER_WORKLOADS.includes(groupKindOf(object));
 }
 
 function claimNames(workload: KubeObject): string[] {
@@ -161,7 +161,7 @@ function explainWorkload(workload: KubeObject, inventory: Inventory): Explanatio
   const isDatabase = looksLikeDatabase(workload, inventory);
   if (!hasClaim && !isDatabase) return undefined;
   if (keepsStateElsewhere(workload, inventory)) return undefined;
-  if (!WORKLOAD_KINDS.includes(groupKindOf(workload))) {
+  if (!REPLICATED_KINDS.includes(groupKindOf(workload))) {
     return { reason: 'only StatefulSets and Deployments are judged', next: MANUAL_CHECK_HINT };
   }
   if (template.replicas === 0) {

@@ -9,7 +9,7 @@ import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
 import { SourcedValue, Pool, Readiness, PodSet } from '../system';
 import { decidingField } from '../words';
 
-export const WORKLOAD_KINDS = ['apps/StatefulSet', 'apps/Deployment'];
+export const REPLICATED_KINDS = ['apps/StatefulSet', 'apps/Deployment'];
 
 export function podSpecOf(workload: KubeObject): Fields {
   return asMap(workload.kind === 'Pod' ? workload.spec : at(workload, 'spec', 'template', 'spec'));

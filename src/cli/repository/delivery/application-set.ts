@@ -76,6 +76,7 @@ function generatorParameters(
   return combined;
 }
 
+/** Returns the local paths that a git generator selects, by their paths in the repository. */
 function selectGitPaths(git: Fields, folders: FolderIndex): Map<string, string> {
   const type = git.directories ? 'folders' : 'files';
   const items = asMaps(git.directories ?? git.files);

@@ -92,7 +92,7 @@ export class FolderIndex {
     return this.filesByFolder.get(folder) ?? [];
   }
 
-  /** Returns the files or folders whose paths in the repository pass a test, with these paths. */
+  /** Returns the local paths of files or folders, by those of their paths in the repository that pass a test. */
   public matchingPaths(type: 'files' | 'folders', url: unknown, test: (path: string) => boolean): Map<string, string> {
     if (this.isForeignRepository(url)) return new Map();
     const localPaths = [...(type === 'files' ? this.files : this.filesByFolder.keys())];

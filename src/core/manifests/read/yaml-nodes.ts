@@ -49,7 +49,7 @@ export function parseWithFullParser(source: string): {
         remarks: [],
         error: {
           offset: error.pos[0],
-          text: error.code === 'RESOURCE_EXHAUSTION' ? TOO_DEEP_MESSAGE : firstLine(error.message),
+          text: error.code === 'RESOURCE_EXHAUSTION' ? TOO_DEEP_MESSAGE : messageWithoutPosition(error.message),
         },
       };
     }
@@ -68,7 +68,7 @@ export function parseWithFullParser(source: string): {
   }
 }
 
-function firstLine(message: string): string {
+function messageWithoutPosition(message: string): string {
   return message.split('\n')[0].replace(/ at line \d+, column \d+:?$/, '');
 }
 

@@ -41,7 +41,7 @@ function keyspaceChanges(before: KeyspacesAndUsers, after: KeyspacesAndUsers): C
             kind,
             name,
             path: [],
-            effect: Effect.RESOURCES_CHANGED,
+            effect: Effect.CONTENTS_CHANGED,
             remedy: 'it stays in Cassandra with its data, and its users lose access; drop it with cqlsh',
           },
         ],
@@ -57,7 +57,7 @@ function userChanges(before: KeyspacesAndUsers, after: KeyspacesAndUsers): Chang
           kind,
           name,
           path: [],
-          effect: Effect.RESOURCES_CHANGED,
+          effect: Effect.CONTENTS_CHANGED,
           remedy:
             'its role is dropped; its tables stay. Delete its Secret, or a later user of this name gets the same password',
         },

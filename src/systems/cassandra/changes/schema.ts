@@ -56,7 +56,7 @@ function definitionChanges(previous: Statement[], next: Statement[]): SchemaChan
         {
           path,
           was: before,
-          effect: Effect.RESOURCES_CHANGED,
+          effect: Effect.CONTENTS_CHANGED,
           remedy: `the ${subject} stays in Cassandra, but new clusters lack it; drop it with cqlsh`,
         },
       ];

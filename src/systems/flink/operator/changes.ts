@@ -105,7 +105,7 @@ function initialSavepointChanges(before: KubeObject, after: KubeObject): Consequ
   const path = at(after, ...INITIAL_PATH);
   if (path === undefined || path === at(before, ...INITIAL_PATH)) {
     return fields.map((field) => ({
-      effect: Effect.RESOURCES_CHANGED,
+      effect: Effect.CONTENTS_CHANGED,
       path: field,
       remedy: 'the job keeps its state',
     }));
@@ -158,7 +158,7 @@ function statelessModeChanges(before: KubeObject, after: KubeObject, restarts: b
   }
   return [
     {
-      effect: Effect.RETENTION_DISABLED,
+      effect: Effect.VOLUME_RETENTION_DISABLED,
       path: UPGRADE_MODE,
       remedy: `the job loses its state ${restarts ? 'with this change' : 'with the next change of its spec'}, because it starts again without a savepoint: write upgradeMode: ${readUpgradeMode(before)}`,
     },
@@ -176,7 +176,7 @@ function maxParallelismChanges(before: KubeObject, after: KubeObject): Consequen
   if (isRedeployed(before, after)) {
     return [
       {
-        effect: Effect.RESOURCES_CHANGED,
+        effect: Effect.CONTENTS_CHANGED,
         path,
         remedy: `the job only starts if that savepoint has the maximum parallelism ${next} too`,
       },

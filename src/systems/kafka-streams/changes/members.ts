@@ -89,7 +89,7 @@ function scaleInChanges(previous: Members, next: Members): ProcessorChange[] {
   if (next.pods >= previous.pods) return [];
   const change = { path: ['pods'], was: previous.pods, is: next.pods };
   const pause = `the tasks of the removed pods pause for ${formatSessionTimeout(previous)}`;
-  if (!hasStateStores(previous.system)) return [{ ...change, effect: Effect.RESOURCES_CHANGED, remedy: pause }];
+  if (!hasStateStores(previous.system)) return [{ ...change, effect: Effect.CONTENTS_CHANGED, remedy: pause }];
   const standbys = Number(readStreamsSetting(previous.system, 'num.standby.replicas'));
   const restored =
     previous.pods - next.pods <= standbys

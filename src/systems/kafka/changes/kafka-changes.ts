@@ -106,7 +106,7 @@ function topicChanges(
       is: after,
     });
     if (!topic) {
-      return [topicChange(Effect.RESOURCES_CHANGED, [], `the topic and its records stay in Kafka. ${afterRemoval}`)];
+      return [topicChange(Effect.CONTENTS_CHANGED, [], `the topic and its records stay in Kafka. ${afterRemoval}`)];
     }
     const countChange = (field: 'partitions' | 'replicas', path: string) => (effect: Effect, remedy: string) =>
       topicChange(effect, [path], remedy, former[field], topic[field]);
@@ -135,7 +135,7 @@ function topicChanges(
           ]
         : []),
       ...(topic.partitions > former.partitions
-        ? [partitionsChange(Effect.RESOURCES_CHANGED, MORE_PARTITIONS_EFFECT)]
+        ? [partitionsChange(Effect.CONTENTS_CHANGED, MORE_PARTITIONS_EFFECT)]
         : []),
       ...(topic.replicas !== former.replicas
         ? [
@@ -173,7 +173,7 @@ function userChanges(before: ClusterContents, after: ClusterContents, removesAcl
         ...user,
         path: ['rights', `${lost.type} ${lost.name}`],
         was: lost.operations.join(', '),
-        effect: lost.replacement === undefined ? Effect.RESOURCES_CHANGED : Effect.CLIENTS_BROKEN,
+        effect: lost.replacement === undefined ? Effect.CONTENTS_CHANGED : Effect.CLIENTS_BROKEN,
         remedy: describeLostAccess(lost),
       }));
     }

@@ -106,7 +106,7 @@ function connectorChanges(former: DeclaredSystem, system: DeclaredSystem): Syste
     if (successor) {
       return [{ ...connector, path: [], effect: Effect.STATE_LOST, remedy: describeConnectorRename(successor[0]) }];
     }
-    return [{ ...connector, path: [], effect: Effect.RESOURCES_CHANGED, remedy: REMOVED_CONNECTOR_EFFECT }];
+    return [{ ...connector, path: [], effect: Effect.CONTENTS_CHANGED, remedy: REMOVED_CONNECTOR_EFFECT }];
   });
 }
 

@@ -65,7 +65,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
   private readonly podLabels: Record<string, string>;
   private readonly workersRequest: WorkersRequest;
   private readonly workload: PlannedWorkload;
-  private readonly context: ConnectorContext;
+  private readonly connectorsContext: ConnectorContext;
   private readonly connectors = new Map<string, ContentPlan>();
 
   /**
@@ -118,7 +118,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
     );
     this.workload.addTask('restart', () => restartTask(plan));
     grantee.attachWorkload(this.workload, !this.onStrimzi);
-    this.context = {
+    this.connectorsContext = {
       scope: this,
       connectName: name,
       workerGroup,
@@ -136,7 +136,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       mountSecret: (secret) => this.mountSecretOnce(secret),
       allowEgress: (addresses) => allowEgress(this, plan, this.podLabels, addresses),
     };
-    this.context.allowEgress(request.plugins.map(({ url }) => url));
+    this.connectorsContext.allowEgress(request.plugins.map(({ url }) => url));
   }
 
   /** The plan of the workers as plain data. Its contents are the connectors. */
@@ -156,7 +156,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
    */
   public addConnector(name: string, options: KafkaConnectorOptions): KafkaConnector {
     this.checkName('addConnector', name);
-    const connector = KafkaConnector._of(this.context, name, options);
+    const connector = KafkaConnector._of(this.connectorsContext, name, options);
     forwardGrantsToJob(connector, this);
     return connector;
   }
@@ -180,7 +180,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       });
     }
     this.addDebezium(what);
-    return KafkaCapture._of(this.context, name, options);
+    return KafkaCapture._of(this.connectorsContext, name, options);
   }
 
   /**
@@ -191,7 +191,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
    */
   public addMirror(name: string, options: KafkaMirrorOptions): KafkaMirror {
     this.checkName('addMirror', name);
-    return KafkaMirror._of(this.context, name, options);
+    return KafkaMirror._of(this.connectorsContext, name, options);
   }
 
   /**
@@ -281,7 +281,7 @@ export class KafkaConnect extends Construct implements IPodSelector, INetworkPol
       ...worker,
       environment: { ...worker.environment, ...pluginVariables([...plugins, DEBEZIUM_PLUGIN]) },
     }));
-    this.context.allowEgress([DEBEZIUM_PLUGIN.url]);
+    this.connectorsContext.allowEgress([DEBEZIUM_PLUGIN.url]);
   }
 
   private checkName(method: string, name: string): void {

@@ -38,8 +38,8 @@ export interface MonitoredCluster {
   readonly namespaceName: string;
   /** The prefix of the claims' names, before the component's name. */
   readonly claimPrefix: string;
-  /** The members, by component. */
-  readonly members: readonly { readonly component: string; readonly replicas: number; readonly durable: boolean }[];
+  /** The brokers and the controllers, with their numbers of pods. */
+  readonly components: readonly { readonly component: string; readonly replicas: number; readonly durable: boolean }[];
 }
 
 export interface AlertDefinition {
@@ -81,7 +81,7 @@ export function clusterLabelValue({ name, namespaceName }: { name: string; names
  * Kafka.
  */
 export function freeSpaceRatio(cluster: MonitoredCluster): string {
-  const components = cluster.members
+  const components = cluster.components
     .filter(({ durable }) => durable)
     .map(({ component }) => component)
     .join('|');
@@ -95,7 +95,7 @@ export function freeSpaceRatio(cluster: MonitoredCluster): string {
  */
 function silentBrokers(cluster: MonitoredCluster): string {
   const state = clusterSeries(BROKER_STATE, cluster);
-  const brokerCount = cluster.members.find(({ component }) => component === BROKER)?.replicas ?? 0;
+  const brokerCount = cluster.components.find(({ component }) => component === BROKER)?.replicas ?? 0;
   return [
     `(max by (${CLUSTER_LABEL}, pod) (last_over_time(${state}[1h])) unless on (pod) ${state})`,
     `on () max(${clusterSeries(FENCED_BROKERS, cluster)}) == 0`,
@@ -208,7 +208,7 @@ export const ALERTS: readonly AlertDefinition[] = [
     summary: 'only {{ $value }} members export metrics: the others are down, or are not scraped',
     why: 'Every broker and controller exports this metric. 15 minutes are longer than a member is down during maintenance',
     expression: (cluster) =>
-      `(count(${clusterSeries(QUORUM_LEADER, cluster)}) or vector(0)) < ${cluster.members.reduce((sum, { replicas }) => sum + replicas, 0)}`,
+      `(count(${clusterSeries(QUORUM_LEADER, cluster)}) or vector(0)) < ${cluster.components.reduce((sum, { replicas }) => sum + replicas, 0)}`,
   },
   {
     name: 'KafkaUncleanElection',
@@ -322,7 +322,7 @@ const RUNBOOKS = 'https://github.com/cdk8s-data/cdk8s-data/blob/main/docs/kafka-
  * claims.
  */
 export function alerts(cluster: MonitoredCluster, runbooks = RUNBOOKS): AlertPlan[] {
-  const hasClaims = cluster.members.some(({ durable }) => durable);
+  const hasClaims = cluster.components.some(({ durable }) => durable);
   return ALERTS.filter(({ expression }) => hasClaims || !expression(cluster).includes('kubelet_')).map((alert) => ({
     name: alert.name,
     rule: alert.rule.id,

@@ -33,7 +33,7 @@ const MIN_IDLE_RATIO = 0.3;
 
 /** Returns the dashboard of a cluster. */
 export function dashboard(cluster: MonitoredCluster): DashboardPlan {
-  const memberCount = cluster.members.reduce((sum, { replicas }) => sum + replicas, 0);
+  const memberCount = cluster.components.reduce((sum, { replicas }) => sum + replicas, 0);
   return {
     title: `Kafka ${clusterLabelValue(cluster)}`,
     panels: [
@@ -145,7 +145,7 @@ export function dashboard(cluster: MonitoredCluster): DashboardPlan {
         'bytes',
         [queryPerLabel(`sum by (pod, instance) (${clusterSeries(LOG_SIZE, cluster)})`)],
       ),
-      ...(cluster.members.some(({ durable }) => durable)
+      ...(cluster.components.some(({ durable }) => durable)
         ? [
             timeSeriesPanel('Volume free', "Part of each volume that is free. The kubelet's metric.", 'percentunit', [
               { expression: freeSpaceRatio(cluster), legend: '{{persistentvolumeclaim}}' },

@@ -27,7 +27,7 @@ export function monitoring(members: MemberGroup[], request: PlanRequest, metrics
     name: request.name,
     namespaceName: request.namespaceName,
     claimPrefix: request.claimPrefix ?? `data-${request.name}-`,
-    members: members.map(({ name, replicas, storage }) => ({ component: name, replicas, durable: storage.durable })),
+    components: members.map(({ name, replicas, storage }) => ({ component: name, replicas, durable: storage.durable })),
   };
   return {
     port: JMX_EXPORTER_PORT.name,

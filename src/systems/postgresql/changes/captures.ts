@@ -122,7 +122,7 @@ function editedCaptureChanges(before: DeclaredCapture, after: DeclaredCapture): 
     ? [
         {
           ...tables,
-          effect: Effect.RESOURCES_CHANGED,
+          effect: Effect.CONTENTS_CHANGED,
           remedy: `the topics of ${removed.join(', ')} stay, and get no more changes`,
         },
       ]

@@ -137,7 +137,7 @@ function userChanges(before: DatabasesAndUsers, after: DatabasesAndUsers): Resou
         {
           ...user,
           path: [],
-          effect: Effect.RESOURCES_CHANGED,
+          effect: Effect.CONTENTS_CHANGED,
           remedy:
             'it can no longer log in, and its sessions end; its role stays. Delete its Secret, or a later user of this name gets the same password',
         },

@@ -91,7 +91,7 @@ function emptyVolumeChanges(previous: DeclaredSystem, next: DeclaredSystem): Clu
     changes.push({
       path: ['initializeAgain'],
       is: nextSecret.slice(initializedSecret(next.name, '').length),
-      effect: Effect.RESOURCES_CHANGED,
+      effect: Effect.CONTENTS_CHANGED,
       remedy,
     });
   }

@@ -65,7 +65,7 @@ function scheduleChanges({ schedule: previous }: DeclaredJob, { schedule: next }
   if (previous === undefined || next === undefined || previous === next) return [];
   const remedy =
     'if one of the new times lies between the last run and now, a run starts immediately, and may repeat the last one: apply the change before that time';
-  return [{ effect: Effect.RESOURCES_CHANGED, path: ['schedule'], was: previous, is: next, remedy }];
+  return [{ effect: Effect.CONTENTS_CHANGED, path: ['schedule'], was: previous, is: next, remedy }];
 }
 
 /**
@@ -78,7 +78,7 @@ function scheduleKindChanges(previous: DeclaredJob, next: DeclaredJob): JobChang
     return [
       {
         ...change,
-        effect: Effect.RESOURCES_CHANGED,
+        effect: Effect.CONTENTS_CHANGED,
         remedy: `apply it when the last run of the ${previous.kind} has ended, and delete that object`,
       },
     ];
@@ -132,7 +132,7 @@ export function replacedRunChanges(removed: DeclaredSystem, added: DeclaredSyste
     const effect =
       next.number < previous.number
         ? { effect: Effect.RUN_AGAIN, remedy: revert }
-        : { effect: Effect.RESOURCES_CHANGED, remedy: overlap };
+        : { effect: Effect.CONTENTS_CHANGED, remedy: overlap };
     return [toSystemChange(system, { ...change, ...effect })];
   });
 }

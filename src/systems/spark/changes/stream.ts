@@ -153,7 +153,7 @@ function operatorChanges(previous: DeclaredStream, next: DeclaredStream): Stream
     return [
       {
         ...change,
-        effect: Effect.RESOURCES_CHANGED,
+        effect: Effect.CONTENTS_CHANGED,
         remedy: `apply it when the former driver has stopped, and delete the ${formerKind}`,
       },
     ];

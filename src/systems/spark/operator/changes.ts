@@ -45,17 +45,17 @@ const SCHEDULE_KIND: KnownKind = {
   deletionEffect: 'its runs are deleted with it, including an active one',
   consequences: SpecChange.consequences((change) => [
     ...change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       ['schedule', 'timeZone'],
       'the operator starts the next run at the time that it has already planned, and uses the new schedule after that',
     ),
     ...change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       'suspend',
       'a schedule that is resumed starts a run immediately if it has missed one',
     ),
     ...change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       specFieldNames(change).filter((field) => !['schedule', 'suspend', 'timeZone'].includes(field)),
       'it applies from the next run on',
     ),

@@ -20,7 +20,7 @@ const EVENTS: MonitoredCluster = {
   name: 'events',
   namespaceName: 'orders',
   claimPrefix: 'data-events-',
-  members: [
+  components: [
     { component: 'controller', replicas: 3, durable: true },
     { component: 'broker', replicas: 6, durable: true },
   ],
@@ -124,11 +124,11 @@ test('KafkaMembersSilent fires if fewer members than declared export metrics', (
 });
 
 test('alerts on free disk space select only the claims of components with persistent volumes', () => {
-  const claims = (members: MonitoredCluster['members']) =>
-    alerts({ ...EVENTS, members })
+  const claims = (components: MonitoredCluster['components']) =>
+    alerts({ ...EVENTS, components })
       .filter(({ expression }) => expression.includes('kubelet_'))
       .map(({ expression }) => /"data-[^"]*"/.exec(expression)![0]);
-  const [controllers, brokers] = EVENTS.members;
+  const [controllers, brokers] = EVENTS.components;
   expect(claims([controllers, { ...brokers, durable: false }])).toEqual([
     '"data-events-(controller)-[0-9]+"',
     '"data-events-(controller)-[0-9]+"',

@@ -179,7 +179,7 @@ function datacenterConsequences(change: DatacenterChange): Consequence[] {
     ),
     ...(retainsPvcs(cluster.before, before) && !retainsPvcs(cluster.after, after)
       ? change.effectAt(
-          Effect.RETENTION_DISABLED,
+          Effect.VOLUME_RETENTION_DISABLED,
           ['metadata', 'annotations', DELETE_PVC_ANNOTATION],
           'from now on the PVCs are deleted with the cluster: keep it, or let this rule through',
         )
@@ -281,7 +281,7 @@ function storageConsequences(change: DatacenterChange): Consequence[] {
   }
   return findDatacenterAnnotation(change.cluster.after, change.after, RESIZE_PVC_ANNOTATION) === 'true'
     ? change.effectIfChanged(
-        Effect.RESOURCES_CHANGED,
+        Effect.CONTENTS_CHANGED,
         field,
         'the operator enlarges the PVCs, if their storage class allows it',
       )

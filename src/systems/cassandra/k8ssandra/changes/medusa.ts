@@ -7,7 +7,7 @@ export const BACKUP_SCHEDULE_KIND: KnownKind = {
   deletionEffect: 'its backups or purges no longer start; backups stay in the store',
   consequences: SpecChange.consequences((change) =>
     change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       ['backupSpec', 'cronSchedule', 'disabled'],
       'it applies to the next run; a restore loses all writes since the last backup',
     ),

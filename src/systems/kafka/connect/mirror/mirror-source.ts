@@ -138,7 +138,7 @@ export class KafkaMirrorSource {
   private constructor(
     /** Undefined for an external source. @internal */
     public readonly _cluster: IKafkaCluster | undefined,
-    /** The addresses of an existing or external source. @internal */
+    /** The addresses of an existing or external source, by which a loop of mirrors is detected. @internal */
     public readonly _servers: string[],
     /** Connects the workers. `folder`: the place for credentials that the user provides. @internal */
     public readonly _connect: (context: ConnectorContext, folder: string) => SourceClient,

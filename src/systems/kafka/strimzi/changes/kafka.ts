@@ -39,7 +39,7 @@ function poolsHashChanges(before: KubeObject, after: KubeObject): Consequence[] 
   const path = ['spec', 'kafka', 'template', 'podSet', 'metadata', 'annotations', POOLS_ANNOTATION];
   const remedy = 'this hash of the node pools restarts nothing; it lets health checks wait for the change of a pool';
   return [before, after].every((kafka) => at(kafka, ...path) !== undefined)
-    ? [{ effect: Effect.RESOURCES_CHANGED, path, remedy }]
+    ? [{ effect: Effect.CONTENTS_CHANGED, path, remedy }]
     : [];
 }
 

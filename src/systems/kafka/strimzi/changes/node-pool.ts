@@ -216,7 +216,7 @@ function storageChanges(before: KubeObject, after: KubeObject): Consequence[] {
       ...(ignoredKeys.length === 0 && !isDeepEqual(fields.size, nextVolume.fields.size)
         ? [
             {
-              effect: Effect.RESOURCES_CHANGED,
+              effect: Effect.CONTENTS_CHANGED,
               path: [...nextVolume.fieldPath, 'size'],
               remedy: 'Strimzi enlarges the PVCs, if their StorageClass allows it',
             },
@@ -225,7 +225,7 @@ function storageChanges(before: KubeObject, after: KubeObject): Consequence[] {
       ...(fields.deleteClaim !== true && nextVolume.fields.deleteClaim === true
         ? [
             {
-              effect: Effect.RETENTION_DISABLED,
+              effect: Effect.VOLUME_RETENTION_DISABLED,
               path: [...nextVolume.fieldPath, 'deleteClaim'],
               remedy:
                 'from now on PVCs are deleted with their nodes and with the Kafka resource, also when these are deleted by mistake: keep false, and delete PVCs by hand when they are no longer needed',

@@ -58,7 +58,7 @@ function topicChanges(before: KubeObject, after: KubeObject, { previous, next }:
       remedy,
     })),
     ...(isNumberChanged(partitions) && partitions[1] > partitions[0]
-      ? [fieldChange(Effect.RESOURCES_CHANGED, 'partitions', MORE_PARTITIONS_EFFECT)]
+      ? [fieldChange(Effect.CONTENTS_CHANGED, 'partitions', MORE_PARTITIONS_EFFECT)]
       : []),
     ...(readTopicName(before) === readTopicName(after)
       ? []

@@ -32,7 +32,7 @@ export const USER_KIND: KnownKind = {
 /** Returns the effects of removed ACLs, which the operator also removes in Kafka immediately. */
 function aclChanges(before: KubeObject, after: KubeObject): Consequence[] {
   return lostAccesses(readAcls(before), readAcls(after)).map((lost) => ({
-    effect: lost.replacement === undefined ? Effect.RESOURCES_CHANGED : Effect.CLIENTS_BROKEN,
+    effect: lost.replacement === undefined ? Effect.CONTENTS_CHANGED : Effect.CLIENTS_BROKEN,
     path: ['spec', 'authorization'],
     remedy: describeLostAccess(lost),
   }));

@@ -15,7 +15,7 @@ export const SCHEDULED_BACKUP_KIND: KnownKind = {
       'the API server refuses it: keep the old value, or add another ScheduledBackup',
     ),
     ...change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       ['schedule', 'suspend'],
       'a restore replays the WAL since the last base backup, so it takes longer with fewer backups',
     ),
@@ -33,17 +33,17 @@ export const OBJECT_STORE_KIND: KnownKind = {
       ...locationConsequences(change, next),
       ...retentionConsequences(change),
       ...change.effectIfChanged(
-        Effect.RESOURCES_CHANGED,
+        Effect.CONTENTS_CHANGED,
         'configuration.wal.maxParallel',
         'the plugin copies this many WAL files at once',
       ),
       ...change.effectIfChanged(
-        Effect.RESOURCES_CHANGED,
+        Effect.CONTENTS_CHANGED,
         'configuration.data.additionalCommandArgs',
         'the next base backup uses these arguments',
       ),
       ...change.effectIfChanged(
-        Effect.RESOURCES_CHANGED,
+        Effect.CONTENTS_CHANGED,
         ENCRYPTION_FIELDS,
         'later uploads are encrypted as declared, and a restore needs the keys of all backups and WAL that it reads',
       ),
@@ -90,7 +90,7 @@ function locationConsequences(change: SpecChange, objects: KubeObject[]): Conseq
         'the replica stops if it lacks a part of the WAL that is only in the old place: let this rule through, and clone it again if it falls behind',
       )
     : change.effectIfChanged(
-        Effect.RESOURCES_CHANGED,
+        Effect.CONTENTS_CHANGED,
         LOCATION_FIELDS,
         'only a cluster that is created again is restored from the new place; an existing one keeps its data',
       );
@@ -110,5 +110,5 @@ function retentionConsequences(change: SpecChange): Consequence[] {
         field,
         `the plugin deletes the backups and the WAL that a restore within the last ${policies[1]} does not need: copy what you still need, then let this rule through`,
       )
-    : change.effectIfChanged(Effect.RESOURCES_CHANGED, field, 'backups are kept at least as long as before');
+    : change.effectIfChanged(Effect.CONTENTS_CHANGED, field, 'backups are kept at least as long as before');
 }

@@ -33,7 +33,7 @@ export const CLUSTER_KIND: KnownKind = {
     ...managedRolesConsequences(change),
     ...settingsConsequences(change),
     ...change.effectIfChanged(Effect.RESTARTED, POD_FIELDS, describeRestart(change)),
-    ...change.effectIfChanged(Effect.RESOURCES_CHANGED, NO_RESTART_FIELDS, 'the operator applies it without a restart'),
+    ...change.effectIfChanged(Effect.CONTENTS_CHANGED, NO_RESTART_FIELDS, 'the operator applies it without a restart'),
   ]),
 };
 
@@ -70,7 +70,7 @@ const NO_RESTART_FIELDS = [
 function bootstrapConsequences(change: SpecChange): Consequence[] {
   if (isBootstrapSetBySiteRole(change)) {
     return change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       'bootstrap',
       'the cluster keeps its data; only one that is created again starts in this way',
     );
@@ -78,7 +78,7 @@ function bootstrapConsequences(change: SpecChange): Consequence[] {
   const [previous, next] = change.values<Fields>('bootstrap').map(withoutClosedStart);
   if (isDeepEqual(previous, next)) {
     return change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       'bootstrap',
       'only a new cluster waits for its archive before it accepts clients',
     );
@@ -93,7 +93,7 @@ function bootstrapConsequences(change: SpecChange): Consequence[] {
   };
   return isDeepEqual(withBuiltinLocale, next)
     ? change.effectIfChanged(
-        Effect.RESOURCES_CHANGED,
+        Effect.CONTENTS_CHANGED,
         'bootstrap',
         'only a new cluster gets the built-in provider of its locale; existing databases keep that of the C library',
       )
@@ -157,7 +157,7 @@ function instancesConsequences(change: SpecChange): Consequence[] {
     );
   }
   return next - 1 > synchronousStandbys
-    ? change.effectIfChanged(Effect.RESOURCES_CHANGED, 'instances', removed)
+    ? change.effectIfChanged(Effect.CONTENTS_CHANGED, 'instances', removed)
     : change.effectIfChanged(
         Effect.SCALE_IN_BLOCKED,
         'instances',
@@ -181,7 +181,7 @@ function storageConsequences(change: SpecChange, volume: string): Consequence[] 
           `the operator refuses smaller volumes: write ${previous.size} again, or restore a backup into a new cluster`,
         )
       : change.effectIfChanged(
-          Effect.RESOURCES_CHANGED,
+          Effect.CONTENTS_CHANGED,
           size,
           'the operator enlarges the PVCs, if their storage class allows it',
         )),
@@ -206,7 +206,7 @@ function synchronousConsequences(change: SpecChange): Consequence[] {
         'from now on a failover can lose commits that were acknowledged: keep it, or let this rule through if all clients can accept that',
       )
     : change.effectIfChanged(
-        Effect.RESOURCES_CHANGED,
+        Effect.CONTENTS_CHANGED,
         field,
         'the operator changes the standbys for which commits wait, without a restart',
       );
@@ -268,12 +268,12 @@ function managedRolesConsequences(change: SpecChange): Consequence[] {
       });
       if (!exists(previous[name])) {
         return consequence(
-          Effect.RESOURCES_CHANGED,
+          Effect.CONTENTS_CHANGED,
           `the operator ${exists(next[name]) ? 'creates' : 'does not create'} the role ${name}`,
         );
       }
       if (next[name] === undefined && isGrantsRole(name)) {
-        return consequence(Effect.RESOURCES_CHANGED, `the role ${name}, which has no login, stays in PostgreSQL`);
+        return consequence(Effect.CONTENTS_CHANGED, `the role ${name}, which has no login, stays in PostgreSQL`);
       }
       if (next[name] === undefined) {
         return consequence(
@@ -291,7 +291,7 @@ function managedRolesConsequences(change: SpecChange): Consequence[] {
       );
       const leftGroups = lostGroups(previousGroups, nextGroups).filter((group) => next[group] || !previous[group]);
       return exists(next[name]) && leftGroups.length === 0
-        ? consequence(Effect.RESOURCES_CHANGED, `the operator changes the role ${name}`)
+        ? consequence(Effect.CONTENTS_CHANGED, `the operator changes the role ${name}`)
         : consequence(
             Effect.CLIENTS_BROKEN,
             `${name} loses ${exists(next[name]) ? `the privileges of ${leftGroups.join(', ')}` : 'its login'}: change its clients first, then let this rule through`,

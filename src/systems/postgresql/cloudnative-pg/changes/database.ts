@@ -42,12 +42,12 @@ export const DATABASE_KIND: KnownKind = {
       : []),
     ...(isDroppedWithObject(change.after)
       ? change.effectIfChanged(
-          Effect.RETENTION_DISABLED,
+          Effect.VOLUME_RETENTION_DISABLED,
           RECLAIM_POLICY_FIELD,
           'from now on the database is dropped with this object, also when that is deleted by mistake: keep retain',
         )
       : change.effectIfChanged(
-          Effect.RESOURCES_CHANGED,
+          Effect.CONTENTS_CHANGED,
           RECLAIM_POLICY_FIELD,
           'the database stays when this object is deleted',
         )),
@@ -71,7 +71,7 @@ function immutableFieldConsequences(change: SpecChange): Consequence[] {
       'the API server refuses it: keep the old value, or add another database and copy the tables',
     ),
     ...(isAdded
-      ? change.effectIfChanged(Effect.RESOURCES_CHANGED, provider, 'an existing database keeps its provider')
+      ? change.effectIfChanged(Effect.CONTENTS_CHANGED, provider, 'an existing database keeps its provider')
       : []),
   ];
 }
@@ -81,7 +81,7 @@ function ownerConsequences(change: SpecChange): Consequence[] {
   const [previous, next] = change.values('owner');
   if (previous === SETUP_ROLE) {
     return change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       'owner',
       'the database admits its clients, also if its import is not complete',
     );
@@ -112,7 +112,7 @@ function listFieldConsequences(change: SpecChange, field: string): Consequence[]
         `the operator drops ${dropped.join(', ')}, unless other objects depend on it: change the clients first, then let this rule through`,
       )
     : change.effectIfChanged(
-        Effect.RESOURCES_CHANGED,
+        Effect.CONTENTS_CHANGED,
         field,
         `the operator creates or changes the listed ${field}; those that are no longer listed stay in the database`,
       );

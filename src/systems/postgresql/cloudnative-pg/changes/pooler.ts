@@ -22,7 +22,7 @@ export const POOLER_KIND: KnownKind = {
           'SET, LISTEN and advisory locks no longer last beyond a transaction: check the clients first, then let this rule through',
         )
       : change.effectIfChanged(
-          Effect.RESOURCES_CHANGED,
+          Effect.CONTENTS_CHANGED,
           'pgbouncer.poolMode',
           'each client keeps a connection to PostgreSQL for its whole session, so more connections are needed',
         )),
@@ -32,12 +32,12 @@ export const POOLER_KIND: KnownKind = {
       'the pods of PgBouncer are replaced, and their clients must connect again',
     ),
     ...change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       'instances',
       'each pod of PgBouncer has a separate pool of connections; clients of a removed pod must connect again',
     ),
     ...change.effectIfChanged(
-      Effect.RESOURCES_CHANGED,
+      Effect.CONTENTS_CHANGED,
       'pgbouncer.parameters',
       'PgBouncer reloads its settings without a restart',
     ),

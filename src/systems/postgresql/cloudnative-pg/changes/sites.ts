@@ -39,11 +39,7 @@ export function siteConsequences(change: SpecChange): Consequence[] {
   return [
     ...consequences,
     ...(isPaired
-      ? change.effectIfChanged(
-          Effect.RESOURCES_CHANGED,
-          'externalClusters',
-          'the operator applies it without a restart',
-        )
+      ? change.effectIfChanged(Effect.CONTENTS_CHANGED, 'externalClusters', 'the operator applies it without a restart')
       : []),
   ];
 }
@@ -161,7 +157,7 @@ function sameRoleConsequences(change: SpecChange): Consequence[] {
         'replica',
         'the role of this cluster stays. Its instances restart if the store of the other site needs other variables or certificates',
       )
-    : change.effectIfChanged(Effect.RESOURCES_CHANGED, 'replica', 'the role of this site stays');
+    : change.effectIfChanged(Effect.CONTENTS_CHANGED, 'replica', 'the role of this site stays');
 }
 
 /**

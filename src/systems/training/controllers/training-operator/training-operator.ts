@@ -69,7 +69,7 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
     );
   }
 
-  private readonly gangScheduling: boolean;
+  private readonly resolvedGangScheduling: boolean;
 
   /**
    * @throws without Argo CD or Flux, for props that the project's folder does not support, if the Kubernetes version is
@@ -77,7 +77,7 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
    */
   constructor(scope: Construct, id: string, props: TrainingOperatorProps) {
     super(scope, id);
-    this.gangScheduling = props.volcano ?? false;
+    this.resolvedGangScheduling = props.volcano ?? false;
     const resources = resourceQuantities(this.node.path, props.resources);
     this._install(TRAINING_OPERATOR, props, (request) => ({
       watched: 'all',
@@ -92,20 +92,20 @@ export class TrainingOperator extends InstalledOperator implements ITrainingCont
   }
   /** @internal */
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site, this.gangScheduling);
+    return createRenderer(this, path, namespaceName, site, this.resolvedGangScheduling);
   }
 }
 
 class ExistingTrainingOperator extends ExistingOperator implements ITrainingController {
   constructor(
     instance: OperatorInstance,
-    private readonly gangScheduling: boolean,
+    private readonly resolvedGangScheduling: boolean,
   ) {
     super(instance);
   }
 
   public _mechanism(path: string, namespaceName: string, site: SitePlan): Renderer {
-    return createRenderer(this, path, namespaceName, site, this.gangScheduling);
+    return createRenderer(this, path, namespaceName, site, this.resolvedGangScheduling);
   }
 }
 
