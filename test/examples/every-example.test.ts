@@ -5,5 +5,6 @@ import { EXAMPLES } from './snapshot';
 const names = readdirSync(EXAMPLES).filter((name) => existsSync(join(EXAMPLES, name, 'main.ts')));
 
 test.each(names)('example %s has a test of its manifests', (name) => {
-  expect(existsSync(join(__dirname, `${name}.test.ts`))).toBe(true);
+  const files = [`${name}.test.ts`, `${name}.tools.test.ts`];
+  expect(files.some((file) => existsSync(join(__dirname, file)))).toBe(true);
 });

@@ -4,7 +4,7 @@ const { join } = require('node:path');
 module.exports = {
   rootDir: join(__dirname, '../..'),
   // swc compiles file by file, and `npm run typecheck` checks the types.
-  transform: { '\\.ts$': ['@swc/jest', { jsc: { target: 'es2022' } }] },
+  transform: { '\\.ts$': [require.resolve('@swc/jest'), { jsc: { target: 'es2022' } }] },
   testEnvironment: '<rootDir>/test/setup/environment.cjs',
   moduleNameMapper: { '^cdk8s-data$': '<rootDir>/src' },
   // Reading a global is slow in jest's sandbox.

@@ -1,6 +1,8 @@
 import { execFileSync } from 'child_process';
-import { jsonOf, kafka, postgres, textOf, web, write } from './command';
+import { inEmptyFolder, jsonOf, kafka, postgres, textOf, web, write } from './command';
 import { resource } from '../model/manifests';
+
+inEmptyFolder();
 
 describe('--previous', () => {
   const PREVIOUS = ['--previous', 'deployed', '--on', 'aws'];
