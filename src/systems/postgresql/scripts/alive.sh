@@ -5,9 +5,10 @@
 # - It passes while nothing listens, as during initdb and a restore.
 # - It passes while the server rejects logins, as during crash recovery or at max_connections.
 # - It passes while logins wait for a lock or for the disk. A restart would end all sessions, and can't repair a disk.
+# - It passes while the postmaster works without answering. After a crash it first deletes all temporary files.
 set -uo pipefail
 
-: "${PGPORT:=5432}" "${ANSWER_SECONDS:=15}"
+: "${PROC:=/proc}" "${PGPORT:=5432}" "${ANSWER_SECONDS:=15}"
 readonly NO_RESPONSE=2 TIMED_OUT=124
 
 # The server answers an SSLRequest before it takes a lock or reads a table. It then logs that the handshake was not completed.
@@ -18,13 +19,25 @@ request_tls() {
 }
 export -f request_tls
 
+postmaster_runs_or_waits_for_disk() {
+  local pid look
+  read -r pid < "$PGDATA/postmaster.pid" || return
+  for ((look = 0; look < 5; look++)); do
+    if grep -sqE '^State:\s+[RD]' "$PROC/$pid/status"; then
+      return 0
+    fi
+    sleep 0.1
+  done
+  return 1
+}
+
 pg_isready --quiet
 if (($? != NO_RESPONSE)); then
   exit 0
 fi
 
 timeout "$ANSWER_SECONDS" bash -c "request_tls $PGPORT" 2> /dev/null
-if (($? == TIMED_OUT)); then
+if (($? == TIMED_OUT)) && ! postmaster_runs_or_waits_for_disk; then
   echo "the server listens, but has not answered for $ANSWER_SECONDS s"
   exit 1
 fi

@@ -24,9 +24,9 @@ function run(script: string, pgIsReady: number, environment = {}) {
   return box().runBeside(SCRIPTS, script, environment);
 }
 
-function runWhileFrozen(script: string) {
+function runWhileFrozen(script: string, proc = '/proc') {
   server.kill('SIGSTOP');
-  return run(script, NO_RESPONSE, { ANSWER_SECONDS: '1' });
+  return run(script, NO_RESPONSE, { ANSWER_SECONDS: '1', PROC: proc });
 }
 
 describe('the liveness probe', () => {
@@ -43,6 +43,14 @@ describe('the liveness probe', () => {
     await ended;
     expect(run('alive.sh', NO_RESPONSE)).toMatchObject({ code: 0, out: '' });
   });
+
+  test.each(['R (running)', 'D (disk sleep)'])(
+    'passes if a silent postmaster is in the state %s, as while it deletes temporary files',
+    (state) => {
+      box().write(`proc/${server.pid}/status`, `Name:\tpostgres\nState:\t${state}\n`);
+      expect(runWhileFrozen('alive.sh', box().path('proc'))).toMatchObject({ code: 0, out: '' });
+    },
+  );
 
   test('fails if the server is frozen', () => {
     expect(runWhileFrozen('alive.sh')).toMatchObject({ code: 1, out: expect.stringContaining('has not answered') });

@@ -42,8 +42,16 @@ test.each<[string, Parameters<typeof thread>]>([
   ['a server that runs a script', [1, 'valkey-server', 'R (running)']],
   ['a server that waits for its disk', [1, 'valkey-server', 'D (disk sleep)']],
   ['a server that has not started', [1, 'bash', 'S (sleeping)']],
-  ['a server on a kernel without counters', [1, 'valkey-server', 'S (sleeping)', 0]],
 ])('%s passes', (_, status) => {
   thread(...status);
   expect(pod.start('alive.sh').code).toBe(0);
+});
+
+test.each([
+  ['has no counters', 0],
+  ['counts only the calls of sched_yield, as gVisor does', 70],
+])('an idle proxy passes on a kernel that %s', (_, switches) => {
+  thread(1, 'haproxy', 'S (sleeping)', switches);
+  pod.write('proc/probe', 'Name:\tbash\nvoluntary_ctxt_switches:\t0\n');
+  expect(pod.start('alive.sh', [], { OWN_STATUS: pod.path('proc/probe') }).code).toBe(0);
 });
