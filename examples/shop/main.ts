@@ -81,7 +81,12 @@ function shop(chart: Chart, production: boolean): void {
 
   // Valkey is the queue of a Celery worker, and Django's cache.
   const queue = production
-    ? new ValkeyCluster(chart, 'queue', { ...overZones, version: ValkeyVersion.V9, resources: sized(256) })
+    ? new ValkeyCluster(chart, 'queue', {
+        ...overZones,
+        version: ValkeyVersion.V9,
+        resources: sized(256),
+        maxConnections: 1000,
+      })
     : ValkeyCluster.development(chart, 'queue', { version: ValkeyVersion.V9 });
   const worker = deployment('worker', {
     image,

@@ -14,6 +14,7 @@ const cache = new ValkeyCluster(chart, 'sessions', {
   version: ValkeyVersion.V8,
   replicas: 3,
   resources: { memory: { limit: Size.mebibytes(512) } },
+  maxConnections: 1000,
   guarantees: { survives: Failure.ZONE },
 });
 

@@ -16,6 +16,9 @@ export function script(name: string): FilePlan {
 interface SettingsInput {
   readonly replicas: number;
   readonly memory: MemoryLayout;
+  readonly maxClients?: number;
+  /** Whether the snapshots of a cluster with replicas are not compressed. */
+  readonly omitsCompression: boolean;
   /** The thresholds for rewrites of the append-only file (AOF). Undefined without persistent storage. */
   readonly aofRewrites?: RewriteThresholds;
   readonly eviction: string;
@@ -79,6 +82,8 @@ function proxyFile(failoverSeconds: number): FilePlan {
 function serverSettings({
   replicas,
   memory,
+  maxClients,
+  omitsCompression,
   aofRewrites,
   eviction,
   failoverSeconds,
@@ -90,6 +95,7 @@ function serverSettings({
     ['min-replicas-max-lag', MAX_LAG_SECONDS],
     ['repl-backlog-size', `${memory.backlogMebibytes}mb`],
     ['repl-diskless-sync-delay', 1],
+    ...(omitsCompression ? [['rdbcompression', 'no'] as Setting] : []),
     // a cache leaves no keys on the disk of its node
     ['rdb-del-sync-files', 'yes'],
   ];
@@ -98,6 +104,7 @@ function serverSettings({
     ...(acceptsPlaintext ? [['port', PLAIN_SERVER_PORT] as Setting] : []),
     ['maxmemory', `${memory.dataMebibytes}mb`],
     ['maxmemory-policy', eviction],
+    ...(maxClients ? [['maxclients', maxClients] as Setting] : []),
     // slow clients are disconnected before their buffers displace the keys
     ['maxmemory-clients', '25%'],
     ['client-output-buffer-limit replica', `${memory.replicaBufferMebibytes}mb 0 0`],

@@ -10,6 +10,20 @@ const MIN_MEMORY_BYTES = 2 * PROCESS_BYTES;
 /** The smallest `maxmemory`, in mebibytes. */
 const MIN_DATA_MEBIBYTES = 8;
 
+/** The memory of a TLS connection, above all OpenSSL's two buffers. `maxmemory` doesn't count it. */
+export const CONNECTION_BYTES = 48 * 1024;
+
+/** The values from which the division of the memory is derived. */
+interface MemoryRequest {
+  readonly limitBytes: number;
+  /** Whether the server writes snapshots or rewrites its append-only file. */
+  readonly forks: boolean;
+  readonly hasReplicas: boolean;
+  readonly maxMemory?: Size;
+  /** The connections for which memory is reserved. */
+  readonly maxClients?: number;
+}
+
 /** How a server's memory limit is divided, in whole mebibytes. */
 export interface MemoryLayout {
   /** `maxmemory`, which includes the backlog and the buffers of clients. */
@@ -18,14 +32,16 @@ export interface MemoryLayout {
   readonly backlogMebibytes: number;
   /** The writes that wait for a replica while it copies all data. Valkey does not count them as data. */
   readonly replicaBufferMebibytes: number;
+  /** The memory that a full server can spare for connections without a reserve. */
+  readonly spareBytes: number;
 }
 
-/**
- * Divides the memory. A server that forks leaves a quarter for the pages that change while the child process writes its
- * copy.
- * https://valkey.io/topics/admin/ (Memory), and `maxmemory` in valkey.conf
- */
-export function resolveMemoryLayout(path: string, limitBytes: number, forks: boolean, maxMemory?: Size): MemoryLayout {
+/** Returns the most memory that can be reserved for connections. */
+export function maxReservedBytes(limitBytes: number): number {
+  return (limitBytes - PROCESS_BYTES) / 2;
+}
+
+export function checkMemoryLimit(path: string, limitBytes: number): number {
   if (limitBytes < MIN_MEMORY_BYTES) {
     refuse({
       path,
@@ -35,12 +51,29 @@ export function resolveMemoryLayout(path: string, limitBytes: number, forks: boo
       change: `write resources: { memory: { limit: Size.mebibytes(${MIN_MEMORY_BYTES / MIB}) } }`,
     });
   }
-  const share = (percent: number) => Math.max(1, Math.floor(((limitBytes - PROCESS_BYTES) * percent) / 100 / MIB));
+  return limitBytes;
+}
+
+/**
+ * Divides the memory. A server that forks leaves a quarter for the pages that change while the child process writes its
+ * copy.
+ * https://valkey.io/topics/admin/ (Memory), and `maxmemory` in valkey.conf
+ */
+export function resolveMemoryLayout(
+  path: string,
+  { limitBytes, forks, hasReplicas, maxMemory, maxClients = 0 }: MemoryRequest,
+): MemoryLayout {
+  const sharedBytes = limitBytes - PROCESS_BYTES - maxClients * CONNECTION_BYTES;
+  const share = (percent: number) => Math.max(1, Math.floor((sharedBytes * percent) / 100 / MIB));
   const dataMebibytes = maxMemory === undefined ? share(forks ? 60 : 80) : resolveMaxMemory(path, maxMemory, share(90));
+  const replicaBufferMebibytes = share(15);
+  const restBytes = sharedBytes - (dataMebibytes + (hasReplicas ? replicaBufferMebibytes : 0)) * MIB;
   return {
     dataMebibytes,
     backlogMebibytes: Math.max(1, Math.floor(dataMebibytes / 20)),
-    replicaBufferMebibytes: share(15),
+    replicaBufferMebibytes,
+    // the other half is for fragmentation and changed pages
+    spareBytes: Math.max(restBytes, sharedBytes / 10) / 2,
   };
 }
 
@@ -67,6 +100,14 @@ function resolveMaxMemory(path: string, maxMemory: Size, maxMebibytes: number): 
  * snapshot instead of those writes.
  */
 const VOLUME_FACTOR = 4;
+
+/**
+ * Whether snapshots are written without compression. It is the slowest part of a full synchronization, during which the
+ * primary must buffer all writes. A small volume keeps it, because its files may only fit when they are compressed.
+ */
+export function omitsCompression({ bytes, durable }: StorageRequest, { dataMebibytes }: MemoryLayout): boolean {
+  return !durable || bytes / MIB >= VOLUME_FACTOR * dataMebibytes;
+}
 
 /** When a server replaces its append-only file by a copy of the data. */
 export interface RewriteThresholds {

@@ -1,10 +1,11 @@
 import { backupLogins, backupTasks } from './backup-tasks';
 import { resolveRecovery, withRecovery } from './backups';
+import { findConnectionRoom, resolveMaxClients, warnOfConnectionRoom } from './connection-limit';
 import { EXPORTER_USER, withExporter } from './exporter';
 import { serverFiles } from './files';
 import { PLAIN, SERVER, SERVER_PORT, SYSTEM } from './identity';
 import { resolveValkeyImages } from './images';
-import { checkVolume, resolveMemoryLayout, rewriteThresholds } from './memory';
+import { checkMemoryLimit, checkVolume, omitsCompression, resolveMemoryLayout, rewriteThresholds } from './memory';
 import { operations } from './operations';
 import { checkReplication, resolveFailoverSeconds, replicationGroup } from './replication';
 import { CLIENT_PORT_NAME, serverComponent, withPlaintextPort } from './server';
@@ -24,6 +25,7 @@ import { checkInstance, formatValue } from '../../core/props/values';
 import { serviceDnsNames } from '../../render/builtin/names';
 import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { removalEdits } from '../../workloads/cluster/cluster-declaration';
+import { isForDevelopment } from '../../workloads/cluster/development';
 import { PlanRequest } from '../../workloads/cluster/engine';
 import { memberDnsNames } from '../../workloads/cluster/members/addresses';
 import { LibraryEngine } from '../../workloads/cluster/own-engine';
@@ -72,19 +74,40 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
     }
     const images = resolveValkeyImages(path, options, request.imageRegistry);
     warnOfImageVersionMismatch(path, options.image ?? '', IMAGES.valkey, version.minor);
-    const memoryBytes = request.resources.memoryBytes ?? DEFAULT_MEMORY_BYTES;
-    const memory = resolveMemoryLayout(path, memoryBytes, durable || replicas > 1, options.maxMemory);
+    const memoryBytes = checkMemoryLimit(path, request.resources.memoryBytes ?? DEFAULT_MEMORY_BYTES);
+    const maxClients = resolveMaxClients(path, options, memoryBytes, replicas);
+    const memory = resolveMemoryLayout(path, {
+      limitBytes: memoryBytes,
+      forks: durable || replicas > 1,
+      hasReplicas: replicas > 1,
+      maxMemory: options.maxMemory,
+      maxClients,
+    });
     if (durable || replicas > 1) checkVolume(path, request.storage, memory);
     const config = checkUserSettings(path, options.config ?? {}, {
       isKnownVersion: version.proven,
       refusesUnknownNames: version.minor === '8.1',
       isRedis: images.isRedis,
     });
+    const connectionRoom = findConnectionRoom(options, memory);
+    if (connectionRoom !== undefined && !metrics && !isForDevelopment(options)) {
+      warnOfConnectionRoom(path, options, connectionRoom, memoryBytes);
+    }
     const failoverSeconds = resolveFailoverSeconds(path, options.failoverAfter);
     const aofRewrites = durable ? rewriteThresholds(request.storage, memory) : undefined;
     const { acceptsPlaintext } = options;
     const eviction = resolveEviction(path, options, durable);
-    const files = serverFiles({ replicas, memory, aofRewrites, eviction, failoverSeconds, config, acceptsPlaintext });
+    const files = serverFiles({
+      replicas,
+      memory,
+      maxClients,
+      omitsCompression: omitsCompression(request.storage, memory),
+      aofRewrites,
+      eviction,
+      failoverSeconds,
+      config,
+      acceptsPlaintext,
+    });
     const backupRequest = { ...request, rcloneImage: options.rcloneImage };
     const recovery = resolveRecovery(backupRequest, options, memory, memoryBytes);
     const baseServer = withRecovery(
@@ -127,7 +150,7 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
       ...backupTasks(backupRequest, common, images, options),
     ];
     const plan = { ...common, tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })) };
-    return metrics ? { ...plan, monitoring: monitoring(plan, metrics, eviction) } : plan;
+    return metrics ? { ...plan, monitoring: monitoring(plan, metrics, { eviction, connectionRoom }) } : plan;
   }
 }
 

@@ -60,12 +60,20 @@ export interface ValkeyOptions {
    */
   readonly eviction?: ValkeyEviction;
   /**
-   * The most memory for data (`maxmemory`): at most 90% of the memory limit, after 32 MiB for the process. A server
-   * that copies its data to a replica or a file needs more memory for each page that clients change meanwhile, and is
-   * killed if it exceeds the limit.
+   * The most memory for data (`maxmemory`): at most 90% of the memory limit, after 32 MiB for the process and the
+   * reserve of `maxConnections`. A server that copies its data to a replica or a file needs more memory for each page
+   * that clients change meanwhile, and is killed if it exceeds the limit.
    * @default - 60% of that memory; 80% for one instance without persistent storage, which makes no copies
    */
   readonly maxMemory?: Size;
+  /**
+   * The most connections of clients: 100 or more. Further ones are refused. Each takes 48 KiB that `maxmemory` doesn't
+   * count, so their memory is reserved, and less remains for keys. It sets `maxclients`, which is 100 higher for
+   * probes, replicas and Sentinels. A change restarts the pods.
+   * @default - 10,000 without a reserve. If these can get a full server killed, a cluster with `metrics` has an alert,
+   * and one without gets a warning, except from `development()`
+   */
+  readonly maxConnections?: number;
   /**
    * How long the primary may be silent before a replica replaces it: 5 to 50 s. A server answers nothing while it runs
    * a script or a command, so this also limits their duration. A larger value makes the outage after a crash longer by

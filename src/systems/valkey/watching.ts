@@ -1,8 +1,7 @@
-import { serverAlerts } from './alerts';
+import { serverAlerts, ServerLimits } from './alerts';
 import { METRICS_PORT } from './exporter';
 import { SERVER } from './identity';
 import { dashboard } from './panels';
-import { ValkeyEviction } from './valkey-options';
 import { manualPageUrl, withRunbooks } from '../../core/metrics/alerts';
 import { MetricsRequest } from '../../core/metrics/metrics';
 import { MonitoringPlan, WorkloadPlan } from '../../core/plan';
@@ -12,10 +11,10 @@ import { taskAlerts } from '../../workloads/cluster/task-alerts';
 const RUNBOOKS = manualPageUrl('valkey/alerts.md');
 
 /** Returns the monitoring of a plan that has its components, backups and tasks. */
-export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, eviction: ValkeyEviction): MonitoringPlan {
+export function monitoring(plan: WorkloadPlan, metrics: MetricsRequest, limits: ServerLimits): MonitoringPlan {
   const { collectorNamespace, scrape, runbooks = RUNBOOKS } = metrics;
   const alerts = [
-    ...serverAlerts(plan, eviction),
+    ...serverAlerts(plan, limits),
     certificateNotRenewedAlert('Valkey', plan, [SERVER]),
     ...taskAlerts('Valkey', plan),
   ];

@@ -58,6 +58,7 @@ test.each<[string, Partial<ValkeyClusterProps>, string[]]>([
     'ValkeyServerNotAnswering',
     'ValkeyWritesRefused',
     'ValkeyConnectionsNearLimit',
+    'ValkeyConnectionsExceedMemory',
     'ValkeyJobFailed',
   ];
   expect(
