@@ -1,4 +1,6 @@
+import { DEFAULT_CONNECTIONS, warnOfTooManyConnections } from './connection-memory';
 import { MIB } from '../../../core/props/bytes';
+import { isForDevelopment } from '../../../workloads/cluster/development';
 import { PlanRequest } from '../../../workloads/cluster/engine';
 import { archiveTimeoutSeconds } from '../backups/backups';
 import { PostgresOptions } from '../postgres-options';
@@ -15,12 +17,13 @@ function clampToInteger(min: number, value: number, max: number): number {
 export function serverSettings(
   request: PlanRequest,
   memoryBytes: number,
-  { config = {}, backup }: PostgresOptions,
+  options: PostgresOptions,
 ): Record<string, string> {
+  const { config = {}, backup } = options;
   const [memoryMebibytes, diskMebibytes] = [memoryBytes / MIB, request.storage.bytes / MIB];
-  const connections = Number(config.max_connections) || 100;
+  const connections = Number(config.max_connections) || DEFAULT_CONNECTIONS;
   const hasOperator = request.operatorName !== undefined;
-  return {
+  const derived = {
     // PostgreSQL's manual suggests a quarter. The page cache uses what the processes leave.
     shared_buffers: `${Math.floor(memoryMebibytes / 4)}MB`,
     effective_cache_size: `${Math.floor((memoryMebibytes * 3) / 4)}MB`,
@@ -36,6 +39,7 @@ export function serverSettings(
     temp_file_limit: `${Math.floor(diskMebibytes / 4)}MB`,
     ...(hasOperator && { wal_keep_size: `${clampToInteger(32, diskMebibytes / 16, 512)}MB` }),
     ...(hasOperator && backup && { archive_timeout: `${archiveTimeoutSeconds(request.promise)}s` }),
-    ...config,
   };
+  if (!isForDevelopment(options)) warnOfTooManyConnections(request, memoryBytes, derived, config);
+  return { ...derived, ...config };
 }
