@@ -10,6 +10,7 @@ import { GITOPS_SUITES } from './gitops/suites';
 import { GRANT_HISTORY_SUITES } from './grant-histories/suites';
 import { GRAY_FAILURE_SUITES } from './gray-failures/suites';
 import { Suite } from './harness/suite';
+import { LOAD_SUITES } from './load/suites';
 import { READER_SUITES } from './manifests/suites';
 import { OPERATOR_SUITES } from './operators/suites';
 import { OWN_ENGINE_SUITES } from './own-engine/suites';
@@ -76,6 +77,7 @@ export const SUITES: readonly Suite[] = [
   ...POSTGRESQL_CLIENT_SUITES,
   ...CERTIFICATE_SUITES,
   ...PERFORMANCE_SUITES,
+  ...LOAD_SUITES,
 ];
 
 /** Names for groups of suites. */

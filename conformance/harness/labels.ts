@@ -116,6 +116,8 @@ const DURATIONS = {
 const SIZES = {
   claimedMebibytes: 'claims for # MiB',
   kibibytes: '# KiB',
+  dataMebibytes: '# MiB of data',
+  limitMebibytes: 'a memory limit of # MiB',
   logMebibytes: 'lost after # MiB of log',
   mebibytes: '# MiB',
   megabytes: '# MB written',
@@ -226,6 +228,8 @@ const PERFORMANCE = {
   idleMebibytes: '# MiB in all pods',
   idleScriptMebibytes: '# of them for scripts',
   writesPerSecond: '# writes a second',
+  upstreamPerSecond: "# with upstream's defaults",
+  upstreamTlsPerSecond: '# with these over TLS',
   readsPerSecond: '# reads a second',
   medianMicroseconds: 'a median latency of # µs',
   slowMicroseconds: '99% within # µs',

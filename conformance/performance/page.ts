@@ -1,5 +1,6 @@
 // Writes the measurements of the proofs into the tables of docs/reference/performance.md.
 import { withRows } from '../../build/markdown';
+import { SIZES } from '../harness/member-size';
 import { Figures } from '../harness/record';
 import { Proof, SuiteProof } from '../proof/proof';
 
@@ -20,6 +21,15 @@ const HANDOVERS = [
   { title: 'CloudNativePG without backups', suite: 'performance-cloudnative-pg', experiment: 'handover' },
   { title: 'CloudNativePG with backups', suite: 'cloudnative-pg', experiment: 'switch-over' },
 ];
+
+/** The first cells of the rows of full servers, by the end of their suite's name and by size. */
+const FULL_SERVERS = {
+  'valkey': { development: 'Valkey, `development()`', default: 'Valkey, 3 full pods' },
+  'postgresql': { development: 'PostgreSQL, `development()`', default: 'PostgreSQL, 1 full instance' },
+  'cloudnative-pg': { development: 'CloudNativePG, `development()`', default: 'CloudNativePG, 3 full instances' },
+  'kafka': { development: 'Kafka, `development()`', default: 'Kafka, 3 full brokers' },
+  'cassandra': { development: 'Cassandra, `development()`', default: 'Cassandra, 3 full members' },
+};
 
 const CONNECTIONS = { direct: 'directly to the primary', proxy: 'through the Service and the proxies' };
 
@@ -47,6 +57,22 @@ function connectionCells({ writesPerSecond, readsPerSecond, medianMicroseconds, 
   ];
 }
 
+function fullServerCells(full: Figures, throughput: Figures): string[] {
+  const amounts = {
+    MiB: full.dataMebibytes,
+    keys: full.keys,
+    partitions: full.partitions,
+    connections: full.connections,
+  };
+  const held = Object.entries(amounts).flatMap(([unit, amount]) => (amount ? [`${whole(amount)} ${unit}`] : []));
+  return [
+    held.join(', '),
+    `${whole(full.peakMebibytes)} of ${whole(full.limitMebibytes)}`,
+    `${whole(full.rolloutSeconds)} s`,
+    ...[throughput.writesPerSecond, throughput.upstreamPerSecond, throughput.upstreamTlsPerSecond].map(whole),
+  ];
+}
+
 /** Returns the rows for which there is a proof with its load. */
 function measuredRows(proof: Proof): string[][] {
   const measured = (suite: string, title: string, cells: (own: SuiteProof) => string[]) => {
@@ -55,6 +81,13 @@ function measuredRows(proof: Proof): string[][] {
   };
   return [
     ...Object.entries(SYSTEMS).flatMap(([system, title]) => measured(`performance-${system}`, title, systemCells)),
+    ...Object.entries(FULL_SERVERS).flatMap(([system, titles]) =>
+      SIZES.flatMap((size) =>
+        measured(`load-${system}`, titles[size], ({ experiments }) =>
+          fullServerCells(experiments[`${size}-full`].figures, experiments[`${size}-throughput`].figures),
+        ),
+      ),
+    ),
     ...HANDOVERS.flatMap(({ title, suite, experiment }) =>
       measured(suite, title, (own) => [`${own.experiments[experiment].figures.longestGap} s`]),
     ),

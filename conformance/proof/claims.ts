@@ -10,6 +10,7 @@ import { GITOPS_CLAIMS } from '../gitops/claims';
 import { GRANT_HISTORY_CLAIMS } from '../grant-histories/claims';
 import { GRAY_FAILURE_CLAIMS } from '../gray-failures/claims';
 import { Claim } from '../harness/claim';
+import { LOAD_CLAIMS } from '../load/claims';
 import { OPERATOR_CLAIMS } from '../operators/claims';
 import { OWN_ENGINE_CLAIMS } from '../own-engine/claims';
 import { PERFORMANCE_CLAIMS } from '../performance/claims';
@@ -74,4 +75,5 @@ export const CLAIMS: readonly Claim[] = [
   ...POSTGRESQL_CLIENT_CLAIMS,
   ...CERTIFICATE_CLAIMS,
   ...PERFORMANCE_CLAIMS,
+  ...LOAD_CLAIMS,
 ];

@@ -4,6 +4,7 @@ import { Cpu } from 'cdk8s-plus-27';
 import { addClient, addOutsider, OUTSIDER, READER, WITNESS } from './client';
 import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
+import { declareSized, MemberSize } from '../../harness/member-size';
 import { EXPORTER_IMAGE } from '../../harness/watching/exporter';
 import { FORMER_VERSION } from '../../images/cassandra/recipe';
 import { CassandraCluster, CassandraVersion, DataStorage, Failure, Metrics, Platform } from 'cdk8s-data';
@@ -13,6 +14,11 @@ export const CLUSTER = 'users',
   OTHER_KEYSPACE = 'orders',
   TABLE = `${KEYSPACE}.witness`;
 
+export const LOAD_TABLE = 'CREATE TABLE IF NOT EXISTS filled (id blob PRIMARY KEY, value blob)';
+
+/** The image turns it off to start faster, which makes TLS several times slower. */
+export const OPTIMIZING_COMPILER = '-XX:TieredStopAtLevel=4';
+
 /** The container of a member, and the StatefulSet. */
 export const MEMBER = 'node',
   MEMBERS = `${CLUSTER}-${MEMBER}`;
@@ -20,6 +26,10 @@ export const MEMBER = 'node',
 export interface CassandraDeclaration {
   readonly namespace: string;
   readonly replicas: number;
+  /** The size in place of the small one of the experiments. */
+  readonly size?: MemberSize;
+  /** Whether the keyspace has `LOAD_TABLE`, and Java its optimizing compiler. */
+  readonly loaded?: boolean;
   /**
    * Whether a member that joins waits 10 s instead of 30 s for each step to reach the others, and its script pauses for
    * a third of the time.
@@ -88,27 +98,37 @@ const ONE_COPY = {
 export function declare(declaration: CassandraDeclaration): KubeObject[] {
   const { namespace, replicas, shortDelays, metrics, promptRepairs, version, oneCopy, decommissioned, guarded } =
     declaration;
-  const { readerWrites, withoutReader, outsider } = declaration;
+  const { readerWrites, withoutReader, outsider, size, loaded } = declaration;
   const app = new App();
   Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'cassandra', { namespace });
-  const users = new CassandraCluster(chart, CLUSTER, {
-    version: version ? CassandraVersion.of(version) : CassandraVersion.V5_0_9,
-    replicas,
-    storage: DataStorage.persistent(Size.gibibytes(2)),
-    resources: { cpu: { request: Cpu.millis(200) }, memory: { limit: Size.mebibytes(1152) } },
-    ...(oneCopy ? ONE_COPY : { guarantees: { survives: Failure.ZONE } }),
-    decommissioned,
-    guards: guarded ? { scaleIn: true } : undefined,
-    // Without the dynamic snitch, a member answers a read with the consistency ONE from its own data.
-    config: { dynamic_snitch: false, ...(promptRepairs && { auto_repair: PROMPT }) },
-    jvmOptions: shortDelays ? ['-Dcassandra.ring_delay_ms=10000', '-Dcassandra.broadcast_interval_ms=20000'] : [],
-    pods: shortDelays ? { environment: { PAUSE_SECONDS: '1' } } : undefined,
-    metrics: metrics ? Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) : undefined,
-  });
+  const users = declareSized(
+    CassandraCluster,
+    { chart, id: CLUSTER, size },
+    {
+      version: version ? CassandraVersion.of(version) : CassandraVersion.V5_0_9,
+      replicas,
+      storage: DataStorage.persistent(Size.gibibytes(2)),
+      resources: { cpu: { request: Cpu.millis(200) }, memory: { limit: Size.mebibytes(1152) } },
+      ...(oneCopy ? ONE_COPY : { guarantees: { survives: Failure.ZONE } }),
+      decommissioned,
+      guards: guarded ? { scaleIn: true } : undefined,
+      // Without the dynamic snitch, a member answers a read with the consistency ONE from its own data.
+      config: { dynamic_snitch: false, ...(promptRepairs && { auto_repair: PROMPT }) },
+      jvmOptions: [
+        ...(shortDelays ? ['-Dcassandra.ring_delay_ms=10000', '-Dcassandra.broadcast_interval_ms=20000'] : []),
+        ...(loaded ? [OPTIMIZING_COMPILER] : []),
+      ],
+      pods: shortDelays ? { environment: { PAUSE_SECONDS: '1' } } : undefined,
+      metrics: metrics ? Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) : undefined,
+    },
+  );
   // Without read repair, the experiments' own reads don't restore a missing row.
   const profiles = users.addKeyspace(KEYSPACE, {
-    schema: ["CREATE TABLE IF NOT EXISTS witness (id text PRIMARY KEY) WITH read_repair = 'NONE'"],
+    schema: [
+      "CREATE TABLE IF NOT EXISTS witness (id text PRIMARY KEY) WITH read_repair = 'NONE'",
+      ...(loaded ? [LOAD_TABLE] : []),
+    ],
   });
   users.addKeyspace(OTHER_KEYSPACE);
   profiles.grantReadWrite(addClient(chart, WITNESS));

@@ -6,6 +6,7 @@ import { addWitness } from './witness';
 import { HOST } from '../../harness/cluster/network';
 import { ZONE_LABEL } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
+import { declareSized, MemberSize } from '../../harness/member-size';
 import { EXPORTER_IMAGE } from '../../harness/watching/exporter';
 import {
   Certificates,
@@ -31,6 +32,8 @@ export const TOPIC = 'facts';
 export const PARTITIONS = 6;
 /** A topic for experiments with topics. */
 export const OTHER_TOPIC = 'notes';
+/** The topic of the measurements of throughput. */
+export const MEASURED_TOPIC = 'speed';
 /** A topic with a single copy, which no guarantee covers, for negative controls. */
 export const SINGLE_TOPIC = 'single';
 
@@ -41,6 +44,10 @@ export const OUTSIDE_HOST = 'kafka.example.com',
 export interface KafkaDeclaration {
   readonly namespace: string;
   readonly brokers: number;
+  /** The size in place of the small one of the experiments. */
+  readonly size?: MemberSize;
+  /** Whether the witness may also fill and read the other topic, and write to `MEASURED_TOPIC`. */
+  readonly loaded?: boolean;
   readonly zones: readonly string[];
   /** The Kubernetes version of the platform. Since 1.35 the zone is read from the pod's label. */
   readonly kubernetesVersion: string;
@@ -89,42 +96,46 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
   const app = new App();
   Platform.onPrem({ zones: [...d.zones], kubernetesVersion: d.kubernetesVersion, ...d.network }).applyTo(app);
   const chart = new Chart(app, 'kafka', { namespace: d.namespace });
-  const events = new KafkaCluster(chart, CLUSTER, {
-    version: d.version ?? VERSION,
-    metadataVersion: d.metadataVersion,
-    replicas: d.brokers,
-    storage: DataStorage.persistent(Size.gibibytes(2)),
-    resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(768) } },
-    controllerResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(768) } },
-    guarantees: { survives: d.survives ?? Failure.ZONE },
-    // In processes that run only for minutes, Java's optimizing compiler (C2) costs more CPU time than it saves.
-    pods: {
-      environment: {
-        KAFKA_OPTS: '-XX:TieredStopAtLevel=1',
-        ...(d.renewal?.roundSeconds && { RENEW_ROUND_SECONDS: String(d.renewal.roundSeconds) }),
+  const events = declareSized(
+    KafkaCluster,
+    { chart, id: CLUSTER, size: d.size },
+    {
+      version: d.version ?? VERSION,
+      metadataVersion: d.metadataVersion,
+      replicas: d.brokers,
+      storage: DataStorage.persistent(Size.gibibytes(2)),
+      resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(768) } },
+      controllerResources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(768) } },
+      guarantees: { survives: d.survives ?? Failure.ZONE },
+      // In processes that run only for minutes, Java's optimizing compiler (C2) costs more CPU time than it saves.
+      pods: {
+        environment: {
+          ...(!d.loaded && { KAFKA_OPTS: '-XX:TieredStopAtLevel=1' }),
+          ...(d.renewal?.roundSeconds && { RENEW_ROUND_SECONDS: String(d.renewal.roundSeconds) }),
+        },
       },
+      certificates: d.renewal ? Certificates.selfSigned({ validFor: d.renewal.validFor }) : undefined,
+      // By default a consumer group waits 3 s for more members (group.initial.rebalance.delay.ms). Here each group has
+      // only one.
+      config: { 'group.initial.rebalance.delay.ms': '0', ...d.config },
+      draining: d.draining,
+      externalAccess: d.externalAccess,
+      guards: { scaleIn: d.guarded, rollout: d.guardedRollout },
+      rebalance: { bytesPerSecond: d.bytesPerSecond },
+      acceptedRisks: d.acceptedRisks,
+      ...(d.metrics && { metrics: Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) }),
     },
-    certificates: d.renewal ? Certificates.selfSigned({ validFor: d.renewal.validFor }) : undefined,
-    // By default a consumer group waits 3 s for more members (group.initial.rebalance.delay.ms). Here each group has
-    // only one.
-    config: { 'group.initial.rebalance.delay.ms': '0', ...d.config },
-    draining: d.draining,
-    externalAccess: d.externalAccess,
-    guards: { scaleIn: d.guarded, rollout: d.guardedRollout },
-    rebalance: { bytesPerSecond: d.bytesPerSecond },
-    acceptedRisks: d.acceptedRisks,
-    ...(d.metrics && { metrics: Metrics.jmxExporter({ image: EXPORTER_IMAGE, dashboard: true }) }),
-  });
+  );
   const facts = events.addTopic(d.single ? SINGLE_TOPIC : TOPIC, {
     partitions: PARTITIONS,
     config: d.topicConfig,
     ...(d.single && { replicationFactor: 1 }),
   });
-  events.addTopic(OTHER_TOPIC, d.otherTopic ?? { partitions: 2 });
+  const other = events.addTopic(OTHER_TOPIC, d.otherTopic ?? { partitions: 2 });
   const report = events.addUser('report', { authentication: KafkaAuthentication.scram() });
   report.allowConsume(facts.topicName, 'report');
 
-  addWitness(chart, events, {
+  const witness = addWitness(chart, events, {
     image: IMAGE,
     writesTo: facts,
     reads: facts,
@@ -137,5 +148,10 @@ export function declare(d: KafkaDeclaration): KubeObject[] {
         : []),
     ],
   });
+  if (d.loaded) {
+    other.grantProduce(witness);
+    other.grantConsume(witness, { group: 'load' });
+    events.addTopic(MEASURED_TOPIC, { partitions: PARTITIONS }).grantProduce(witness);
+  }
   return chart.toJson();
 }

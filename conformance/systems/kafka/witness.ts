@@ -18,7 +18,7 @@ export function addWitness(
   chart: Chart,
   events: KafkaCluster,
   { image, writesTo, reads, options = '', patches = [] }: Witness,
-): void {
+): Deployment {
   const witness = new Deployment(chart, 'witness', { replicas: 1, metadata: { name: 'witness' } });
   const files = `/etc/kafka/${events.node.id}`;
   for (const [name, command] of [
@@ -63,4 +63,5 @@ exec /opt/kafka/bin/kafka-verifiable-producer.sh --bootstrap-server ${events.boo
       JsonPatch.add(`/spec/template/spec/containers/${i}/securityContext/capabilities`, { drop: ['ALL'] }),
     ),
   );
+  return witness;
 }

@@ -4,6 +4,7 @@ import { ConfigMap, Cpu, Secret } from 'cdk8s-plus-27';
 import { addClient, addWitness } from './witness';
 import { ZONES } from '../../harness/cluster/zones';
 import { KubeObject } from '../../harness/kubernetes/api';
+import { declareSized, MemberSize } from '../../harness/member-size';
 import { storeIn, StoreOptions } from '../../harness/object-store';
 import { PGVECTOR_IMAGE } from '../../images/postgresql-18/recipe';
 import {
@@ -37,6 +38,9 @@ export interface PostgresDeclaration {
   readonly name: string;
   /** Default: 17. */
   readonly version?: PostgresVersion;
+  /** The size in place of the small one of the experiments. */
+  readonly size?: MemberSize;
+  readonly config?: Record<string, string>;
   readonly witness?: boolean;
   /** Further workloads with write access, by name. */
   readonly writers?: readonly string[];
@@ -69,19 +73,24 @@ export function declare(d: PostgresDeclaration): KubeObject[] {
   const chart = new Chart(app, d.name, { namespace: d.namespace });
   const store = storeIn(d.namespace, undefined, d.store);
   const importFrom = d.importFrom?.(chart);
-  const cluster = new PostgresCluster(chart, d.name, {
-    version: d.version ?? PostgresVersion.V17,
-    replicas: 1,
-    storage: DataStorage.persistent(Size.gibibytes(1)),
-    resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(512) } },
-    guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
-    image: d.pgvector ? PGVECTOR_IMAGE : undefined,
-    backup: d.backup === undefined ? undefined : { store, schedule: d.backup },
-    restore: d.restore && { store, ...d.restore },
-    initializeAgain: d.initializeAgain,
-    operator: d.operator,
-    acceptedRisks: importFrom?.plaintext ? [Risk.accept(Rule.SECURITY_ENCRYPTED, 'the old release has no TLS')] : [],
-  });
+  const cluster = declareSized(
+    PostgresCluster,
+    { chart, id: d.name, size: d.size },
+    {
+      version: d.version ?? PostgresVersion.V17,
+      replicas: 1,
+      storage: DataStorage.persistent(Size.gibibytes(1)),
+      resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(512) } },
+      guarantees: { survives: Failure.NONE, servesDuringMaintenance: false },
+      config: d.config,
+      image: d.pgvector ? PGVECTOR_IMAGE : undefined,
+      backup: d.backup === undefined ? undefined : { store, schedule: d.backup },
+      restore: d.restore && { store, ...d.restore },
+      initializeAgain: d.initializeAgain,
+      operator: d.operator,
+      acceptedRisks: importFrom?.plaintext ? [Risk.accept(Rule.SECURITY_ENCRYPTED, 'the old release has no TLS')] : [],
+    },
+  );
   if (d.earlierDatabase) {
     cluster.addDatabase('archive', d.earlierDatabase);
   }

@@ -64,6 +64,15 @@ export class Connection {
     return this.socket.getPeerCertificate().serialNumber;
   }
 
+  public get isOpen(): boolean {
+    return !this.socket.destroyed;
+  }
+
+  /** Leaves all further data in the buffers of the kernel and of the server. */
+  public stopReading(): void {
+    this.socket.pause();
+  }
+
   public close(): void {
     this.socket.destroy();
   }

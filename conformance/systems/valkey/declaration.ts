@@ -4,6 +4,8 @@ import { ApiObject, App, Chart, Duration, Size } from 'cdk8s';
 import { ConfigMap, Cpu, Deployment, ImagePullPolicy, Secret } from 'cdk8s-plus-27';
 import { KubeObject } from '../../harness/kubernetes/api';
 import { RESTRICTED } from '../../harness/kubernetes/client-patches';
+import { declareSized, MemberSize } from '../../harness/member-size';
+import { storeIn } from '../../harness/object-store';
 import { REDIS_IMAGE } from '../../images/valkey/recipe';
 import { DataStorage, Failure, Platform, ValkeyCluster, ValkeyVersion } from 'cdk8s-data';
 
@@ -18,11 +20,15 @@ export interface ValkeyDeclaration {
   /** Default: 9. */
   readonly version?: ValkeyVersion;
   readonly replicas: number;
+  /** The size in place of the small one of the experiments. */
+  readonly size?: MemberSize;
   readonly volumes?: boolean;
+  readonly backup?: boolean;
   /** The size of a volume. The default is 1 GiB. */
   readonly volumeMebibytes?: number;
   readonly failoverSeconds?: number;
   readonly maxClients?: number;
+  readonly maxConnections?: number;
   /** Whether the servers try to load snapshots of newer versions of Redis. */
   readonly readsOtherFormats?: boolean;
   /**
@@ -61,10 +67,13 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
     namespace,
     version = ValkeyVersion.V9,
     replicas,
+    size,
     volumes,
+    backup,
     volumeMebibytes = 1024,
     failoverSeconds,
     maxClients,
+    maxConnections,
     readsOtherFormats,
     outsider,
     image,
@@ -75,19 +84,25 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
   const app = new App();
   Platform.onPrem({ zones: ['zone-a', 'zone-b', 'zone-c'], kubernetesVersion: '1.34' }).applyTo(app);
   const chart = new Chart(app, 'valkey', { namespace });
-  const cluster = new ValkeyCluster(chart, CLUSTER, {
-    version,
-    image,
-    replicas,
-    storage: volumes ? DataStorage.persistent(Size.mebibytes(volumeMebibytes)) : undefined,
-    failoverAfter: failoverSeconds === undefined ? undefined : Duration.seconds(failoverSeconds),
-    config: {
-      ...(maxClients !== undefined && { maxclients: String(maxClients) }),
-      ...(readsOtherFormats && { 'rdb-version-check': 'relaxed' }),
+  const cluster = declareSized(
+    ValkeyCluster,
+    { chart, id: CLUSTER, size },
+    {
+      version,
+      image,
+      replicas,
+      maxConnections,
+      backup: backup ? { store: storeIn(namespace), schedule: '0 3 1 1 *' } : undefined,
+      storage: volumes ? DataStorage.persistent(Size.mebibytes(volumeMebibytes)) : undefined,
+      failoverAfter: failoverSeconds === undefined ? undefined : Duration.seconds(failoverSeconds),
+      config: {
+        ...(maxClients !== undefined && { maxclients: String(maxClients) }),
+        ...(readsOtherFormats && { 'rdb-version-check': 'relaxed' }),
+      },
+      resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(256) } },
+      guarantees: { survives: crowded ? Failure.NONE : Failure.ZONE },
     },
-    resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(256) } },
-    guarantees: { survives: crowded ? Failure.NONE : Failure.ZONE },
-  });
+  );
   for (const name of readers) {
     cluster.addUser(name).allowRead('*');
   }
@@ -116,5 +131,8 @@ export function declare(declaration: ValkeyDeclaration): KubeObject[] {
   });
   ApiObject.of(client).addJsonPatch(...RESTRICTED);
   cluster.grantReadWrite(client, { keys: 'session:*' });
+  if (size) {
+    cluster.grantChannels(client, { channels: 'session:*' });
+  }
   return chart.toJson();
 }

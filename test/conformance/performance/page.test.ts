@@ -1,12 +1,19 @@
 import { readFileSync } from 'fs';
 import { join } from 'path';
+import { LOAD_SUITES } from '../../../conformance/load/suites';
 import { withMeasuredRows } from '../../../conformance/performance/page';
 import { PERFORMANCE_SUITES } from '../../../conformance/performance/suites';
 import { SuiteProof } from '../../../conformance/proof/proof';
 
 const page = readFileSync(join(__dirname, '../../../docs/reference/performance.md'), 'utf8');
 const benchmark = { writesPerSecond: 50_000, readsPerSecond: 60_000, medianMicroseconds: 70, slowMicroseconds: 200 };
+const full = { dataMebibytes: 540, connections: 2000, peakMebibytes: 900, limitMebibytes: 1024, rolloutSeconds: 80.2 };
+const throughput = { writesPerSecond: 9000, upstreamPerSecond: 30_000, upstreamTlsPerSecond: 20_000 };
 const figures = {
+  'development-full': full,
+  'default-full': full,
+  'development-throughput': throughput,
+  'default-throughput': throughput,
   'install': { firstWrite: 20.4, startCpuSeconds: 9, startScriptCpuSeconds: 4 },
   'idle': {
     idleMillicores: 30,
@@ -31,19 +38,25 @@ const measured: SuiteProof = {
 
 test('new proofs replace all rows that were measured on a cluster, each with the columns of its table', () => {
   const proof = Object.fromEntries(
-    [...PERFORMANCE_SUITES.map(({ name }) => name), 'cloudnative-pg'].map((name) => [name, measured]),
+    [...[...PERFORMANCE_SUITES, ...LOAD_SUITES].map(({ name }) => name), 'cloudnative-pg'].map((name) => [
+      name,
+      measured,
+    ]),
   );
   const tables = withMeasuredRows(page, proof)
     .split('\n\n')
     .map((block) => block.split('\n'))
     .filter(([header]) => header.endsWith('| load |'));
-  expect(tables).toHaveLength(3);
+  expect(tables).toHaveLength(4);
   for (const [header, , ...rows] of tables) {
     expect(
       rows.filter((row) => !row.endsWith('| 123.4 |') || row.split('|').length !== header.split('|').length),
     ).toEqual([]);
   }
   expect(tables.flat()).toContain('| Valkey, 3 pods | 20 s | 9 (4) | 30 (12) | 5 | 1,200 (8) | 123.4 |');
+  expect(tables.flat()).toContain(
+    '| Valkey, 3 full pods | 540 MiB, 2,000 connections | 900 of 1,024 | 80 s | 9,000 | 30,000 | 20,000 | 123.4 |',
+  );
 });
 
 test('a proof that does not name its load replaces no row', () => {

@@ -4,6 +4,7 @@ import { Cpu, Secret } from 'cdk8s-plus-27';
 import { CLOUDNATIVE_PG_VERSION } from '../../../harness/artifacts';
 import { ZONES } from '../../../harness/cluster/zones';
 import { KubeObject } from '../../../harness/kubernetes/api';
+import { declareSized, MemberSize } from '../../../harness/member-size';
 import { storeIn, StoreOptions } from '../../../harness/object-store';
 import { addClient, addWitness } from '../witness';
 import {
@@ -60,6 +61,11 @@ export interface Declaration {
   readonly paths?: { readonly backup: string; readonly restore: string | undefined };
   /** Default: 512. */
   readonly mebibytes?: number;
+  /** The size in place of the small one of the experiments. */
+  readonly size?: MemberSize;
+  /** Further workloads with write access, by name. */
+  readonly writers?: readonly string[];
+  readonly config?: Record<string, string>;
   readonly egress?: EgressPlan;
 }
 
@@ -85,7 +91,7 @@ export const RECOVERED: Declaration = { ...LOST, paths: { backup: 'recovered', r
 
 const SINGLE = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
 
-function common({ namespace, version = PostgresVersion.V17, mebibytes = 512, egress }: Declaration) {
+function common({ namespace, version = PostgresVersion.V17, mebibytes = 512, config, egress }: Declaration) {
   const app = new App();
   Platform.onPrem({ zones: ZONES, kubernetesVersion: '1.34', egress }).applyTo(app);
   const props = {
@@ -93,7 +99,7 @@ function common({ namespace, version = PostgresVersion.V17, mebibytes = 512, egr
     storage: DataStorage.persistent(Size.gibibytes(2)),
     resources: { cpu: { request: Cpu.millis(100) }, memory: { limit: Size.mebibytes(mebibytes) } },
     // Backups and new standbys wait for a checkpoint, which is otherwise spread over minutes.
-    config: { checkpoint_completion_target: '0' },
+    config: { checkpoint_completion_target: '0', ...config },
     operator: CloudNativePg.existing({
       version: CLOUDNATIVE_PG_VERSION,
       namespaceName: OPERATOR_NAMESPACE,
@@ -106,24 +112,31 @@ function common({ namespace, version = PostgresVersion.V17, mebibytes = 512, egr
 /** Returns three instances in three zones, with the witness. */
 export function declare(d: Declaration): KubeObject[] {
   const { chart, props } = common(d);
-  const db = new PostgresCluster(chart, CLUSTER, {
-    ...props,
-    replicas: 3,
-    guarantees: {
-      survives: Failure.ZONE,
-      ...(d.backup && { recoveryPoint: Duration.seconds(RECOVERY_POINT_SECONDS) }),
+  const db = declareSized(
+    PostgresCluster,
+    { chart, id: CLUSTER, size: d.size },
+    {
+      ...props,
+      replicas: 3,
+      guarantees: {
+        survives: Failure.ZONE,
+        ...(d.backup && { recoveryPoint: Duration.seconds(RECOVERY_POINT_SECONDS) }),
+      },
+      ...(d.single && SINGLE),
+      ...(d.backup && { backup: { store: storeIn(d.namespace, d.paths?.backup, d.store) } }),
+      ...(d.paths && { restore: { store: storeIn(d.namespace, d.paths.restore), clusterName: CLUSTER } }),
+      pooler: d.complete || d.pooled ? { replicas: 2 } : undefined,
+      metrics: d.complete || d.watched ? Metrics.ofSystem() : undefined,
     },
-    ...(d.single && SINGLE),
-    ...(d.backup && { backup: { store: storeIn(d.namespace, d.paths?.backup, d.store) } }),
-    ...(d.paths && { restore: { store: storeIn(d.namespace, d.paths.restore), clusterName: CLUSTER } }),
-    pooler: d.complete || d.pooled ? { replicas: 2 } : undefined,
-    metrics: d.complete || d.watched ? Metrics.ofSystem() : undefined,
-  });
+  );
   const orders = db.addDatabase(DATABASE, d.complete ? { extensions: ['vector'], initSql: ITEMS } : {});
   if (d.single) {
     orders.grantReadWrite(addClient(chart, INSPECTOR));
   } else {
     addWitness(chart, orders);
+  }
+  for (const name of d.writers ?? []) {
+    orders.grantReadWrite(addClient(chart, name));
   }
   if (d.complete) {
     db.addDatabase('notes', NOTES).grantReadWrite(addClient(chart, STRANGER));

@@ -52,17 +52,20 @@ export class OperatedCluster implements Installation {
 
   public async settled(seconds: number): Promise<void> {
     const { world } = this;
-    const { metadata } = await world.until('it exists', () => true);
+    const { metadata, spec } = await world.until('it exists', () => true);
     const restartedAt = metadata.annotations?.[RESTARTED_AT];
     await world.api.until(
       'all instances are restarted and Ready',
       world.instancesOf(),
       (pods) =>
-        pods.filter((pod) => isReady(pod) && pod.metadata.annotations?.[RESTARTED_AT] === restartedAt).length === 3,
+        pods.filter((pod) => isReady(pod) && pod.metadata.annotations?.[RESTARTED_AT] === restartedAt).length ===
+        spec.instances,
       seconds,
     );
     await world.healthy();
-    await world.poolers();
+    if (world.declaration.pooled) {
+      await world.poolers();
+    }
   }
 
   public async remove(): Promise<void> {

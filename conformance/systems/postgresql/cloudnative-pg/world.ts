@@ -135,6 +135,24 @@ export class CloudNativePgWorld {
     );
   }
 
+  /** Takes a base backup with this name, and waits until it is completed. */
+  public async backUp(name: string): Promise<void> {
+    const spec = {
+      cluster: { name: CLUSTER },
+      method: 'plugin',
+      pluginConfiguration: { name: 'barman-cloud.cloudnative-pg.io' },
+    };
+    await this.api.applyAll([
+      { apiVersion: API_VERSION, kind: 'Backup', metadata: { name, namespace: this.namespace }, spec },
+    ]);
+    await this.api.until(
+      `the backup ${name} is completed`,
+      this.of('Backup', API_VERSION),
+      (all) => all.some(({ metadata, status }) => metadata.name === name && status?.phase === 'completed'),
+      HEALING_SECONDS,
+    );
+  }
+
   public instancesOf(name = CLUSTER): Selection {
     return this.of('Pod', 'v1', `cnpg.io/cluster=${name},cnpg.io/podRole=instance`);
   }

@@ -17,6 +17,7 @@ import { PlanRequest } from '../../../workloads/cluster/engine';
 import { memberPlacement } from '../../../workloads/cluster/members/placement';
 import { POOLER, PORT } from '../identity';
 import { PostgresPoolerOptions, PostgresPoolMode } from '../postgres-options';
+import { DEFAULT_CONNECTIONS } from '../settings/connection-memory';
 
 /** Connections for the superuser, the exporter of metrics and the setup Job. */
 const RESERVED_CONNECTIONS = 10;
@@ -63,7 +64,7 @@ export function poolerComponent(
   // the server has room for them.
   const sessionsPerPod = Math.max(
     1,
-    Math.floor(((Number(server.settings!.max_connections) || 100) - RESERVED_CONNECTIONS) / replicas),
+    Math.floor(((Number(server.settings!.max_connections) || DEFAULT_CONNECTIONS) - RESERVED_CONNECTIONS) / replicas),
   );
   return {
     name: POOLER,

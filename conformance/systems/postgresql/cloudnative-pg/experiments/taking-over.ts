@@ -10,8 +10,7 @@ import { containerId } from '../../../../harness/kubernetes/status';
 import { installObjectStore } from '../../../../harness/object-store';
 import { expected } from '../../../../harness/promises/broken';
 import { Figures } from '../../../../harness/record';
-import { CLUSTER } from '../declaration';
-import { API_VERSION, CloudNativePgWorld, HEALING_SECONDS } from '../world';
+import { CloudNativePgWorld } from '../world';
 
 async function installRelease(world: CloudNativePgWorld): Promise<void> {
   const manifests = gunzipSync(readFileSync(join(__dirname, '../622ad5b.k8s.yaml.gz'))).toString();
@@ -22,23 +21,6 @@ async function installRelease(world: CloudNativePgWorld): Promise<void> {
   await world.setUp();
   await world.writer.goesOn();
   await firstBackup(world);
-}
-
-/** This cluster lacks the schema that the search path of the backups names. */
-async function backUp(world: CloudNativePgWorld): Promise<void> {
-  const metadata = { name: 'taken-over', namespace: world.namespace };
-  const spec = {
-    cluster: { name: CLUSTER },
-    method: 'plugin',
-    pluginConfiguration: { name: 'barman-cloud.cloudnative-pg.io' },
-  };
-  await world.api.applyAll([{ apiVersion: API_VERSION, kind: 'Backup', metadata, spec }]);
-  await world.api.until(
-    'the backup is completed',
-    world.of('Backup', API_VERSION),
-    (all) => all.some((backup) => backup.metadata.name === metadata.name && backup.status?.phase === 'completed'),
-    HEALING_SECONDS,
-  );
 }
 
 /**
@@ -56,7 +38,8 @@ export async function takeOver(world: CloudNativePgWorld): Promise<Figures> {
   const { mostDown } = await roll(world, world.declaration);
   const replaced = await containers();
   await world.setUp();
-  await backUp(world);
+  // This cluster lacks the schema that the search path of the backups names.
+  await world.backUp('taken-over');
   await archiveAll(world);
   await world.healthy();
   expected((await containers()) === replaced, 'an instance has restarted again after the rolling restart');

@@ -1,0 +1,4 @@
+import { loadedCassandra } from '../systems/cassandra';
+import { testSizes } from '../test-sizes';
+
+testSizes('cassandra', loadedCassandra);

@@ -1,0 +1,4 @@
+import { loadedPostgres } from '../systems/postgresql';
+import { testSizes } from '../test-sizes';
+
+testSizes('postgresql', loadedPostgres);
