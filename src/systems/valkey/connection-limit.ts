@@ -1,4 +1,4 @@
-import { CONNECTION_BYTES, maxReservedBytes, MemoryLayout } from './memory';
+import { CONNECTION_BYTES, maxDataMebibytes, maxReservedBytes, MemoryLayout } from './memory';
 import { ValkeyOptions } from './valkey-options';
 import { refuse, warn } from '../../core/guarantees/message';
 import { MIB } from '../../core/props/bytes';
@@ -51,7 +51,7 @@ export function findConnectionRoom(
   { maxConnections, config }: ValkeyOptions,
   { spareBytes }: MemoryLayout,
 ): number | undefined {
-  const room = Math.floor(spareBytes / CONNECTION_BYTES);
+  const room = 10 * Math.floor(spareBytes / CONNECTION_BYTES / 10);
   return maxConnections === undefined && room < Number(config?.maxclients ?? DEFAULT_MAX_CLIENTS) ? room : undefined;
 }
 
@@ -61,14 +61,20 @@ export function findConnectionRoom(
  */
 export function warnOfConnectionRoom(path: string, options: ValkeyOptions, room: number, limitBytes: number): void {
   const accepted = options.config?.maxclients;
-  const suggested = Math.min(SUGGESTED_CONNECTIONS, 100 * Math.floor(mostConnections(limitBytes, 1) / 200));
-  const replaced = [...(accepted ? ["config['maxclients']"] : []), ...(options.maxMemory ? ['maxMemory'] : [])];
+  const half = 100 * Math.floor(mostConnections(limitBytes, 1) / 200);
+  const suggested = Math.max(MIN_CONNECTIONS, Math.min(SUGGESTED_CONNECTIONS, half));
+  const mostData = maxDataMebibytes(limitBytes, suggested + OWN_CONNECTIONS);
+  const reserve = [
+    `write maxConnections: ${suggested}`,
+    ...(accepted ? ["in place of config['maxclients']"] : []),
+    ...((options.maxMemory?.toKibibytes() ?? 0) > mostData * 1024
+      ? [`and maxMemory: Size.mebibytes(${mostData})`]
+      : []),
+  ];
   warn({
     path,
     what: 'maxConnections',
     problem: `a server accepts ${accepted ?? DEFAULT_MAX_CLIENTS} connections, but when it is full, more than about ${room} can get it killed for memory`,
-    change:
-      `write maxConnections: ${Math.max(MIN_CONNECTIONS, suggested)}${replaced.length > 0 ? ` in place of ${replaced.join(' and ')}` : ''}, ` +
-      'which takes their memory from the keys; or write metrics: Metrics.ofSystem(), which has an alert for this',
+    change: `${reserve.join(' ')} to reserve their memory, which leaves less for keys; or write metrics: Metrics.ofSystem(), which has an alert for this`,
   });
 }

@@ -41,6 +41,16 @@ export function maxReservedBytes(limitBytes: number): number {
   return (limitBytes - PROCESS_BYTES) / 2;
 }
 
+/** Returns the memory that remains beside the process and the reserve for connections. */
+function sharedBytesOf(limitBytes: number, maxClients: number): number {
+  return limitBytes - PROCESS_BYTES - maxClients * CONNECTION_BYTES;
+}
+
+/** Returns the largest valid value of `maxMemory`. */
+export function maxDataMebibytes(limitBytes: number, maxClients: number): number {
+  return Math.floor((sharedBytesOf(limitBytes, maxClients) * 90) / 100 / MIB);
+}
+
 export function checkMemoryLimit(path: string, limitBytes: number): number {
   if (limitBytes < MIN_MEMORY_BYTES) {
     refuse({
@@ -63,9 +73,12 @@ export function resolveMemoryLayout(
   path: string,
   { limitBytes, forks, hasReplicas, maxMemory, maxClients = 0 }: MemoryRequest,
 ): MemoryLayout {
-  const sharedBytes = limitBytes - PROCESS_BYTES - maxClients * CONNECTION_BYTES;
+  const sharedBytes = sharedBytesOf(limitBytes, maxClients);
   const share = (percent: number) => Math.max(1, Math.floor((sharedBytes * percent) / 100 / MIB));
-  const dataMebibytes = maxMemory === undefined ? share(forks ? 60 : 80) : resolveMaxMemory(path, maxMemory, share(90));
+  const dataMebibytes =
+    maxMemory === undefined
+      ? share(forks ? 60 : 80)
+      : resolveMaxMemory(path, maxMemory, maxDataMebibytes(limitBytes, maxClients));
   const replicaBufferMebibytes = share(15);
   const restBytes = sharedBytes - (dataMebibytes + (hasReplicas ? replicaBufferMebibytes : 0)) * MIB;
   return {

@@ -33,15 +33,17 @@ test('the cache that 800 connections have killed gets a warning and an alert wit
 });
 
 test.each<[string, Props, string]>([
-  ['the default memory', {}, 'maxConnections: 1000,'],
-  ['the smallest memory', memory(64), 'maxConnections: 100,'],
-  ['a declared maxclients', { config: { maxclients: '9000' } }, "1000 in place of config['maxclients'],"],
-  ['the largest maxMemory', { maxMemory: Size.mebibytes(892) }, '1000 in place of maxMemory,'],
+  ['the default memory', {}, 'maxConnections: 1000 to reserve'],
+  ['the smallest memory', memory(64), 'maxConnections: 100 to reserve'],
+  ['a declared maxclients', { config: { maxclients: '9000' } }, "1000 in place of config['maxclients'] to"],
+  ['the largest maxMemory', { maxMemory: Size.mebibytes(892) }, '1000 and maxMemory: Size.mebibytes(846) to'],
 ])('with %s, each fix of the warning ends it', (_, props, fix) => {
   const warning = warnings(props);
   expect(warning).toContain(fix);
   const maxConnections = Number(/Write maxConnections: (\d+)/.exec(warning)![1]);
-  expect(warnings({ ...props, maxConnections, config: undefined, maxMemory: undefined })).toBe('');
+  const mebibytes = /maxMemory: Size.mebibytes\((\d+)/.exec(warning)?.[1];
+  const maxMemory = mebibytes === undefined ? undefined : Size.mebibytes(Number(mebibytes));
+  expect(warnings({ ...props, maxConnections, config: undefined, maxMemory })).toBe('');
   expect(warnings({ ...props, metrics: Metrics.ofSystem() })).toBe('');
 });
 

@@ -74,7 +74,11 @@ describe('a persistent volume', () => {
   beforeEach(() => (stderr = jest.spyOn(process.stderr, 'write').mockReturnValue(true)));
   afterEach(() => stderr.mockRestore());
   const sized = (mebibytes: number, maxMemory = 500) =>
-    settings({ maxMemory: Size.mebibytes(maxMemory), storage: DataStorage.persistent(Size.mebibytes(mebibytes)) });
+    settings({
+      maxConnections: 1000,
+      maxMemory: Size.mebibytes(maxMemory),
+      storage: DataStorage.persistent(Size.mebibytes(mebibytes)),
+    });
 
   test.each([
     [1000, 10],

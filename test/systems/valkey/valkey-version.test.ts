@@ -13,7 +13,9 @@ test('each constant keeps its major version, and counts as tested', () => {
 
 test('version 9 runs its official image, and causes no warning', () => {
   let manifests = '';
-  expect(warningsOf(() => (manifests = JSON.stringify(sessions({ version: V9 }).objects)))).toEqual([]);
+  expect(
+    warningsOf(() => (manifests = JSON.stringify(sessions({ version: V9, maxConnections: 1000 }).objects))),
+  ).toEqual([]);
   expect(manifests).toContain(`docker.io/valkey/valkey:${V9.version}`);
 });
 
