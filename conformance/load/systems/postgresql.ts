@@ -17,7 +17,7 @@ import { Loads } from '../loads';
 export const LOAD_CLIENT = 'load';
 
 /** pgbench's scale. Each unit has 100,000 accounts in 15 MiB, so the tables are larger than `shared_buffers`. */
-const SCALES = { development: 8, default: 40 };
+const SCALES = { development: 8, default: 35 };
 const MEASURED_SCALE = 2;
 
 /** The connections that remain for the witness, the index build and the shell's queries. */
@@ -71,6 +71,8 @@ async function countFreeConnections(client: Client): Promise<number> {
 /** Half of the connections write, and the others sort, join, or build an index. */
 export async function fillPostgres(client: Client, size: MemberSize, loads: Loads): Promise<Figures> {
   await shell(client, `pgbench --initialize --quiet --init-steps=dtGvp --scale=${SCALES[size]}`);
+  // The index is built on a copy, because it would block the writes to its table.
+  await client.query('CREATE TABLE indexed AS SELECT aid, md5(aid::text) FROM pgbench_accounts LIMIT 800000');
   const plan = (await client.query(`EXPLAIN ${JOIN}`)).join('\n');
   expected(plan.includes('Parallel Hash Join'), `the join has the plan ${plan}`);
   const connections = await countFreeConnections(client);
@@ -80,8 +82,6 @@ export async function fillPostgres(client: Client, size: MemberSize, loads: Load
   loads.repeat('writes', () => shell(client, `${pgbench(writers)} --rate=100`), 0.5);
   loads.repeat('sorts', () => shell(client, `${pgbench(sorters)} --file=- <<< '${SORT}'`), 0.5);
   loads.repeat('parallel hash joins', () => shell(client, `${pgbench(JOINING_CLIENTS)} --file=- <<< '${JOIN}'`), 5);
-  // On a copy, because the build would block the writes to its table.
-  await client.query('CREATE TABLE indexed AS SELECT aid, md5(aid::text) FROM pgbench_accounts LIMIT 1500000');
   loads.repeat('index build', () => client.query('BEGIN; CREATE INDEX ON indexed (md5 COLLATE "C"); ROLLBACK'), 5);
   const [bytes] = await client.query('SELECT pg_database_size(current_database())');
   return { dataMebibytes: Math.round(Number(bytes) / 1024 / 1024), connections };
