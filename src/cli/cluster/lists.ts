@@ -28,9 +28,17 @@ export const DISRUPTION_BUDGETS = builtInResource('policy/v1', 'PodDisruptionBud
 export const EVENTS = builtInResource('v1', 'Event');
 export const JOBS = builtInResource('batch/v1', 'Job');
 export const LIMIT_RANGES = builtInResource('v1', 'LimitRange');
+export const NETWORK_POLICIES = {
+  ...builtInResource('networking.k8s.io/v1', 'NetworkPolicy'),
+  plural: 'networkpolicies',
+};
 export const NODES = builtInResource('v1', 'Node', false);
 export const PODS = builtInResource('v1', 'Pod');
 export const QUOTAS = builtInResource('v1', 'ResourceQuota');
+export const ROLE_BINDINGS = builtInResource('rbac.authorization.k8s.io/v1', 'RoleBinding');
+export const ROLES = builtInResource('rbac.authorization.k8s.io/v1', 'Role');
+export const SECRETS = builtInResource('v1', 'Secret');
+export const SERVICE_ACCOUNTS = builtInResource('v1', 'ServiceAccount');
 export const SERVICES = builtInResource('v1', 'Service');
 export const STATEFUL_SETS = builtInResource('apps/v1', 'StatefulSet');
 export const STORAGE_CLASSES = builtInResource('storage.k8s.io/v1', 'StorageClass', false);
@@ -91,6 +99,24 @@ export async function listObjects(
   if ('failure' in response) return response;
   // the items of built-in kinds have no type
   return { value: asMaps(response.value.items).map((item: Fields) => Object.assign(item, { apiVersion, kind })) };
+}
+
+/**
+ * Lists the Secrets as objects that only have a name. The server prints them as a table, which has no values;
+ * `--output=name` would fetch them.
+ */
+export async function listSecretNames(
+  kubectl: Kubectl,
+  { namespace, fieldSelector }: Selection,
+): Promise<KubectlResult<KubeObject[]>> {
+  const scope = namespace === undefined ? '--all-namespaces' : `--namespace=${namespace}`;
+  const filter = fieldSelector === undefined ? [] : [`--field-selector=${fieldSelector}`];
+  const table = await kubectl.request(['get', 'secrets', scope, ...filter, '--no-headers']);
+  if ('failure' in table) return table;
+  const metadata = [...table.value.matchAll(/^(\S+) +(\S+)/gm)].map(([, first, second]) =>
+    namespace === undefined ? { namespace: first, name: second } : { namespace, name: first },
+  );
+  return { value: metadata.map((one) => ({ apiVersion: 'v1', kind: 'Secret', metadata: one })) };
 }
 
 /** Returns the value, or undefined if the call has failed. */

@@ -5,7 +5,7 @@
 
 import { Permission, permissionKey, requiredPermissions } from './access';
 import { ManifestRequirements } from './requirements';
-import { KubeObject } from '../../core/manifests/kube-object';
+import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { Kubectl, KubectlResult } from '../cluster/kubectl';
 import * as lists from '../cluster/lists';
 import {
@@ -45,6 +45,7 @@ export interface NamespaceFacts {
   readonly limitRanges: ObjectsRead;
   readonly pods: ObjectsRead;
   readonly claims: ObjectsRead;
+  readonly jobs: ObjectsRead;
   readonly issuers: ObjectsRead;
   readonly secretNames: KubectlResult<string[]>;
 }
@@ -124,14 +125,14 @@ async function readNamespaceFacts(
   namespace: string,
   issuers: Promise<ObjectsRead>,
 ): Promise<NamespaceFacts> {
-  const [object, quotas, limitRanges, pods, claims, secrets] = await Promise.all([
+  const [object, quotas, limitRanges, pods, claims, jobs, secrets] = await Promise.all([
     kubectl.get(`/api/v1/namespaces/${encodeURIComponent(namespace)}`),
     listObjects(kubectl, lists.QUOTAS, { namespace }),
     listObjects(kubectl, lists.LIMIT_RANGES, { namespace }),
     listObjects(kubectl, lists.PODS, { namespace }),
     listObjects(kubectl, lists.CLAIMS, { namespace }),
-    // the server prints this table, which has no values; `--output=name` would fetch them
-    kubectl.request(['get', 'secrets', `--namespace=${namespace}`, '--no-headers']),
+    listObjects(kubectl, lists.JOBS, { namespace }),
+    lists.listSecretNames(kubectl, { namespace }),
   ]);
   const isMissing = 'failure' in object && object.failure.includes('(NotFound)');
   return {
@@ -140,8 +141,9 @@ async function readNamespaceFacts(
     limitRanges,
     pods,
     claims,
+    jobs,
     issuers: await issuers,
-    secretNames: 'value' in secrets ? { value: secrets.value.match(/^\S+/gm) ?? [] } : secrets,
+    secretNames: 'value' in secrets ? { value: secrets.value.map((secret) => objectNameOf(secret).name) } : secrets,
   };
 }
 

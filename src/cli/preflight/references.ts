@@ -2,6 +2,7 @@
  * Checks that the Secrets and issuers exist that the manifests name but don't create.
  */
 
+import type { PreflightFacts } from './collect';
 import {
   objectReferences,
   PreflightCheck,
@@ -16,16 +17,12 @@ import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { isStandardKind } from '../../core/manifests/kinds';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
-import { at, isMap, asMap, asMaps } from '../../core/manifests/value';
+import { at, asMap } from '../../core/manifests/value';
 import { INSTANCE_LABEL, MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
-import { findSecretCreator } from '../model/read/created-secrets';
+import { valueOrUndefined } from '../cluster/lists';
+import { findSecretCreators } from '../model/read/created-secrets';
 import { findCondition, isConditionTrue } from '../model/read/health';
-
-/**
- * The fields of pods and of the supported operators that name a Secret, as a text or as a map with `name` or
- * `secretName`.
- */
-const SECRET_FIELD = /(^s|S)ecret(Name|Ref|KeyRef)?$|^(accessKeyId|secretAccessKey|endpointCA)$/;
+import { readReferences, Reference } from '../model/read/references';
 
 /** The kinds whose fields with such names describe other Secrets, or some that a controller creates. */
 const IGNORED_KINDS = [
@@ -35,41 +32,47 @@ const IGNORED_KINDS = [
   'cert-manager.io/ClusterIssuer',
 ];
 
-interface SecretReference {
-  readonly name: string;
-  readonly isOptional: boolean;
-  /** Whether it is in `imagePullSecrets`. A pod may start without such a Secret, if the image is public. */
-  readonly isPullSecret?: boolean;
-}
-
-function secretReferences(value: unknown): SecretReference[] {
-  if (!isMap(value) && !Array.isArray(value)) return [];
-  return Object.entries(value).flatMap(([key, inner]): SecretReference[] => {
-    if (key === 'imagePullSecrets') {
-      return asMaps(inner).map(({ name }) => ({ name, isOptional: false, isPullSecret: true }));
-    }
-    if (['labels', 'annotations', 'privateKeySecretRef'].includes(key)) return [];
-    const name = typeof inner === 'string' ? inner : (at(inner, 'secretName') ?? at(inner, 'name'));
-    return SECRET_FIELD.test(key) && typeof name === 'string'
-      ? [{ name, isOptional: at(inner, 'optional') === true }]
-      : secretReferences(inner);
-  });
-}
-
 function isOurs(object: KubeObject): boolean {
   return labelOf(object, MANAGED_BY_LABEL) === MANAGED_BY_VALUE;
 }
 
 /**
- * Returns the references to Secrets that the manifests need but don't create. Optional ones count in this library's
- * objects: its Jobs mount passwords as optional so that one missing Secret delays no other user, but fail without it.
+ * Returns the references to Secrets that the manifests need. Optional ones count in this library's objects: its Jobs
+ * mount passwords as optional so that one missing Secret delays no other user, but fail without it.
  */
-function neededSecrets({ inventory }: ManifestRequirements): (SecretReference & { readonly object: KubeObject })[] {
+function usedSecrets({ inventory }: ManifestRequirements): (Reference & { readonly object: KubeObject })[] {
   return inventory.objects
     .filter((object) => !IGNORED_KINDS.includes(groupKindOf(object)))
-    .flatMap((object) => secretReferences(object.spec).map((reference) => ({ ...reference, object })))
-    .filter(({ isOptional, object }) => !isOptional || isOurs(object))
-    .filter(({ name, object }) => !findSecretCreator(name, object, inventory));
+    .flatMap((object) => readReferences(object.spec).map((reference) => ({ ...reference, object })))
+    .filter(({ kind, isOptional, object }) => kind === 'Secret' && (!isOptional || isOurs(object)));
+}
+
+/**
+ * Returns a finding for each missing Secret of a Job that the cluster has completed already. An apply leaves such a Job
+ * as it is, so nothing would create the Secret.
+ */
+function finishedJobFindings(requirements: ManifestRequirements, facts: PreflightFacts): PreflightFinding[] {
+  return usedSecrets(requirements).flatMap(({ name, isOptional, object }): PreflightFinding[] => {
+    const namespace = namespaceOf(object);
+    const { secretNames, jobs } = facts.namespaces.get(namespace) ?? {};
+    if (isOptional || valueOrUndefined(secretNames)?.includes(name) !== false) return [];
+    const creators = findSecretCreators(name, object, requirements.inventory);
+    const isFinished = (creator: KubeObject) =>
+      creator.kind === 'Job' &&
+      valueOrUndefined(jobs)?.some(
+        (job) => objectNameOf(job).name === objectNameOf(creator).name && isConditionTrue(job, 'Complete'),
+      );
+    if (creators.length === 0 || !creators.every(isFinished)) return [];
+    const job = objectNameOf(creators[0]).name;
+    return [
+      {
+        outcome: 'failed',
+        text: `the Secret ${namespace}/${name} does not exist, and the Job ${job} has completed, so it won't create it`,
+        objects: objectReferences(object),
+        fix: `run kubectl delete -n ${namespace} job ${job} before you apply; it then creates a new password`,
+      },
+    ];
+  });
 }
 
 /** Returns the props with which a program names a Secret. */
@@ -86,7 +89,9 @@ function describeSecretProps(users: readonly KubeObject[], { inventory }: Manife
 }
 
 export const checkSecrets: PreflightCheck = (requirements, facts) => {
-  const needed = neededSecrets(requirements);
+  const needed = usedSecrets(requirements).filter(
+    ({ name, object }) => findSecretCreators(name, object, requirements.inventory).length === 0,
+  );
   const findings = [...groupByKeys(needed, ({ name, object }) => [`${namespaceOf(object)}/${name}`])].flatMap(
     ([fullName, references]): PreflightFinding[] => {
       const [{ name, object }] = references;
@@ -111,7 +116,10 @@ export const checkSecrets: PreflightCheck = (requirements, facts) => {
       ];
     },
   );
-  return needed.length === 0 ? [] : findingsOrPassed(findings, formatDistinctNames(needed.map(({ name }) => name)));
+  findings.push(...finishedJobFindings(requirements, facts));
+  return needed.length === 0
+    ? findings
+    : findingsOrPassed(findings, formatDistinctNames(needed.map(({ name }) => name)));
 };
 
 export const checkIssuers: PreflightCheck = ({ inventory }, facts) => {

@@ -267,6 +267,12 @@ test.each<[string, KubeObject[], (cluster: FakeCluster) => unknown, RegExp]>([
     /^failed secrets: the Secret shop\/web-password does not exist .*passwordSecret/,
   ],
   [
+    'the Job that creates a missing password has completed in an earlier install',
+    VALKEY,
+    (c) => c.objects.push(...installed(VALKEY).filter(({ kind }) => kind === 'Job')),
+    /^failed secrets: .*sessions-admin-password does not exist, and the Job \S+ has completed.* -> run kubectl delete -n shop job sessions-users/,
+  ],
+  [
     'the issuer is missing',
     WITH_ISSUER,
     () => {},

@@ -7,7 +7,7 @@ import { Inventory } from './inventory';
 import { scalarText } from './selectors';
 import { podSpecOf } from './workload';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
-import { memoize } from '../../../core/manifests/lookups';
+import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { at, asMaps } from '../../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../../render/builtin/names';
 
@@ -65,17 +65,21 @@ export function readJobListVariable(job: KubeObject, variable: string, inventory
   return [value, ...parts].flatMap((text) => scalarText(text)?.split(/\s+/) ?? []).filter(Boolean);
 }
 
-const creatorsBySecret = memoize((inventory: Inventory) => {
-  const found = new Map<string, KubeObject>();
-  for (const object of Object.keys(SECRET_NAMES_BY_KIND).flatMap((kind) => inventory.ofKind(kind))) {
-    for (const name of SECRET_NAMES_BY_KIND[groupKindOf(object)](object, inventory)) {
-      found.set(`${objectNameOf(object).namespace} ${name}`, object);
-    }
-  }
-  return found;
-});
+const creatorsBySecret = memoize((inventory: Inventory) =>
+  groupByKeys(
+    Object.keys(SECRET_NAMES_BY_KIND).flatMap((kind) => inventory.ofKind(kind)),
+    (object) =>
+      SECRET_NAMES_BY_KIND[groupKindOf(object)](object, inventory).map(
+        (name) => `${objectNameOf(object).namespace} ${name}`,
+      ),
+  ),
+);
 
-/** Returns the object of the input that is the Secret, or for which it is created. */
+/** Returns the objects of the input that are the Secret, or for which it is created. */
+export function findSecretCreators(name: string, referrer: KubeObject, inventory: Inventory): KubeObject[] {
+  return creatorsBySecret(inventory).get(`${objectNameOf(referrer).namespace} ${name}`) ?? [];
+}
+
 export function findSecretCreator(name: string, referrer: KubeObject, inventory: Inventory): KubeObject | undefined {
-  return creatorsBySecret(inventory).get(`${objectNameOf(referrer).namespace} ${name}`);
+  return findSecretCreators(name, referrer, inventory).at(-1);
 }
