@@ -6,13 +6,15 @@ import { CommandResult } from '../../src/cli/command/result';
 import { run as preflight } from '../../src/cli/preflight/cli';
 import { run as status } from '../../src/cli/status/cli';
 import { FakeCluster } from '../cli/cluster/fake-cluster';
+import { withSecrets } from '../cli/cluster/installed';
 
 const RELEASE = '57dafa72';
 
 /** Returns a kubectl that answers from a stored cluster. */
 function loadCluster(name: string): FakeCluster {
   const { objects, version, served, logs, forbidden } = JSON.parse(releasedText(RELEASE, `${name}-cluster.json`));
-  const cluster = new FakeCluster(objects);
+  // that release's `status` listed no Secrets, so its clusters have none
+  const cluster = new FakeCluster(name.startsWith('status/') ? withSecrets(objects) : objects);
   cluster.version = version;
   cluster.served = served;
   cluster.logs = logs;

@@ -43,6 +43,8 @@ export interface Fault {
   readonly member?: string;
   /** With a member, it continues the sentence that begins with its name. */
   readonly text: string;
+  /** A next step that is quicker than the runbook. */
+  readonly next?: string;
   /** The runbook, as a path in the package. */
   readonly runbook: string;
 }
@@ -61,6 +63,20 @@ export interface CheckResults {
 export interface DeepHealth {
   checks(ready: readonly RunningPod[], system: System): HealthCheck[];
   faults(results: CheckResults): Fault[];
+}
+
+/** A fault of a member that the log of another member shows, with the line that shows it. */
+export interface LoggedFault extends Fault {
+  readonly line?: string;
+}
+
+/** An object that the resource of an operator needs. */
+export interface NeededObject {
+  /** With its group: `postgresql.cnpg.io/Pooler`. */
+  readonly kind: string;
+  readonly name: string;
+  /** A clause that says what fails without it. */
+  readonly effect: string;
 }
 
 export interface BackupRun {
@@ -89,6 +105,10 @@ export interface LiveDefinition {
     readonly kinds: readonly string[];
     read(resource: KubeObject, inventory: Inventory): Backups | undefined;
   };
+  /** Returns the other resources that the resource of an operator needs. */
+  needs?(resource: KubeObject, inventory: Inventory): NeededObject[];
+  /** Explains a member that runs but does not serve. `lines`: the log of another member since this one has started. */
+  findFaultInPeerLog?(member: RunningPod, peer: RunningPod, lines: readonly string[]): LoggedFault | undefined;
   /** The runbooks for a full volume, a failed setup Job and a missing backup. */
   readonly runbooks: { readonly volume: string; readonly job: string; readonly backup?: string };
   /** Returns the arguments of kubectl that open a client in a member, as an administrator. */
@@ -97,9 +117,9 @@ export interface LiveDefinition {
 
 const readScript = scriptReader(join(__dirname, 'systems/scripts'));
 
-/** Returns the text of a health check's script, preceded by the shared functions of volume.sh. */
-export function healthCheckScript(name: string): string {
-  return readScript('volume.sh') + readScript(name);
+/** Returns the text of a health check's script, preceded by the parts that all systems share. */
+export function healthCheckScript(name?: string): string {
+  return readScript('memory.sh') + readScript('volume.sh') + (name === undefined ? '' : readScript(name));
 }
 
 export function findFact({ facts }: CheckOutput, key: string): string | undefined {

@@ -1,7 +1,9 @@
 import { runHealthChecks, DeepResult } from './deep';
 import { ObjectGroup, groupObjects } from './groups';
+import { listLeftovers } from './leftovers';
 import { withLogs, withoutCredentials } from './logs';
-import { externalEntry, workEntry } from './others';
+import { externalEntry, lacksServers, serverlessEntry, workEntry } from './others';
+import { PeerLogs } from './peer-logs';
 import { StatusEntry, isPassingState, StatusProblem, Status } from './report';
 import { systemEntry } from './system';
 import { ClusterView } from './view';
@@ -28,35 +30,43 @@ export interface StatusRequest {
 /** Judges the objects. It calls kubectl only for `--deep`, and for the logs of pods that fail. */
 export async function assessStatus(kubectl: Kubectl, view: ClusterView, request: StatusRequest): Promise<Status> {
   const prepared = prepareSurvey(view.inventory);
-  const groups = groupObjects(prepared.systems, view).filter((group) => isRequested(group, request));
+  const all = groupObjects(prepared.systems, view);
+  const installed = all.filter(({ isUninstalled }) => !isUninstalled);
+  const uninstalled = all.filter((group) => group.isUninstalled && isRequested(group, request));
+  const groups = installed.filter((group) => isRequested(group, request));
+  const peerLogs = new PeerLogs(kubectl, view);
   const judged = groups.map((group) => judgeGroup(group, prepared, view));
   const entries = await Promise.all(
     judged.map(async (entry, i) => {
       if (!isAffectedByDrain(entry, request)) return [];
       const { system } = groups[i];
       const deepResult = request.deep && system ? await runHealthChecks(kubectl, system, view) : undefined;
-      return [deepResult ? judgeGroup(groups[i], prepared, view, deepResult) : entry];
+      const asked = deepResult ? judgeGroup(groups[i], prepared, view, deepResult) : entry;
+      return [system ? await peerLogs.explain(asked, system, deepResult?.impaired) : asked];
     }),
   );
   const sorted = entries
     .flat()
     .sort(compareEntries)
+    .map(withoutRepeatedSecrets)
     .map((entry) => withMergedProblems(entry, ({ log }) => log?.isSafeToPrint && log.pod));
-  const isPartial = view.unread.some(({ isNeeded }) => isNeeded);
   return {
     context: kubectl.context,
     namespace: request.namespace,
     entries: (await withLogs(kubectl, sorted))
       .map((entry) => withMergedProblems(entry, ({ lastWords }) => lastWords))
-      .map((entry) => (isPartial && isPassingState(entry.state) ? { ...entry, state: 'unknown' } : entry)),
+      .map((entry) => (!view.isComplete && isPassingState(entry.state) ? { ...entry, state: 'unknown' } : entry)),
+    // the workloads of a group may be among the objects that were not read
+    leftovers: view.isComplete && request.draining === undefined ? listLeftovers(uninstalled, installed, view) : [],
     unread: view.unread,
     notJudged: prepared.unjudged.flatMap((doubt) => unjudgedWorkloads(doubt, view)),
     nodes: view.hasRead(NODES) ? view.inventory.ofKind('Node').map((node) => objectNameOf(node).name) : undefined,
   };
 }
 
-function isRequested({ name, system }: ObjectGroup, { names, draining }: StatusRequest): boolean {
-  return (names.length === 0 || names.includes(name)) && (draining === undefined || system !== undefined);
+function isRequested(group: ObjectGroup, { names, draining }: StatusRequest): boolean {
+  const isSystem = group.system !== undefined || lacksServers(group);
+  return (names.length === 0 || names.includes(group.name)) && (draining === undefined || isSystem);
 }
 
 function isAffectedByDrain({ members }: StatusEntry, { draining }: StatusRequest): boolean {
@@ -70,6 +80,7 @@ function judgeGroup(
   deepResult?: DeepResult,
 ): StatusEntry {
   if (group.system) return systemEntry(group, group.system, prepared.surroundingsOf(group.system), view, deepResult);
+  if (lacksServers(group)) return serverlessEntry(group, view);
   return group.externalMarker ? externalEntry(group, group.externalMarker, view) : workEntry(group, view);
 }
 
@@ -80,9 +91,17 @@ function compareEntries(a: StatusEntry, b: StatusEntry): number {
   return Number(one > other) - Number(one < other);
 }
 
+/** Omits the problem of a missing Secret if a pod already waits for it. */
+function withoutRepeatedSecrets(entry: StatusEntry): StatusEntry {
+  const isAwaited = (subject: string) => entry.problems.some(({ text }) => text.startsWith(`waits for ${subject},`));
+  return { ...entry, problems: entry.problems.filter(({ subjects }) => !subjects.some(isAwaited)) };
+}
+
 /** Joins the problems that differ only in their subjects. `detailOf` returns what else must be equal. */
 function withMergedProblems(entry: StatusEntry, detailOf: (problem: StatusProblem) => unknown): StatusEntry {
-  const problemsByText = groupByKeys(entry.problems, (problem) => [JSON.stringify([problem.text, detailOf(problem)])]);
+  const problemsByText = groupByKeys(entry.problems, (problem) => [
+    JSON.stringify([problem.text, detailOf(problem), problem.isAbsence && problem.subjects]),
+  ]);
   const problems = [...problemsByText.values()].map((same): StatusProblem => ({
     ...same[0],
     text: withoutCredentials(same[0].text),

@@ -43,13 +43,18 @@ export async function run(args: string[], host: Host = processHost()): Promise<C
       return { exitCode: conclusion.passed ? 0 : 1, out, err: '' };
     }
     const lines = progressLines(status, conclusion);
-    const newLines = lines.filter((line) => !previousLines.includes(line));
+    const newLines = lines.filter((line) => !previousLines.includes(withoutFigures(line)));
     if (newLines.length > 0) {
       host.showProgress(joinBlocks([newLines.map((line) => `${formatRoundedDuration(waited).padStart(7)}  ${line}`)]));
     }
-    previousLines = lines;
+    previousLines = lines.map(withoutFigures);
     await host.sleep(POLL_INTERVAL_SECONDS * 1000);
   }
+}
+
+/** A cause is not new if only its age or a count has changed. */
+function withoutFigures(line: string): string {
+  return line.replace(/ \d+ (s|min|h|full|sessions)\b/g, '');
 }
 
 /**

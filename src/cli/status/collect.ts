@@ -3,8 +3,8 @@
  */
 
 import { UnreadResource } from './report';
-import { ClusterView } from './view';
-import { KubeObject } from '../../core/manifests/kube-object';
+import { ClusterView, isOurs } from './view';
+import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
 import { at, asMaps } from '../../core/manifests/value';
 import { KNOWN_HEALTH } from '../../gitops/known-health';
 import { Kubectl } from '../cluster/kubectl';
@@ -13,6 +13,7 @@ import {
   qualifiedResourceName,
   groupOfVersion,
   listObjects,
+  listSecretNames,
   ApiResource,
   listApiResources,
   servedVersions,
@@ -34,6 +35,20 @@ const REQUIRED_RESOURCES = [
 
 /** These only add details. Users of a single namespace often lack the permission to list the first two. */
 const OPTIONAL_RESOURCES = [lists.NODES, lists.STORAGE_CLASSES, lists.EVENTS];
+
+/** These are listed to find missing objects, and only if this library has installed something. */
+const SUPPORTING_RESOURCES = [
+  lists.SECRETS,
+  lists.SERVICE_ACCOUNTS,
+  lists.NETWORK_POLICIES,
+  lists.ROLES,
+  lists.ROLE_BINDINGS,
+];
+
+const FIELD_SELECTORS = new Map([
+  [lists.EVENTS, 'type=Warning'],
+  [lists.SECRETS, 'type!=helm.sh/release.v1'],
+]);
 
 /** The custom resources that define systems, their parts and backups, or that have a known health. */
 const CUSTOM_KINDS = new Set([
@@ -77,24 +92,38 @@ export async function readClusterView(
   namespace: string | undefined,
   now: () => number,
 ): Promise<ClusterView> {
-  const resources = [...REQUIRED_RESOURCES, ...OPTIONAL_RESOURCES, ...discovery.resources];
-  const answers = await Promise.all(
-    resources.map((resource) =>
-      listObjects(kubectl, resource, {
-        namespace,
-        fieldSelector: resource === lists.EVENTS ? 'type=Warning' : undefined,
+  const list = (resources: readonly ApiResource[]) =>
+    Promise.all(
+      resources.map(async (resource) => {
+        const selection = { namespace, fieldSelector: FIELD_SELECTORS.get(resource) };
+        const request =
+          resource === lists.SECRETS ? listSecretNames(kubectl, selection) : listObjects(kubectl, resource, selection);
+        return { resource, answer: await request };
       }),
-    ),
-  );
-  const objects = answers.flatMap((answer) => valueOrUndefined(answer) ?? []);
-  const unread = answers.flatMap((answer, i): UnreadResource[] => {
+    );
+  const results = await list([...REQUIRED_RESOURCES, ...OPTIONAL_RESOURCES, ...discovery.resources]);
+  const readObjects = () => results.flatMap(({ answer }) => valueOrUndefined(answer) ?? []);
+  // the Secrets come after the Jobs, so that those of a completed Job are listed
+  if (readObjects().some(isOurs)) results.push(...(await list(SUPPORTING_RESOURCES)));
+  const objects = readObjects();
+  const unread = results.flatMap(({ resource, answer }): UnreadResource[] => {
     if ('value' in answer) return [];
     const isNeeded =
-      REQUIRED_RESOURCES.includes(resources[i]) ||
-      (!OPTIONAL_RESOURCES.includes(resources[i]) && isOperatorInUse(resources[i], objects));
-    return [{ resource: qualifiedResourceName(resources[i]), reason: answer.failure, isNeeded }];
+      REQUIRED_RESOURCES.includes(resource) ||
+      (discovery.resources.includes(resource) && isOperatorInUse(resource, objects));
+    return [{ resource: qualifiedResourceName(resource), reason: answer.failure, isNeeded }];
   });
-  return new ClusterView(objects, [...discovery.unread, ...unread], now());
+  const listed = results.flatMap(({ resource, answer }) => ('value' in answer ? [resource] : []));
+  const listing = {
+    objects: objects.filter(({ kind }) => kind !== 'Secret'),
+    secrets: objects.filter(({ kind }) => kind === 'Secret'),
+    kinds: new Set(listed.map(groupKindOf)),
+    unread: [...discovery.unread, ...unread],
+    hasReadOperators: discovery.resources.every(
+      (resource) => listed.includes(resource) || groupOfVersion(resource.apiVersion) === 'cert-manager.io',
+    ),
+  };
+  return new ClusterView(listing, now(), kubectl.contextArgs);
 }
 
 /**

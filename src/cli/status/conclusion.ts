@@ -35,6 +35,10 @@ export function statusConclusion(status: Status, { names, draining, waitSeconds 
     return passed(`${draining} can be drained${entries.length === 0 ? '; no data system has a member there' : ''}`);
   }
   const missing = names.filter((name) => !entries.some((entry) => entry.name === name));
+  const removed = status.leftovers
+    .map(({ name }) => name)
+    .filter((name) => entries.length === 0 || missing.includes(name));
+  if (removed.length > 0) return failed(`found only leftovers of ${formatShortList([...new Set(removed)])}`);
   if (missing.length > 0) return failed(`found nothing with the name ${missing.join(' or ')}`);
   if (entries.length === 0) return failed('found no data system and no workload');
   const unhealthy = entries.filter(({ state }) => !isPassingState(state));
@@ -63,6 +67,6 @@ export function drainVerdict(
   return drains?.find((drain) => drain.node === node) ?? { isSafe: false, reason: 'its members are not known' };
 }
 
-export function entryDisplayName({ name, namespace }: StatusEntry, status: Status): string {
+export function entryDisplayName({ name, namespace }: Pick<StatusEntry, 'name' | 'namespace'>, status: Status): string {
   return status.namespace === undefined ? `${namespace}/${name}` : name;
 }

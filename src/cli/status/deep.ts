@@ -1,11 +1,12 @@
 /* Runs health checks in the servers of a system, with `kubectl exec`. */
 
+import { killedProcessProblems } from './memory';
 import { StatusProblem } from './report';
 import { findLiveDefinition, findMembers } from './system';
 import { namespaceOf, ClusterView } from './view';
 import { FORBIDDEN, Kubectl, KubectlResult } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
-import { Fault, HealthCheck, CheckOutput, RunningPod, serverContainerName } from '../model/live';
+import { Fault, HealthCheck, CheckOutput, healthCheckScript, RunningPod, serverContainerName } from '../model/live';
 import { System } from '../model/system';
 
 /** The result of a system's health checks. */
@@ -34,11 +35,21 @@ export async function runHealthChecks(
   const failures = results.flatMap((result, i) =>
     'failure' in result ? [failedCheckProblem(checks[i], result.failure)] : [],
   );
+  const unasked = ready.filter((member) => !outputs.some((output) => output.member === member));
+  const counters = isComplete ? await Promise.all(unasked.map((member) => readKillCounter(kubectl, member))) : [];
+  const kills = [...outputs, ...counters.flat()].flatMap((output) => killedProcessProblems(output, view));
   return {
     members,
     impaired: new Set(faults.flatMap(({ effect, member }) => (effect === 'impaired' && member ? [member] : []))),
-    problems: [...faults.map(faultProblem), ...failures],
+    problems: [...faults.map(faultProblem), ...kills, ...failures],
   };
+}
+
+/** Counts the kills for memory in a member that has no health check of its own. A failure proves no fault. */
+async function readKillCounter(kubectl: Kubectl, member: RunningPod): Promise<CheckOutput[]> {
+  const check = { candidates: [member], script: healthCheckScript(), timeoutSeconds: 20 };
+  const result = await runHealthCheck(kubectl, check);
+  return 'value' in result ? [result.value] : [];
 }
 
 async function runHealthCheck(
@@ -72,12 +83,12 @@ function parseFacts(output: string): Map<string, string[]> {
   return facts;
 }
 
-function faultProblem({ effect, member, text, runbook }: Fault): StatusProblem {
+export function faultProblem({ effect, member, text, next, runbook }: Fault): StatusProblem {
   return {
     state: effect === 'blocked' ? 'down' : 'at-risk',
     subjects: member ? [member] : [],
     text,
-    next: `see ${runbook}`,
+    next: `${next === undefined ? '' : `${next}; `}see ${runbook}`,
   };
 }
 

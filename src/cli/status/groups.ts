@@ -1,5 +1,6 @@
 /* Groups the objects of a cluster into the entries that `status` lists. */
 
+import { isInstalled, isMemberClaim } from './leftovers';
 import { isOurs, namespaceOf, ClusterView } from './view';
 import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
@@ -16,6 +17,8 @@ export interface ObjectGroup {
   readonly system?: System;
   /** The ConfigMap that stands for a system outside of the cluster. */
   readonly externalMarker?: KubeObject;
+  /** Whether it only has objects that an uninstall leaves. */
+  readonly isUninstalled?: boolean;
 }
 
 const KINDS_WITH_OWN_ENTRY = ['StatefulSet', 'Deployment', 'Job', 'CronJob'];
@@ -24,10 +27,14 @@ function instanceKey(object: KubeObject, system: unknown, instance: unknown): st
   return `${namespaceOf(object)} ${system} ${instance}`;
 }
 
+function hasOurLabels(object: KubeObject): boolean {
+  return isOurs(object) || isMemberClaim(object);
+}
+
 /** Returns the key of an object's group. All objects of one construct of this library share a key. */
 function groupKey(object: KubeObject): string {
   if (labelOf(object, EXISTING_LABEL) === 'true') return instanceKey(object, object.data?.system, object.data?.name);
-  const instance = isOurs(object) ? labelOf(object, INSTANCE_LABEL) : undefined;
+  const instance = hasOurLabels(object) ? labelOf(object, INSTANCE_LABEL) : undefined;
   if (instance !== undefined) return instanceKey(object, labelOf(object, NAME_LABEL), instance);
   return `${namespaceOf(object)} ${object.apiVersion} ${object.kind} ${objectNameOf(object).name}`;
 }
@@ -68,8 +75,14 @@ export function groupObjects(systems: readonly System[], view: ClusterView): Obj
   const systemKeys = new Set(systems.flatMap(keysOfSystem));
   const others = [...byKey].flatMap(([key, objects]): ObjectGroup[] => {
     const externalMarker = objects.find((object) => labelOf(object, EXISTING_LABEL) === 'true');
-    const main = externalMarker ?? objects.find(needsOwnEntry);
-    if (systemKeys.has(key) || !main) return [];
+    if (systemKeys.has(key)) return [];
+    const instance = objects.every(hasOurLabels) ? labelOf(objects[0], INSTANCE_LABEL) : undefined;
+    if (instance !== undefined && !externalMarker && !isInstalled(objects)) {
+      return [{ name: instance, namespace: namespaceOf(objects[0]), objects, isUninstalled: true }];
+    }
+    const isConstruct = (object: KubeObject) => isOurs(object) && labelOf(object, INSTANCE_LABEL) !== undefined;
+    const main = externalMarker ?? objects.find(needsOwnEntry) ?? objects.find(isConstruct);
+    if (!main) return [];
     const root = rootOwner(main, view);
     const name =
       externalMarker?.data?.name ??

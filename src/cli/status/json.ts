@@ -1,12 +1,12 @@
 import { Conclusion } from './conclusion';
-import { StatusEntry, Status } from './report';
+import { StatusEntry, Status, StatusProblem } from './report';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT_VERSION = 1;
 
 /** Formats the status as JSON for programs. docs/commands/status.md describes the format. */
 export function formatJson(
-  { context, namespace, entries, unread, notJudged }: Status,
+  { context, namespace, entries, leftovers, unread, notJudged }: Status,
   { passed, text }: Conclusion,
 ): string {
   const report = {
@@ -16,6 +16,7 @@ export function formatJson(
     passed,
     conclusion: text,
     entries: entries.map(entryJson),
+    leftovers,
     unread,
     notJudged,
   };
@@ -42,10 +43,14 @@ function entryJson({
     title,
     state,
     summary: summary.join('; '),
-    problems: problems.map(({ log: _log, isFinal: _isFinal, ...problem }) => problem),
+    problems: problems.map(problemJson),
     members,
     survives,
     drains,
     wasAsked,
   };
+}
+
+function problemJson({ state, subjects, text, next, lastWords }: StatusProblem) {
+  return { state, subjects, text, next, lastWords };
 }

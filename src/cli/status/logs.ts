@@ -6,7 +6,7 @@ import { StatusEntry, LogSource, StatusProblem } from './report';
 import { formatShellCommand, Kubectl } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
 
-const MAX_LOGS = 20;
+export const MAX_LOGS = 20;
 const MAX_LOG_LINES = 100;
 const MAX_LOG_BYTES = 200_000;
 const MAX_LINE_LENGTH = 400;
@@ -125,6 +125,12 @@ const KNOWN_ERRORS: readonly KnownError[] = [
   },
   { pattern: /AccessDenied/, text: 'the object store denies access', nextStep: () => 'see docs/buckets.md' },
   {
+    // the answer to a HEAD request has no body, and so no error code
+    pattern: /StatusCode: 403/,
+    text: 'the object store refuses its key, or denies access',
+    nextStep: () => "correct the keys in the Secret of the store's secretName, or see docs/buckets.md",
+  },
+  {
     pattern: /NoSuchBucket/,
     text: 'the bucket does not exist',
     nextStep: () =>
@@ -133,6 +139,14 @@ const KNOWN_ERRORS: readonly KnownError[] = [
   { pattern: /OutOfMemoryError/, text: 'Java runs out of memory', nextStep: () => 'raise resources.memory' },
   ...POSTGRES_JOB_ERRORS,
 ];
+
+function finishedSearchErrors({ repeatSearch }: StatusEntry): KnownError[] {
+  if (repeatSearch === undefined) return [];
+  const text = 'it waits for the Job that searches for backups, which has completed';
+  return [
+    { pattern: /-backup-<hash> has (not )?looked for backups/, isWait: true, text, nextStep: () => repeatSearch },
+  ];
+}
 
 function logsArguments({ namespace, pod, container, previous }: LogSource): string[] {
   return ['logs', `--namespace=${namespace}`, pod, `--container=${container}`, ...(previous ? ['--previous'] : [])];
@@ -158,11 +172,19 @@ export async function withLogs(kubectl: Kubectl, entries: readonly StatusEntry[]
 
 function withLogDiagnosis(entry: StatusEntry, problem: StatusProblem, log: string = ''): StatusProblem {
   const lastLine = log.trimEnd().split('\n').at(-1)!;
-  const known = KNOWN_ERRORS.find(({ pattern, isWait }) => pattern.test(isWait ? lastLine : log));
+  const known = [...finishedSearchErrors(entry), ...KNOWN_ERRORS].find(({ pattern, isWait }) =>
+    pattern.test(isWait ? lastLine : log),
+  );
   const error = known?.evidence ?? known?.pattern ?? ERROR_MESSAGE;
   const lastWords = relevantLogLines(log, problem.log?.isSafeToPrint === true, error);
   if (!known) return { ...problem, lastWords };
-  return { ...problem, lastWords, text: `${problem.text}: ${known.text}`, next: known.nextStep(entry) };
+  return {
+    ...problem,
+    lastWords,
+    text: `${problem.text}: ${known.text}`,
+    next: known.nextStep(entry),
+    isSymptom: false,
+  };
 }
 
 /** Returns the last explanation of a script and the last error, or else the last line. */

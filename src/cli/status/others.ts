@@ -2,43 +2,36 @@
  * The state of everything but the data systems in the cluster: existing systems, streams, jobs, and applications.
  */
 
+import { componentOf, findShape, findShapeOf, isFlinkJobManager, isSetupJob } from './constructs';
 import { ObjectGroup } from './groups';
+import { killedContainerProblems } from './memory';
+import { missingObjectProblems } from './missing';
 import { diagnosePod, objectProblem } from './pods';
 import { StatusEntry, Findings, StatusProblem, mergeFindings, worstState } from './report';
 import { runsToCompletion } from './resources';
 import { commonFindings } from './system';
-import { currentJobs, isSetupJob, scheduleProblems } from './tasks';
+import { currentJobs, scheduleProblems } from './tasks';
 import { isOurs, newestFirst, ClusterView } from './view';
 import { jobState, readyPodCount, desiredReplicas, workloadProblems } from './workloads';
 import { ExistingMarker } from '../../core/manifests/existing';
-import { annotationOf, KubeObject, labelOf } from '../../core/manifests/kube-object';
+import { annotationOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { SUSPENDED_ANNOTATION } from '../../render/builtin/annotations/member-state';
-import { COMPONENT_LABEL, NAME_LABEL } from '../../render/builtin/names';
+import { NAME_LABEL } from '../../render/builtin/names';
 import { hasEnded, isBeingDeleted, resourceHealth } from '../model/read/health';
 import { isPodReady } from '../model/read/running';
 
-const TITLES: Readonly<Record<string, string>> = {
-  'cassandra': 'Cassandra',
-  'flink': 'Flink',
-  'jax': 'JAX',
-  'kafka': 'Kafka',
-  'kafka-connect': 'Kafka Connect',
-  'kafka-streams': 'Kafka Streams',
-  'postgresql': 'PostgreSQL',
-  'pytorch': 'PyTorch',
-  'spark': 'Spark',
-  'tensorflow': 'TensorFlow',
-  'valkey': 'Valkey',
-};
-
 function titleOf(system: string): string {
-  return Object.hasOwn(TITLES, system) ? TITLES[system] : system;
+  return findShape(system)?.title ?? system;
 }
 
 /** Returns the entry for a system outside of the cluster. Only the Jobs that this library runs for it are judged. */
 export function externalEntry(group: ObjectGroup, marker: KubeObject, view: ClusterView): StatusEntry {
   const { system, address, adminAddress, level } = marker.data as ExistingMarker;
-  const { problems } = mergeFindings(commonFindings(group, view), podFindings(group, view));
+  const { problems } = mergeFindings(
+    missingFindings(group, view),
+    commonFindings(group, view),
+    podFindings(group, view),
+  );
   return {
     type: 'external',
     name: group.name,
@@ -54,6 +47,49 @@ export function externalEntry(group: ObjectGroup, marker: KubeObject, view: Clus
   };
 }
 
+function missingFindings(group: ObjectGroup, view: ClusterView): Findings {
+  return { summary: [], problems: missingObjectProblems(group, view) };
+}
+
+/** Whether a group is a data system of this library without servers. */
+export function lacksServers({ system, externalMarker, objects }: ObjectGroup): boolean {
+  // the model may not recognize a server with another image
+  if (system || externalMarker || objects.some((one) => one.kind === 'StatefulSet' && desiredReplicas(one) > 0))
+    return false;
+  return isOurs(objects[0]) && findShapeOf(objects[0])?.type === 'data';
+}
+
+/** Returns the entry for such a system. It is never healthy, whatever its Jobs have done. */
+export function serverlessEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
+  const { name, namespace, objects } = group;
+  const { title, components = {} } = findShapeOf(objects[0])!;
+  const { problems } = mergeFindings(
+    missingFindings(group, view),
+    podFindings(group, view),
+    commonFindings(group, view),
+  );
+  const members = objects
+    .filter((object) => object.kind === 'Pod' && Object.hasOwn(components, componentOf(object) ?? ''))
+    .map((pod) => ({
+      name: objectNameOf(pod).name,
+      role: componentOf(pod)!,
+      node: pod.spec?.nodeName,
+      isReady: isPodReady(pod, view.inventory),
+    }));
+  const state = worstState(problems.map((problem) => problem.state));
+  const unknown: StatusProblem = { state: 'unknown', subjects: [], text: "its servers can't be read" };
+  return {
+    type: 'system',
+    name,
+    namespace,
+    title,
+    state: worstState([state, 'unknown']),
+    summary: [members.length > 0 ? `${members.filter(({ isReady }) => isReady).length} Ready` : 'no server'],
+    problems: state === 'healthy' ? [unknown, ...problems] : problems,
+    members,
+  };
+}
+
 /** Returns the entry for a stream, a batch job or a training job of this library, or for any other workload. */
 export function workEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
   const { name, namespace, objects } = group;
@@ -61,6 +97,7 @@ export function workEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
   const runs = currentRuns(group, view);
   const { summary, problems } = mergeFindings(
     { summary: runs.map((run) => describeRun(run, view)), problems: [] },
+    missingFindings(group, view),
     podFindings(group, view),
     commonFindings(group, view),
   );
@@ -78,13 +115,6 @@ export function workEntry(group: ObjectGroup, view: ClusterView): StatusEntry {
     problems,
     isRunning: runs.some((run) => runState(run) === 'running' && !isFlinkJobManager(run)),
   };
-}
-
-/**
- * Whether a Job or pod runs Flink's JobManagers. This library runs them as a Job, which lasts as long as the stream.
- */
-function isFlinkJobManager(job: KubeObject): boolean {
-  return labelOf(job, NAME_LABEL) === 'flink' && labelOf(job, COMPONENT_LABEL) === 'leader';
 }
 
 /** Returns the current Jobs and training resources, and the last Job of each schedule. */
@@ -133,7 +163,9 @@ function podFindings({ objects }: ObjectGroup, view: ClusterView): Findings {
     problems: [
       ...workloads.flatMap((workload) => findScaledToZeroProblems(workload) ?? workloadProblems(workload, view)),
       ...cronJobs.flatMap((cronJob) => scheduleProblems(cronJob, view)),
-      ...objects.filter(({ kind }) => kind === 'Pod').flatMap((pod) => unreadyPodProblems(pod, view)),
+      ...objects
+        .filter(({ kind }) => kind === 'Pod')
+        .flatMap((pod) => [...unreadyPodProblems(pod, view), ...killedContainerProblems(pod, view)]),
     ],
   };
 }

@@ -4,7 +4,8 @@
 
 import { LogSource, StatusProblem } from './report';
 import { findCertificateCause } from './resources';
-import { isOurs, MINUTE, namespaceOf, ClusterView } from './view';
+import { findFinishedCreators, rerunJobsStep } from './secrets';
+import { createdAt, isOurs, MINUTE, namespaceOf, ClusterView } from './view';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at, Fields, asMaps } from '../../core/manifests/value';
 import { NAME_LABEL } from '../../render/builtin/names';
@@ -22,11 +23,14 @@ const SYSTEMS_WITH_SAFE_LOGS = ['postgresql', 'kafka', 'valkey', 'cassandra'];
 /** The time for which a crash counts as recent. The longest pause of the kubelet between two starts is five minutes. */
 const RECENT_CRASH_SECONDS = 6 * MINUTE;
 
-/** A cause, without its subject. `isStarting`: nothing has gone wrong so far. */
-export type Cause = Pick<StatusProblem, 'text' | 'next' | 'log'> & { readonly isStarting?: boolean };
+/** The time within which the kubelet notices a new Secret. */
+const MOUNT_RETRY_SECONDS = 3 * MINUTE;
 
-export function objectProblem(object: KubeObject, { text, next, log }: Cause): StatusProblem {
-  return { state: 'at-risk', subjects: [objectNameOf(object).name], text, next, log };
+/** A cause, without its subject. `isStarting`: nothing has gone wrong so far. */
+export type Cause = Pick<StatusProblem, 'text' | 'next' | 'log' | 'isFinal'> & { readonly isStarting?: boolean };
+
+export function objectProblem(object: KubeObject, { isStarting, ...cause }: Cause): StatusProblem {
+  return { state: 'at-risk', subjects: [objectNameOf(object).name], ...cause, isSymptom: isStarting };
 }
 
 /** Returns why a pod is not Ready. */
@@ -195,9 +199,26 @@ function findSecretCause(pod: KubeObject, message: string = '', view: ClusterVie
     const cause = findCertificateCause(creator, view);
     if (cause) return { text: `waits for a Secret of a Certificate that ${cause.text}`, next: cause.next };
   }
+  const isMissing = view.lacks('Secret', name, pod);
+  // the kubelet tries again after up to two minutes
+  if (!isMissing && view.hasListed('Secret')) return { text: 'is starting', isStarting: true };
+  const jobs = findFinishedCreators(name, pod, view);
+  if (jobs.length > 0 && (isMissing || hasOutlasted(jobs[0], pod, view))) {
+    return {
+      text: `waits for the Secret ${name}, but the Job ${objectNameOf(jobs[0]).name} that creates it has completed`,
+      next: rerunJobsStep(jobs, view),
+      isFinal: isMissing,
+    };
+  }
   if (creator) return { text: `waits for the Secret ${name} of the ${creator.kind} ${objectNameOf(creator).name}` };
   return {
     text: `waits for the Secret ${name}, which does not exist`,
     next: 'create it, or wait for the Job of its grant',
   };
+}
+
+/** Whether a pod would have the Secrets of a completed Job by now, if they existed. */
+function hasOutlasted(job: KubeObject, pod: KubeObject, view: ClusterView): boolean {
+  const seconds = view.secondsSince(job.status.completionTime);
+  return seconds > MOUNT_RETRY_SECONDS || seconds > view.secondsSince(createdAt(pod));
 }

@@ -44,6 +44,12 @@ export interface StatusProblem {
   readonly lastWords?: readonly string[];
   /** Whether it lasts until a person acts, so that `--wait` can end. */
   readonly isFinal?: boolean;
+  /** Whether it only says that something waits, so that another problem may be its cause. */
+  readonly isSymptom?: boolean;
+  /** Whether its subject is an object that does not exist. It gets its own line, because its name is the news. */
+  readonly isAbsence?: boolean;
+  /** Whether a member that stops now would not start again. */
+  readonly preventsRestart?: boolean;
 }
 
 /** The problems of one aspect of a system, and its part of the summary. */
@@ -102,8 +108,19 @@ export interface StatusEntry extends Findings {
   readonly isRunning?: boolean;
   /** The arguments of kubectl that open a client, and that start a backup. */
   readonly commands?: { readonly client?: readonly string[]; readonly backup?: readonly string[] };
+  /** The step that searches for backups again, if that Job has completed and its answer is gone. */
+  readonly repeatSearch?: string;
   /** The runbook for a full volume. */
   readonly volumeRunbook?: string;
+}
+
+/** The objects of a construct that is not installed. */
+export interface Leftovers {
+  readonly name: string;
+  readonly namespace: string;
+  readonly title: string;
+  /** The PVCs and Jobs come first. */
+  readonly objects: readonly { readonly kind: string; readonly name: string }[];
 }
 
 /** A kind of objects that could not be listed. */
@@ -120,6 +137,7 @@ export interface Status {
   /** Undefined for all namespaces. */
   readonly namespace?: string;
   readonly entries: readonly StatusEntry[];
+  readonly leftovers: readonly Leftovers[];
   readonly unread: readonly UnreadResource[];
   /** The workloads that may hold data, but run no known system, with the nodes of their pods. */
   readonly notJudged: readonly { readonly name: string; readonly nodes: readonly string[] }[];

@@ -4,6 +4,8 @@
 
 import type { DeepResult } from './deep';
 import { ObjectGroup } from './groups';
+import { killedContainerProblems } from './memory';
+import { missingObjectProblems } from './missing';
 import { Forecast, Loss } from './outlook';
 import { diagnosePod, claimsOfPod, objectProblem } from './pods';
 import {
@@ -17,7 +19,7 @@ import {
   worstState,
 } from './report';
 import { certificateFindings, resourceProblems } from './resources';
-import { scheduledBackups, scheduleFindings, setupFindings } from './tasks';
+import { findRepeatSearchStep, scheduledBackups, scheduleFindings, setupFindings } from './tasks';
 import { isOurs, ClusterView } from './view';
 import { isRollingOut, desiredReplicas, workloadProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
@@ -70,7 +72,7 @@ export function systemEntry(
   const { recoveryPointSeconds } = readDeclaredGuarantees(system.objects);
   const availability = members
     ? judgeAvailability(group, system, members, surroundings, view, deepResult)
-    : unknownAvailability(system, view);
+    : unknownAvailability(group, system, view);
   const { summary, problems } = mergeFindings(
     availability,
     scheduleFindings(objects, view, backups, recoveryPointSeconds, live?.runbooks),
@@ -99,6 +101,7 @@ export function systemEntry(
       client: ready.length > 0 ? live?.clientArguments(ready, system) : undefined,
       backup: backups?.startArguments,
     },
+    repeatSearch: findRepeatSearchStep(objects, view),
     volumeRunbook: live?.runbooks.volume,
   };
 }
@@ -110,11 +113,14 @@ function unreadCertificateFindings({ unread }: ClusterView): Findings {
 
 type Availability = Findings & Pick<StatusEntry, 'survives' | 'drains'>;
 
-function unknownAvailability(system: System, view: ClusterView): Availability {
+function unknownAvailability(group: ObjectGroup, system: System, view: ClusterView): Availability {
   const reason = view.hasRead(PODS) ? 'its pods were not found by their names or labels' : "its pods can't be read";
   return {
     summary: [],
-    problems: [{ state: 'unknown', subjects: [], text: findReasonNotToJudge(system)?.reason ?? reason }],
+    problems: [
+      ...missingObjectProblems(group, view),
+      { state: 'unknown', subjects: [], text: findReasonNotToJudge(system)?.reason ?? reason },
+    ],
   };
 }
 
@@ -128,16 +134,23 @@ function judgeAvailability(
 ): Availability {
   const forecast = new Forecast(system, surroundings, members, deepResult?.impaired ?? new Set());
   const deepProblems = deepResult?.problems ?? [];
-  const causes = [...deepProblems, ...memberProblems(group, members, view), ...deletedClaimProblems(members, view)];
+  const missing = missingObjectProblems(group, view);
+  const causes = [
+    ...missing,
+    ...deepProblems,
+    ...memberProblems(group, members, view),
+    ...deletedClaimProblems(members, view),
+    ...members.flatMap(({ object }) => (object ? killedContainerProblems(object, view) : [])),
+  ];
   const isBlocked = causes.some(({ state }) => state === 'down');
   const survives = isBlocked ? undefined : { node: forecast.afterLoss('node'), zone: forecast.afterLoss('zone') };
   const verdict = survives && (findPresentProblem(forecast) ?? findGuaranteeProblem(system, forecast, survives, view));
   const serves = survives && forecast.present.verdict === 'serves';
   return {
     summary: [describeReadyMembers(members), ...(serves ? [describeSurvival(survives)] : [])],
-    problems: [...(verdict ? [verdict] : []), ...causes],
+    problems: [...(verdict ? [{ ...verdict, isSymptom: true }] : []), ...causes],
     survives,
-    drains: drainVerdicts(group, system, members, forecast, view, deepProblems),
+    drains: drainVerdicts(group, system, members, forecast, view, deepProblems, missing),
   };
 }
 
@@ -205,7 +218,7 @@ function memberProblems(group: ObjectGroup, members: readonly RunningPod[], view
     .map(({ name, object }): StatusProblem =>
       object
         ? objectProblem(object, diagnosePod(object, view))
-        : { state: 'at-risk', subjects: [name], text: 'has no pod' },
+        : { state: 'at-risk', subjects: [name], text: 'has no pod', isSymptom: true },
     );
   return [...fromWorkloads, ...fromOperatorPods];
 }
@@ -234,6 +247,7 @@ function drainVerdicts(
   forecast: Forecast,
   view: ClusterView,
   deepProblems: readonly StatusProblem[],
+  missing: readonly StatusProblem[],
 ): DrainVerdict[] {
   const findObstacle = (node: string): string | undefined => {
     const membersOnNode = members.filter((member) => member.node === node);
@@ -241,6 +255,8 @@ function drainVerdicts(
       return 'a member there would lose its deleted PVC';
     }
     if (!membersOnNode.some(({ isReady }) => isReady)) return undefined;
+    const obstacle = missing.find(({ preventsRestart }) => preventsRestart);
+    if (obstacle) return `${obstacle.subjects[0]} does not exist, so a member may not start again`;
     if (deepProblems.some(({ state }) => state === 'down')) return 'its servers report that writes fail';
     if (deepProblems.some(({ state }) => state === 'unknown')) return 'its servers could not be asked';
     const isUpdated =

@@ -2,7 +2,9 @@
  * The Jobs and CronJobs that belong to a system: its setup, its backups and its drills.
  */
 
+import { HASH_SUFFIX, isSetupJob } from './constructs';
 import { Findings, NO_FINDINGS, StatusProblem, mergeFindings } from './report';
+import { rerunJobsStep } from './secrets';
 import { createdAt, formatRoundedDuration, HOUR, isOurs, MINUTE, newestFirst, ClusterView } from './view';
 import { jobState, failedOrPendingJobProblems, longRunningJobProblems } from './workloads';
 import { formatCount } from '../../core/guarantees/words';
@@ -10,16 +12,15 @@ import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-obj
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at } from '../../core/manifests/value';
 import { maxCronIntervalSeconds } from '../../core/props/schedule';
-import { COMPONENT_LABEL, TASK_HASH_LENGTH } from '../../render/builtin/names';
+import { COMPONENT_LABEL } from '../../render/builtin/names';
 import { BACKUP_TASK } from '../../workloads/cluster/backup-tasks';
 import { DRILL_TASK } from '../../workloads/cluster/drill';
 import { formatShortList } from '../command/lines';
 import { BackupRun, Backups, LiveDefinition } from '../model/live';
 import { readJobListVariable } from '../model/read/created-secrets';
+import { readReferences } from '../model/read/references';
 
 type RunbookPages = Partial<LiveDefinition['runbooks']>;
-
-const HASH_SUFFIX = new RegExp(`-[0-9a-f]{${TASK_HASH_LENGTH}}$`);
 
 /** The time that a scheduled Job may need to begin, as in the alerts. */
 const START_GRACE_SECONDS = 5 * MINUTE;
@@ -59,16 +60,11 @@ function isCurrentMarker(object: KubeObject): boolean {
   );
 }
 
-/** Whether a Job is one of this library that applies a declaration, and then ends. */
-export function isSetupJob(job: KubeObject): boolean {
-  return isOurs(job) && HASH_SUFFIX.test(objectNameOf(job).name);
-}
-
 export function setupFindings(objects: readonly KubeObject[], view: ClusterView, pages: RunbookPages = {}): Findings {
   const pending = currentJobs(objects, view).filter((job) => jobState(job) !== 'complete');
   const problems = pending.flatMap((job) =>
     isSetupJob(job)
-      ? failedOrPendingJobProblems(job, view, describePendingEffect(job, view), runbookHint(pages.job))
+      ? failedOrPendingJobProblems(job, view, describePendingEffect(job, objects, view), runbookHint(pages.job))
       : longRunningJobProblems(job, view),
   );
   const deleted = objects
@@ -82,9 +78,50 @@ export function setupFindings(objects: readonly KubeObject[], view: ClusterView,
   return { summary: [], problems: [...problems, ...deleted] };
 }
 
-function describePendingEffect(job: KubeObject, { inventory }: ClusterView): string {
-  if (labelOf(job, COMPONENT_LABEL) === BACKUP_TASK) return ', and an empty volume waits for its search for backups';
-  const revoked = readJobListVariable(job, 'REVOKED', inventory);
+/**
+ * Returns the servers that ask for the newest backup before they start on an empty volume, and the answer of the Job
+ * that searches the store: the name of a backup, or `none`. Only the servers of a cluster with backups ask.
+ */
+export function findBackupQuestion(
+  objects: readonly KubeObject[],
+  { inventory }: ClusterView,
+): { readonly server: KubeObject; readonly answer?: string } | undefined {
+  const server = objects.find((object) => object.kind === 'StatefulSet' && isOurs(object));
+  if (!server) return undefined;
+  const configMaps = readReferences(server.spec).flatMap(({ kind, name }) =>
+    kind === 'ConfigMap' ? (inventory.findByName(kind, name, server) ?? []) : [],
+  );
+  const findValue = (key: string) => configMaps.map((configMap) => at(configMap, 'data', key)).find(Boolean);
+  const question: string | undefined = findValue('backup-question');
+  return question === undefined ? undefined : { server, answer: findValue(question.split(/\s/)[0]) };
+}
+
+/** Returns the step that helps a server with an empty volume, if the Job that should answer it has completed. */
+export function findRepeatSearchStep(objects: readonly KubeObject[], view: ClusterView): string | undefined {
+  const question = findBackupQuestion(objects, view);
+  if (!question || question.answer !== undefined) return undefined;
+  const jobs = objects.filter(
+    (one) => one.kind === 'Job' && isSetupJob(one) && labelOf(one, COMPONENT_LABEL) === BACKUP_TASK,
+  );
+  return jobs.length > 0 && jobs.every((job) => jobState(job) === 'complete') ? rerunJobsStep(jobs, view) : undefined;
+}
+
+/** Describes the backups of a cluster whose schedule has made none. The store may have those of an earlier install. */
+function describeEarlierBackup(objects: readonly KubeObject[], view: ClusterView): string {
+  const name = findBackupQuestion(objects, view)?.answer ?? '';
+  const startedAt = name.replace(/^(\d{4})(\d\d)(\d\dT\d\d)(\d\d)(\d\dZ)-.*/, '$1-$2-$3:$4:$5');
+  return startedAt === name
+    ? 'no backup since this install'
+    : `backup ${view.formatAgo(startedAt)}, before this install`;
+}
+
+function describePendingEffect(job: KubeObject, objects: readonly KubeObject[], view: ClusterView): string {
+  if (labelOf(job, COMPONENT_LABEL) === BACKUP_TASK) {
+    return findBackupQuestion(objects, view)?.answer === undefined
+      ? ', and an empty volume waits for its search for backups'
+      : '; it has searched the store, and waits until the cluster serves';
+  }
+  const revoked = readJobListVariable(job, 'REVOKED', view.inventory);
   if (revoked.length === 0) return ', so changes and revocations may be pending';
   return `, so changes and ${formatCount(revoked.length, 'revocation')} may be pending (${formatShortList(revoked)})`;
 }
@@ -140,6 +177,7 @@ function maxIntervalSeconds(cron: string): number {
  * schedule.
  */
 function backupFindings(
+  objects: readonly KubeObject[],
   backups: Backups,
   recoveryPointSeconds: number | undefined,
   view: ClusterView,
@@ -167,7 +205,8 @@ function backupFindings(
   if (schedule.object.spec?.suspend) problems.push(problem('the schedule of the backups is suspended'));
   const ended = runs.find(({ state }) => state !== 'running');
   if (ended?.state === 'failed') problems.push(problem(`the backup ${ended.name} has failed: ${ended.error}`));
-  return { summary: [newest ? `backup ${view.formatAgo(newest.startedAt)}` : 'no backup yet'], problems };
+  const summary = newest ? `backup ${view.formatAgo(newest.startedAt)}` : describeEarlierBackup(objects, view);
+  return { summary: [summary], problems };
 }
 
 function drillFindings(drill: KubeObject, view: ClusterView): Findings {
@@ -197,7 +236,7 @@ export function scheduleFindings(
   const others = objects.filter((object) => object.kind === 'CronJob' && object !== drill);
   const pageOf = (cronJob: KubeObject) => (cronJob === backups?.schedule.object ? pages.backup : undefined);
   const { summary, problems } = mergeFindings(
-    backups ? backupFindings(backups, recoveryPointSeconds, view, pages.backup) : NO_FINDINGS,
+    backups ? backupFindings(objects, backups, recoveryPointSeconds, view, pages.backup) : NO_FINDINGS,
     drill ? drillFindings(drill, view) : NO_FINDINGS,
   );
   // a later run may succeed

@@ -1,6 +1,6 @@
 import { Arguments } from './arguments';
 import { Conclusion, drainVerdict, entryDisplayName, STATE_LABELS } from './conclusion';
-import { StatusEntry, isPassingState, StatusProblem, Status, UnreadResource } from './report';
+import { StatusEntry, isPassingState, Leftovers, StatusProblem, Status, UnreadResource } from './report';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { formatShellCommand } from '../cluster/kubectl';
 import { joinBlocks, formatShortList } from '../command/lines';
@@ -8,6 +8,7 @@ import { textTable } from '../command/table';
 
 /** Further problems of an entry are counted. `--json` has all. */
 const MAX_LISTED_PROBLEMS = 8;
+const MAX_PROGRESS_CAUSES = 3;
 const INDENT = ' '.repeat(4);
 
 /** Formats the status for a terminal. `kubectlOptions` select the cluster in the printed commands. */
@@ -29,14 +30,17 @@ export function formatText(
   );
 }
 
-/** Returns a line for each entry that `--wait` still waits for. */
+/** Returns the causes of each entry that `--wait` still waits for, or one symptom if no cause is known. */
 export function progressLines(status: Status, conclusion: Conclusion): string[] {
-  const waiting = status.entries.filter(({ state }) => !isPassingState(state));
-  const mainProblem = ({ problems }: StatusEntry) =>
-    problems.find(({ subjects }) => subjects.length > 0) ?? problems[0];
-  const lines = waiting
-    .filter(({ problems }) => problems.length > 0)
-    .map((entry) => `${entryDisplayName(entry, status)}: ${describeProblem(mainProblem(entry))}`);
+  const lines = status.entries
+    .filter(({ state }) => !isPassingState(state))
+    .flatMap((entry) => {
+      const problems = entry.problems.filter(({ state }) => !isPassingState(state));
+      const causes = problems.filter(({ isSymptom }) => !isSymptom).slice(0, MAX_PROGRESS_CAUSES);
+      const symptom = problems.find(({ subjects }) => subjects.length > 0) ?? problems[0];
+      const shown = causes.length > 0 || !symptom ? causes : [symptom];
+      return shown.map((problem) => `${entryDisplayName(entry, status)}: ${describeProblem(problem)}`);
+    });
   return lines.length > 0 ? lines : [conclusion.text];
 }
 
@@ -48,14 +52,23 @@ function entryLines(status: Status, { names, draining }: Arguments): string[] {
   const entries = status.entries.filter(
     ({ type, state }) => type !== 'workload' || !isPassingState(state) || names.length > 0,
   );
-  const rows = textTable(
-    entries.map((entry) => [entryDisplayName(entry, status), entry.title, STATE_LABELS[entry.state], '']),
-  );
-  return entries.flatMap((entry, i) => [
-    rows[i] + entry.summary.join('; '),
-    ...problemLines(entry.problems),
-    ...drainLines(entry, draining).map((line) => INDENT + line),
+  const rows = textTable([
+    ...entries.map((entry) => [entryDisplayName(entry, status), entry.title, STATE_LABELS[entry.state], '']),
+    ...status.leftovers.map((one) => [entryDisplayName(one, status), one.title, 'leftovers', '']),
   ]);
+  return [
+    ...entries.flatMap((entry, i) => [
+      rows[i] + entry.summary.join('; '),
+      ...problemLines(entry.problems),
+      ...drainLines(entry, draining).map((line) => INDENT + line),
+    ]),
+    ...status.leftovers.map((one, i) => rows[entries.length + i] + describeLeftovers(one)),
+  ];
+}
+
+function describeLeftovers({ objects }: Leftovers): string {
+  const names = objects.map(({ kind, name }) => `${kind === 'PersistentVolumeClaim' ? 'PVC' : kind} ${name}`);
+  return `no workload, but ${formatShortList(names)}`;
 }
 
 function describeProblem({ subjects, text: words }: StatusProblem): string {
@@ -111,6 +124,7 @@ function remarkLines(status: Status, { deep, draining }: Arguments): string[] {
   if (unjudged.length > 0) {
     lines.push(`not judged, but may hold data: ${formatShortList(unjudged.map(({ name }) => name))}`);
   }
+  if (status.leftovers.length > 0) lines.push('to remove leftovers, see docs/tasks/uninstall.md#delete-the-data');
   const unchecked = status.entries.filter(({ type, wasAsked }) => type === 'system' && !wasAsked);
   if (unchecked.length === 0) return lines;
   const names = formatShortList(unchecked.map((entry) => entryDisplayName(entry, status)));

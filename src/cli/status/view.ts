@@ -9,19 +9,39 @@ import { Inventory } from '../model/read/inventory';
 
 export const [MINUTE, HOUR, DAY] = [60, 3600, 86400];
 
+/** The results of the requests for a view. */
+export interface Listing {
+  readonly objects: readonly KubeObject[];
+  /** The Secrets, which have only their names. */
+  readonly secrets: readonly KubeObject[];
+  /** The kinds that were listed, with their group: `apps/StatefulSet`. */
+  readonly kinds: ReadonlySet<string>;
+  readonly unread: readonly UnreadResource[];
+  /** Whether the resources of all operators in the cluster were listed, apart from those of cert-manager. */
+  readonly hasReadOperators: boolean;
+}
+
 /** The objects of a cluster at one time. */
 export class ClusterView {
   public readonly inventory: Inventory;
+  public readonly unread: readonly UnreadResource[];
+  public readonly hasReadOperators: boolean;
+  private readonly secrets: Inventory;
+  private readonly listedKinds: ReadonlySet<string>;
   private readonly byUid: Map<string, KubeObject>;
   private readonly byOwner: Map<string, KubeObject[]>;
   private readonly warnings: Map<string, KubeObject[]>;
 
-  /** `now`: milliseconds since 1970. */
+  /** `now`: milliseconds since 1970. `contextArgs`: the options of kubectl that select the cluster. */
   public constructor(
-    objects: readonly KubeObject[],
-    public readonly unread: readonly UnreadResource[],
+    { objects, secrets, kinds, unread, hasReadOperators }: Listing,
     public readonly now: number,
+    public readonly contextArgs: readonly string[],
   ) {
+    this.unread = unread;
+    this.hasReadOperators = hasReadOperators;
+    this.secrets = new Inventory(secrets);
+    this.listedKinds = kinds;
     const others = objects.filter(({ kind }) => kind !== 'Event');
     this.inventory = new Inventory(others);
     this.byUid = new Map(others.map((object) => [uidOf(object), object]));
@@ -32,6 +52,21 @@ export class ClusterView {
 
   public hasRead(resource: ApiResource): boolean {
     return !this.unread.some((one) => one.resource === qualifiedResourceName(resource));
+  }
+
+  /** Whether all kinds were listed without which no system can be called healthy. */
+  public get isComplete(): boolean {
+    return !this.unread.some(({ isNeeded }) => isNeeded);
+  }
+
+  public hasListed(kind: string): boolean {
+    return this.listedKinds.has(kind);
+  }
+
+  /** Whether an object is known not to exist in the namespace of `referrer`. */
+  public lacks(kind: string, name: string, referrer: KubeObject): boolean {
+    const objects = kind === 'Secret' ? this.secrets : this.inventory;
+    return this.hasListed(kind) && objects.findByName(kind, name, referrer) === undefined;
   }
 
   public ownerOf(object: KubeObject): KubeObject | undefined {

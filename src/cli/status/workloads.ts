@@ -111,7 +111,7 @@ export function failedOrPendingJobProblems(
       ...podProblems,
     ];
   }
-  const pending = { ...baseProblem, text: `has not completed${effect}` };
+  const pending = { ...baseProblem, text: `has not completed${effect}`, isSymptom: true };
   const failed = findLastPodFailure(job, view);
   if (podProblems.length > 0 || failed) {
     return [pending, ...(podProblems.length > 0 ? podProblems : [failed as StatusProblem])];

@@ -1,6 +1,7 @@
 import { App, Chart, Testing } from 'cdk8s';
 import { hoursAgo } from './fake-cluster';
 import { Platform } from '../../../src';
+import { readReferences } from '../../../src/cli/model/read/references';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
 import { node } from '../model/running';
@@ -113,6 +114,22 @@ export function installed(manifests: readonly KubeObject[]): KubeObject[] {
     }
   });
   return [...site(), ...objects];
+}
+
+/** Adds the Secrets that the objects name, and those of their Certificates. */
+export function withSecrets(objects: readonly KubeObject[]): KubeObject[] {
+  const secrets = new Map<string, KubeObject>();
+  for (const {
+    metadata: { namespace },
+    spec,
+  } of objects) {
+    for (const { name } of readReferences(spec).filter(({ kind }) => kind === 'Secret')) {
+      secrets.set(`${namespace} ${name}`, stored('v1/Secret', name, { metadata: { namespace } }));
+    }
+  }
+  for (const { kind, metadata } of objects)
+    if (kind === 'Secret') secrets.delete(`${metadata.namespace} ${metadata.name}`);
+  return [...objects, ...secrets.values()];
 }
 
 export function warning(about: Fields, reason: string, message: string): KubeObject {

@@ -27,6 +27,7 @@ function waitForCertificate(cluster: FakeCluster, server: Fields, status?: Field
   cluster.objects.push(
     warning(server, 'FailedMount', 'MountVolume.SetUp failed for volume "tls" : secret "db-server-tls" not found'),
   );
+  cluster.remove('Secret', 'db-server-tls');
   cluster.find('Certificate', 'db-server').status = status;
 }
 
@@ -87,6 +88,7 @@ test.each<[string, Change]>([
     'web-5d8f-0 (like 1 more) waits for the Secret web-password, which does not exist',
     (cluster) => {
       const waiting = { reason: 'CreateContainerConfigError', message: 'secret "web-password" not found' };
+      cluster.remove('Secret', 'web-password');
       for (const i of [0, 1]) setContainer(cluster.find('Pod', `web-5d8f-${i}`), { waiting });
     },
   ],

@@ -125,7 +125,7 @@ describe('what cannot be read', () => {
   });
 });
 
-test('it only reads, no Secret, and the number of its calls does not depend on the pods', async () => {
+test('it only reads, of Secrets only the names, and the number of its calls does not depend on the pods', async () => {
   const callsWith = async (replicas: number) => {
     const cluster = new FakeCluster(installed([...KAFKA, deployment('web', 'shop', { replicas })]));
     await cluster.run(run);
@@ -133,7 +133,9 @@ test('it only reads, no Secret, and the number of its calls does not depend on t
   };
   const calls = await callsWith(1);
   expect(await callsWith(500)).toEqual(calls);
-  expect(calls.filter((call) => !call.startsWith('get --raw /') || /secret/i.test(call))).toEqual([]);
+  expect(calls.filter((call) => !call.startsWith('get --raw /') || /secret/i.test(call))).toEqual([
+    'get secrets --namespace=shop --field-selector=type!=helm.sh/release.v1 --no-headers',
+  ]);
 });
 
 describe('--draining', () => {

@@ -7,7 +7,7 @@ type Answers = Record<string, string>;
 
 function answering(program: KubeObject[], answers: Answers): FakeCluster {
   const cluster = clusterWith(program);
-  cluster.exec = (pod, [subject]) => ({ value: answers[pod] ?? answers[subject] });
+  cluster.exec = (pod, [subject]) => ({ value: answers[pod] ?? answers[subject] ?? '' });
   return cluster;
 }
 

@@ -19,7 +19,7 @@ import { run } from '../../../src/cli/status/cli';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
 import { FakeCluster } from '../cluster/fake-cluster';
-import { condition, installed, manifestsOf, readyPod } from '../cluster/installed';
+import { condition, installed, manifestsOf, readyPod, withSecrets } from '../cluster/installed';
 
 const storage = DataStorage.persistent(Size.gibibytes(20));
 const store = ObjectStore.s3({ bucket: 'backups' });
@@ -57,7 +57,7 @@ export const CLOUDNATIVE_PG = manifestsOf((chart) => {
 });
 
 export function clusterWith(...programs: (readonly KubeObject[])[]): FakeCluster {
-  const cluster = new FakeCluster(installed(programs.flat()));
+  const cluster = new FakeCluster(withSecrets(installed(programs.flat())));
   const resource = cluster.find('Cluster', 'db');
   if (resource) {
     resource.status.currentPrimary = 'db-1';

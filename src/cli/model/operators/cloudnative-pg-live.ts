@@ -1,5 +1,5 @@
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
-import { at } from '../../../core/manifests/value';
+import { asMaps, at } from '../../../core/manifests/value';
 import {
   BackupRun,
   Backups,
@@ -10,6 +10,7 @@ import {
   LiveDefinition,
   healthCheckScript,
   CheckOutput,
+  NeededObject,
 } from '../live';
 import { findCondition } from '../read/health';
 import { Inventory } from '../read/inventory';
@@ -17,6 +18,7 @@ import { instanceFaults, instanceHealthCheck, POSTGRESQL_LIVE } from '../systems
 
 const PAGE = 'docs/postgresql/cloudnative-pg.md';
 const [BACKUP, SCHEDULED_BACKUP] = ['Backup', 'ScheduledBackup'].map((kind) => `postgresql.cnpg.io/${kind}`);
+const OBJECT_STORE = 'barmancloud.cnpg.io/ObjectStore';
 const LOOPBACK_ADDRESS = '127.0.0.1';
 
 export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
@@ -40,7 +42,8 @@ export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
     return execArguments(primary ?? ready[0], 'psql');
   },
 
-  backups: { kinds: [BACKUP, SCHEDULED_BACKUP], read: readBackups },
+  backups: { kinds: [BACKUP, SCHEDULED_BACKUP, OBJECT_STORE], read: readBackups },
+  needs: readNeeds,
   runbooks: {
     ...POSTGRESQL_LIVE.runbooks,
     volume: `${PAGE}#postgresvolumefilling`,
@@ -83,6 +86,34 @@ function poolerFaults(output: CheckOutput): Fault[] {
   return [
     { effect: 'impaired', member: output.member.name, text, runbook: `${PAGE}#connection-pooling-with-pgbouncer` },
   ];
+}
+
+function readNeeds(cluster: KubeObject, inventory: Inventory): NeededObject[] {
+  const { name } = objectNameOf(cluster);
+  const { plugins, externalClusters, replica } = cluster.spec;
+  const archive = at(
+    asMaps(plugins).find(({ isWALArchiver }) => isWALArchiver),
+    'parameters',
+    'barmanObjectName',
+  );
+  const source = asMaps(externalClusters).find((external) => external.name === replica?.source);
+  const otherSite = at(source, 'plugin', 'parameters', 'barmanObjectName');
+  const needs: NeededObject[] = [];
+  if (archive !== undefined) {
+    needs.push({ kind: OBJECT_STORE, name: archive, effect: 'the WAL is not archived' });
+    needs.push({ kind: SCHEDULED_BACKUP, name, effect: 'no backup starts' });
+  }
+  if (otherSite !== undefined) {
+    needs.push({ kind: OBJECT_STORE, name: otherSite, effect: "the WAL of the other site can't be read" });
+  }
+  if (inventory.findByName('policy/PodDisruptionBudget', `${name}-pooler`, cluster)) {
+    needs.push({
+      kind: 'postgresql.cnpg.io/Pooler',
+      name: `${name}-pooler`,
+      effect: "clients can't connect to it; only its PDB remains",
+    });
+  }
+  return needs;
 }
 
 function readBackups(cluster: KubeObject, inventory: Inventory): Backups | undefined {

@@ -1,6 +1,6 @@
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps } from '../../../core/manifests/value';
-import { BackupRun, Backups, LiveDefinition } from '../live';
+import { BackupRun, Backups, LiveDefinition, NeededObject } from '../live';
 import { Inventory } from '../read/inventory';
 import { CASSANDRA_LIVE } from '../systems/cassandra-live';
 
@@ -13,8 +13,19 @@ export const K8SSANDRA_LIVE: LiveDefinition = {
     return ['exec', '-it', member.name, '-c', 'cassandra', '--', ...cqlsh];
   },
   backups: { kinds: [BACKUP, SCHEDULE], read: readBackups },
+  needs: readNeeds,
   runbooks: { ...CASSANDRA_LIVE.runbooks, backup: 'docs/cassandra/k8ssandra.md#cassandrabackupold' },
 };
+
+/** A cluster with backups has two schedules, so each shows that the other one is declared. */
+function readNeeds(cluster: KubeObject, inventory: Inventory): NeededObject[] {
+  const { name } = objectNameOf(cluster);
+  const schedules = [
+    { kind: SCHEDULE, name: `${name}-backup`, effect: 'no backup starts' },
+    { kind: SCHEDULE, name: `${name}-purge`, effect: 'old backups stay in the store' },
+  ];
+  return schedules.some((schedule) => inventory.findByName(SCHEDULE, schedule.name, cluster)) ? schedules : [];
+}
 
 function readBackups(cluster: KubeObject, inventory: Inventory): Backups | undefined {
   const { name } = objectNameOf(cluster);

@@ -1,3 +1,4 @@
+import { lockFaults } from './postgresql-locks-live';
 import { formatCount } from '../../../core/guarantees/words';
 import {
   execArguments,
@@ -33,6 +34,7 @@ export function instanceFaults(output: CheckOutput, isPrimary: boolean, noAnswer
     const runbook = `${ALERTS_PAGE}#postgresconnectionsnearlimit`;
     return [
       { ...baseFault, effect: 'warning', text: 'refuses new clients, because all connections are used', runbook },
+      ...lockFaults(output),
     ];
   }
   const waiting = Number(findFact(output, 'waiting-commits'));
@@ -40,7 +42,7 @@ export function instanceFaults(output: CheckOutput, isPrimary: boolean, noAnswer
     const runbook = 'docs/postgresql/cloudnative-pg.md#postgrescommitswait';
     return [{ ...baseFault, text: `has ${formatCount(waiting, 'commit')} that no standby confirms`, runbook }];
   }
-  return [];
+  return lockFaults(output);
 }
 
 /** One instance on built-in objects. */

@@ -7,6 +7,8 @@ import {
   healthCheckScript,
   CheckOutput,
   findVolumeFault,
+  LoggedFault,
+  RunningPod,
 } from '../live';
 import { parseImage } from '../read/image';
 
@@ -19,6 +21,8 @@ export const VALKEY_LIVE: LiveDefinition = {
       ready.map((member) => ({ candidates: [member], script: healthCheckScript('valkey.sh'), timeoutSeconds: 80 })),
     faults: (results) => [...writeFaults(results), ...results.outputs.flatMap(memberFaults)],
   },
+
+  findFaultInPeerLog: findRepeatedSynchronization,
 
   clientArguments([member]) {
     const program = parseImage(member.object?.spec.containers[0].image).name === 'redis' ? 'redis-cli' : 'valkey-cli';
@@ -81,4 +85,52 @@ function memberFaults(output: CheckOutput): Fault[] {
     return impaired('has a Sentinel that reaches no majority', `${ALERTS_PAGE}#valkeynoprimary`);
   }
   return proxy === undefined || proxy === 'master' ? [] : impaired('has a proxy that leads to no primary', frozenPage);
+}
+
+const OVERFLOW =
+  / (addr=\S+) .* flags=S .* (omem=\d+) .*?((scheduled to be )?closed .*for overcoming of output buffer limits)/;
+const TIMEOUT = /Disconnecting timedout replica/;
+
+/** Returns a fault if the log of the primary shows that the full synchronizations of a replica don't end. */
+function findRepeatedSynchronization(
+  { name }: RunningPod,
+  primary: RunningPod,
+  lines: readonly string[],
+): LoggedFault | undefined {
+  const starts = findFullSynchronizations(name, lines);
+  const since = lines.slice(starts[0]).reverse();
+  const overflow = since.map((line) => OVERFLOW.exec(line)).find(Boolean);
+  const timeout = since.find((line) => TIMEOUT.test(line) && line.includes(`${name}.`));
+  if (starts.length < (overflow || timeout ? 2 : 3)) return undefined;
+  const text = `has started ${starts.length} full synchronizations without catching up`;
+  const fault = { effect: 'impaired', member: name, runbook: `${ALERTS_PAGE}#valkeyreplicadisconnected` } as const;
+  if (overflow) {
+    return {
+      ...fault,
+      text: `${text}: the writes during each one exceed its output buffer on ${primary.name}`,
+      next: 'raise resources.memory, or write less until it has caught up',
+      line: `Client ${overflow.slice(1, 4).join(' ')}`,
+    };
+  }
+  if (!timeout) return { ...fault, text, next: `read its log and that of ${primary.name}` };
+  const next = 'look for a slow disk, CPU or network';
+  return { ...fault, text: `${text}: ${primary.name} disconnects it after a timeout`, next, line: timeout };
+}
+
+/**
+ * Returns the lines at which the primary forks for a replica. Its requests can't be counted, because a synchronization
+ * with two channels has three.
+ */
+function findFullSynchronizations(replica: string, lines: readonly string[]): number[] {
+  const starts: number[] = [];
+  let isWaiting = false;
+  for (const [i, line] of lines.entries()) {
+    if (line.includes(` ${replica}.`) && /asks for synchronization|request from \S+ accepted/.test(line)) {
+      isWaiting = line.includes('asks for');
+    } else if (isWaiting && line.includes('Starting BGSAVE for SYNC')) {
+      starts.push(i);
+      isWaiting = false;
+    }
+  }
+  return starts;
 }

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-# Asks an instance of PostgreSQL through its socket. Prints role, streaming (for each standby), waiting-commits and free-connections.
+# Asks an instance of PostgreSQL through its socket. Prints role, streaming (for each standby), waiting-commits, free-connections, recovered-at
+# (after a crash), and session (as JSON, for each one that waits for a lock or blocks another).
 # Without an answer, it prints silent and the error.
 
 ROLE="SELECT 'role', CASE WHEN pg_is_in_recovery() THEN 'standby' ELSE 'primary' END"
@@ -11,10 +12,28 @@ FREE_CONNECTIONS="
   SELECT 'free-connections',
     current_setting('max_connections')::int - current_setting('superuser_reserved_connections')::int - count(*)
   FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()"
+# The server replaces all its processes after one of them has crashed.
+RECOVERY="
+  SELECT 'recovered-at', to_json(backend_start) #>> '{}' FROM pg_stat_activity
+  WHERE backend_type = 'checkpointer' AND backend_start > pg_postmaster_start_time() + interval '3 s'"
+# Advisory locks and the waits of CREATE INDEX CONCURRENTLY are long on purpose. A statement may contain data, so only its first word is printed.
+LOCKS="
+  WITH waiting AS MATERIALIZED (
+    SELECT pid, pg_blocking_pids(pid) AS blockers,
+      CASE WHEN locktype NOT IN ('advisory', 'virtualxid') THEN extract(epoch FROM now() - waitstart)::int END AS waited
+    FROM pg_locks WHERE NOT granted
+  )
+  SELECT 'session', json_build_object(
+    'pid', pid, 'blockers', coalesce(blockers, '{}'), 'waited', waited,
+    'application', application_name, 'user', usename, 'database', datname, 'state', state,
+    'command', upper(substring(query FROM '^\s*([A-Za-z]+)')), 'age', extract(epoch FROM now() - xact_start)::int)
+  FROM pg_stat_activity LEFT JOIN waiting USING (pid)
+  WHERE blockers IS NOT NULL OR pid IN (SELECT unnest(blockers) FROM waiting)"
 
 ask_server() {
   timeout 20 psql --no-psqlrc --no-align --tuples-only --field-separator=' ' --set=ON_ERROR_STOP=1 --dbname=postgres \
-    --command="$ROLE" --command="$STANDBYS" --command="$WAITING_COMMITS" --command="$FREE_CONNECTIONS"
+    --command="$ROLE" --command="$STANDBYS" --command="$WAITING_COMMITS" --command="$FREE_CONNECTIONS" \
+    --command="$RECOVERY" --command="$LOCKS"
 }
 
 if answer=$(ask_server 2>&1); then

@@ -1,0 +1,110 @@
+/*
+ * Tells a construct that has lost its workloads from the objects that an uninstall leaves.
+ */
+
+import { componentOf, findShapeOf, isHeadlessService, isSetupJob, isSupporting } from './constructs';
+import type { ObjectGroup } from './groups';
+import { Leftovers } from './report';
+import { ClusterView, isOurs, namespaceOf } from './view';
+import { jobState } from './workloads';
+import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { at } from '../../core/manifests/value';
+import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
+
+/** The component of the Job that starts a batch job after another one. */
+const STARTER = 'wait';
+
+/** Whether an object runs the servers or the work of its construct, and not a task such as a backup. */
+export function isMainWorkload(object: KubeObject): boolean {
+  if (object.apiVersion === 'apps/v1') return true;
+  const shape = findShapeOf(object);
+  if (isSupporting(object) || shape?.type === 'data') return false;
+  if (object.apiVersion !== 'batch/v1') return true;
+  if (!shape) return object.kind === 'Job' && !isSetupJob(object);
+  if (shape.type === 'batch') return !isSetupJob(object) && componentOf(object) !== STARTER;
+  const isComponent = shape.components?.[componentOf(object) ?? ''] !== undefined;
+  return isComponent && !['complete', 'failed'].includes(jobState(object));
+}
+
+/**
+ * Whether every declaration has this object under the same name. An uninstall deletes it, even if it only deletes the
+ * objects of the last declaration.
+ */
+function isSignOfInstall(object: KubeObject): boolean {
+  const shape = findShapeOf(object);
+  if (shape?.type === 'batch') return false;
+  switch (object.kind) {
+    case 'Service':
+      return isHeadlessService(object);
+    case 'Certificate':
+      return at(object, 'spec', 'dnsNames') !== undefined;
+    case 'NetworkPolicy':
+      return objectNameOf(object).name === labelOf(object, INSTANCE_LABEL);
+    case 'ServiceAccount':
+      return shape?.components?.[componentOf(object) ?? ''] !== undefined;
+    default:
+      return ['PodDisruptionBudget', 'KafkaNodePool', 'KRaftController'].includes(object.kind);
+  }
+}
+
+/** Whether the objects of a construct show that it is meant to run. */
+export function isInstalled(objects: readonly KubeObject[]): boolean {
+  return objects.some((object) => isMainWorkload(object) || isSignOfInstall(object));
+}
+
+/** Whether a PVC was created for a member of this library. It has the labels of the selector, but no managed-by. */
+export function isMemberClaim(object: KubeObject): boolean {
+  if (object.kind !== 'PersistentVolumeClaim') return false;
+  const component = componentOf(object) ?? '';
+  const workload = `-${labelOf(object, INSTANCE_LABEL)}-${component}`;
+  const isOfMember = findShapeOf(object)?.components?.[component] === 'StatefulSet';
+  return isOfMember && objectNameOf(object).name.replace(/-\d+$/, '').endsWith(workload);
+}
+
+/** The kinds that hold data or look like work, in the order of the list. */
+const LISTED_KINDS = ['PersistentVolumeClaim', 'Job', 'CronJob'];
+
+/** Supporting objects alone are no leftovers of a cluster, because the namespace of its clients may have some. */
+function isWorthListing({ objects }: ObjectGroup): boolean {
+  return objects.some(
+    (object) => LISTED_KINDS.includes(object.kind) || !isSupporting(object) || findShapeOf(object)?.type === 'batch',
+  );
+}
+
+/** Whether a group has the objects that all runs of a job share, and one of these runs exists. */
+function servesRun({ name, namespace, objects: [first] }: ObjectGroup, installed: readonly ObjectGroup[]): boolean {
+  return (
+    findShapeOf(first)?.type === 'batch' &&
+    installed.some((run) => run.namespace === namespace && run.name.startsWith(`${name}-`))
+  );
+}
+
+/** Whether a StatefulSet of another chart uses a PVC that is named like those of this library. */
+function isInUse(object: KubeObject, { inventory }: ClusterView): boolean {
+  const workload = `${labelOf(object, INSTANCE_LABEL)}-${componentOf(object)}`;
+  return !isOurs(object) && inventory.findByName('apps/StatefulSet', workload, object) !== undefined;
+}
+
+/** Lists the groups that are not installed. `installed` has the others. */
+export function listLeftovers(
+  uninstalled: readonly ObjectGroup[],
+  installed: readonly ObjectGroup[],
+  view: ClusterView,
+): Leftovers[] {
+  return uninstalled
+    .filter((group) => isWorthListing(group) && !servesRun(group, installed))
+    .filter(({ objects }) => !objects.some((object) => isInUse(object, view)))
+    .map(({ name, objects }) => ({
+      name,
+      namespace: namespaceOf(objects[0]),
+      title: findShapeOf(objects[0])?.title ?? String(labelOf(objects[0], NAME_LABEL)),
+      objects: objects
+        .filter(({ kind }) => kind !== 'Pod')
+        .sort((a, b) => listingOrder(a) - listingOrder(b))
+        .map((object) => ({ kind: object.kind, name: objectNameOf(object).name })),
+    }));
+}
+
+function listingOrder({ kind }: KubeObject): number {
+  return LISTED_KINDS.includes(kind) ? LISTED_KINDS.indexOf(kind) : LISTED_KINDS.length;
+}

@@ -1,0 +1,23 @@
+/*
+ * Finds the Jobs that won't create a missing Secret, because they have finished.
+ */
+
+import { ClusterView, namespaceOf, newestFirst } from './view';
+import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { formatShellCommand } from '../cluster/kubectl';
+import { findSecretCreators } from '../model/read/created-secrets';
+import { isConditionTrue } from '../model/read/health';
+
+/** Returns the completed Jobs that create a Secret, the newest first, unless anything else may still create it. */
+export function findFinishedCreators(name: string, referrer: KubeObject, { inventory }: ClusterView): KubeObject[] {
+  const creators = findSecretCreators(name, referrer, inventory);
+  const haveEnded = creators.every((one) => isConditionTrue(one, 'Complete') || isConditionTrue(one, 'Failed'));
+  return haveEnded && isConditionTrue(newestFirst(creators)[0], 'Complete') ? newestFirst(creators) : [];
+}
+
+/** Returns the step that runs a task again. It deletes all its Jobs, because an older one may be the declared one. */
+export function rerunJobsStep(jobs: readonly KubeObject[], { contextArgs }: ClusterView): string {
+  const names = jobs.map((job) => objectNameOf(job).name);
+  const command = ['kubectl', 'delete', ...contextArgs, '-n', namespaceOf(jobs[0]), 'job', ...names];
+  return `run ${formatShellCommand(command)}, and apply again`;
+}

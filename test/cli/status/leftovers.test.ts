@@ -1,0 +1,87 @@
+import { clusterWith, POSTGRES, setContainer, statusOf, VALKEY } from './programs';
+import { run } from '../../../src/cli/status/cli';
+import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
+import { stored, warning } from '../cluster/installed';
+
+function uninstallValkey(cluster: FakeCluster, ...keptKinds: string[]): FakeCluster {
+  cluster.objects = cluster.objects.filter(
+    ({ kind, metadata }) => !metadata.name.includes('sessions') || keptKinds.includes(kind),
+  );
+  return cluster;
+}
+
+test('leftovers are listed, and fail neither the other systems nor a drain', async () => {
+  const cluster = uninstallValkey(clusterWith(POSTGRES, VALKEY), 'Job', 'PersistentVolumeClaim');
+  expect(await cluster.run(run)).toMatchObject({
+    exitCode: 0,
+    out: expect.stringMatching(
+      /^sessions +Valkey +leftovers +no workload, but PVC data-sessions-server-0, .* Job sessions-users/m,
+    ),
+  });
+  const { entries, leftovers } = JSON.parse(await statusOf(cluster, '--json'));
+  expect(entries.map(({ name }: { name: string }) => name)).toEqual(['db', 'web']);
+  expect(leftovers).toMatchObject([{ name: 'sessions', namespace: 'shop', title: 'Valkey' }]);
+  expect((await cluster.run(run, '--draining', 'b')).exitCode).toBe(0);
+});
+
+test.each([
+  ['Job', ['sessions', '--wait', '10s']],
+  ['PersistentVolumeClaim', []],
+])('a leftover %s alone fails status %j', async (kind, words) => {
+  expect(await uninstallValkey(clusterWith(VALKEY), kind).run(run, ...words)).toMatchObject({
+    exitCode: 1,
+    out: expect.stringContaining('found only leftovers of sessions'),
+  });
+});
+
+test('nothing is called a leftover while the workloads cannot be read', async () => {
+  const cluster = uninstallValkey(clusterWith(VALKEY), 'Job');
+  cluster.failures = [[/statefulsets$/, 'forbidden']];
+  expect(await statusOf(cluster)).not.toContain('leftovers');
+});
+
+describe('a pod that waits for the Secret of a Job', () => {
+  function reinstalled(): FakeCluster {
+    const cluster = clusterWith(VALKEY);
+    const pod = cluster.find('Pod', 'sessions-server-0');
+    setContainer(pod, { waiting: { reason: 'ContainerCreating' } });
+    cluster.objects.push(warning(pod, 'FailedMount', 'secret "sessions-admin-password" not found'));
+    cluster.find('Job', 'sessions-users').status.completionTime = hoursAgo(2);
+    cluster.remove('Secret', 'sessions-admin-password');
+    return cluster;
+  }
+  const MEND =
+    /that creates it has completed\n +-> run kubectl delete --context=test -n shop job sessions-users-\w+, and apply/;
+
+  test('ends --wait with the command if that Job has completed', async () => {
+    const cluster = reinstalled();
+    cluster.afterPause = jest.fn();
+    const { out } = await cluster.run(run, '--wait', '10m');
+    expect(out).toMatch(MEND);
+    expect(out.match(/sessions-admin-password/g)).toHaveLength(1);
+    expect(cluster.afterPause).not.toHaveBeenCalled();
+  });
+
+  test('gets the command without the right to list Secrets, unless the Job has just completed', async () => {
+    const cluster = reinstalled();
+    cluster.failures = [[/get secrets/, 'forbidden']];
+    expect(await statusOf(cluster)).toMatch(MEND);
+    cluster.find('Job', 'sessions-users').status.completionTime = hoursAgo(0.01);
+    expect(await statusOf(cluster)).not.toMatch(MEND);
+  });
+
+  test('is only starting if the Secret exists by now', async () => {
+    const cluster = reinstalled();
+    cluster.objects.push(stored('v1/Secret', 'sessions-admin-password'));
+    expect(await statusOf(cluster)).toContain('sessions-server-0 is starting');
+  });
+
+  test('just waits while a newer Job runs', async () => {
+    const cluster = reinstalled();
+    const { metadata, spec } = cluster.find('Job', 'sessions-users');
+    cluster.objects.unshift(
+      stored('batch/v1/Job', 'sessions-users-0123456789', { metadata: { labels: metadata.labels }, spec }),
+    );
+    expect(await statusOf(cluster)).not.toMatch(MEND);
+  });
+});
