@@ -10,7 +10,7 @@ import * as statusCommand from '../../src/cli/status/cli';
 /** A kubectl, and the kubeconfig of a user. */
 export type Access = Pick<LocalCluster, 'kubectl' | 'admin'>;
 
-function hostOf({ kubectl, admin }: Access) {
+export function hostOf({ kubectl, admin }: Access) {
   return processHost({ PATH: dirname(kubectl), KUBECONFIG: admin, HOME: dirname(admin) });
 }
 

@@ -2,6 +2,7 @@
 import { Claim, claim } from '../harness/claim';
 
 const proves = claim('status');
+const showsEvidence = claim('status-evidence');
 const BOTH = '`preflight` finds it, and `status` names it';
 const NAMED = '`status` names the cause';
 const USABLE = 'the commands work as documented';
@@ -28,4 +29,12 @@ export const STATUS_CLAIMS: readonly Claim[] = [
   proves('quota', BOTH, [], 'the ResourceQuota is too small'),
   proves('pod-security', BOTH, [], 'the namespace refuses the pod of an application'),
   proves('bucket-key', NAMED, [], 'the key for the bucket of the backups is wrong'),
+  showsEvidence('deleted', NAMED, [], 'the StatefulSet of PostgreSQL is deleted, and then four objects that it needs'),
+  showsEvidence('finished-job', BOTH, [], 'Valkey is uninstalled except for its Job, and installed again'),
+  showsEvidence('cause-first', NAMED, [], "the Secret of the backups' store is missing during `status --wait`"),
+  showsEvidence('killed-container', NAMED, [], 'Valkey is killed for memory, and is Ready again'),
+  showsEvidence('killed-backend', NAMED, [], 'a backend of PostgreSQL is killed for memory'),
+  showsEvidence('lock', NAMED, [], 'a writer waits behind a migration, which waits for a reader'),
+  showsEvidence('lock-operator', NAMED, [], 'the same on CloudNativePG'),
+  showsEvidence('synchronization', NAMED, [], 'the writes during each full synchronization overflow a small buffer'),
 ];

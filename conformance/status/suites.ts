@@ -1,10 +1,12 @@
-// The suite of the commands that read a cluster.
+// The suites of the commands that read a cluster.
 import { declare } from './declaration';
+import { declarePostgres, declareValkey } from './evidence/declaration';
 import { KEEP_VOLUME_COMMANDS, LAPTOP_COMMANDS } from './healthy';
 import { ZONES } from '../harness/cluster/zones';
 import { installDatabases } from '../harness/local-servers';
 import { Suite } from '../harness/suite';
 import { BASH } from '../images/bash/recipe';
+import { BACKUP_PLUGIN, CLOUDNATIVE_PG } from '../images/cloudnative-pg/recipe';
 import { POSTGRESQL } from '../images/postgresql/recipe';
 import { RCLONE } from '../images/rclone/recipe';
 import { HAPROXY, VALKEY } from '../images/valkey/recipe';
@@ -29,6 +31,22 @@ export const STATUS_SUITES: readonly Suite[] = [
     downloads: [installDatabases],
     objectStore: true,
     powerOverNodes: true,
+    nodes: true,
+    long: true,
+  },
+  {
+    name: 'status-evidence',
+    file: 'status/tests/status-evidence.test.ts',
+    about:
+      'status names deleted objects, leftovers, kills for memory, lock waits and a synchronization that never ends',
+    worlds: [],
+    declared: () => [
+      ...declarePostgres('built-in', 'with backups'),
+      ...declarePostgres('operated', 'on its operator'),
+      ...declareValkey('replicated', 'replicated'),
+    ],
+    commands: ['preflight', 'status'],
+    images: [VALKEY, HAPROXY, POSTGRESQL, RCLONE, BASH, ...CLOUDNATIVE_PG, ...BACKUP_PLUGIN],
     nodes: true,
     long: true,
   },

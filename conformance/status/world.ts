@@ -31,15 +31,19 @@ export class StatusWorld {
     await removeAtOnce(this.cluster.api, this.namespace, this.applied, PATIENCE_SECONDS);
   }
 
+  public preflight(objects: readonly KubeObject[], user: Access = this.cluster): ReturnType<typeof preflight> {
+    const file = join(this.folder, 'manifests.json');
+    writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
+    return preflight(user, file);
+  }
+
   /** Checks that `preflight` fails in exactly these checks, with texts that match. Returns its output. */
   public async preflightFinds(
     objects: readonly KubeObject[],
     failures: Readonly<Record<string, RegExp>>,
     user: Access = this.cluster,
   ): Promise<string> {
-    const file = join(this.folder, 'manifests.json');
-    writeFileSync(file, JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }));
-    const { exitCode, out } = await preflight(user, file);
+    const { exitCode, out } = await this.preflight(objects, user);
     const failed = [...new Set([...out.matchAll(/^FAILED +(\S+)/gm)].map(([, check]) => check))];
     const isRight = failed.join() === Object.keys(failures).join() && exitCode === Math.min(1, failed.length);
     expected(isRight && Object.values(failures).every((text) => text.test(out)), `preflight printed:\n${out}`);
