@@ -105,12 +105,12 @@ export interface LiveDefinition {
     readonly kinds: readonly string[];
     read(resource: KubeObject, inventory: Inventory): Backups | undefined;
   };
+  /** The runbooks for a full volume, a failed setup Job and a missing backup. */
+  readonly runbooks: { readonly volume: string; readonly job: string; readonly backup?: string };
   /** Returns the other resources that the resource of an operator needs. */
   needs?(resource: KubeObject, inventory: Inventory): NeededObject[];
   /** Explains a member that runs but does not serve. `lines`: the log of another member since this one has started. */
   findFaultInPeerLog?(member: RunningPod, peer: RunningPod, lines: readonly string[]): LoggedFault | undefined;
-  /** The runbooks for a full volume, a failed setup Job and a missing backup. */
-  readonly runbooks: { readonly volume: string; readonly job: string; readonly backup?: string };
   /** Returns the arguments of kubectl that open a client in a member, as an administrator. */
   clientArguments(ready: readonly RunningPod[], system: System): string[];
 }

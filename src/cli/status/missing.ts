@@ -61,8 +61,9 @@ function missingWorkloadProblems(group: ObjectGroup, view: ClusterView): StatusP
     };
   };
   if (!group.system && !ours.some((object) => isMainWorkload(object) || isHeadlessService(object))) {
-    if (!view.hasReadOperators)
+    if (!view.hasReadOperators) {
       return [{ state: 'unknown', subjects: [], text: "its operator's resources can't be read" }];
+    }
     return [problem(describeMainResource(group, shape))];
   }
   return findMissingComponents(group, ours, shape).map((component) =>

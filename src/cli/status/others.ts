@@ -54,8 +54,9 @@ function missingFindings(group: ObjectGroup, view: ClusterView): Findings {
 /** Whether a group is a data system of this library without servers. */
 export function lacksServers({ system, externalMarker, objects }: ObjectGroup): boolean {
   // the model may not recognize a server with another image
-  if (system || externalMarker || objects.some((one) => one.kind === 'StatefulSet' && desiredReplicas(one) > 0))
+  if (system || externalMarker || objects.some((one) => one.kind === 'StatefulSet' && desiredReplicas(one) > 0)) {
     return false;
+  }
   return isOurs(objects[0]) && findShapeOf(objects[0])?.type === 'data';
 }
 

@@ -39,8 +39,9 @@ export class PeerLogs {
     for (const member of running.filter(({ name, isReady }) => !isReady || impaired?.has(name))) {
       for (const peer of running.filter((other) => other !== member && other.isReady)) {
         const fault = live.findFaultInPeerLog(member, peer, await this.readSince(peer, findStartTime(member)!));
-        if (fault)
+        if (fault) {
           causes.push({ ...faultProblem(fault), lastWords: fault.line ? [withoutCredentials(fault.line)] : [] });
+        }
       }
     }
     const isExplained = ({ subjects }: StatusProblem) => causes.some((cause) => subjects.includes(cause.subjects[0]));

@@ -127,8 +127,9 @@ export function withSecrets(objects: readonly KubeObject[]): KubeObject[] {
       secrets.set(`${namespace} ${name}`, stored('v1/Secret', name, { metadata: { namespace } }));
     }
   }
-  for (const { kind, metadata } of objects)
+  for (const { kind, metadata } of objects) {
     if (kind === 'Secret') secrets.delete(`${metadata.namespace} ${metadata.name}`);
+  }
   return [...objects, ...secrets.values()];
 }
 

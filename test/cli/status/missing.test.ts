@@ -143,8 +143,9 @@ describe.each(EXPORTS)('in the namespace $namespace of the example $example,', (
       const cluster = clusterWithout(objects, object);
       const isOfMember = object.kind === 'PersistentVolumeClaim' && /-\d+$/.test(object.metadata.name);
       // the PVC of a running pod stays, and is Terminating
-      if (isOfMember)
+      if (isOfMember) {
         cluster.objects.push({ ...object, metadata: { ...object.metadata, deletionTimestamp: '2027-01-01' } });
+      }
       if (findReason(object) !== undefined) {
         const { exitCode } = await status(cluster);
         if (exitCode !== 0) overlooked.push(`${roleOf(object)} is not unaffected`);
