@@ -41,7 +41,8 @@ export class Crowd {
     }
   }
 
+  /** Closes the oldest connections, which are spread evenly over the proxies. */
   public shrinkTo(wanted: number): void {
-    this.held.splice(wanted).forEach((connection) => connection.close());
+    this.held.splice(0, this.held.length - wanted).forEach((connection) => connection.close());
   }
 }

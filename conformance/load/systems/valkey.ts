@@ -25,8 +25,8 @@ const LARGE_BYTES = 100_000;
 const UPSTREAM_TLS_PORT = 6380;
 const CHANNEL = 'session:news';
 const SLOW_SUBSCRIBERS = 5;
-/** The connections that remain for the loads, the writer and the backup. */
-const FREE_CONNECTIONS = 40;
+/** The other connections are for the loads, the writer and the backup. Each proxy must have some left. */
+const IDLE_SHARE = 0.9;
 
 /** `overwritten`: the large values that are written again each second. */
 const AMOUNTS = {
@@ -86,7 +86,7 @@ async function fillWithLargeValues(world: ValkeyWorld): Promise<{ largeKeys: num
   return { largeKeys, held: { keys: Number(/keys=(\d+)/.exec(info)![1]), dataMebibytes: Math.round(maxMemory / MIB) } };
 }
 
-/** Opens connections until the server refuses them, and keeps all but a few of them open. */
+/** Opens connections until the server refuses them, and keeps most of them open. */
 async function useAllConnections(world: ValkeyWorld, loads: Loads): Promise<number> {
   const { maxConnections = 10_000 } = world.declaration;
   const login = await world.login(CLIENT);
@@ -95,7 +95,7 @@ async function useAllConnections(world: ValkeyWorld, loads: Loads): Promise<numb
   const tried = maxConnections + 200;
   const connections = await crowd.growTo(tried);
   expected(connections < tried, `the server has refused none of ${tried} connections`);
-  const kept = Math.min(connections, maxConnections) - FREE_CONNECTIONS;
+  const kept = Math.floor(IDLE_SHARE * connections);
   crowd.shrinkTo(kept);
   loads.repeat('idle connections', () => crowd.restore(kept), 5);
   return connections;

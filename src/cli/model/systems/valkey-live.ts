@@ -87,6 +87,7 @@ function memberFaults(output: CheckOutput): Fault[] {
   return proxy === undefined || proxy === 'master' ? [] : impaired('has a proxy that leads to no primary', frozenPage);
 }
 
+const SYNCHRONIZATION_PAGE = 'docs/valkey/README.md#full-synchronization-under-writes';
 const OVERFLOW =
   / (addr=\S+) .* flags=S .* (omem=\d+) .*?((scheduled to be )?closed .*for overcoming of output buffer limits)/;
 const TIMEOUT = /Disconnecting timedout replica/;
@@ -103,7 +104,7 @@ function findRepeatedSynchronization(
   const timeout = since.find((line) => TIMEOUT.test(line) && line.includes(`${name}.`));
   if (starts.length < (overflow || timeout ? 2 : 3)) return undefined;
   const text = `has started ${starts.length} full synchronizations without catching up`;
-  const fault = { effect: 'impaired', member: name, runbook: `${ALERTS_PAGE}#valkeyreplicadisconnected` } as const;
+  const fault = { effect: 'impaired', member: name, runbook: SYNCHRONIZATION_PAGE } as const;
   if (overflow) {
     return {
       ...fault,
