@@ -201,7 +201,7 @@ export class SharedUser extends Construct {
         change: `let the selected pods mount the Secret and the ConfigMap ${this.objectName}`,
       });
     }
-    for (const [grantee, containers] of this.mounts.containersForGrant(grantees, options.containers)) {
+    for (const [grantee, containers] of this.mounts.containersForGrant(grantees, options)) {
       for (const container of containers) this.mounts.mount(grantee, container, files);
       recordGrantCa(grantee, files);
       if (options.caBundle !== undefined) addCaBundle(call, grantee, containers, options.caBundle, scriptImage);

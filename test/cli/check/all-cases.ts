@@ -4,6 +4,7 @@ import { DATABASE_CASES } from './database-cases';
 import { DEFINITION_CASES } from './definition-cases';
 import { DELIVERY_CASES } from './delivery-cases';
 import { EXISTING_CASES } from './existing-cases';
+import { GRANT_CASES } from './grant-cases';
 import { INSIDE_CASES } from './inside-cases';
 import { REPORTED_CASES } from './reported-cases';
 import { SERVER_CASES } from './server-cases';
@@ -21,6 +22,7 @@ const FILES = [
   DEFINITION_CASES,
   DELIVERY_CASES,
   EXISTING_CASES,
+  GRANT_CASES,
   INSIDE_CASES,
   REPORTED_CASES,
   SERVER_CASES,

@@ -30,6 +30,7 @@ import { IMMUTABLE_FIELD } from './immutable-field';
 import { JOB } from './job';
 import { KEPT } from './kept';
 import { MOVED } from './moved';
+import { MOVED_GRANT } from './moved-grant';
 import { ON_DELETE } from './on-delete';
 import { OWNER } from './owner';
 import { POD_TEMPLATE } from './pod-template';
@@ -143,6 +144,7 @@ export const CHANGE_RULES: ChangeRule[] = [
   UNKNOWN_DATA,
   SETTING,
   SURVIVAL,
+  MOVED_GRANT,
   POD_TEMPLATE,
   RESTARTED,
   ROLLED_CONFIGURATION,

@@ -1,7 +1,9 @@
 import { ChangeRule } from './rule-definition';
-import { groupKindOf } from '../../../core/manifests/kube-object';
+import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
+import { COMPONENT_LABEL, INSTANCE_LABEL } from '../../../render/builtin/names';
 import { ChangeClass } from '../risk/change-class';
 import { findKnownKind } from '../systems/known-kinds';
+import { deletesEarlierJobs, isNamedByContent } from '../workloads/tasks';
 
 export const REMOVED: ChangeRule = {
   id: 'change/removed',
@@ -12,9 +14,21 @@ export const REMOVED: ChangeRule = {
     'Kubernetes, Declarative Management, How to delete objects: https://kubernetes.io/docs/tasks/manage-kubernetes-objects/declarative-config/#how-to-delete-objects',
   judge: ({ before, after }, remaining) => {
     if (!before || after || remaining.length === 0) return [];
-    return [{ ...remaining[0], remedy: findKnownKind(before)?.deletionEffect ?? CONSEQUENCES[groupKindOf(before)] }];
+    const effect = findKnownKind(before)?.deletionEffect ?? CONSEQUENCES[groupKindOf(before)];
+    return [{ ...remaining[0], remedy: leavesEarlierJobs(before) ? `${effect}. ${describeEarlierJobs(before)}` : effect }];
   },
 };
+
+function leavesEarlierJobs(object: KubeObject): boolean {
+  return groupKindOf(object) === 'batch/Job' && isNamedByContent(object) && !deletesEarlierJobs(object);
+}
+
+function describeEarlierJobs(job: KubeObject): string {
+  const labels = [INSTANCE_LABEL, COMPONENT_LABEL].map((label) => `${label}=${labelOf(job, label)}`).join(',');
+  const { namespace } = objectNameOf(job);
+  const command = `kubectl delete jobs ${namespace === undefined ? '' : `-n ${namespace} `}-l ${labels}`;
+  return `Its finished predecessors then stay too, and don't run again at a reinstall: ${command}`;
+}
 
 const PODS_STOP = 'its pods are stopped and not replaced';
 

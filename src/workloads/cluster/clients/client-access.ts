@@ -113,6 +113,7 @@ export class ClientAccess<User extends ClientUser> {
     if (!users.has(user)) users.set(user, { ...this.admitWorkload(grantee, user), userIndex: users.size });
     this.usersByWorkload.set(grantee, users);
     const files = users.get(user);
+    if (files && containers.length > 0) this.recordCa(grantee, files);
     for (const container of containers) {
       this.userByContainer.set(container, user);
       if (files) this.mounts.mount(grantee, container, files);
@@ -225,7 +226,6 @@ export class ClientAccess<User extends ClientUser> {
     const configMapName = inClusterNamespace
       ? this.configMapInClusterNamespace(grantee, user)
       : this.configMapInOtherNamespace(location, user);
-    this.recordCa(grantee, secrets);
     const { namespaceName } = location;
     const { inForeignNamespace } = grantee;
     const pods = { peer: grantee.peer(), namespaceName, name: user.userName, inForeignNamespace };

@@ -1,6 +1,7 @@
 import { Construct } from 'constructs';
 import { addPublicRootsContainer } from './ca-bundle';
 import { ClientSecrets } from './credentials';
+import { PasswordGrantOptions } from './grant-options';
 import { refuse, formatProblemAndFix } from '../../../core/guarantees/message';
 import { memoize } from '../../../core/manifests/lookups';
 import { BorrowedFilePlan, SecretMountPlan } from '../../../core/plan';
@@ -73,10 +74,17 @@ export class ClientMounts {
     scope.node.addValidation({ validate: () => this.lateContainerErrors() });
   }
 
-  /** Returns the containers of a grant for each workload, as `chooseContainers()` does. Selected pods have none. */
-  public containersForGrant(grantees: Grantee[], names?: string[]): Map<Grantee, GranteeContainer[]> {
+  /**
+   * Returns the containers of a grant for each workload, as `chooseContainers()` does. Selected pods have none, and
+   * neither has a grant with `accessOnly`.
+   */
+  public containersForGrant(
+    grantees: Grantee[],
+    { containers: names, accessOnly }: PasswordGrantOptions,
+  ): Map<Grantee, GranteeContainer[]> {
     if (grantees[0].isSelection) return new Map([[grantees[0], []]]);
     const chosen = chooseContainers(this.scope.node.path, grantees, names);
+    if (accessOnly) return new Map([...chosen.keys()].map((grantee) => [grantee, []]));
     if (names === undefined) for (const grantee of grantees) this.grantedAsWhole.add(grantee);
     return chosen;
   }

@@ -78,6 +78,13 @@ export interface PasswordGrantOptions extends GrantOptions {
    * @default - none
    */
   readonly secret?: GrantSecretOptions;
+  /**
+   * Whether the workload's containers get no files and variables. The grant still creates the user with its privileges,
+   * its Secrets and its network policies. When a workload moves to another cluster, such a grant prepares its login
+   * there, and then keeps the former login until the last old pod has stopped.
+   * @default false
+   */
+  readonly accessOnly?: boolean;
 }
 
 /**

@@ -66,7 +66,9 @@ export class GrantValues<User extends ClientUser> {
   public add(grantee: Grantee, containers: GranteeContainer[], user: User, grant: ClusterGrant<User>): void {
     const call = { path: this.cluster.node.path, what: `grant(${grantee.construct.node.path})` };
     if (grantee.isSelection) checkOptionsOfSelection(call, grant);
-    if (grant.caBundle !== undefined) addCaBundle(call, grantee, containers, grant.caBundle, this.scriptImage);
+    if (grant.caBundle !== undefined && !grant.accessOnly) {
+      addCaBundle(call, grantee, containers, grant.caBundle, this.scriptImage);
+    }
     const connection = grant.connection?.(user, this.clients.caFile);
     if (!connection) return;
     const location = this.clients.locateWorkload(grantee);

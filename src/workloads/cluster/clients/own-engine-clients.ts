@@ -90,7 +90,7 @@ export class OwnEngineClients {
     const variables = resolveGrantVariables(call, this.variables({}), { secretName: '' }, options.variablePrefix);
     const suggestPrefix = (prefix: string) => `write { variablePrefix: '${prefix}' }`;
     const grantees = resolveGrantees(call, workload, options.workloads);
-    for (const [grantee, containers] of clients.mounts.containersForGrant(grantees, options.containers)) {
+    for (const [grantee, containers] of clients.mounts.containersForGrant(grantees, options)) {
       const { namespaceName } = clients.locateWorkload(grantee);
       clients.admitClient(
         {
