@@ -35,6 +35,7 @@ import { SPARK_SUITES } from './systems/spark/suites';
 import { TRAINING_SUITES } from './systems/training/suites';
 import { VALKEY_SUITES } from './systems/valkey/suites';
 import { TAKEN_OVER_SUITES } from './taken-over/suites';
+import { TASK_SUITES } from './tasks/suites';
 import { UPGRADE_SUITES } from './upgrades/suites';
 import { WATCHED_SUITES } from './watched/suites';
 
@@ -66,6 +67,7 @@ export const SUITES: readonly Suite[] = [
   FOREIGN_TOPICS_SUITE,
   ...STRICT_SUITES,
   ...FIRST_INSTALL_SUITES,
+  ...TASK_SUITES,
   ...STATUS_SUITES,
   ...TAKEN_OVER_SUITES,
   ...UPGRADE_SUITES,

@@ -28,3 +28,13 @@ export async function runCommands(
   const access = { PATH: `${dirname(kubectl)}:${process.env.PATH}`, KUBECONFIG: admin };
   await command('bash', ['-e', '-c', commands], { seconds: LIMIT_SECONDS, env: { ...access, ...env }, cwd });
 }
+
+/** Returns the shell blocks of a page, and the commands in its text. Those without a hyphen or a `<` are mere mentions. */
+export function commandsOfPage(page: string): string[] {
+  const text = readFileSync(join(__dirname, '../../docs', page), 'utf8');
+  const blocks = [...text.matchAll(/^( *)```sh\n(.*?) *```/gms)].map(([, indent, block]) =>
+    block.replace(new RegExp(`^${indent}`, 'gm'), ''),
+  );
+  const inline = [...text.matchAll(/`((?:kubectl|npx|argocd) [^`\n]*[-<][^`\n]*)`/g)].map(([, line]) => line);
+  return [...new Set([...blocks, ...inline])];
+}

@@ -34,6 +34,7 @@ import { SPARK_CLAIMS } from '../systems/spark/claims';
 import { TRAINING_CLAIMS } from '../systems/training/claims';
 import { VALKEY_CLAIMS } from '../systems/valkey/claims';
 import { TAKEN_OVER_CLAIMS } from '../taken-over/claims';
+import { TASK_CLAIMS } from '../tasks/claims';
 import { UPGRADE_CLAIMS } from '../upgrades/claims';
 import { WATCHED_CLAIMS } from '../watched/claims';
 
@@ -64,6 +65,7 @@ export const CLAIMS: readonly Claim[] = [
   ...FOREIGN_TOPICS_CLAIMS,
   ...STRICT_CLAIMS,
   ...FIRST_INSTALL_CLAIMS,
+  ...TASK_CLAIMS,
   ...STATUS_CLAIMS,
   ...TAKEN_OVER_CLAIMS,
   ...UPGRADE_CLAIMS,

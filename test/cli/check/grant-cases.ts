@@ -27,7 +27,9 @@ function usersJob(): any[] {
 }
 
 const volume = (name: string) => `spec.template.spec.volumes[postgresql-${name}]`;
-const VOLUMES = ['db', 'restored'].flatMap((name) => ['config', 'trust', 'user'].map((part) => volume(`${name}-${part}`)));
+const VOLUMES = ['db', 'restored'].flatMap((name) =>
+  ['config', 'trust', 'user'].map((part) => volume(`${name}-${part}`)),
+);
 const [NOT_PREPARED, NOT_KEPT] = ['until restored has their user', 'db can lock the old ones out'];
 const [FIRST, PREPARED] = [grants('used', 'none'), grants('used', 'accessOnly')];
 const [MOVED, LAST] = [grants('accessOnly', 'used'), grants('none', 'used')];

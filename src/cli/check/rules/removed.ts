@@ -15,7 +15,9 @@ export const REMOVED: ChangeRule = {
   judge: ({ before, after }, remaining) => {
     if (!before || after || remaining.length === 0) return [];
     const effect = findKnownKind(before)?.deletionEffect ?? CONSEQUENCES[groupKindOf(before)];
-    return [{ ...remaining[0], remedy: leavesEarlierJobs(before) ? `${effect}. ${describeEarlierJobs(before)}` : effect }];
+    return [
+      { ...remaining[0], remedy: leavesEarlierJobs(before) ? `${effect}. ${describeEarlierJobs(before)}` : effect },
+    ];
   },
 };
 

@@ -125,7 +125,9 @@ export class ClusterUsers<User extends ClientUser> {
    */
   public grant(workload: IConstruct, grant: ClusterGrant<User> = {}): User {
     const call = { path: this.cluster.node.path, what: 'grant(workload)' };
-    const targets = [...this.clients.mounts.containersForGrant(resolveGrantees(call, workload, grant.workloads), grant)];
+    const targets = [
+      ...this.clients.mounts.containersForGrant(resolveGrantees(call, workload, grant.workloads), grant),
+    ];
     const user = grant.user ?? this.clients.findUserOfEarlierGrant(...targets[0]) ?? this.defaultUser(targets[0][0]);
     this.checkBelongsToCluster(`connect(${workload.node.path})`, user);
     for (const [grantee, containers] of targets) {

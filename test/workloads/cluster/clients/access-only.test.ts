@@ -13,7 +13,8 @@ const GRANTS: Record<string, Grant> = {
     db.addDatabase('stock').grantRead(workload, { ...options, variablePrefix: 'STOCK_' });
   },
   Valkey: (chart, workload, options) => valkey(chart).grantFullAccess(workload, { ...options, url: 'REDIS_URL' }),
-  Kafka: (chart, workload, options) => kafka(chart).addTopic('orders', { partitions: 3 }).grantProduce(workload, options),
+  Kafka: (chart, workload, options) =>
+    kafka(chart).addTopic('orders', { partitions: 3 }).grantProduce(workload, options),
   Cassandra: (chart, workload, options) => cassandra(chart).addKeyspace('orders').grantReadWrite(workload, options),
 };
 
@@ -28,11 +29,14 @@ function synthesize(grant: (chart: Chart, workload: IConstruct) => unknown) {
   return { workload, others: objects.filter((object) => object !== workload) };
 }
 
-test.each(Object.entries(GRANTS))('with accessOnly, a grant of %s has all its objects, and changes no pod', (_, grant) => {
-  const accessOnly = synthesize((chart, wiki) => grant(chart, wiki, { caBundle, accessOnly: true }));
-  expect(accessOnly.others).toEqual(synthesize((chart, wiki) => grant(chart, wiki, { caBundle })).others);
-  expect(accessOnly.workload).toEqual(synthesize(() => {}).workload);
-});
+test.each(Object.entries(GRANTS))(
+  'with accessOnly, a grant of %s has all its objects, and changes no pod',
+  (_, grant) => {
+    const accessOnly = synthesize((chart, wiki) => grant(chart, wiki, { caBundle, accessOnly: true }));
+    expect(accessOnly.others).toEqual(synthesize((chart, wiki) => grant(chart, wiki, { caBundle })).others);
+    expect(accessOnly.workload).toEqual(synthesize(() => {}).workload);
+  },
+);
 
 test('a workload gets the files and the CA of a cluster whose first grant has accessOnly', () => {
   const withFirstGrant = (accessOnly: boolean) =>
