@@ -82,7 +82,7 @@ export async function changeValkeyAdministrator(world: TaskWorld) {
   await world.run('kubectl delete pods -n shop -l app.kubernetes.io/instance=sessions');
   const figures = await world.writers.checkKept(...BOTH);
   const ping = (word: string) =>
-    world.writers.run('valkey', `VALKEY_USERNAME=admin VALKEY_PASSWORD=${word}; ${VALKEY_CLI} PING 2>&1`);
+    world.writers.run('valkey', `VALKEY_USERNAME=default VALKEY_PASSWORD=${word}; ${VALKEY_CLI} PING 2>&1`);
   expect(await ping(await password())).toBe('PONG');
   expect(await ping(former)).toContain('WRONGPASS');
   return figures;

@@ -109,7 +109,8 @@ export const operated =
   (chart) => {
     const operator = cloudNativePg(chart);
     const store = storeIn(chart.namespace!);
-    const db = postgres(chart, 'db', { operator, replicas, backup: { store } });
+    const guarantees = { survives: Failure.NONE, servesDuringMaintenance: false, keepsAcknowledgedWrites: false };
+    const db = postgres(chart, 'db', { operator, replicas, guarantees, backup: { store } });
     const orders = db.addDatabase('orders');
     orders.allowRead(db.addUser('report'));
     orders.grantReadWrite(client(chart, ['postgresql']));

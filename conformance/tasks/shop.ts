@@ -116,6 +116,7 @@ function writerContainer(system: System): object {
     image,
     imagePullPolicy: 'IfNotPresent',
     command: ['bash', '-c', script],
+    resources: { requests: { cpu: '50m' } },
     securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } },
   };
 }
