@@ -11,6 +11,7 @@ import {
   CloudNativePg,
   DataStorage,
   Failure,
+  IClusterOperator,
   Platform,
   PostgresCluster,
   PostgresClusterProps,
@@ -66,7 +67,7 @@ export function valkey(chart: Chart, id: string, props: Partial<ValkeyClusterPro
   return new ValkeyCluster(chart, id, { ...SMALL, version: ValkeyVersion.V8, ...props });
 }
 
-export function cloudNativePg({ namespace }: Chart): CloudNativePg {
+export function cloudNativePg({ namespace }: Chart): IClusterOperator {
   return CloudNativePg.existing({
     version: CLOUDNATIVE_PG_VERSION,
     namespaceName: OPERATOR_NAMESPACE,
