@@ -29,7 +29,7 @@ export async function runCommands(
   await command('bash', ['-e', '-c', commands], { seconds: LIMIT_SECONDS, env: { ...access, ...env }, cwd });
 }
 
-/** Returns the shell blocks of a page, and the commands in its text. Those without a hyphen or a `<` are mere mentions. */
+/** Returns the shell blocks of a page, and the commands in its text that have a hyphen or a placeholder. */
 export function commandsOfPage(page: string): string[] {
   const text = readFileSync(join(__dirname, '../../docs', page), 'utf8');
   const blocks = [...text.matchAll(/^( *)```sh\n(.*?) *```/gms)].map(([, indent, block]) =>
