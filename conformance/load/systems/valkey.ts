@@ -129,7 +129,7 @@ async function fill(world: ValkeyWorld, size: MemberSize, loads: Loads): Promise
   const overwrite = `random_value | benchmark -c 1 -n ${overwritten} -r ${largeKeys} -x SET session:large-__rand_int__`;
   loads.repeat(
     'large values',
-    () => runClient(world, `for second in {1..10}; do sleep 1 & ${overwrite} || exit; wait; done`),
+    () => runClient(world, `for second in {1..5}; do sleep 1 & ${overwrite} || exit; wait; done`),
     0,
   );
   loads.repeat('small values', () => runClient(world, `benchmark -c 10 -n 5000 -r 1000 ${small}`), 5);

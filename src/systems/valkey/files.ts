@@ -19,6 +19,8 @@ interface SettingsInput {
   readonly maxClients?: number;
   /** Whether the snapshots of a cluster with replicas are not compressed. */
   readonly omitsCompression: boolean;
+  /** Whether the server gets `COPIED_REPLIES`. */
+  readonly copiesReplies: boolean;
   /** The thresholds for rewrites of the append-only file (AOF). Undefined without persistent storage. */
   readonly aofRewrites?: RewriteThresholds;
   readonly eviction: string;
@@ -41,6 +43,17 @@ const TLS_SETTINGS: Setting[] = [
   ['tls-ca-cert-file', `${TLS_PATH}/ca.crt`],
   ['tls-auth-clients', 'no'],
   ['tls-replication', 'yes'],
+];
+
+/**
+ * Valkey 9 sends large values by reference, and its limits on the buffers of clients don't count them. So a subscriber
+ * that doesn't read gets the server killed. Older servers don't start with these settings.
+ * https://github.com/valkey-io/valkey/pull/2078
+ */
+const COPIED_REPLIES: Setting[] = [
+  ['min-string-size-avoid-copy-reply', 0],
+  ['min-string-size-avoid-copy-reply-threaded', 0],
+  ['min-io-threads-avoid-copy-reply', 0],
 ];
 
 /** https://github.com/valkey-io/valkey/blob/8.0.1/sentinel.conf */
@@ -76,14 +89,15 @@ function proxyFile(failoverSeconds: number): FilePlan {
 
 /**
  * Returns the lines of valkey.conf:
- * https://github.com/valkey-io/valkey/blob/8.0.1/valkey.conf. The names are those that Redis 7.2 has too. A later line
- * replaces an earlier one.
+ * https://github.com/valkey-io/valkey/blob/8.0.1/valkey.conf. The names are those that Redis 7.2 has too, except in
+ * `COPIED_REPLIES`. A later line replaces an earlier one.
  */
 function serverSettings({
   replicas,
   memory,
   maxClients,
   omitsCompression,
+  copiesReplies,
   aofRewrites,
   eviction,
   failoverSeconds,
@@ -107,6 +121,7 @@ function serverSettings({
     ...(maxClients ? [['maxclients', maxClients] as Setting] : []),
     // slow clients are disconnected before their buffers displace the keys
     ['maxmemory-clients', '25%'],
+    ...(copiesReplies ? COPIED_REPLIES : []),
     ['client-output-buffer-limit replica', `${memory.replicaBufferMebibytes}mb 0 0`],
     // after this time, a server that runs a script answers BUSY, which fails the proxies' health check
     ['busy-reply-threshold', failoverSeconds * 1000],

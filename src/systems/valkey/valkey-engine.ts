@@ -22,6 +22,7 @@ import { MIB } from '../../core/props/bytes';
 import { warnOfImageVersionMismatch } from '../../core/props/image';
 import { IMAGES } from '../../core/props/known-images';
 import { checkInstance, formatValue } from '../../core/props/values';
+import { majorOf } from '../../core/props/version';
 import { serviceDnsNames } from '../../render/builtin/names';
 import { clusterCertificate } from '../../workloads/cluster/clients/credentials';
 import { removalEdits } from '../../workloads/cluster/cluster-declaration';
@@ -73,7 +74,7 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
       });
     }
     const images = resolveValkeyImages(path, options, request.imageRegistry);
-    warnOfImageVersionMismatch(path, options.image ?? '', IMAGES.valkey, version.minor);
+    const hasOtherVersion = warnOfImageVersionMismatch(path, options.image ?? '', IMAGES.valkey, version.minor);
     const memoryBytes = checkMemoryLimit(path, request.resources.memoryBytes ?? DEFAULT_MEMORY_BYTES);
     const maxClients = resolveMaxClients(path, options, memoryBytes, replicas);
     const memory = resolveMemoryLayout(path, {
@@ -97,11 +98,15 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
     const aofRewrites = durable ? rewriteThresholds(request.storage, memory) : undefined;
     const { acceptsPlaintext } = options;
     const eviction = resolveEviction(path, options, durable);
+    const isValkey9 = majorOf(version.version) === 9 && !images.isRedis && !hasOtherVersion;
+    // A changed setting restarts a single cache, which empties it. So it gets this one only with `maxConnections`.
+    const copiesReplies = isValkey9 && (durable || replicas > 1 || maxClients !== undefined);
     const files = serverFiles({
       replicas,
       memory,
       maxClients,
       omitsCompression: omitsCompression(request.storage, memory),
+      copiesReplies,
       aofRewrites,
       eviction,
       failoverSeconds,

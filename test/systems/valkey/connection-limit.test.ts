@@ -84,3 +84,14 @@ test.each<[string, Props, boolean]>([
 ])('for %s, a full synchronization omits the compression: %j', (_, props, omits) => {
   expect(settings(props).includes('rdbcompression no')).toBe(omits);
 });
+
+test.each<[string, Props, boolean]>([
+  ['Valkey 9 with replicas', { version: ValkeyVersion.V9 }, true],
+  ['a single cache with maxConnections', { version: ValkeyVersion.V9, replicas: 1, maxConnections: 500 }, true],
+  ['a single cache, which a restart would empty', { version: ValkeyVersion.V9, replicas: 1 }, false],
+  ['Valkey 8, which lacks the setting', {}, false],
+  ['an image of Valkey 8', { version: ValkeyVersion.V9, image: 'docker.io/valkey/valkey:8.1.9' }, false],
+  ['Redis', { version: ValkeyVersion.V9, image: 'docker.io/library/redis:7.2.16' }, false],
+])('for %s, large replies count in the buffers of clients by a setting: %j', (_, props, isSet) => {
+  expect(settings(props).includes('min-string-size-avoid-copy-reply 0')).toBe(isSet);
+});

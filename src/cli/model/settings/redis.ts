@@ -146,7 +146,8 @@ export const REDIS_SETTINGS: SettingsTable = {
     client_output_buffer_limit max_new_*connections_per_cycle hz dynamic_hz io_threads* activerehashing activedefrag
     active_defrag_* active_expire_effort lazyfree_* lfu_* maxmemory_samples maxmemory_eviction_tenacity
     *_max_listpack_* *_max_ziplist_* set_max_intset_entries list_compress_depth stream_node_max_* hll_sparse_max_bytes
-    auto_aof_rewrite_* aof_rewrite_incremental_fsync rdb_save_incremental_fsync rdbcompression tls_session_cach*`,
+    auto_aof_rewrite_* aof_rewrite_incremental_fsync rdb_save_incremental_fsync rdbcompression tls_session_cach*
+    min_*_avoid_copy_reply*`,
   library: {
     sources: /^valkey\.conf$/,
     derived: `
