@@ -9,7 +9,7 @@ import { LoadedSystem } from '../loaded-system';
 
 export function operatedDeclaration(size: MemberSize): Declaration {
   // the value that synthesis suggests for this memory
-  const config = size === 'development' ? { max_connections: '40' } : undefined;
+  const config = size === 'development' ? { max_connections: '20' } : undefined;
   return { namespace: `load-cloudnative-pg-${size}`, size, config, backup: true, writers: [LOAD_CLIENT] };
 }
 

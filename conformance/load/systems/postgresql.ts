@@ -23,7 +23,7 @@ const MEASURED_SCALE = 2;
 /** The connections that remain for the witness, the index build and the shell's queries. */
 const FREE_CONNECTIONS = 5;
 const JOINING_CLIENTS = 3;
-const ROUND_SECONDS = 15;
+const ROUND_SECONDS = 10;
 
 /** It needs more than `work_mem` at both sizes, and holds its memory for a second, as it does for a slow client. */
 const SORT = `BEGIN;
@@ -90,7 +90,7 @@ export async function fillPostgres(client: Client, size: MemberSize, loads: Load
 export function postgresDeclaration(size: MemberSize): PostgresDeclaration {
   const namespace = `load-postgresql-${size}`;
   // the value that synthesis suggests for this memory
-  const config = size === 'development' ? { max_connections: '50' } : undefined;
+  const config = size === 'development' ? { max_connections: '30' } : undefined;
   return { namespace, name: 'shop', size, config, witness: true, writers: [LOAD_CLIENT], backup: '0 3 1 1 *' };
 }
 

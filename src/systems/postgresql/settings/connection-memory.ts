@@ -5,8 +5,9 @@ import { PlanRequest } from '../../../workloads/cluster/engine';
 
 /** PostgreSQL's default of `max_connections`. */
 export const DEFAULT_CONNECTIONS = 100;
-/** The memory of the background processes and the probes, and that of the operator's process beside them. */
-const SERVER_BYTES = 16 * MIB;
+/** The background processes, the shared memory beside the buffers, and the container runtime's processes for probes. */
+const SERVER_BYTES = 48 * MIB;
+/** The operator's process, which runs in the same container. */
 const OPERATOR_BYTES = 32 * MIB;
 /** The private memory and the page tables of a TLS session that uses a few tables. pgbench's take 1.6 MiB. */
 const SESSION_BYTES = 2 * MIB;
@@ -33,7 +34,8 @@ export function warnOfTooManyConnections(
   const sessionBytes = SESSION_BYTES + parseSettingBytes(derived.work_mem, 1024);
   const fitting = Math.max(0, Math.floor((memoryBytes - fixedBytes) / sessionBytes));
   if (connections <= fitting) return;
-  const suggested = 10 * Math.floor(fitting / 10);
+  // a tenth remains for parallel workers and the page cache
+  const suggested = 10 * Math.floor((0.9 * fitting) / 10);
   const enlarge = config.shared_buffers === undefined ? 'raise resources.memory' : "remove config['shared_buffers']";
   warn({
     path,

@@ -34,10 +34,9 @@ function warningOf(mebibytes: number | undefined, props: Partial<PostgresCluster
 }
 
 test.each<[string, number, Partial<PostgresClusterProps>, string]>([
-  ['the smallest server', 128, {}, '20'],
-  ['a small server', 256, {}, '50'],
-  ['a small server with the operator', 256, { operator }, '40'],
-  ['a server with many connections', 2048, { config: { max_connections: '1000' } }, '460'],
+  ['a small server', 256, {}, '30'],
+  ['a small server with the operator', 256, { operator }, '20'],
+  ['a server with many connections', 2048, { config: { max_connections: '1000' } }, '400'],
 ])('%s gets a warning with a number of connections that ends it', (_, mebibytes, props, suggested) => {
   expect(warningOf(mebibytes, props)).toMatch(
     new RegExp(
@@ -47,13 +46,17 @@ test.each<[string, number, Partial<PostgresClusterProps>, string]>([
   expect(warningOf(mebibytes, { ...props, config: { max_connections: suggested } })).toBeUndefined();
 });
 
+test('the smallest server is told to raise its memory', () => {
+  expect(warningOf(128)).toContain('Raise resources.memory');
+});
+
 test('shared buffers that leave too little for the sessions are named as the cause', () => {
   expect(warningOf(2048, { config: { shared_buffers: '1500MB' } })).toContain("Remove config['shared_buffers']");
 });
 
 test.each<[string, number | undefined, Partial<PostgresClusterProps>]>([
   ['the default memory', undefined, {}],
-  ['512 MiB with the operator', 512, { operator }],
+  ['512 MiB', 512, {}],
   ['a large work_mem for a few reports', undefined, { config: { work_mem: '64MB' } }],
 ])('%s gets no warning', (_, mebibytes, props) => {
   expect(warningOf(mebibytes, props)).toBeUndefined();
