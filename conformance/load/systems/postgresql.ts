@@ -12,6 +12,7 @@ import { PostgresDeclaration } from '../../systems/postgresql/declaration';
 import { PostgresWorld, SERVER } from '../../systems/postgresql/world';
 import { Destination, LoadedSystem } from '../loaded-system';
 import { Loads } from '../loads';
+import { whileRefreshingMounts } from '../mounts';
 
 /** The workload that runs pgbench. */
 export const LOAD_CLIENT = 'load';
@@ -98,16 +99,17 @@ export function loadedPostgres(cluster: LocalCluster, size: MemberSize): LoadedS
   const world = new PostgresWorld(cluster, postgresDeclaration(size));
   const { api, namespace, declaration } = world;
   const statefulSet = `${declaration.name}-${SERVER}`;
+  const labels = `app.kubernetes.io/component=${SERVER}`;
   const client = world.client(LOAD_CLIENT);
   return {
     namespace,
-    labels: `app.kubernetes.io/component=${SERVER}`,
+    labels,
     container: SERVER,
     upstream: { ...POSTGRESQL_UPSTREAM, certificate: `${statefulSet}-tls` },
     async install() {
       await api.apply(namespaceOf(namespace));
       await installObjectStore(cluster, namespace);
-      await world.settle();
+      await whileRefreshingMounts(api, { apiVersion: 'v1', kind: 'Pod', namespace, labels }, () => world.settle());
     },
     measure: (destination) => measurePostgres(client, destination),
     write: () => world.writer.beginPeriod(),

@@ -1,5 +1,4 @@
 // Valkey: small and large values up to `maxmemory`, all connections, and subscribers that don't read.
-import { setTimeout as sleep } from 'timers/promises';
 import { runBackupJob } from '../../harness/backup-job';
 import { LocalCluster } from '../../harness/cluster/cluster';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
@@ -18,6 +17,7 @@ import { PATIENCE_SECONDS } from '../experiments';
 import { withoutKills } from '../kills';
 import { Destination, LoadedSystem } from '../loaded-system';
 import { Loads } from '../loads';
+import { whileRefreshingMounts } from '../mounts';
 import { ValkeyVersion } from 'cdk8s-data';
 
 const MIB = 1024 * 1024;
@@ -165,14 +165,7 @@ export function loadedValkey(cluster: LocalCluster, size: MemberSize): LoadedSys
     async install() {
       await api.apply(namespaceOf(namespace));
       await installObjectStore(cluster, namespace);
-      await world.apply();
-      // The primary waits for the answer of the search for backups in a mounted file.
-      await world.eventually('a server is Ready', () =>
-        sleep(3000)
-          .then(() => world.refreshMounts())
-          .then(async () => (await world.pods()).some(isReady)),
-      );
-      await common.install();
+      await whileRefreshingMounts(api, world.servers, () => common.install());
     },
     measure: (destination) => measure(world, destination),
     async fill(loads) {
