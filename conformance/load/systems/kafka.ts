@@ -85,8 +85,8 @@ function grantedClient({ bootstrap }: KafkaWorld): string {
 function clientOf(world: KafkaWorld, { address, tls }: Destination): string {
   if (!address) return grantedClient(world);
   if (!tls) return `--bootstrap-server ${address}:${PORT}`;
-  const anyName = '--command-property ssl.endpoint.identification.algorithm=';
-  return `--bootstrap-server ${address}:${UPSTREAM_TLS_PORT} --command-config ${CLIENT_FILE} ${anyName}`;
+  const acceptsAnyName = `<(cat ${CLIENT_FILE}; echo; echo ssl.endpoint.identification.algorithm=)`;
+  return `--bootstrap-server ${address}:${UPSTREAM_TLS_PORT} --command-config ${acceptsAnyName}`;
 }
 
 /** Opens a connection to a broker with the certificate of the witness. */
