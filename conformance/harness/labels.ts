@@ -122,6 +122,7 @@ const SIZES = {
   mebibytes: '# MiB',
   megabytes: '# MB written',
   millicores: '# millicores',
+  overwrittenMebibytes: '# MiB overwritten meanwhile',
   peakMebibytes: 'at most # MiB used',
   volumeMebibytes: 'a volume of # MiB',
 };

@@ -43,8 +43,8 @@ export async function holdWhileFull(cluster: LocalCluster, system: LoadedSystem)
       await system.beginRollingRestart();
       await system.settled(PATIENCE_SECONDS);
     });
-    await loads.allSucceed(PATIENCE_SECONDS);
     const restart = await system.checkRestart?.();
+    await loads.allSucceed(PATIENCE_SECONDS);
     await writes.goesOn(PATIENCE_SECONDS);
     await loads.stop();
     // The longest gap says nothing here, because a full server refuses writes.

@@ -47,7 +47,7 @@ async function runClient({ api, namespace }: ValkeyWorld, script: string): Promi
   const pod = pods.find((each) => each.metadata.name.startsWith(`${CLIENT}-`) && isReady(each))!;
   const functions = `
     benchmark() {
-      timeout 120 valkey-benchmark -h "$VALKEY_HOST" --tls --cacert "$VALKEY_CA_FILE" --user "$VALKEY_USERNAME" -a "$VALKEY_PASSWORD" --csv "$@" 2>&1
+      timeout "\${LIMIT:-120}" valkey-benchmark -h "$VALKEY_HOST" --tls --cacert "$VALKEY_CA_FILE" --user "$VALKEY_USERNAME" -a "$VALKEY_PASSWORD" --csv "$@" 2>&1
     }
     random_value() { head -c ${LARGE_BYTES} /dev/urandom | base64 --wrap=0 | head -c ${LARGE_BYTES}; }`;
   return api.output(namespace, pod.metadata.name, CLIENT, ['bash', '-c', `${functions}\n${script}`], PATIENCE_SECONDS);
@@ -119,20 +119,31 @@ async function floodSubscribers(world: ValkeyWorld, mebibytes: number): Promise<
   }
 }
 
-async function fill(world: ValkeyWorld, size: MemberSize, loads: Loads): Promise<Figures> {
+async function fill(
+  world: ValkeyWorld,
+  size: MemberSize,
+  loads: Loads,
+  progress: { overwritten: number },
+): Promise<Figures> {
   const { smallKeys, overwritten } = AMOUNTS[size];
   const small = `SET session:small-__rand_int__ ${'x'.repeat(100)}`;
   await runClient(world, `benchmark -c 4 -P 32 -n ${smallKeys} -r 1000000000 ${small}`);
   const { largeKeys, held } = await fillWithLargeValues(world);
   const connections = await useAllConnections(world, loads);
   await floodSubscribers(world, held.dataMebibytes!);
-  const overwrite = `random_value | benchmark -c 1 -n ${overwritten} -r ${largeKeys} -x SET session:large-__rand_int__`;
-  loads.repeat(
-    'large values',
-    () => runClient(world, `for second in {1..5}; do sleep 1 & ${overwrite} || exit; wait; done`),
-    0,
-  );
-  loads.repeat('small values', () => runClient(world, `benchmark -c 10 -n 5000 -r 1000 ${small}`), 5);
+  // valkey-benchmark hangs when its connection is closed.
+  const overwrite = `random_value | LIMIT=4 benchmark -c 1 -n ${overwritten} -r ${largeKeys} -x SET session:large-__rand_int__`;
+  const overwriteForSeconds = async () => {
+    const out = await runClient(
+      world,
+      `for second in {1..5}; do sleep 1 & ${overwrite} > /dev/null && echo done; wait; done`,
+    );
+    const batches = out.split('done').length - 1;
+    progress.overwritten += batches * overwritten;
+    expected(batches === 5, `only ${batches} of 5 batches were written`);
+  };
+  loads.repeat('large values', overwriteForSeconds, 0);
+  loads.repeat('small values', () => runClient(world, `LIMIT=10 benchmark -c 10 -n 3000 -r 1000 ${small}`), 5);
   return { ...held, connections };
 }
 
@@ -149,6 +160,7 @@ export function loadedValkey(cluster: LocalCluster, size: MemberSize): LoadedSys
   const { api, namespace } = world;
   const common = installation(world);
   const overflows = new Set<string>();
+  const progress = { overwritten: 0 };
   return {
     ...common,
     namespace,
@@ -169,14 +181,18 @@ export function loadedValkey(cluster: LocalCluster, size: MemberSize): LoadedSys
     },
     measure: (destination) => measure(world, destination),
     async fill(loads) {
-      const held = await fill(world, size, loads);
+      const held = await fill(world, size, loads, progress);
       loads.repeat("the primary's log", () => countOverflows(world, overflows), 5);
       return held;
     },
     backUp: () => runBackupJob(api, namespace, CLUSTER, PATIENCE_SECONDS),
+    beginRollingRestart() {
+      progress.overwritten = 0;
+      return common.beginRollingRestart();
+    },
     async checkRestart() {
       expected(overflows.size === 0, `${overflows.size} full synchronizations have overflowed the replica's buffer`);
-      return {};
+      return { overwrittenMebibytes: Math.round((progress.overwritten * LARGE_BYTES) / MIB) };
     },
     async write() {
       const writer = await world.writer();
