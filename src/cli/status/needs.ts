@@ -166,15 +166,27 @@ function isCreatedAtStart(name: string, workload: KubeObject): boolean {
   return ['kube-root-ca.crt', ...awaited].includes(name) || (isFlinkJobManager(workload) && /-savepoint-/.test(name));
 }
 
+/** Whether the Secrets Store CSI driver may create Secrets for a workload. They exist only while one of its pods runs. */
+function syncsSecrets(workload: KubeObject): boolean {
+  const volumes = asMaps(at(podTemplateOf(workload), 'spec', 'volumes'));
+  return volumes.some((volume) => at(volume, 'csi', 'driver') === 'secrets-store.csi.k8s.io');
+}
+
 /** Returns what a new pod mounts and runs as. Of a workload without a grant, only this library's objects count. */
 function startNeeds(witness: KubeObject, view: ClusterView): Need[] {
   const user = `the ${witness.kind} ${objectNameOf(witness).name}`;
   const effect = `${user} can't ${isBuiltIn(witness) ? 'start a pod' : 'use it'}`;
   const isJudged = isOurs(witness) || readGrants(witness, view).length > 0;
+  const isIdle = !isOurs(witness) && (at(witness, 'spec', 'suspend') === true || at(witness, 'spec', 'replicas') === 0);
+  const state = isIdle ? 'healthy' : 'at-risk';
   return readRequiredReferences(witness)
+    .filter(
+      ({ kind, name }) =>
+        kind !== 'Secret' || !syncsSecrets(witness) || findConstruct(name, witness, view) !== undefined,
+    )
     .filter(({ kind, name }) => kind !== 'ConfigMap' || !isCreatedAtStart(name, witness))
     .filter(({ name }) => isJudged || findConstruct(name, witness, view) !== undefined)
-    .map(({ kind, name }) => ({ kind, name, effect, witness, isForStart: true }));
+    .map(({ kind, name }) => ({ kind, name, effect, state, witness, isForStart: true }));
 }
 
 /** A Role of this library and its RoleBinding have the same name, and the component of the pods that they are for. */

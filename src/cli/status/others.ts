@@ -166,7 +166,13 @@ function podFindings({ objects }: ObjectGroup, view: ClusterView): Findings {
       ...cronJobs.flatMap((cronJob) => scheduleProblems(cronJob, view)),
       ...objects
         .filter(({ kind }) => kind === 'Pod')
-        .flatMap((pod) => [...unreadyPodProblems(pod, view), ...killedContainerProblems(pod, view)]),
+        .flatMap((pod) => [
+          ...unreadyPodProblems(pod, view),
+          // a kill in an application is only a remark, because it is no risk to data
+          ...killedContainerProblems(pod, view).map((kill) =>
+            isOurs(pod) ? kill : { ...kill, state: 'healthy' as const },
+          ),
+        ]),
     ],
   };
 }

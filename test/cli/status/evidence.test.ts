@@ -173,3 +173,28 @@ describe('a new cluster with backups', () => {
     expect(await statusOf(cluster)).toContain('the object store refuses its key, or denies access');
   });
 });
+
+describe('an application', () => {
+  test('that was killed for memory and is Ready again only gets a remark', async () => {
+    const cluster = clusterWith(POSTGRES);
+    const pod = cluster.objects.find(
+      ({ kind, metadata }: Fields) => kind === 'Pod' && metadata.name.startsWith('web'),
+    )!;
+    pod.status.containerStatuses[0].lastState = { terminated: { reason: 'OOMKilled', finishedAt: hoursAgo(0.01) } };
+    expect(await cluster.run(run, 'web')).toMatchObject({ exitCode: 0, out: expect.stringContaining('was killed') });
+  });
+
+  const secretsStore = { name: 'vault', csi: { driver: 'secrets-store.csi.k8s.io' } };
+
+  test.each<[string, (spec: Fields) => unknown, string]>([
+    ['runs', () => undefined, 'at-risk'],
+    ['has no replicas', (spec) => (spec.replicas = 0), 'healthy'],
+    ['gets it from the Secrets Store CSI driver', (spec) => spec.template.spec.volumes.push(secretsStore), 'healthy'],
+  ])('that lacks a Secret is judged by whether it %s', async (_, change, state) => {
+    const cluster = clusterWith(POSTGRES);
+    const { spec } = cluster.find('Deployment', 'web');
+    spec.template.spec.volumes.push({ name: 'token', secret: { secretName: 'token' } });
+    change(spec);
+    expect(await entryOf(cluster, 'web')).toMatchObject({ state });
+  });
+});
