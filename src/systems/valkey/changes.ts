@@ -1,3 +1,4 @@
+import { DEFAULT_MAX_CLIENTS } from './connection-limit';
 import { BACKUP_USER, FILE_BACKUP_USER, SERVER, USERS_FILE } from './identity';
 import { PUBLISH_EXCEPT_TO_SENTINELS } from './sentinel-channel';
 import { Effect } from '../../core/changes/known-kind';
@@ -42,6 +43,7 @@ const clusterChanges: CompareSystems = (previous, next) =>
         ...restartChanges(before, after),
         ...majorUpgradeChanges(before, after),
         ...memoryChanges(before, after),
+        ...connectionChanges(before, after),
         ...recovery,
       ].map((change) => ({
         ...place,
@@ -171,6 +173,13 @@ function memoryChanges({ settings: before }: DeclaredCluster, { settings: after 
         ]
       : []),
   ];
+}
+
+function connectionChanges(before: DeclaredCluster, after: DeclaredCluster): ClusterChange[] {
+  const [was, is] = [before, after].map(({ settings }) => Number(settings.get('maxclients') ?? DEFAULT_MAX_CLIENTS));
+  if (!(is < was)) return [];
+  const remedy = `further connections are refused: check that connected_clients in INFO stays well below ${is}, then let this rule through`;
+  return [{ path: ['maxclients'], was, is, effect: Effect.CLIENTS_BROKEN, remedy }];
 }
 
 function initializeAgainChanges(previous: DeclaredSystem, next: DeclaredSystem): ClusterChange[] {

@@ -6,7 +6,7 @@ import { nearestWholeNumber } from '../../core/props/hint-code';
 import { formatValue } from '../../core/props/values';
 
 /** Valkey's default of `maxclients`. */
-const DEFAULT_MAX_CLIENTS = 10_000;
+export const DEFAULT_MAX_CLIENTS = 10_000;
 /** The connections that the proxies leave to probes, replicas and Sentinels (scripts/proxy.sh). */
 const OWN_CONNECTIONS = 100;
 const MIN_CONNECTIONS = 100;
@@ -75,6 +75,6 @@ export function warnOfConnectionRoom(path: string, options: ValkeyOptions, room:
     path,
     what: 'maxConnections',
     problem: `a server accepts ${accepted ?? DEFAULT_MAX_CLIENTS} connections, but when it is full, more than about ${room} can get it killed for memory`,
-    change: `${reserve.join(' ')} to reserve their memory, which leaves less for keys; or write metrics: Metrics.ofSystem(), which has an alert for this`,
+    change: `${reserve.join(' ')} to reserve their memory, if the clients open no more; that leaves less for keys, and restarts the pods. Or write metrics: Metrics.ofSystem(), which has an alert for this`,
   });
 }

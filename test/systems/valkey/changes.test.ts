@@ -73,6 +73,7 @@ test.each<[string, Declared, Declared, number, RegExp]>([
     /^(?!.*(drain|should be empty)).*writes are refused until it is Ready/s,
   ],
   ['a cache gets less memory', {}, small, 0, /keys are evicted until the data fits/],
+  ['a cache gets maxConnections', {}, { maxConnections: 1000 }, 1, /connected_clients in INFO stays well below 1100/],
   ['a store gets less memory', { storage }, { storage, ...small }, 1, /writes fail if the data does not fit/],
   [
     'a store begins to evict',

@@ -9,15 +9,15 @@ export const DEFAULT_CONNECTIONS = 100;
 const SERVER_BYTES = 48 * MIB;
 /** The operator's process, which runs in the same container. */
 const OPERATOR_BYTES = 32 * MIB;
-/** The private memory and the page tables of a TLS session that uses a few tables. pgbench's take 1.6 MiB. */
-const SESSION_BYTES = 2 * MIB;
+/** The private memory and the page tables of a TLS session that sorts with the smallest `work_mem` of the library. */
+const SESSION_BYTES = 3 * MIB;
 /** Fewer would leave clients hardly any, beside those of the superuser and of the Jobs. */
 const MIN_SUGGESTED_CONNECTIONS = 20;
 
 /**
  * Warns if the memory can't hold all sessions while each of them sorts. The library doesn't lower `max_connections` by
  * itself, because a server holds more sessions while they are idle.
- * @param derived the settings that follow from the memory. A larger `work_mem` of the user is meant for few sessions
+ * @param derived the settings that follow from the memory
  */
 export function warnOfTooManyConnections(
   { path, operatorName }: PlanRequest,
@@ -31,8 +31,7 @@ export function warnOfTooManyConnections(
     (operatorName === undefined ? 0 : OPERATOR_BYTES) +
     parseSettingBytes(config.shared_buffers ?? derived.shared_buffers, 8192) +
     parseSettingBytes(derived.maintenance_work_mem, 1024);
-  const sessionBytes = SESSION_BYTES + parseSettingBytes(derived.work_mem, 1024);
-  const fitting = Math.max(0, Math.floor((memoryBytes - fixedBytes) / sessionBytes));
+  const fitting = Math.max(0, Math.floor((memoryBytes - fixedBytes) / SESSION_BYTES));
   if (connections <= fitting) return;
   // a tenth remains for parallel workers and the page cache
   const suggested = 10 * Math.floor((0.9 * fitting) / 10);
@@ -44,6 +43,6 @@ export function warnOfTooManyConnections(
     change:
       config.shared_buffers !== undefined || suggested < MIN_SUGGESTED_CONNECTIONS
         ? `${enlarge}, or lower config['max_connections']`
-        : `write config: { max_connections: '${suggested}' }, or ${enlarge}`,
+        : `${enlarge}, or write config: { max_connections: '${suggested}' } if the clients' pools need no more`,
   });
 }

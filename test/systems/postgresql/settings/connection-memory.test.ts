@@ -40,7 +40,7 @@ test.each<[string, number, Partial<PostgresClusterProps>, string]>([
 ])('%s gets a warning with a number of connections that ends it', (_, mebibytes, props, suggested) => {
   expect(warningOf(mebibytes, props)).toMatch(
     new RegExp(
-      `^warning: c/db: max_connections: .* killed for memory. Write config: { max_connections: '${suggested}' }`,
+      `^warning: c/db: max_connections: .* killed for memory. Raise resources.memory, or write config: { max_connections: '${suggested}' }`,
     ),
   );
   expect(warningOf(mebibytes, { ...props, config: { max_connections: suggested } })).toBeUndefined();
