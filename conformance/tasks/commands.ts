@@ -29,10 +29,12 @@ export const TABLE = select('tasks/restore-table.md', {
   define: /^primary=/,
   download: /RCLONE cat/,
   dumpPointInTime: /kubectl apply/,
+  deleteRestored: /kubectl delete/,
   listMissing: /awk/,
   restoreMissing: /--use-list/,
   loadRows: /CREATE SCHEMA/,
   insertRows: /INSERT INTO/,
+  dropCopy: /DROP SCHEMA/,
 });
 
 export const ROTATE = select('tasks/rotate-password.md', { wait: /status/, deleteSecrets: /delete secret/ });

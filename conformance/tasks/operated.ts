@@ -42,6 +42,7 @@ export async function restoreTableToPointInTime(world: TaskWorld, record: Record
   };
   await record('dropped-table', () => table.dropAndRestore(dump));
   await record('deleted-rows', () => table.deleteAndRestoreRows());
+  await world.run(TABLE.deleteRestored);
 }
 
 export async function scaleOut(world: TaskWorld) {

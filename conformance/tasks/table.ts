@@ -68,7 +68,7 @@ export class CustomersTable {
     await this.sql("DELETE FROM customers WHERE country = 'DE' AND id BETWEEN 4 AND 10000");
     await this.run(TABLE.loadRows);
     await expect(this.sql('SET ROLE orders_reader; TABLE rescue.customers')).rejects.toThrow('permission denied');
-    const output = await this.run(TABLE.insertRows);
+    const output = await this.run(TABLE.insertRows + TABLE.dropCopy);
     expect(await this.sql(CHECKSUM)).toBe(checksum);
     expect(this.world.writers.failures).toEqual([]);
     return { rows: Number(/INSERT 0 (\d+)/.exec(output)![1]), ...(await this.world.writers.checkKept('postgresql')) };
