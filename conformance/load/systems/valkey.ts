@@ -34,6 +34,14 @@ const AMOUNTS = {
   default: { replicas: 3, maxConnections: 2000, smallKeys: 500_000, overwritten: 100 },
 };
 
+interface LoadState {
+  crowd?: Crowd;
+  /** The connections that the crowd keeps open. */
+  idle: number;
+  /** The large values that were written since the restart began. */
+  overwritten: number;
+}
+
 /** Of the images that are built here, only that of Valkey 8 has valkey-benchmark. */
 export function valkeyDeclaration(size: MemberSize): ValkeyDeclaration {
   const { replicas, maxConnections } = AMOUNTS[size];
@@ -87,17 +95,17 @@ async function fillWithLargeValues(world: ValkeyWorld): Promise<{ largeKeys: num
 }
 
 /** Opens connections until the server refuses them, and keeps most of them open. */
-async function useAllConnections(world: ValkeyWorld, loads: Loads): Promise<number> {
+async function useAllConnections(world: ValkeyWorld, loads: Loads, state: LoadState): Promise<number> {
   const { maxConnections = 10_000 } = world.declaration;
   const login = await world.login(CLIENT);
-  const crowd = new Crowd(() => Connection.open(login));
+  const crowd = (state.crowd = new Crowd(() => Connection.open(login)));
   loads.onStop(() => crowd.shrinkTo(0));
   const tried = maxConnections + 200;
   const connections = await crowd.growTo(tried);
   expected(connections < tried, `the server has refused none of ${tried} connections`);
-  const kept = Math.floor(IDLE_SHARE * connections);
-  crowd.shrinkTo(kept);
-  loads.repeat('idle connections', () => crowd.restore(kept), 5);
+  state.idle = Math.floor(IDLE_SHARE * connections);
+  crowd.shrinkTo(state.idle);
+  loads.repeat('idle connections', () => crowd.restore(state.idle), 5);
   return connections;
 }
 
@@ -119,17 +127,12 @@ async function floodSubscribers(world: ValkeyWorld, mebibytes: number): Promise<
   }
 }
 
-async function fill(
-  world: ValkeyWorld,
-  size: MemberSize,
-  loads: Loads,
-  progress: { overwritten: number },
-): Promise<Figures> {
+async function fill(world: ValkeyWorld, size: MemberSize, loads: Loads, state: LoadState): Promise<Figures> {
   const { smallKeys, overwritten } = AMOUNTS[size];
   const small = `SET session:small-__rand_int__ ${'x'.repeat(100)}`;
   await runClient(world, `benchmark -c 4 -P 32 -n ${smallKeys} -r 1000000000 ${small}`);
   const { largeKeys, held } = await fillWithLargeValues(world);
-  const connections = await useAllConnections(world, loads);
+  const connections = await useAllConnections(world, loads, state);
   await floodSubscribers(world, held.dataMebibytes!);
   // valkey-benchmark hangs when its connection is closed.
   const overwrite = `random_value | LIMIT=4 benchmark -c 1 -n ${overwritten} -r ${largeKeys} -x SET session:large-__rand_int__`;
@@ -139,7 +142,7 @@ async function fill(
       `for second in {1..5}; do sleep 1 & ${overwrite} > /dev/null && echo done; wait; done`,
     );
     const batches = out.split('done').length - 1;
-    progress.overwritten += batches * overwritten;
+    state.overwritten += batches * overwritten;
     expected(batches === 5, `only ${batches} of 5 batches were written`);
   };
   loads.repeat('large values', overwriteForSeconds, 0);
@@ -160,7 +163,7 @@ export function loadedValkey(cluster: LocalCluster, size: MemberSize): LoadedSys
   const { api, namespace } = world;
   const common = installation(world);
   const overflows = new Set<string>();
-  const progress = { overwritten: 0 };
+  const state: LoadState = { idle: 0, overwritten: 0 };
   return {
     ...common,
     namespace,
@@ -181,18 +184,25 @@ export function loadedValkey(cluster: LocalCluster, size: MemberSize): LoadedSys
     },
     measure: (destination) => measure(world, destination),
     async fill(loads) {
-      const held = await fill(world, size, loads, progress);
+      const held = await fill(world, size, loads, state);
       loads.repeat("the primary's log", () => countOverflows(world, overflows), 5);
       return held;
     },
     backUp: () => runBackupJob(api, namespace, CLUSTER, PATIENCE_SECONDS),
     beginRollingRestart() {
-      progress.overwritten = 0;
+      state.overwritten = 0;
+      // As the manual says, because the connections of a restarting proxy fill the others.
+      if (world.declaration.replicas > 1) {
+        state.idle = Math.floor(state.idle / 2);
+        state.crowd!.shrinkTo(state.idle);
+      }
       return common.beginRollingRestart();
     },
     async checkRestart() {
+      // the new connections are spread evenly
+      state.crowd!.shrinkTo(0);
       expected(overflows.size === 0, `${overflows.size} full synchronizations have overflowed the replica's buffer`);
-      return { overwrittenMebibytes: Math.round((progress.overwritten * LARGE_BYTES) / MIB) };
+      return { overwrittenMebibytes: Math.round((state.overwritten * LARGE_BYTES) / MIB) };
     },
     async write() {
       const writer = await world.writer();
@@ -222,7 +232,7 @@ export async function connectWhileFull(world: ValkeyWorld): Promise<Figures> {
   const watched = { namespace: world.namespace, labels: world.servers.labels!, container: 'server' };
   return withoutKills(world.cluster, watched, async () => {
     await fillWithLargeValues(world);
-    const connections = await useAllConnections(world, loads);
+    const connections = await useAllConnections(world, loads, { idle: 0, overwritten: 0 });
     await loads.allSucceed(PATIENCE_SECONDS);
     return { connections };
   }).finally(() => loads.stop());

@@ -69,7 +69,8 @@ export interface ValkeyOptions {
   /**
    * The most connections of clients: 100 or more. Further ones are refused. Each takes 48 KiB that `maxmemory` doesn't
    * count, so their memory is reserved, and less remains for keys. It sets `maxclients`, which is 100 higher for
-   * probes, replicas and Sentinels. A change restarts the pods.
+   * probes, replicas and Sentinels. With replicas, declare twice the need, because each proxy has a fixed share. A
+   * change restarts the pods.
    * @default - 10,000 without a reserve. If these can get a full server killed, a cluster with `metrics` has an alert,
    * and one without gets a warning, except from `development()`
    */
