@@ -166,7 +166,7 @@ function isCreatedAtStart(name: string, workload: KubeObject): boolean {
   return ['kube-root-ca.crt', ...awaited].includes(name) || (isFlinkJobManager(workload) && /-savepoint-/.test(name));
 }
 
-/** Whether the Secrets Store CSI driver may create Secrets for a workload. They exist only while one of its pods runs. */
+/** Whether the Secrets Store CSI driver may create Secrets for a workload, which exist only while a pod runs. */
 function syncsSecrets(workload: KubeObject): boolean {
   const volumes = asMaps(at(podTemplateOf(workload), 'spec', 'volumes'));
   return volumes.some((volume) => at(volume, 'csi', 'driver') === 'secrets-store.csi.k8s.io');
