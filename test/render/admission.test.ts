@@ -47,7 +47,7 @@ describe('on GKE Autopilot', () => {
     expect(warningsOf(() => valkeyCpu({ storage }))).toContain(
       'data/cache: ephemeral storage of server: the pods request 11 GiB, and the platform rejects more than 10 GiB',
     );
-    expect(warningsOf(() => valkeyCpu({ storage, pods: { nodeSelector } }))).toBe('');
+    expect(warningsOf(() => valkeyCpu({ storage, maxConnections: 1000, pods: { nodeSelector } }))).toBe('');
   });
 
   test('a training without accelerators gets the largest disk that is admitted', () => {

@@ -44,7 +44,7 @@ const spark = (options: Partial<d.SparkPythonOptions>) =>
     }),
   });
 const valkey = (image: string) =>
-  new d.ValkeyCluster(chart(), 'cache', { version: d.ValkeyVersion.V8, ...single, image });
+  new d.ValkeyCluster(chart(), 'cache', { version: d.ValkeyVersion.V8, ...single, maxConnections: 1000, image });
 const jaas = (password: string) =>
   `org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password=${password};`;
 const V16 = d.PostgresVersion.of('16.4');

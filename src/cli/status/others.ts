@@ -166,13 +166,7 @@ function podFindings({ objects }: ObjectGroup, view: ClusterView): Findings {
       ...cronJobs.flatMap((cronJob) => scheduleProblems(cronJob, view)),
       ...objects
         .filter(({ kind }) => kind === 'Pod')
-        .flatMap((pod) => [
-          ...unreadyPodProblems(pod, view),
-          // a kill in an application is only a remark, because it is no risk to data
-          ...killedContainerProblems(pod, view).map((kill) =>
-            isOurs(pod) ? kill : { ...kill, state: 'healthy' as const },
-          ),
-        ]),
+        .flatMap((pod) => [...unreadyPodProblems(pod, view), ...killedContainerProblems(pod, view)]),
     ],
   };
 }

@@ -75,6 +75,6 @@ export function warnOfConnectionRoom(path: string, options: ValkeyOptions, room:
     path,
     what: 'maxConnections',
     problem: `a server accepts ${accepted ?? DEFAULT_MAX_CLIENTS} connections, but when it is full, more than about ${room} can get it killed for memory`,
-    change: `${reserve.join(' ')} to reserve their memory, if the clients need at most half of that; that leaves less for keys, and restarts the pods. Or write metrics: Metrics.ofSystem(), which has an alert for this`,
+    change: `${reserve.join(' ')} to reserve their memory, if the clients need at most half of that; that leaves less for keys, and restarts the servers. Or write metrics: Metrics.ofSystem(), which has an alert for this`,
   });
 }

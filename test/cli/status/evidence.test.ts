@@ -175,15 +175,6 @@ describe('a new cluster with backups', () => {
 });
 
 describe('an application', () => {
-  test('that was killed for memory and is Ready again only gets a remark', async () => {
-    const cluster = clusterWith(POSTGRES);
-    const pod = cluster.objects.find(
-      ({ kind, metadata }: Fields) => kind === 'Pod' && metadata.name.startsWith('web'),
-    )!;
-    pod.status.containerStatuses[0].lastState = { terminated: { reason: 'OOMKilled', finishedAt: hoursAgo(0.01) } };
-    expect(await cluster.run(run, 'web')).toMatchObject({ exitCode: 0, out: expect.stringContaining('was killed') });
-  });
-
   const secretsStore = { name: 'vault', csi: { driver: 'secrets-store.csi.k8s.io' } };
 
   test.each<[string, (spec: Fields) => unknown, string]>([

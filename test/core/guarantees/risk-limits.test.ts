@@ -65,7 +65,10 @@ test.each<[string, (shop: Shop, acceptedRisks: Risk[]) => unknown]>([
   [
     'a patch of a StatefulSet',
     (shop, acceptedRisks) =>
-      shop.valkey('cache', { acceptedRisks }).object('StatefulSet', 'cache-server').addJsonPatch(ARGUMENTS),
+      shop
+        .valkey('cache', { acceptedRisks, maxConnections: 1000 })
+        .object('StatefulSet', 'cache-server')
+        .addJsonPatch(ARGUMENTS),
   ],
   ...(['postgres', 'cloudNativePg'] as const).map((system): [string, (shop: Shop, risks: Risk[]) => void] => [
     `a patch of a Job whose hash changes (${system})`,

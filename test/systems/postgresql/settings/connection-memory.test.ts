@@ -51,7 +51,7 @@ test('the smallest server is told to raise its memory', () => {
 });
 
 test('shared buffers that leave too little for the sessions are named as the cause', () => {
-  expect(warningOf(2048, { config: { shared_buffers: '1500MB' } })).toContain("Remove config['shared_buffers']");
+  expect(warningOf(1024, { config: { shared_buffers: '750MB' } })).toContain("Remove config['shared_buffers']");
 });
 
 test.each<[string, number | undefined, Partial<PostgresClusterProps>]>([
