@@ -15,6 +15,7 @@ import { recordSettingNames, settingNames } from './kafka-streams-settings';
 import { kubernetesFieldsJson } from './kubernetes-fields';
 import { cassandraMarkdown, confluentMarkdown, mechanismsMarkdown } from './mechanisms-md';
 import { operationsMarkdown } from './operations-md';
+import { operatorFieldsMarkdown } from './operator-fields-md';
 import { operatorsMarkdown } from './operators-md';
 import { FOLDER as REFERENCE_FOLDER, referencePages } from './reference-md';
 import { rulesMarkdown } from './rules-md';
@@ -38,6 +39,7 @@ const GENERATORS: readonly (() => void)[] = [
   () => update('docs/kafka/strimzi.md', mechanismsMarkdown),
   () => update('docs/operators/README.md', operatorsMarkdown),
   () => update('docs/reference/images.md', imagesMarkdown),
+  () => update('docs/reference/operator-fields.md', operatorFieldsMarkdown),
   () => update('docs/reference/versions.md', versionsMarkdown),
   () => update('docs/training/controllers.md', trainingControllersMarkdown),
   () => update('SECURITY.md', (page) => securityMarkdown(page, runExamples())),

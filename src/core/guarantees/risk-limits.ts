@@ -26,11 +26,16 @@ export function unlimitedRiskWarnings(plan: WorkloadPlan, path: string): string[
   const findings = check(plan);
   if (limited.length === risks.length || findings.length === 0) return [];
 
-  const covered = findings.filter((finding) => !limited.some((risk) => riskCoversFinding(risk, finding)));
+  const covered = findings.filter(
+    (finding) => !finding.tolerated && !limited.some((risk) => riskCoversFinding(risk, finding)),
+  );
   const settings = [...new Set(covered.map(({ setting }) => setting!))];
   const place = { path, what: 'acceptedRisks' };
   const problem = `the risk '${id}' has no limit, so it accepts all later settings and patches`;
-  if (settings.length === 0) return [formatMessage({ ...place, problem, change: 'keep only the limited risks' })];
+  if (settings.length === 0) {
+    const change = limited.length === 0 ? 'remove it, because no patch needs it' : 'keep only the limited risks';
+    return [formatMessage({ ...place, problem, change })];
+  }
   return [
     formatMessage({
       ...place,

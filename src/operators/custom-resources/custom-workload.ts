@@ -1,7 +1,9 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
-import { FreeFields, patchedFields } from './patched-fields';
+import { FreeFields } from './field-decisions';
+import { patchedFields } from './patched-fields';
 import { refuse } from '../../core/guarantees/message';
+import { patchConflict } from '../../core/guarantees/rules/guarantees-contradiction';
 import { withReplacedImages } from '../../core/manifests/image-fields';
 import type * as k8s from '../../core/manifests/k8s';
 import { podSpecsIn } from '../../core/manifests/pod-specs';
@@ -42,7 +44,7 @@ export interface OperatorBehavior {
   readonly egress?: (policy: k8s.NetworkPolicy) => k8s.NetworkPolicy;
   /** The names of the volumes that the operator adds to its pods. */
   readonly volumes?: string[];
-  /** The fields of its resources that a patch may add. */
+  /** How patches of its resources are judged. */
   readonly freeFields?: FreeFields;
   /** Renders the objects again from a changed plan. Only jobs and processors need it, for their grants. */
   readonly objects?: (plan: WorkloadPlan) => Manifest[];
@@ -177,20 +179,16 @@ function withExtraVolumes(spec: k8s.PodSpec): k8s.PodSpec {
  * `spec` contradicts the guarantees unless it is known to be harmless.
  */
 function withPatchConflicts(plan: WorkloadPlan, patched: PlannedObject[], freeFields: FreeFields = {}): WorkloadPlan {
-  const settings = patched.flatMap((object) => {
+  const conflicts = patched.flatMap((object) => {
     const fields = patchedFields(
       object.apiGroup,
       object.unpatchedContent().spec,
       object.toJson().spec,
       freeFields[object.kind],
     );
-    return fields.map((field) => `${object.kind} ${object.nameWithoutHash}: ${field}`);
+    return fields.map(({ path, ...decision }) =>
+      patchConflict(`${object.kind} ${object.nameWithoutHash}: ${path}`, decision),
+    );
   });
-  const conflicts = settings.map((setting) => ({
-    setting,
-    got: 'a patch',
-    expected: "the rendered value, because the rules can't check others",
-    guarantee: 'the guarantees',
-  }));
   return { ...plan, conflicts: [...plan.conflicts, ...conflicts] };
 }

@@ -1,26 +1,9 @@
+import { FieldDecisions, FieldTable, FREE_POD_FIELDS } from './field-decisions';
 import { at, Fields, isMap, unionOfKeys, isDeepEqual } from '../../core/manifests/value';
 import { RESERVED_LABELS } from '../../render/builtin/names';
 
 /** The domains of keys that configure operators, besides the domain of the resource's API group. */
 const OPERATOR_KEY_DOMAINS = ['cassandra.datastax.com', 'cdk8s-data', 'kueue.x-k8s.io', 'volcano.sh'];
-
-/**
- * The fields on which no guarantee depends, by the kind of an operator's resource: `{ Cluster: ['description'] }`.
- * Their paths begin below `spec`. A patch may add them, or add items to their lists.
- */
-export type FreeFields = Readonly<Record<string, readonly string[]>>;
-
-/** The fields of all pod templates on which no guarantee depends. */
-const FREE_POD_FIELDS = [
-  'dnsConfig',
-  'hostAliases',
-  'imagePullPolicy',
-  'imagePullSecrets',
-  'priorityClassName',
-  'runtimeClassName',
-  'supplementalGroups',
-  'tolerations',
-];
 
 /**
  * The lists of pod templates to which a patch may append items, with the field that identifies an item. A repeated one
@@ -37,44 +20,83 @@ const ITEM_KEY_BY_LIST: Readonly<Record<string, string>> = {
 /** Fields that a patch may create to reach the free fields in them. */
 const PARENT_OF_FREE_FIELDS = /^(\w*[mM]etadata|\w*[tT]emplate|pods?|podSet|deployment|service(Account)?)$/;
 
-/**
- * Returns the paths of the fields in which two specs of a resource differ, such as `spec.instances`. Additions to free
- * fields are omitted. So are new labels and annotations, unless the operator or a selector of the library reads them.
- */
+const RESERVED_KEY_REASON = 'which can hide pods from a selector, or change how an operator treats them';
+
+export interface PatchedField {
+  /** Such as `spec.managed.roles[2].login`. Accepted risks name it or a parent, so it may only become longer. */
+  readonly path: string;
+  /** Whether the patch needs no accepted risk. */
+  readonly isFree: boolean;
+  /** Why it needs one otherwise. It completes "... is patched, ". */
+  readonly reason?: string;
+}
+
+/** The place of a value in a spec. */
+interface Place {
+  /** Its key in its map. It is empty for the item of a list. */
+  readonly field: string;
+  readonly path: string;
+  /** The path as the tables have it. */
+  readonly tablePath: string;
+}
+
+/** Returns the fields in which two specs of a resource differ, each with its decision. */
 export function patchedFields(
   apiGroup: string,
   before: unknown,
   after: unknown,
-  freeFields: readonly string[] = [],
-): string[] {
-  const freePaths = freeFields.map((field) => `spec.${field}`);
+  decisions?: FieldDecisions,
+): PatchedField[] {
+  const table = new FieldTable(decisions);
   const domains = [apiGroup.split('.').slice(-2).join('.'), ...OPERATOR_KEY_DOMAINS];
   const isFreeMetadataKey = (key: string) =>
     !RESERVED_LABELS.includes(key) && !domains.some((domain) => `.${key}`.includes(`.${domain}/`));
 
-  function compare(previous: unknown, next: unknown, field: string, path: string): string[] {
-    const takesAdditions = FREE_POD_FIELDS.includes(field) || freePaths.includes(path);
-    if (previous === undefined && (takesAdditions || canCreateList(field, next))) return [];
-    if (Array.isArray(previous) && Array.isArray(next)) {
-      const mayGrow = takesAdditions || hasUniqueKeys(field, next);
-      if (next.length < previous.length || (next.length > previous.length && !mayGrow)) return [path];
-      return previous.flatMap((item, index) => compare(item, next[index], '', `${path}[${index}]`));
-    }
-    if (!isMap(next) || !isMap(previous ?? {})) return isDeepEqual(previous, next) ? [] : [path];
-    const rendered: Fields = previous ?? {};
-    const keys = unionOfKeys(rendered, next);
-    if (field === 'labels' || field === 'annotations') {
-      const isHarmless = (key: string) =>
-        Object.hasOwn(rendered, key) ? isDeepEqual(rendered[key], next[key]) : isFreeMetadataKey(key);
-      return keys.filter((key) => !isHarmless(key)).map((key) => childPath(path, key));
-    }
-    // other new maps can enable features, such as `cruiseControl: {}` of Strimzi
-    const holdsFreeFields = PARENT_OF_FREE_FIELDS.test(field) || freePaths.some((free) => free.startsWith(`${path}.`));
-    if (previous === undefined && !holdsFreeFields) return [path];
-    return keys.flatMap((key) => compare(rendered[key], next[key], key, childPath(path, key)));
+  function judge({ path, tablePath }: Place, isFreeAddition: boolean): PatchedField {
+    return { path, isFree: isFreeAddition || table.takesChanges(tablePath), reason: table.findReason(tablePath) };
   }
 
-  return compare(before, after, 'spec', 'spec');
+  function compareLists(previous: unknown[], next: unknown[], place: Place): PatchedField[] {
+    const { field, path, tablePath } = place;
+    const mayGrow = FREE_POD_FIELDS.includes(field) || table.takesAdditions(tablePath) || hasUniqueKeys(field, next);
+    const hasGrown = next.length > previous.length;
+    if (next.length < previous.length || (hasGrown && !mayGrow)) return [judge(place, false)];
+    const inItems = previous.flatMap((item, index) =>
+      compare(item, next[index], { field: '', path: `${path}[${index}]`, tablePath }),
+    );
+    return hasGrown ? [judge(place, true), ...inItems] : inItems;
+  }
+
+  function compareMetadata(previous: Fields, next: Fields, place: Place): PatchedField[] {
+    return unionOfKeys(previous, next)
+      .filter((key) => !isDeepEqual(previous[key], next[key]))
+      .map((key) => ({
+        path: childPlace(place, key).path,
+        isFree: !Object.hasOwn(previous, key) && (isFreeMetadataKey(key) || table.takesAdditions(place.tablePath)),
+        reason: RESERVED_KEY_REASON,
+      }));
+  }
+
+  function compare(previous: unknown, next: unknown, place: Place): PatchedField[] {
+    if (isDeepEqual(previous, next)) return [];
+    const { field, tablePath } = place;
+    const isNew = previous === undefined;
+    if (isNew && (FREE_POD_FIELDS.includes(field) || canCreateList(field, next))) return [judge(place, true)];
+    if (Array.isArray(previous) && Array.isArray(next)) return compareLists(previous, next, place);
+    const isFreeAddition = isNew && table.takesAdditions(tablePath);
+    if (!isMap(next) || !isMap(previous ?? {})) return [judge(place, isFreeAddition)];
+    const rendered: Fields = previous ?? {};
+    const isMetadata = field === 'labels' || field === 'annotations';
+    const mayBeCreated = isFreeAddition || isMetadata || PARENT_OF_FREE_FIELDS.test(field) || table.isGroup(tablePath);
+    // other new maps can enable features, such as `cruiseControl: {}` of Strimzi
+    if (isNew && !mayBeCreated) return [judge(place, false)];
+    const keys = unionOfKeys(rendered, next);
+    if (keys.length === 0) return [judge(place, true)];
+    if (isMetadata) return compareMetadata(rendered, next, place);
+    return keys.flatMap((key) => compare(rendered[key], next[key], childPlace(place, key)));
+  }
+
+  return compare(before, after, { field: 'spec', path: 'spec', tablePath: '' });
 }
 
 /**
@@ -91,6 +113,10 @@ function hasUniqueKeys(field: string, list: unknown[]): boolean {
   return !keys.includes(undefined) && new Set(keys).size === keys.length;
 }
 
-function childPath(path: string, key: string): string {
-  return /^\w+$/.test(key) ? `${path}.${key}` : `${path}['${key}']`;
+function childPlace({ path, tablePath }: Place, key: string): Place {
+  return {
+    field: key,
+    path: /^\w+$/.test(key) ? `${path}.${key}` : `${path}['${key}']`,
+    tablePath: tablePath === '' ? key : `${tablePath}.${key}`,
+  };
 }

@@ -1,9 +1,12 @@
+import { readFileSync } from 'fs';
+import { join } from 'path';
 import { ApiObject, JsonPatch } from 'cdk8s';
-import { StreamProcessor } from '../../../src';
-import { chartOn, collectWarnings, DECLARATIONS, Kind } from '../../core/platform/stack';
+import { operatorFieldsMarkdown } from '../../../build/operator-fields-md';
+import { CloudNativePg, Risk, Rule, StreamProcessor } from '../../../src';
+import { chartOn, collectWarnings, DECLARATIONS, Kind, postgres } from '../../core/platform/stack';
 import { processor } from '../../systems/flink/operator/render/declare';
 
-collectWarnings();
+const warnings = collectWarnings();
 
 function patched(declared: Kind, kind: string, patch: JsonPatch): () => unknown {
   const chart = chartOn();
@@ -107,4 +110,81 @@ test.each<[string, Kind, string, JsonPatch]>([
   ],
 ])('a patch that %s contradicts the guarantees', (_, declared, kind, patch) => {
   expect(patched(declared, kind, patch)).toThrow('guarantees/contradiction');
+});
+
+describe('the decisions of CloudNativePG and Strimzi', () => {
+  const preferred = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1 }] };
+
+  test.each<[Kind, string, string, unknown]>([
+    ['cloudNativePg', 'Cluster', '/spec/walStorage', { size: '10Gi' }],
+    ['cloudNativePg', 'Cluster', '/spec/backup', { target: 'primary' }],
+    ['cloudNativePg', 'Cluster', '/spec/affinity/additionalPodAntiAffinity', preferred],
+    ['cloudNativePg', 'Pooler', '/spec/template/spec/containers/0/resources', { limits: { memory: '1Gi' } }],
+    ['cloudNativePg', 'ObjectStore', '/spec/configuration/wal/compression', 'zstd'],
+    ['strimzi', 'Kafka', '/spec/maintenanceTimeWindows', ['* * 0-1 ? * SUN *']],
+    ['strimzi', 'Kafka', '/spec/kafka/template/bootstrapService', { metadata: { labels: TEAM } }],
+    ['strimzi', 'Kafka', '/spec/kafka/listeners/0/configuration/bootstrap/alternativeNames/-', 'kafka.example.com'],
+    ['strimzi', 'Kafka', '/spec/entityOperator/userOperator/resources/limits/memory', '1Gi'],
+  ])('%s: a patch of %s at %s is free', (declared, kind, path, value) => {
+    expect(patched(declared, kind, JsonPatch.add(path, value))).not.toThrow();
+  });
+
+  test.each<[Kind, string, string, unknown, string]>([
+    ['cloudNativePg', 'Cluster', '/spec/instances', 1, 'spec.instances is patched, but it follows from replicas'],
+    ['cloudNativePg', 'Cluster', '/spec/minSyncReplicas', 0, 'which breaks keepsAcknowledgedWrites'],
+    ['cloudNativePg', 'Cluster', '/spec/postgresql/pg_hba/-', 'host all all all trust', 'a login without a grant'],
+    ['cloudNativePg', 'Cluster', '/spec/backup', { target: 'primary', retentionPolicy: '1d' }, 'without the plugin'],
+    ['cloudNativePg', 'ScheduledBackup', '/spec/suspend', true, 'which breaks recoveryPoint'],
+    ['strimzi', 'Kafka', '/spec/kafka/authorization/superUsers', ['CN=shop'], 'more permissions than its grants'],
+    ['strimzi', 'Kafka', '/spec/kafka/jmxOptions', {}, 'which can open a JMX port'],
+    ['strimzi', 'Kafka', '/spec/kafka/jvmOptions', { gcLoggingEnabled: true }, 'each KafkaNodePool overrides it'],
+    ['strimzi', 'Kafka', '/spec/entityOperator/userOperator/secretPrefix', 'k-', 'the Secrets that clients mount'],
+    ['strimzi', 'KafkaNodePool', '/spec/jvmOptions/-Xmx', '64g', 'it follows from heap'],
+    ['strimzi', 'Kafka', '/spec/ofLaterVersion', {}, "so the rules can't check the guarantees"],
+  ])('%s: the error for %s at %s has its reason', (declared, kind, path, value, reason) => {
+    expect(patched(declared, kind, JsonPatch.add(path, value))).toThrow(reason);
+  });
+
+  function synthesizeCluster(patch: JsonPatch, props: object): void {
+    const chart = chartOn();
+    const operator = CloudNativePg.existing({ version: '1.30.2' });
+    const db = postgres(chart, {}, { replicas: 3, operator, ...props });
+    db.object('Cluster', 'db').addJsonPatch(patch);
+    chart.toJson();
+  }
+
+  test('a harmless field is free until its prop writes it', () => {
+    const patch = JsonPatch.add('/spec/projectedVolumeTemplate', { sources: [{ secret: { name: 'patched' } }] });
+    const pods = { mounts: [{ path: '/projected', secretName: 'declared' }] };
+    expect(() => synthesizeCluster(patch, {})).not.toThrow();
+    expect(() => synthesizeCluster(patch, { pods })).toThrow('it follows from pods');
+  });
+
+  const risk = Risk.accept(Rule.GUARANTEES_CONTRADICTION, 'we have checked it');
+  const riskWarnings = () =>
+    warnings()
+      .split('\n')
+      .filter((warning) => warning.includes('acceptedRisks'));
+
+  // The limits are those that the errors of 57dafa72 print.
+  test.each([
+    ['/spec/walStorage', { size: '10Gi' }, 'spec.walStorage'],
+    ['/spec/backup', {}, 'spec.backup'],
+    ['/spec/backup', { target: 'primary', retentionPolicy: '1d' }, 'spec.backup'],
+    ['/spec/projectedVolumeTemplate', { sources: [] }, 'spec.projectedVolumeTemplate.sources'],
+    ['/spec/monitoring', { enablePodMonitor: true }, 'spec.monitoring.enablePodMonitor'],
+  ])('a released risk for %s: %j gets no warning', (path, value, limit) => {
+    synthesizeCluster(JsonPatch.add(path, value), { acceptedRisks: [risk.limitedTo(`Cluster db: ${limit}`)] });
+    expect(riskWarnings()).toEqual([]);
+  });
+
+  test('a risk without a limit is to be removed if all patches are free', () => {
+    synthesizeCluster(JsonPatch.add('/spec/walStorage', { size: '10Gi' }), { acceptedRisks: [risk] });
+    expect(riskWarnings()).toEqual([expect.stringContaining('because no patch needs it')]);
+  });
+
+  test('the manual has the tables', () => {
+    const page = readFileSync(join(__dirname, '../../../docs/reference/operator-fields.md'), 'utf8');
+    expect(page).toBe(operatorFieldsMarkdown(page));
+  });
 });

@@ -15,8 +15,22 @@ const PATCHED = 'a patch';
 /** The guarantees that the problem names. A setting can also contradict a prop such as `replicas`. */
 const NAMED_GUARANTEES = /^(survives|keepsAcknowledgedWrites$|servesDuringMaintenance$)/;
 
-function conflictFinding({ setting, got, expected, guarantee }: ConflictPlan): RuleViolation {
-  if (got === PATCHED) return { setting, problem: `${setting} is patched, so the rules can't check the guarantees` };
+/** The decision of a renderer about a patched field. */
+interface PatchDecision {
+  /** A free field needs no accepted risk. It is reported, because a program may have one for it. */
+  readonly isFree?: boolean;
+  /** It completes "... is patched, ". */
+  readonly reason?: string;
+}
+
+/** Returns the conflict of a patched field that no rule reads. */
+export function patchConflict(setting: string, decision: PatchDecision = {}): ConflictPlan {
+  return { setting, got: PATCHED, expected: 'the rendered value', guarantee: 'the guarantees', ...decision };
+}
+
+function conflictFinding(conflict: ConflictPlan & PatchDecision): RuleViolation {
+  const { setting, got, expected, guarantee, isFree, reason = "so the rules can't check the guarantees" } = conflict;
+  if (got === PATCHED) return { setting, problem: `${setting} is patched, ${reason}`, tolerated: isFree };
   // Without a prop such as `deadline` or `guarantees`, its default would contradict the guarantee too.
   const isOptional = /config\[|replicationFactor/.test(setting);
   return {

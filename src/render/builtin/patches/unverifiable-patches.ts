@@ -1,3 +1,4 @@
+import { patchConflict } from '../../../core/guarantees/rules/guarantees-contradiction';
 import type * as k8s from '../../../core/manifests/k8s';
 import { PlannedObject } from '../../../core/manifests/write/planned-object';
 import { ConflictPlan } from '../../../core/plan';
@@ -35,12 +36,7 @@ export function unverifiablePatchConflicts(objects: PlannedObject[], scheduled: 
       return Object.keys({ ...before, ...after })
         .filter((part) => !isNewVariable(part, before))
         .filter((part) => comparableJson(before[part]) !== comparableJson(after[part]))
-        .map((part) => ({
-          setting: `${object.kind} ${object.nameWithoutHash}: ${part}`,
-          got: 'a patch',
-          expected: "the rendered value, because the rules can't check others",
-          guarantee: 'the guarantees',
-        }));
+        .map((part) => patchConflict(`${object.kind} ${object.nameWithoutHash}: ${part}`));
     });
 }
 

@@ -3,17 +3,19 @@ import { podConnections } from './render/access';
 import { flinkDeployment, FlinkOperatorConfig } from './render/flink-deployment';
 import { FLINK_CONFIG_MOUNT } from './render/state-guard';
 import { customJobWorkload } from '../../../operators/custom-resources/custom-workload';
-import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+import { FreeFields } from '../../../operators/custom-resources/field-decisions';
 import { Renderer } from '../../../render/renderer';
 
 const FREE_FIELDS: FreeFields = {
-  FlinkDeployment: [
-    'job.autoscalerResetNonce',
-    'job.checkpointTriggerNonce',
-    'job.savepointTriggerNonce',
-    'logConfiguration',
-    'restartNonce',
-  ],
+  FlinkDeployment: {
+    free: [
+      'job.autoscalerResetNonce',
+      'job.checkpointTriggerNonce',
+      'job.savepointTriggerNonce',
+      'logConfiguration',
+      'restartNonce',
+    ],
+  },
 };
 
 /**

@@ -10,10 +10,10 @@ import { refuse } from '../../../core/guarantees/message';
 import { Credentials, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
-import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+import { FreeFields } from '../../../operators/custom-resources/field-decisions';
 import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
 
-const FREE_MEMBER_FIELDS = ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'];
+const FREE_MEMBER_FIELDS = { free: ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'] };
 const FREE_FIELDS: FreeFields = { Kafka: FREE_MEMBER_FIELDS, KRaftController: FREE_MEMBER_FIELDS };
 
 /**

@@ -1,3 +1,4 @@
+import { FREE_FIELDS } from './free-fields';
 import { operations } from './operations';
 import { strimziAccess, podConnections } from './render/access';
 import { strimziCluster } from './render/cluster';
@@ -5,20 +6,9 @@ import { topicResource, userResource } from './render/contents';
 import { createdSecrets } from './render/names';
 import { Duty } from '../../../core/plan';
 import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
-import { FreeFields } from '../../../operators/custom-resources/patched-fields';
 import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
-
-const FREE_FIELDS: FreeFields = {
-  Kafka: [
-    'entityOperator.topicOperator.logging',
-    'entityOperator.userOperator.logging',
-    'kafka.logging',
-    'kafkaExporter',
-  ],
-  KafkaNodePool: ['jvmOptions.gcLoggingEnabled'],
-};
 
 /** The duties that Strimzi fulfills itself, so that the library renders no Jobs for them. */
 const DUTIES_WITHOUT_JOB: readonly Duty[] = [

@@ -1,3 +1,4 @@
+import { FREE_FIELDS } from './free-fields';
 import { OPERATIONS } from './operations';
 import { archiveFolder } from '../backups/backups';
 import { backupObjects } from './render/backups';
@@ -11,24 +12,9 @@ import { checkPlan } from './render/plan-check';
 import { poolerObjects } from './render/pooler';
 import { majorOf } from '../../../core/props/version';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
-import { FreeFields } from '../../../operators/custom-resources/patched-fields';
 import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
-
-const FREE_FIELDS: FreeFields = {
-  Cluster: [
-    'bootstrap.initdb.postInitTemplateSQL',
-    'bootstrap.initdb.postInitTemplateSQLRefs',
-    'description',
-    'ephemeralVolumesSizeLimit',
-    'logLevel',
-    'managed.services.additional',
-    'monitoring.customQueriesConfigMap',
-    'monitoring.customQueriesSecret',
-    'monitoring.metricsQueriesTTL',
-  ],
-};
 
 /** Returns the renderer for clusters on a version of CloudNativePG. `path`: the cluster's path, for messages. */
 export function cloudNativePgRenderer(path: string, operator: IInstalledOperator, lacksPlugin: boolean): Renderer {

@@ -1,13 +1,13 @@
 import { BATCH_OPERATIONS, STREAM_OPERATIONS } from './operations';
 import { sparkObjects } from './render/objects';
 import { customJobWorkload } from '../../../operators/custom-resources/custom-workload';
-import { FreeFields } from '../../../operators/custom-resources/patched-fields';
+import { FreeFields } from '../../../operators/custom-resources/field-decisions';
 import { Renderer } from '../../../render/renderer';
 
 const FREE_SPEC_FIELDS = ['batchScheduler', 'batchSchedulerOptions', 'deps'];
 const FREE_FIELDS: FreeFields = {
-  SparkApplication: FREE_SPEC_FIELDS,
-  ScheduledSparkApplication: FREE_SPEC_FIELDS.map((field) => `template.${field}`),
+  SparkApplication: { free: FREE_SPEC_FIELDS },
+  ScheduledSparkApplication: { free: FREE_SPEC_FIELDS.map((field) => `template.${field}`) },
 };
 
 /** Returns the renderer for a version of the Spark operator. `usesVolcano`: whether the operator creates PodGroups. */

@@ -3,7 +3,6 @@ import { refuse } from '../../../../core/guarantees/message';
 import { Duty, WorkloadPlan } from '../../../../core/plan';
 import { checkOperatorUsable } from '../../../../operators/custom-resources/custom-renderer';
 import { CustomWorkload } from '../../../../operators/custom-resources/custom-workload';
-import { FreeFields } from '../../../../operators/custom-resources/patched-fields';
 import { registerManagingOperator } from '../../../../operators/install/operator-conflicts';
 import { checkWorkloadName } from '../../../../render/builtin/names';
 import { IInstalledOperator } from '../../../../render/operator/installed-operator';
@@ -11,21 +10,10 @@ import { Renderer } from '../../../../render/renderer';
 import { WORKER } from '../../connect/identity';
 import { WorkersRequest } from '../../connect/workers-plan';
 import { KafkaUser } from '../../kafka-user';
+import { FREE_FIELDS } from '../free-fields';
 import { metricsObjects } from '../render/metrics';
 import { STRIMZI_CLUSTER_LABEL } from '../render/names';
 import { checkPodOptions } from '../render/pods';
-
-const FREE_FIELDS: FreeFields = {
-  KafkaConnect: [
-    'build',
-    'jvmOptions.gcLoggingEnabled',
-    'logging',
-    'plugins',
-    'template.buildContainer',
-    'template.buildPod',
-    'tracing',
-  ],
-};
 
 /** The longest name for which Strimzi's Service `<name>-connect-api` is valid. */
 const MAX_NAME_LENGTH = 63 - '-connect-api'.length;

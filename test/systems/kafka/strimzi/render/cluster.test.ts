@@ -341,7 +341,7 @@ describe('a patch', () => {
     const { cluster, objects } = declare();
     cluster.object('Kafka', 'events').addJsonPatch(JsonPatch.replace('/spec/kafka/config/min.insync.replicas', '1'));
     expect(objects).toThrow(
-      "guarantees/contradiction: Kafka events: spec.kafka.config['min.insync.replicas'] is patched, so the rules can't check the guarantees",
+      "guarantees/contradiction: Kafka events: spec.kafka.config['min.insync.replicas'] is patched, but it follows from config",
     );
   });
 
