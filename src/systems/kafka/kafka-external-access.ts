@@ -1,9 +1,15 @@
 import { KafkaAuthentication } from './kafka-authentication';
 import { refuse } from '../../core/guarantees/message';
 import { ExposedBy, ExposurePlan } from '../../core/plan';
-import { isAddressRange, addressRangesCode } from '../../core/props/address-range';
-import { suggestValidSpelling, stringLiteralCode } from '../../core/props/hint-code';
 import { checkInstance, formatValue } from '../../core/props/values';
+import {
+  DNS_NAME,
+  extractHostName,
+  MAX_NODE_PORT,
+  MIN_NODE_PORT,
+  resolveCommonExposure,
+  resolveLoadBalancer,
+} from '../../workloads/cluster/exposure';
 
 /**
  * Options of all types of external access.
@@ -86,8 +92,6 @@ export interface KafkaNodePortOptions extends KafkaExternalAccessOptions {
 export const ORDINAL_PLACEHOLDER = '{ordinal}';
 /** The highest ordinal, because a cluster has at most 1,000 brokers. */
 const MAX_ORDINAL = '999';
-/** The default range of kube-apiserver, `--service-node-port-range`. */
-const [MIN_NODE_PORT, MAX_NODE_PORT] = [30000, 32767];
 
 /**
  * The limit for names in a certificate. A certificate and its chain are sent in one handshake message, for which Java
@@ -113,7 +117,7 @@ export class KafkaExternalAccess {
    */
   public static loadBalancer(options: KafkaLoadBalancerOptions): KafkaExternalAccess {
     const path = 'KafkaExternalAccess.loadBalancer';
-    const { bootstrapHost, brokerHost, internet, allowedSourceRanges, loadBalancerClass } = options;
+    const { bootstrapHost, brokerHost } = options;
     checkHost(path, 'bootstrapHost', bootstrapHost, false);
     checkHost(path, 'brokerHost', brokerHost, true);
     const [before, after] = brokerHost.split(ORDINAL_PLACEHOLDER);
@@ -129,23 +133,7 @@ export class KafkaExternalAccess {
         change: 'use another name',
       });
     }
-    checkSourceRanges(path, allowedSourceRanges);
-    if (loadBalancerClass !== undefined && !QUALIFIED_NAME.test(loadBalancerClass)) {
-      refuse({
-        path,
-        what: 'loadBalancerClass',
-        got: formatValue(loadBalancerClass),
-        expected: 'the name of a class, with an optional prefix',
-        change: `write loadBalancerClass: ${suggestValidSpelling(loadBalancerClass, QUALIFIED_NAME, 'eks.amazonaws.com/nlb')}, or remove it`,
-      });
-    }
-    const exposure = {
-      by: ExposedBy.LOAD_BALANCER,
-      ...resolveCommonExposure(path, options),
-      ...(internet && { internet }),
-      sourceRanges: allowedSourceRanges,
-      loadBalancerClass,
-    };
+    const exposure = resolveLoadBalancer(path, options);
     return new KafkaExternalAccess(
       requiresPassword(path, options),
       { ...exposure, host: bootstrapHost },
@@ -239,24 +227,6 @@ export function checkExternalAccess(
   }
 }
 
-function resolveCommonExposure(
-  path: string,
-  { externalDns, annotations }: KafkaExternalAccessOptions,
-): Pick<ExposurePlan, 'publishHost' | 'annotations'> {
-  for (const [key, value] of Object.entries(annotations ?? {})) {
-    if (!QUALIFIED_NAME.test(key) || typeof value !== 'string') {
-      refuse({
-        path,
-        what: 'annotations',
-        got: `${formatValue(key)}: ${formatValue(value)}`,
-        expected: 'the key of an annotation, and text',
-        change: `write { ${suggestValidSpelling(key, QUALIFIED_NAME, 'example.com/team')}: ${stringLiteralCode(typeof value === 'object' ? '...' : String(value))} }`,
-      });
-    }
-  }
-  return { ...(externalDns && { publishHost: true }), ...(annotations && { annotations: { ...annotations } }) };
-}
-
 function requiresPassword(
   path: string,
   { authentication = KafkaAuthentication.certificate() }: KafkaExternalAccessOptions,
@@ -279,18 +249,11 @@ function requiresPassword(
   return password;
 }
 
-/** The syntax of label and annotation keys: https://kubernetes.io/docs/concepts/overview/working-with-objects/names/ */
-const QUALIFIED_NAME = /^([a-z0-9]([-a-z0-9.]{0,251}[a-z0-9])?\/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
-/** A DNS name. Its last label is not a number, which excludes IP addresses. */
-const DNS_NAME = /^(?=.{1,253}$)([a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?\.)*(?!\d+$)[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/;
-
 function checkHost(path: string, what: string, host: string, isBrokerHost: boolean): void {
   const isValid = (text: string) =>
     DNS_NAME.test(longestHostName(text, isBrokerHost)) && (!isBrokerHost || text.includes(ORDINAL_PLACEHOLDER));
   if (!isValid(host)) {
-    const name = String(host ?? '')
-      .toLowerCase()
-      .replace(/^\w+:\/\/|:\d+$/g, '');
+    const name = extractHostName(host);
     const prefix = isBrokerHost && !name.includes(ORDINAL_PLACEHOLDER) ? `broker-${ORDINAL_PLACEHOLDER}.` : '';
     const example = `${isBrokerHost ? `broker-${ORDINAL_PLACEHOLDER}.` : ''}kafka.example.com`;
     const suggestion = isValid(`${prefix}${name}`) ? `${prefix}${name}` : example;
@@ -307,17 +270,4 @@ function checkHost(path: string, what: string, host: string, isBrokerHost: boole
 function longestHostName(host: unknown, isBrokerHost: boolean): string {
   if (typeof host !== 'string') return '';
   return isBrokerHost ? host.replace(ORDINAL_PLACEHOLDER, MAX_ORDINAL) : host;
-}
-
-function checkSourceRanges(path: string, ranges?: string[]): void {
-  const invalidRange = ranges?.find((range) => !isAddressRange(range));
-  if (invalidRange !== undefined || ranges?.length === 0) {
-    refuse({
-      path,
-      what: 'allowedSourceRanges',
-      got: ranges!.length === 0 ? 'no range' : formatValue(invalidRange),
-      expected: 'address ranges',
-      change: `write allowedSourceRanges: ${addressRangesCode(ranges, "['203.0.113.0/24']")}, or remove it to allow all`,
-    });
-  }
 }

@@ -4,6 +4,7 @@ export * from './import/postgres-import';
 export * from './postgres-cluster';
 export * from './postgres-cluster-interface';
 export * from './postgres-database';
+export * from './postgres-external-access';
 export * from './postgres-grant-options';
 export * from './postgres-options';
 export * from './postgres-schema';

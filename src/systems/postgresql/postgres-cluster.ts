@@ -24,11 +24,12 @@ import { importTask } from './import/task';
 import { IPostgresCluster } from './postgres-cluster-interface';
 import { PostgresDatabase, PostgresDatabaseOptions } from './postgres-database';
 import { PostgresEngine } from './postgres-engine';
-import { PostgresOptions } from './postgres-options';
+import { PostgresOptions, PostgresSuperuserLogin } from './postgres-options';
 import { PostgresUser, PostgresUserOptions } from './postgres-user';
 import { declaredUser, RoleSources } from './roles/declared-roles';
 import { accessGroups, groupPrincipal, setupPrincipal, userMemberships } from './roles/principals';
 import { RoleNames } from './roles/role-names';
+import { resolveSuperuser } from './roles/superuser';
 import { checkUserOptions, withInheritedOptions } from './roles/user-options';
 import { resolveSessionSettings, SessionContext } from './settings/session-settings';
 import { checkDatabase, checkDatabaseIsNew } from './setup/database-check';
@@ -81,6 +82,12 @@ export interface PostgresClusterOptions extends PostgresOptions {
    * @default - while it has a capture
    */
   readonly allowsCaptures?: boolean;
+  /**
+   * Lets the superuser `postgres` log in over TLS with a password: `{}` for a random one. No grant limits it, and the
+   * pooler refuses it. Only with an operator.
+   * @default - the superuser has no password; use `kubectl exec`
+   */
+  readonly superuserLogin?: PostgresSuperuserLogin;
 }
 
 /**
@@ -181,7 +188,11 @@ export class PostgresCluster extends DataCluster implements IPostgresCluster {
     if (props.allowsCaptures) this.captures.enable({ path: this.node.path, what: 'allowsCaptures' });
     this.addGroup(DECLARED_USERS);
     if (hasOperator) this._addPrincipal(() => setupPrincipal(this.roleSources));
-    const { initializeAgain } = props;
+    const { initializeAgain, superuserLogin } = props;
+    if (superuserLogin) {
+      const superuser = resolveSuperuser(this.node.path, superuserLogin, props);
+      this._addPrincipal(() => superuser);
+    }
     const setup = () => setupTask(plan, { hasOperator, initializeAgain, ...this.roleSources });
     this._addTask(SETUP, () => this.users.connectionSecrets.extendTask(setup()));
     const { deferredDrillTask } = engine;

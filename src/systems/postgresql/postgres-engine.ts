@@ -2,14 +2,15 @@ import { backupTasks } from './backups/backup-tasks';
 import { backupPlan } from './backups/backups';
 import { drillTasks } from './backups/drill-tasks';
 import { checkChosenDatabases, withRestore } from './backups/restore';
-import { serviceHostName, POOLER, PORT, PRIMARY, SERVER, SUPERUSER, SYSTEM } from './identity';
+import { EXTERNAL, serviceHostName, POOLER, PORT, PRIMARY, SERVER, SUPERUSER, SYSTEM } from './identity';
 import { withExporter } from './monitoring/exporter';
 import { monitoring } from './monitoring/watching';
 import { OPERATIONS } from './operations';
 import { PostgresOptions } from './postgres-options';
 import { PostgresVersion } from './postgres-version';
+import { checkExternalAccess, checkOperatorProps } from './server/operator-props';
 import { poolerComponent, poolerGroup } from './server/pooler';
-import { checkReplication, operatorEdits, poolerEdits, suggestOperator, replicationGroup } from './server/replication';
+import { checkReplication, operatorEdits, poolerEdits, replicationGroup } from './server/replication';
 import { serverComponent } from './server/server';
 import { singleServer } from './server/single-server';
 import { settingConflicts } from './settings/settings-check';
@@ -18,7 +19,15 @@ import { pairPlan, siteSettings } from './sites/pair-plan';
 import { PostgresSite } from './sites/postgres-sites';
 import { refuse } from '../../core/guarantees/message';
 import { Rule } from '../../core/guarantees/rule';
-import { CertificatePlan, Credentials, EndpointRole, RoleTold, TaskPlan, WorkloadPlan } from '../../core/plan';
+import {
+  CertificatePlan,
+  Credentials,
+  EndpointPlan,
+  EndpointRole,
+  RoleTold,
+  TaskPlan,
+  WorkloadPlan,
+} from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { checkInstance } from '../../core/props/values';
 import { serviceDnsNames } from '../../render/builtin/names';
@@ -67,6 +76,8 @@ export class PostgresEngine implements LibraryEngine<PostgresOptions> {
     const { version, rcloneImage } = this.options;
     checkInstance(request.path, 'version', version, 'major', PostgresVersion._code);
     checkReplication(request);
+    checkOperatorProps(request, this.options);
+    checkExternalAccess(request.path, this.options);
     const options = this.site
       ? { ...this.options, config: { ...siteSettings(request), ...this.options.config } }
       : this.options;
@@ -100,14 +111,6 @@ export class PostgresEngine implements LibraryEngine<PostgresOptions> {
 
   private builtinPlan(request: BackupRequest, common: WorkloadPlan): WorkloadPlan {
     const { initializeAgain, restore } = this.options;
-    if (this.options.pooler !== undefined) {
-      refuse({
-        path: request.path,
-        what: 'pooler',
-        problem: 'the official image does not contain the program for it',
-        change: `remove pooler, or ${suggestOperator(request)}`,
-      });
-    }
     const component = singleServer(request, common, initializeAgain);
     const instance = restore ? withRestore(request, common, component, restore.databases) : component;
     const plan = {
@@ -164,20 +167,9 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
     components: [serverComponent(request, options)],
     groups: [replicationGroup(request)],
     budgets: [],
-    endpoints: [
-      {
-        name: 'primary',
-        suffix: PRIMARY,
-        component: SERVER,
-        port: PORT.name,
-        role: EndpointRole.PRIMARY,
-        told: RoleTold.ALL,
-        encrypted: !options.acceptsPlaintext,
-        credentials: Credentials.PASSWORD,
-      },
-    ],
+    endpoints: endpoints(options),
     certificates: [
-      serverCertificate(request),
+      serverCertificate(request, options),
       ...(hasSuperuserCertificate(request)
         ? [{ ...clusterCertificate(request, SUPERUSER, []), logsInAs: 'the superuser' }]
         : []),
@@ -188,6 +180,21 @@ function commonPlan(request: PlanRequest, options: PostgresOptions): WorkloadPla
     acceptedRisks: request.acceptedRisks,
     conflicts: settingConflicts(request, options.config),
   };
+}
+
+function endpoints({ acceptsPlaintext, externalAccess }: PostgresOptions): EndpointPlan[] {
+  const primary: EndpointPlan = {
+    name: 'primary',
+    suffix: PRIMARY,
+    component: SERVER,
+    port: PORT.name,
+    role: EndpointRole.PRIMARY,
+    told: RoleTold.ALL,
+    encrypted: !acceptsPlaintext,
+    credentials: Credentials.PASSWORD,
+  };
+  if (!externalAccess) return [primary];
+  return [primary, { ...primary, name: EXTERNAL, suffix: EXTERNAL, exposure: externalAccess._exposure }];
 }
 
 /**
@@ -202,12 +209,13 @@ function hasSuperuserCertificate({ operatorName, secretNames }: PlanRequest): bo
  * Returns the server's certificate, with the DNS names of its Services. An operator also has Services for standbys, for
  * all instances and for a pooler, which all present this certificate.
  */
-function serverCertificate(request: PlanRequest): CertificatePlan {
+function serverCertificate(request: PlanRequest, { externalAccess }: PostgresOptions): CertificatePlan {
   const hasOperator = request.operatorName !== undefined;
   const names = (hasOperator ? [PRIMARY, 'ro', 'r', POOLER] : [PRIMARY]).flatMap((suffix) => [
     `${request.name}-${suffix}`,
     ...serviceDnsNames(serviceHostName(request, suffix), request.site),
   ]);
+  if (externalAccess) names.push(externalAccess._exposure.host);
   // https://cloudnative-pg.io/docs/1.30/certificates
   return {
     ...clusterCertificate(request, SERVER, names),

@@ -1,6 +1,9 @@
 import { Duration, Size } from 'cdk8s';
+import { ISecret } from 'cdk8s-plus-27';
+import { PostgresExternalAccess } from './postgres-external-access';
 import { PostgresVersion } from './postgres-version';
 import { DrillOptions } from '../../workloads/cluster/drill-options';
+import { DataStorage } from '../../workloads/cluster/data-storage';
 import { ObjectStore } from '../../workloads/store/object-store';
 
 /**
@@ -114,6 +117,18 @@ export interface PostgresPoolerOptions {
 }
 
 /**
+ * The login of the superuser `postgres` with a password.
+ */
+export interface PostgresSuperuserLogin {
+  /**
+   * A Secret of the type `kubernetes.io/basic-auth`, with `username: postgres`, the key `password`, and the label
+   * `cnpg.io/reload: "true"`.
+   * @default - the operator creates the Secret `<cluster>-superuser` with a random password
+   */
+  readonly passwordSecret?: ISecret;
+}
+
+/**
  * Options of PostgreSQL.
  */
 export interface PostgresOptions {
@@ -172,6 +187,19 @@ export interface PostgresOptions {
    * @default - clients connect to the primary
    */
   readonly pooler?: PostgresPoolerOptions;
+  /**
+   * A second persistent volume of each instance, for the write-ahead log (WAL). The limits of the WAL then follow from
+   * its size. It is retained if `storage` is. Adding it restarts the instances, and it can't be removed again. Only
+   * with an operator.
+   * @default - the WAL is on the volume of `storage`
+   */
+  readonly walStorage?: DataStorage;
+  /**
+   * Access to the primary from outside of the Kubernetes cluster. The NetworkPolicy then admits all addresses to
+   * PostgreSQL's port, also those of pods. Only with an operator, and not with `acceptsPlaintext`.
+   * @default - only granted and admitted pods can connect
+   */
+  readonly externalAccess?: PostgresExternalAccess;
   /**
    * Whether declared users can also connect without TLS, at the same host and port, for charts that have no setting for
    * it. It needs the accepted risk `Rule.SECURITY_ENCRYPTED`. A grant with `plaintext: true` uses it. Without an

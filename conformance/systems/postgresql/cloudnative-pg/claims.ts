@@ -9,6 +9,7 @@ const denied = claim('cloudnative-pg-denied');
 const hangs = claim('cloudnative-pg-hangs', 'PostgreSQL on CloudNativePG');
 const sites = claim('cloudnative-pg-sites', 'PostgreSQL at two sites');
 const cost = claim('cloudnative-pg-cost');
+const options = claim('cloudnative-pg-options');
 const COPIES = [Rule.REPLICATION_ACKNOWLEDGED_COPIES, Rule.ELECTION_CLEAN];
 
 export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
@@ -310,5 +311,19 @@ export const CLOUDNATIVE_PG_CLAIMS: readonly Claim[] = [
     [Rule.RECOVERY_PROVIDED],
     'the primary is killed and its store remains: the site that was cloned again takes over',
     'the primary site is lost, and its store remains',
+  ),
+  options('wal-volume', DERIVED, [], 'three running instances get `walStorage`, and move their WAL to it'),
+  options('replaced-volumes', DERIVED, [], 'both PVCs of a standby are deleted with its pod'),
+  options(
+    'external-access',
+    DERIVED,
+    [],
+    'a client verifies the external name through a node port, and writes before and after a switchover',
+  ),
+  options(
+    'closed-again',
+    DERIVED,
+    [],
+    "without the two props, the superuser's password and a pod without a grant are refused",
   ),
 ];

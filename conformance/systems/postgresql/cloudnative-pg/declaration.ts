@@ -15,6 +15,7 @@ import {
   Metrics,
   Platform,
   PostgresCluster,
+  PostgresExternalAccess,
   PostgresVersion,
 } from 'cdk8s-data';
 
@@ -67,6 +68,9 @@ export interface Declaration {
   readonly writers?: readonly string[];
   readonly config?: Record<string, string>;
   readonly egress?: EgressPlan;
+  readonly walVolume?: boolean;
+  /** Whether clients can connect to `EXTERNAL`, also as the superuser. */
+  readonly exposed?: boolean;
 }
 
 export const COMPLETE: Declaration = {
@@ -88,6 +92,11 @@ export const ASYNCHRONOUS: Declaration = { namespace: 'cnpg-asynchronous', backu
 export const RELEASED: Declaration = { namespace: 'cnpg-released', backup: true, store: { plaintext: true } };
 export const LOST: Declaration = { namespace: 'cnpg-lost', backup: true, single: true };
 export const RECOVERED: Declaration = { ...LOST, paths: { backup: 'recovered', restore: undefined } };
+export const PLAIN: Declaration = { namespace: 'cnpg-options' };
+export const WITH_WAL_VOLUME: Declaration = { ...PLAIN, walVolume: true };
+export const EXPOSED: Declaration = { ...WITH_WAL_VOLUME, exposed: true };
+
+export const EXTERNAL = { host: 'db.example.com', nodePort: 30032 };
 
 const SINGLE = { replicas: 1, guarantees: { survives: Failure.NONE, servesDuringMaintenance: false } };
 
@@ -125,6 +134,8 @@ export function declare(d: Declaration): KubeObject[] {
       ...(d.single && SINGLE),
       ...(d.backup && { backup: { store: storeIn(d.namespace, d.paths?.backup, d.store) } }),
       ...(d.paths && { restore: { store: storeIn(d.namespace, d.paths.restore), clusterName: CLUSTER } }),
+      ...(d.walVolume && { walStorage: DataStorage.persistent(Size.gibibytes(1)) }),
+      ...(d.exposed && { externalAccess: PostgresExternalAccess.nodePort(EXTERNAL), superuserLogin: {} }),
       pooler: d.complete || d.pooled ? { replicas: 2 } : undefined,
       metrics: d.complete || d.watched ? Metrics.ofSystem() : undefined,
     },

@@ -135,9 +135,11 @@ export class Captures {
         change: 'remove that setting',
       });
     }
-    if (!(this.maxSlotWalBytes > 0 && this.maxSlotWalBytes <= this.context.plan.components[0].volumes![0].bytes! / 2)) {
+    const volumes = this.context.plan.components[0].volumes!;
+    const walVolume = volumes.find(({ name }) => name === 'wal') ?? volumes[0];
+    if (!(this.maxSlotWalBytes > 0 && this.maxSlotWalBytes <= walVolume.bytes! / 2)) {
       const problem = `with config['max_slot_wal_keep_size']: '${this.settings.max_slot_wal_keep_size}', a slot of ${cluster} retains no WAL, or may fill more than half of the volume`;
-      refuse({ ...call, problem, change: 'remove that setting to get a quarter of the volume' });
+      refuse({ ...call, problem, change: 'remove that setting to get a limit that fits the volume' });
     }
   }
 

@@ -29,7 +29,7 @@ const CLUSTER: FieldDecisions = {
   props: {
     'addUser() and the grants': ['managed.roles'],
     'backup': ['plugins'],
-    'certificates': ['certificates.{serverAltDNSNames,serverCASecret,serverTLSSecret}'],
+    'certificates and externalAccess': ['certificates.{serverAltDNSNames,serverCASecret,serverTLSSecret}'],
     'config': ['postgresql.{parameters,shared_preload_libraries}'],
     'metrics': ['monitoring.customQueriesConfigMap'],
     'pods': ['affinity.nodeSelector', 'env', 'projectedVolumeTemplate'],
@@ -37,7 +37,9 @@ const CLUSTER: FieldDecisions = {
     'resources': ['resources'],
     'restore and site': ['bootstrap.recovery', 'externalClusters', 'replica'],
     'storage': ['storage.{size,storageClass}'],
+    'superuserLogin': ['enableSuperuserAccess', 'superuserSecret'],
     'version and image': ['imageCatalogRef', 'imageName'],
+    'walStorage': ['walStorage'],
   },
   risks: [
     {
@@ -68,7 +70,7 @@ const CLUSTER: FieldDecisions = {
     },
     {
       harm: 'give a login more privileges than its grants',
-      fields: ['enableSuperuserAccess', 'managed.roles.{bypassrls,createrole,superuser}', 'superuserSecret'],
+      fields: ['managed.roles.{bypassrls,createrole,superuser}'],
     },
     { harm: 'lock out a granted client', fields: ['managed.roles.{disablePassword,validUntil}'] },
     {

@@ -5,6 +5,7 @@ import { backupObjects } from './render/backups';
 import { clusterResource } from './render/cluster';
 import { queryObjects } from './render/custom-queries';
 import { databaseResource } from './render/database';
+import { externalServices } from './render/external-service';
 import { monitoringObjects } from './render/monitoring';
 import { clusterLabels, createdSecrets } from './render/names';
 import { podConnections, clusterNetworkPolicy } from './render/network-policy';
@@ -55,6 +56,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
           () => workload.principals,
           () => [...extensions],
         ),
+        ...externalServices(path, plan),
         ...backupObjects(plan),
         ...poolerObjects(path, plan, () => workload.principals),
         ...monitoringObjects(plan),

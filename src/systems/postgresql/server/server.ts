@@ -1,12 +1,13 @@
 import { PORT, SERVER, SYSTEM, VOLUME_PATH } from '../identity';
 import { warnOfHarmfulImage } from './images';
 import { refuse } from '../../../core/guarantees/message';
-import { Audience, ComponentLife, ComponentPlan, UpdateOrder } from '../../../core/plan';
+import { Audience, ComponentLife, ComponentPlan, UpdateOrder, VolumePlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { checkImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { requestedCpuMillis } from '../../../core/props/resources';
 import { hasToken } from '../../../core/props/tokens';
+import { checkInstance } from '../../../core/props/values';
 import { majorOf } from '../../../core/props/version';
 import { PlanRequest } from '../../../workloads/cluster/engine';
 import { dataVolume } from '../../../workloads/cluster/members/data-volume';
@@ -29,6 +30,8 @@ const OPERATOR_IMAGE = { image: IMAGES.operatedPostgres, user: 26, minMebibytes:
 const STOP_SECONDS = 300;
 /** An empty cluster has 40 MiB, and each file of the write-ahead log 16 MiB. */
 const MIN_STORAGE_BYTES = 512 * MIB;
+/** The path at which CloudNativePG mounts the WAL volume. */
+const WAL_PATH = '/var/lib/postgresql/wal';
 
 /** Returns the parts of the instances that are the same with and without an operator. */
 export function serverComponent(request: PlanRequest, options: PostgresOptions): ComponentPlan {
@@ -45,6 +48,7 @@ export function serverComponent(request: PlanRequest, options: PostgresOptions):
     });
   }
   checkStorage(request);
+  const volumes = [dataVolume(VOLUME_PATH, storage), ...walVolumes(request, options)];
   checkNoPassword(request, options);
   checkSettings(request, options, memoryBytes);
   if (typeof options.image === 'string' && defaults === OFFICIAL_IMAGE) {
@@ -60,9 +64,9 @@ export function serverComponent(request: PlanRequest, options: PostgresOptions):
         : checkCustomImage(request, options.image, options.version.major),
     user: defaults.user,
     resources: { ...resources, cpuMillis: requestedCpuMillis(resources, 500), memoryBytes },
-    ports: [{ ...PORT, audience: Audience.CLIENTS }],
+    ports: [{ ...PORT, audience: options.externalAccess ? Audience.OUTSIDE : Audience.CLIENTS }],
     settings: serverSettings(request, memoryBytes, options),
-    volumes: [dataVolume(VOLUME_PATH, storage)],
+    volumes,
     // /usr/bin/pg_isready is a wrapper in Perl.
     gate: {
       command: [`/usr/lib/postgresql/${options.version.major}/bin/pg_isready`],
@@ -109,6 +113,18 @@ function checkStorage({ path, storage }: PlanRequest): void {
       change,
     });
   }
+}
+
+/** Returns the volume of `walStorage`, if any. The data is useless without it, so both are retained or neither. */
+function walVolumes({ path, storage }: PlanRequest, { walStorage }: PostgresOptions): VolumePlan[] {
+  if (walStorage === undefined) return [];
+  const example = 'DataStorage.persistent(Size.gibibytes(10))';
+  const wal = checkInstance(path, 'walStorage', walStorage, 'toRequest', example).toRequest();
+  const reject = (problem: string) =>
+    refuse({ path, what: 'walStorage', problem, change: `write walStorage: ${example}` });
+  if (!wal.durable) reject("a new pod would lack the write-ahead log (WAL), without which the server can't start");
+  if (wal.bytes < MIN_STORAGE_BYTES) reject(`the write-ahead log (WAL) needs ${MIN_STORAGE_BYTES / MIB} MiB or more`);
+  return [{ ...dataVolume(WAL_PATH, { ...wal, retain: storage.retain }), name: 'wal' }];
 }
 
 function checkCustomImage({ path, operatorName }: PlanRequest, image: string, major: number): string {

@@ -101,7 +101,7 @@ export function checkSettings(request: PlanRequest, options: PostgresOptions, me
       change: 'remove it',
     });
   }
-  checkSizes(request, config, memoryBytes);
+  checkSizes(request, options, memoryBytes);
 }
 
 /**
@@ -210,7 +210,11 @@ export function parseSettingBytes(value: string, defaultUnitBytes: number): numb
   return parseFloat(value) * (SIZE_UNITS[/[kMGT]?B$/.exec(value)?.[0] ?? ''] ?? defaultUnitBytes);
 }
 
-function checkSizes({ path, storage }: PlanRequest, config: Record<string, string>, memoryBytes: number): void {
+function checkSizes(
+  { path, storage }: PlanRequest,
+  { config = {}, walStorage }: PostgresOptions,
+  memoryBytes: number,
+): void {
   const settingBytes = (name: string, defaultUnitBytes: number) => parseSettingBytes(config[name], defaultUnitBytes);
   const memory = `the memory limit of ${Math.floor(memoryBytes / MIB)} MiB`;
   if (settingBytes('shared_buffers', 8192) > (memoryBytes * 3) / 4) {
@@ -230,10 +234,13 @@ function checkSizes({ path, storage }: PlanRequest, config: Record<string, strin
       change: 'lower it',
     });
   }
-  if (settingBytes('max_wal_size', MIB) > storage.bytes / 2) {
+  const walVolume = walStorage?.toRequest() ?? storage;
+  // Values that were chosen for the data volume are often too large for a WAL volume.
+  const walLimits = walStorage ? ['max_wal_size', 'max_slot_wal_keep_size', 'wal_keep_size'] : ['max_wal_size'];
+  for (const name of walLimits.filter((one) => settingBytes(one, MIB) > walVolume.bytes / 2)) {
     warn({
       path,
-      what: "config['max_wal_size']",
+      what: `config['${name}']`,
       problem: 'the write-ahead log (WAL) may use more than half of the volume, and the server stops when that is full',
       change: 'lower it',
     });

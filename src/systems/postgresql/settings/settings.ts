@@ -19,8 +19,10 @@ export function serverSettings(
   memoryBytes: number,
   options: PostgresOptions,
 ): Record<string, string> {
-  const { config = {}, backup } = options;
+  const { config = {}, backup, walStorage } = options;
   const [memoryMebibytes, diskMebibytes] = [memoryBytes / MIB, request.storage.bytes / MIB];
+  // The WAL may use half of a volume that also has the data.
+  const walMebibytes = walStorage ? walStorage.toRequest().bytes / MIB : diskMebibytes / 2;
   const connections = Number(config.max_connections) || DEFAULT_CONNECTIONS;
   const hasOperator = request.operatorName !== undefined;
   const derived = {
@@ -32,12 +34,12 @@ export function serverSettings(
     // Each of the three autovacuum workers may use this much.
     maintenance_work_mem: `${clampToInteger(8, memoryMebibytes / 16, 1024)}MB`,
     // The server stops if the write-ahead log fills the volume.
-    max_wal_size: `${clampToInteger(128, diskMebibytes / 8, 4096)}MB`,
+    max_wal_size: `${clampToInteger(128, walMebibytes / 4, 4096)}MB`,
     // Without a limit, the slot of a lost standby or of a forgotten subscriber keeps the log until the volume is full.
-    max_slot_wal_keep_size: `${Math.floor(diskMebibytes / 4)}MB`,
+    max_slot_wal_keep_size: `${Math.floor(walMebibytes / 2)}MB`,
     // A query whose sort is larger fails, instead of filling the volume. The limit applies to each process.
     temp_file_limit: `${Math.floor(diskMebibytes / 4)}MB`,
-    ...(hasOperator && { wal_keep_size: `${clampToInteger(32, diskMebibytes / 16, 512)}MB` }),
+    ...(hasOperator && { wal_keep_size: `${clampToInteger(32, walMebibytes / 8, 512)}MB` }),
     ...(hasOperator && backup && { archive_timeout: `${archiveTimeoutSeconds(request.promise)}s` }),
   };
   if (!isForDevelopment(options)) warnOfTooManyConnections(request, memoryBytes, derived, config);

@@ -35,6 +35,7 @@ export const CLUSTER_KIND: KnownKind = {
     ...synchronousConsequences(change),
     ...archiveConsequences(change),
     ...managedRolesConsequences(change),
+    ...superuserConsequences(change),
     ...settingsConsequences(change),
     ...change.effectIfChanged(Effect.RESTARTED, POD_FIELDS, describeRestart(change)),
     ...change.effectIfChanged(Effect.CONTENTS_CHANGED, NO_RESTART_FIELDS, 'the operator applies it without a restart'),
@@ -148,6 +149,19 @@ function settingsConsequences(change: SpecChange): Consequence[] {
       );
 }
 
+function superuserConsequences(change: SpecChange): Consequence[] {
+  const fields = ['enableSuperuserAccess', 'superuserSecret'];
+  const [hadLogin, hasLogin] = change.values<boolean>('enableSuperuserAccess');
+  if (hadLogin) {
+    const remedy = `the superuser ${hasLogin ? 'gets another' : 'loses its'} password: change its clients first, then let this rule through`;
+    return change.effectIfChanged(Effect.CLIENTS_BROKEN, fields, remedy);
+  }
+  const remedy = hasLogin
+    ? 'the superuser can log in over the network with a password'
+    : 'the superuser has no password';
+  return change.effectIfChanged(Effect.CONTENTS_CHANGED, fields, remedy);
+}
+
 function instancesConsequences(change: SpecChange): Consequence[] {
   const [previous = 1, next = 1] = change.values<number>('instances');
   if (next >= previous) {
@@ -173,7 +187,10 @@ function instancesConsequences(change: SpecChange): Consequence[] {
 
 function storageConsequences(change: SpecChange, volume: string): Consequence[] {
   const [previous, next] = change.values<Fields>(volume);
-  if (!previous) return change.effectIfChanged(Effect.RESTARTED, volume, describeRestart(change));
+  if (!previous) {
+    const remedy = `the new volume must hold the present WAL, and can't be removed again; ${describeRestart(change)}`;
+    return change.effectIfChanged(Effect.RESTARTED, volume, remedy);
+  }
   if (!next) {
     return asImpossible(
       change.effectIfChanged(Effect.IGNORED, volume, 'the operator refuses to remove the volume: keep it'),

@@ -1,3 +1,4 @@
+import { claimSelector, instanceSelector } from './names';
 import { siteBehindAlert } from './site-delay';
 import { AlertPlan, AlertSeverity, WorkloadPlan } from '../../../../core/plan';
 import { maxCronIntervalSeconds } from '../../../../core/props/schedule';
@@ -24,20 +25,13 @@ const MIN_RANGE_SECONDS = 150;
 
 type Alert = Omit<AlertPlan, 'runbook'>;
 
-/** Returns the alerts of a cluster. The operator names instances and their PVCs `<cluster>-<number>`. */
+/** Returns the alerts of a cluster. */
 export function cloudNativePgAlerts(plan: WorkloadPlan, runbooks = RUNBOOKS): AlertPlan[] {
-  const select = (label: string) => `{namespace="${plan.namespaceName}",${label}=~"${plan.name}-[0-9]+"}`;
-  const primaryAlerts = [
-    ...instanceAlerts(plan, select('pod')),
-    volumeAlert(select('persistentvolumeclaim')),
-    ...backupAlerts(plan, select('pod')),
-  ];
+  const pods = instanceSelector(plan);
+  const primaryAlerts = [...instanceAlerts(plan, pods), volumeAlert(claimSelector(plan)), ...backupAlerts(plan, pods)];
   const siteAlerts =
     plan.pair?.isPrimary === false
-      ? [
-          siteBehindAlert(plan, select('pod')),
-          ...primaryAlerts.filter(({ name }) => !PRIMARY_SITE_ALERTS.includes(name)),
-        ]
+      ? [siteBehindAlert(plan, pods), ...primaryAlerts.filter(({ name }) => !PRIMARY_SITE_ALERTS.includes(name))]
       : primaryAlerts;
   return siteAlerts.map((alert) => ({ ...alert, runbook: `${runbooks}#${alert.name.toLowerCase()}` }));
 }

@@ -8,7 +8,7 @@ import { API_VERSION, clusterLabels, POOLER_LABEL } from './names';
 import { hostRules, managedRoles } from './roles';
 import { siteAnnotations, withSetupPassword, withSiteRole } from './sites';
 import type * as k8s from '../../../../core/manifests/k8s';
-import { ComponentPlan, Domain, PrincipalPlan, WorkloadPlan } from '../../../../core/plan';
+import { ComponentPlan, Domain, PrincipalPlan, VolumePlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { majorOf } from '../../../../core/props/version';
 import { NO_PRUNE_ANNOTATIONS } from '../../../../operators/vendor/no-prune';
@@ -23,20 +23,23 @@ import { resourceRequirements } from '../../../../render/builtin/pods/pod';
 import { mergePodAnnotations, podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
 import { byteQuantity } from '../../../../render/builtin/quantity';
 import { SERVER, SETUP_ROLE } from '../../identity';
+import { isSuperuser } from '../../roles/superuser';
 import { hasBuiltinLocale } from '../../setup/locale';
 
 /**
- * Renders the Cluster. `principals` and `extensions`: its roles, and the extensions of its databases, at synthesis.
+ * Renders the Cluster. `allPrincipals` and `extensions`: its roles, and the extensions of its databases, at synthesis.
  * https://cloudnative-pg.io/docs/1.30/cloudnative-pg.v1
  */
 export function clusterResource(
   path: string,
   plan: WorkloadPlan,
-  principals: () => PrincipalPlan[],
+  allPrincipals: () => PrincipalPlan[],
   extensions: () => string[],
 ): Manifest {
   const [server] = plan.components;
-  const [volume] = server.volumes!;
+  const [volume, walVolume] = server.volumes!;
+  const principals = () => allPrincipals().filter((principal) => !isSuperuser(principal));
+  const superuser = () => allPrincipals().find(isSuperuser);
   const { secretName } = plan.certificates.find(({ name }) => name === SERVER)!;
   const { shared_preload_libraries: libraries, ...parameters } = server.settings!;
   const { imagePullSecrets, priorityClassName } = podSpecAdditions(server.pod);
@@ -63,6 +66,7 @@ export function clusterResource(
       certificates: { serverCASecret: secretName, serverTLSSecret: secretName },
       // With one instance, the PDB of the primary would block the drain of its node.
       enablePDB: hasStandbys,
+      enableSuperuserAccess: Lazy.any({ produce: () => superuser() && true }),
       env: orNone(addedVariables(server.pod)),
       imageName: server.image,
       imagePullPolicy: server.pod?.pullImages,
@@ -106,9 +110,19 @@ export function clusterResource(
       // By default a stopping primary waits three minutes for its sessions to end, and accepts no new ones meanwhile.
       smartShutdownTimeout: 0,
       stopDelay: server.farewell!.graceSeconds,
-      storage: { size: byteQuantity(volume.bytes!), storageClass: volume.storageClass ?? plan.site.storageClass },
+      storage: storageField(plan, volume),
+      superuserSecret: Lazy.any({ produce: () => secretReference(superuser()?.passwordSecret) }),
+      walStorage: walVolume && storageField(plan, walVolume),
     },
   };
+}
+
+function storageField({ site }: WorkloadPlan, { bytes, storageClass = site.storageClass }: VolumePlan): object {
+  return { size: byteQuantity(bytes!), storageClass };
+}
+
+function secretReference(name?: string): object | undefined {
+  return name === undefined ? undefined : { name };
 }
 
 /**

@@ -23,7 +23,7 @@ export function clusterNetworkPolicy(
   declared: () => { principals: PrincipalPlan[]; tasks: TaskPlan[] },
 ): k8s.NetworkPolicy {
   const pods = (matchLabels: Record<string, string>) => ({ podSelector: { matchLabels } });
-  const rule = (from: k8s.NetworkPolicyPeer[], ...ports: number[]): k8s.NetworkPolicyIngressRule => ({
+  const rule = (from: k8s.NetworkPolicyPeer[] | undefined, ...ports: number[]): k8s.NetworkPolicyIngressRule => ({
     from,
     ports: ports.map((port) => ({ port, protocol: 'TCP' })),
   });
@@ -55,6 +55,8 @@ export function clusterNetworkPolicy(
           ),
         ),
         ...(plan.monitoring ? [rule([namespacePeer(plan.monitoring.collectorNamespace)], METRICS_PORT_NUMBER)] : []),
+        // Load balancers and nodes may replace the address of an external client, so no range can select it.
+        ...(plan.endpoints.some(({ exposure }) => exposure) ? [rule(undefined, PORT.number)] : []),
       ],
       policyTypes: ['Ingress'],
     },

@@ -1,4 +1,5 @@
 import { connectedStandbys } from './alerts';
+import { claimSelector, instanceSelector } from './names';
 import { queryPerLabel, timeSeriesPanel, statPanel } from '../../../../core/metrics/panels';
 import { DashboardPlan, WorkloadPlan } from '../../../../core/plan';
 import { postgresDashboard } from '../../monitoring/panels';
@@ -6,14 +7,12 @@ import { postgresDashboard } from '../../monitoring/panels';
 /** Returns the dashboard with the metrics of the operator's default queries. */
 export function cloudNativePgDashboard(plan: WorkloadPlan): DashboardPlan {
   const {
-    name,
-    namespaceName,
     components: [{ replicas }],
     backup,
   } = plan;
-  const select = (label: string) => `{namespace="${namespaceName}",${label}=~"${name}-[0-9]+"}`;
-  const series = (metric: string) => `cnpg_${metric}${select('pod')}`;
-  const lastBackup = `max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${select('pod')})`;
+  const pods = instanceSelector(plan);
+  const series = (metric: string) => `cnpg_${metric}${pods}`;
+  const lastBackup = `max(barman_cloud_cloudnative_pg_io_last_available_backup_timestamp${pods})`;
   return postgresDashboard(
     plan,
     [
@@ -23,7 +22,7 @@ export function cloudNativePgDashboard(plan: WorkloadPlan): DashboardPlan {
         `count(${series('pg_replication_in_recovery')} == 0) or vector(0)`,
         { goodFrom: 1, badFrom: 2 },
       ),
-      statPanel('Standbys', `The connected standbys, of ${replicas - 1}.`, connectedStandbys(select('pod')), {
+      statPanel('Standbys', `The connected standbys, of ${replicas - 1}.`, connectedStandbys(pods), {
         goodFrom: replicas - 1,
       }),
       ...(backup
@@ -47,7 +46,7 @@ export function cloudNativePgDashboard(plan: WorkloadPlan): DashboardPlan {
       longestTransaction: series('backends_max_tx_duration_seconds'),
       databaseBytes: series('pg_database_size_bytes'),
       slotBytes: series('pg_replication_slots_pg_wal_lsn_diff'),
-      claimSelector: select('persistentvolumeclaim'),
+      claimSelector: claimSelector(plan),
     },
   );
 }

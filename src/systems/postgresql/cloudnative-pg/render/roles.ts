@@ -1,6 +1,6 @@
 import { Credentials, EndpointPlan, PrincipalPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
-import { CREATORS, DECLARED_USERS, SETUP_ROLE } from '../../identity';
+import { CREATORS, DECLARED_USERS, SETUP_ROLE, SUPERUSER } from '../../identity';
 
 const canLogIn = ({ credentials }: PrincipalPlan) => credentials !== Credentials.NONE;
 const createsDatabases = ({ memberOf = [] }: PrincipalPlan) => memberOf.includes(CREATORS);
@@ -85,5 +85,5 @@ function userLoginNames(principals: PrincipalPlan[]): string[] {
   return principals
     .filter(canLogIn)
     .map(({ name }) => name)
-    .filter((name) => name !== SETUP_ROLE);
+    .filter((name) => name !== SETUP_ROLE && name !== SUPERUSER);
 }

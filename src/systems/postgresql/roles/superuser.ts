@@ -1,0 +1,30 @@
+import { warn } from '../../../core/guarantees/message';
+import { Credentials, PrincipalPlan } from '../../../core/plan';
+import { checkInstance } from '../../../core/props/values';
+import { SUPERUSER } from '../identity';
+import { PostgresOptions, PostgresSuperuserLogin } from '../postgres-options';
+
+/** Returns the superuser as a login, and warns if any address may try it. */
+export function resolveSuperuser(
+  path: string,
+  { passwordSecret }: PostgresSuperuserLogin,
+  { externalAccess }: PostgresOptions,
+): PrincipalPlan {
+  if (passwordSecret !== undefined) {
+    const example = "Secret.fromSecretName(chart, 'admin', 'db-admin')";
+    checkInstance(path, 'superuserLogin.passwordSecret', passwordSecret, 'name', example);
+  }
+  if (externalAccess && externalAccess._exposure.sourceRanges === undefined) {
+    warn({
+      path,
+      what: 'superuserLogin',
+      problem: 'with externalAccess, only a password protects the superuser from all who can reach that address',
+      change: 'remove superuserLogin, or use a load balancer with allowedSourceRanges',
+    });
+  }
+  return { name: SUPERUSER, credentials: Credentials.PASSWORD, passwordSecret: passwordSecret?.name, rights: [] };
+}
+
+export function isSuperuser({ name }: PrincipalPlan): boolean {
+  return name === SUPERUSER;
+}

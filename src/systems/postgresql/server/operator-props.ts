@@ -1,0 +1,35 @@
+import { suggestOperator } from './replication';
+import { refuse } from '../../../core/guarantees/message';
+import { checkInstance } from '../../../core/props/values';
+import { PlanRequest } from '../../../workloads/cluster/engine';
+import { PostgresOptions } from '../postgres-options';
+
+/** Why built-in objects refuse a prop. */
+const PROBLEMS_WITHOUT_OPERATOR = {
+  pooler: 'the official image does not contain the program for it',
+  walStorage: 'only CloudNativePG moves the write-ahead log (WAL) to another volume',
+  externalAccess: 'it is supported only on CloudNativePG',
+  superuserLogin: 'without an operator, the superuser has a certificate and no password',
+};
+
+/** Refuses the props that need an operator if there is none. */
+export function checkOperatorProps(request: PlanRequest, options: object): void {
+  if (request.operatorName !== undefined) return;
+  for (const [what, problem] of Object.entries(PROBLEMS_WITHOUT_OPERATOR)) {
+    if (Reflect.get(options, what) === undefined) continue;
+    refuse({ path: request.path, what, problem, change: `remove ${what}, or ${suggestOperator(request)}` });
+  }
+}
+
+export function checkExternalAccess(path: string, { externalAccess, acceptsPlaintext }: PostgresOptions): void {
+  if (externalAccess === undefined) return;
+  const example = "PostgresExternalAccess.loadBalancer({ host: 'db.example.com' })";
+  checkInstance(path, 'externalAccess', externalAccess, '_exposure', example);
+  if (!acceptsPlaintext) return;
+  refuse({
+    path,
+    what: 'externalAccess',
+    problem: 'PostgreSQL has one port, so with acceptsPlaintext external clients could connect without TLS too',
+    change: 'remove acceptsPlaintext, or remove externalAccess',
+  });
+}
