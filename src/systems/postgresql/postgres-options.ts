@@ -2,8 +2,8 @@ import { Duration, Size } from 'cdk8s';
 import { ISecret } from 'cdk8s-plus-27';
 import { PostgresExternalAccess } from './postgres-external-access';
 import { PostgresVersion } from './postgres-version';
-import { DrillOptions } from '../../workloads/cluster/drill-options';
 import { DataStorage } from '../../workloads/cluster/data-storage';
+import { DrillOptions } from '../../workloads/cluster/drill-options';
 import { ObjectStore } from '../../workloads/store/object-store';
 
 /**
@@ -189,8 +189,8 @@ export interface PostgresOptions {
   readonly pooler?: PostgresPoolerOptions;
   /**
    * A second persistent volume of each instance, for the write-ahead log (WAL). The limits of the WAL then follow from
-   * its size. It is retained if `storage` is. Adding it restarts the instances, and it can't be removed again. Only
-   * with an operator.
+   * its size. It is retained if `storage` is, and by default has the same StorageClass. Adding it restarts the
+   * instances, and it can't be removed again. Only with an operator.
    * @default - the WAL is on the volume of `storage`
    */
   readonly walStorage?: DataStorage;

@@ -120,7 +120,7 @@ describe('the decisions of CloudNativePG and Strimzi', () => {
     ['cloudNativePg', 'Cluster', '/spec/backup', { target: 'primary' }],
     ['cloudNativePg', 'Cluster', '/spec/affinity/additionalPodAntiAffinity', preferred],
     ['cloudNativePg', 'Pooler', '/spec/template/spec/containers/0/resources', { limits: { memory: '1Gi' } }],
-    ['cloudNativePg', 'ObjectStore', '/spec/configuration/wal/compression', 'zstd'],
+    ['cloudNativePg', 'ObjectStore', '/spec/configuration/data/jobs', 4],
     ['strimzi', 'Kafka', '/spec/maintenanceTimeWindows', ['* * 0-1 ? * SUN *']],
     ['strimzi', 'Kafka', '/spec/kafka/template/bootstrapService', { metadata: { labels: TEAM } }],
     ['strimzi', 'Kafka', '/spec/kafka/listeners/0/configuration/bootstrap/alternativeNames/-', 'kafka.example.com'],
@@ -134,6 +134,8 @@ describe('the decisions of CloudNativePG and Strimzi', () => {
     ['cloudNativePg', 'Cluster', '/spec/minSyncReplicas', 0, 'which breaks keepsAcknowledgedWrites'],
     ['cloudNativePg', 'Cluster', '/spec/postgresql/pg_hba/-', 'host all all all trust', 'a login without a grant'],
     ['cloudNativePg', 'Cluster', '/spec/backup', { target: 'primary', retentionPolicy: '1d' }, 'without the plugin'],
+    ['cloudNativePg', 'ObjectStore', '/spec/configuration/wal/compression', 'lz4', 'fail the restore drills'],
+    ['cloudNativePg', 'Cluster', '/spec/monitoring', { enablePodMonitor: true }, 'silence the alerts'],
     ['cloudNativePg', 'ScheduledBackup', '/spec/suspend', true, 'which breaks recoveryPoint'],
     ['strimzi', 'Kafka', '/spec/kafka/authorization/superUsers', ['CN=shop'], 'more permissions than its grants'],
     ['strimzi', 'Kafka', '/spec/kafka/jmxOptions', {}, 'which can open a JMX port'],
@@ -172,7 +174,7 @@ describe('the decisions of CloudNativePG and Strimzi', () => {
     ['/spec/backup', {}, 'spec.backup'],
     ['/spec/backup', { target: 'primary', retentionPolicy: '1d' }, 'spec.backup'],
     ['/spec/projectedVolumeTemplate', { sources: [] }, 'spec.projectedVolumeTemplate.sources'],
-    ['/spec/monitoring', { enablePodMonitor: true }, 'spec.monitoring.enablePodMonitor'],
+    ['/spec/postgresql/extensions', [{ name: 'postgis' }], 'spec.postgresql.extensions'],
   ])('a released risk for %s: %j gets no warning', (path, value, limit) => {
     synthesizeCluster(JsonPatch.add(path, value), { acceptedRisks: [risk.limitedTo(`Cluster db: ${limit}`)] });
     expect(riskWarnings()).toEqual([]);
@@ -181,6 +183,15 @@ describe('the decisions of CloudNativePG and Strimzi', () => {
   test('a risk without a limit is to be removed if all patches are free', () => {
     synthesizeCluster(JsonPatch.add('/spec/walStorage', { size: '10Gi' }), { acceptedRisks: [risk] });
     expect(riskWarnings()).toEqual([expect.stringContaining('because no patch needs it')]);
+  });
+
+  test('a patched WAL volume that the WAL can fill gets a warning, unless its risk is accepted', () => {
+    const small = JsonPatch.add('/spec/walStorage', { size: '6Gi' });
+    synthesizeCluster(JsonPatch.add('/spec/walStorage', { size: '8Gi' }), {});
+    synthesizeCluster(small, { acceptedRisks: [risk.limitedTo('Cluster db: spec.walStorage')] });
+    expect(warnings()).not.toContain('walStorage');
+    synthesizeCluster(small, {});
+    expect(warnings()).toContain('spec.walStorage: the WAL may grow to 7680 MiB');
   });
 
   test('the manual has the tables', () => {

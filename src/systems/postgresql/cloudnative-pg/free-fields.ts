@@ -9,7 +9,7 @@ const CLUSTER: FieldDecisions = {
   free: [
     'affinity.{additionalPodAffinity,additionalPodAntiAffinity,nodeAffinity}.preferredDuringSchedulingIgnoredDuringExecution',
     'backup.{target,volumeSnapshot}',
-    'bootstrap.initdb.{encoding,postInitTemplateSQL,postInitTemplateSQLRefs}',
+    'bootstrap.initdb.{postInitTemplateSQL,postInitTemplateSQLRefs}',
     'description',
     'envFrom',
     'ephemeralVolumeSource',
@@ -18,7 +18,6 @@ const CLUSTER: FieldDecisions = {
     'managed.roles.comment',
     'managed.services.additional',
     'monitoring.{customQueriesConfigMap,customQueriesSecret,metricsQueriesTTL}',
-    OPERATOR_POD_MONITOR,
     'podSelectorRefs',
     'postgresql.extensions',
     'projectedVolumeTemplate',
@@ -86,8 +85,8 @@ const CLUSTER: FieldDecisions = {
       fields: [`bootstrap.initdb.${LOCALE}`],
     },
     {
-      harm: 'keep the server from starting, because `min_wal_size` must hold two WAL files',
-      fields: ['bootstrap.initdb.walSegmentSize'],
+      harm: 'keep the server from starting, if it contradicts the locale `C.UTF-8` or `min_wal_size`',
+      fields: ['bootstrap.initdb.{encoding,walSegmentSize}'],
     },
     {
       harm: 'archive WAL without the plugin, so that `restore`, the drills and the alerts miss these backups',
@@ -104,7 +103,10 @@ const CLUSTER: FieldDecisions = {
       fields: ['storage'],
     },
     { harm: 'remove a Service whose address clients get', fields: ['managed.services.disabledDefaultServices'] },
-    { harm: 'silence the alerts, which lose their metrics', fields: ['monitoring.{disableDefaultQueries,tls}'] },
+    {
+      harm: 'silence the alerts, which lose their metrics',
+      fields: ['monitoring.{disableDefaultQueries,tls}', OPERATOR_POD_MONITOR],
+    },
   ],
 };
 
@@ -180,7 +182,7 @@ const OBJECT_STORE: FieldDecisions = {
     'configuration.wal.{encryption,maxParallel}',
     'instanceSidecarConfiguration.{logLevel,retentionPolicyIntervalSeconds}',
   ],
-  adjustable: ['configuration.{data,wal}.compression', 'instanceSidecarConfiguration.resources'],
+  adjustable: ['instanceSidecarConfiguration.resources'],
   props: {
     backup: ['configuration.wal.maxParallel', 'retentionPolicy'],
     store: [
@@ -191,6 +193,7 @@ const OBJECT_STORE: FieldDecisions = {
     ],
   },
   risks: [
+    { harm: 'fail the restore drills, which read only gzip', fields: ['configuration.{data,wal}.compression'] },
     {
       harm: 'fail the backups, or write them where a restore misses them, which breaks `recoveryPoint`',
       fields: [

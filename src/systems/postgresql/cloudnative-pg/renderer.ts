@@ -1,5 +1,6 @@
 import { FREE_FIELDS } from './free-fields';
 import { OPERATIONS } from './operations';
+import { patchedWalVolumeValidation } from './patched-wal-volume';
 import { archiveFolder } from '../backups/backups';
 import { backupObjects } from './render/backups';
 import { clusterResource } from './render/cluster';
@@ -62,6 +63,7 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         ...monitoringObjects(plan),
         ...queryObjects(plan),
       ]);
+      scope.node.addValidation(patchedWalVolumeValidation(path, plan, () => workload.patchedObjects));
       return workload;
     },
   };

@@ -10,6 +10,7 @@ import { TaskLogin } from '../existing/address';
 import { IMPORT, importRecordName, PORT } from '../identity';
 import { PostgresDatabaseOptions } from '../postgres-database';
 import { EXIT_REFUSED, script } from '../scripts';
+import { parseSettingBytes } from '../settings/settings-check';
 import { restoreVariable } from '../setup/setup-task';
 
 const MAX_JOB_NAME_LENGTH = 63;
@@ -30,7 +31,10 @@ export function importTask(
   plan: WorkloadPlan,
   { database, options, sourceLogin, hasOperator, initializeAgain }: ImportRequest,
 ): TaskPlan {
-  const [{ image, user, volumes }] = plan.components;
+  const [{ image, user, volumes, settings }] = plan.components;
+  const [dataVolume, walVolume] = volumes!;
+  // The Job reserves max_wal_size, which takes no space beside the data if the WAL has its own volume.
+  const volumeBytes = dataVolume.bytes! + (walVolume ? parseSettingBytes(settings!.max_wal_size, MIB) : 0);
   const { extensions = [] } = options;
   const name = taskName(plan, database);
   const target = hasOperator ? setupLogin(plan) : adminLogin(plan);
@@ -52,7 +56,7 @@ export function importTask(
       ...sourceLogin.environment,
       DATABASE: database,
       ...(extensions.length > 0 && { EXTENSIONS: extensions.join(',') }),
-      VOLUME_BYTES: String(volumes![0].bytes),
+      VOLUME_BYTES: String(volumeBytes),
       RECORD_MAP: record,
       CURRENT_MAP: current,
       // With these, a cluster that has lost its data gets a new Job, whose log explains why the database is closed.

@@ -14,12 +14,13 @@ export function resolveSuperuser(
     const example = "Secret.fromSecretName(chart, 'admin', 'db-admin')";
     checkInstance(path, 'superuserLogin.passwordSecret', passwordSecret, 'name', example);
   }
-  if (externalAccess && externalAccess._exposure.sourceRanges === undefined) {
+  const { sourceRanges = ['0.0.0.0/0'] } = externalAccess?._exposure ?? {};
+  if (externalAccess && sourceRanges.some((range) => range.endsWith('/0'))) {
     warn({
       path,
       what: 'superuserLogin',
-      problem: 'with externalAccess, only a password protects the superuser from all who can reach that address',
-      change: 'remove superuserLogin, or use a load balancer with allowedSourceRanges',
+      problem: 'with externalAccess, only a password protects the superuser from all pods and all external addresses',
+      change: 'remove superuserLogin, or limit the external addresses with the allowedSourceRanges of a load balancer',
     });
   }
   return { name: SUPERUSER, credentials: Credentials.PASSWORD, passwordSecret: passwordSecret?.name, rights: [] };

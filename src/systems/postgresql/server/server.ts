@@ -124,7 +124,8 @@ function walVolumes({ path, storage }: PlanRequest, { walStorage }: PostgresOpti
     refuse({ path, what: 'walStorage', problem, change: `write walStorage: ${example}` });
   if (!wal.durable) reject("a new pod would lack the write-ahead log (WAL), without which the server can't start");
   if (wal.bytes < MIN_STORAGE_BYTES) reject(`the write-ahead log (WAL) needs ${MIN_STORAGE_BYTES / MIB} MiB or more`);
-  return [{ ...dataVolume(WAL_PATH, { ...wal, retain: storage.retain }), name: 'wal' }];
+  const { bytes, storageClass = storage.storageClass } = wal;
+  return [{ ...dataVolume(WAL_PATH, { ...storage, bytes, storageClass }), name: 'wal' }];
 }
 
 function checkCustomImage({ path, operatorName }: PlanRequest, image: string, major: number): string {

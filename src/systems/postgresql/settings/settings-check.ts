@@ -235,6 +235,11 @@ function checkSizes(
     });
   }
   const walVolume = walStorage?.toRequest() ?? storage;
+  const tooLarge = ['min_wal_size', 'max_wal_size'].find((name) => settingBytes(name, MIB) >= walVolume.bytes);
+  if (walStorage && tooLarge) {
+    const problem = 'CloudNativePG refuses a value that is not below the size of walStorage';
+    refuse({ path, what: `config['${tooLarge}']`, problem, change: 'remove it' });
+  }
   // Values that were chosen for the data volume are often too large for a WAL volume.
   const walLimits = walStorage ? ['max_wal_size', 'max_slot_wal_keep_size', 'wal_keep_size'] : ['max_wal_size'];
   for (const name of walLimits.filter((one) => settingBytes(one, MIB) > walVolume.bytes / 2)) {

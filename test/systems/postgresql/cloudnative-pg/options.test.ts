@@ -38,6 +38,15 @@ describe('a WAL volume', () => {
     });
   });
 
+  test("has the data's StorageClass, which may be the encrypted one", () => {
+    const storage = DataStorage.persistent(Size.gibibytes(20), { storageClass: 'encrypted' });
+    expect(declare({ storage, walStorage }).spec.walStorage.storageClass).toBe('encrypted');
+  });
+
+  test('must be larger than max_wal_size', () => {
+    expect(() => declare({ walStorage, config: { max_wal_size: '8GB' } })).toThrow('CloudNativePG refuses a value');
+  });
+
   test('is watched by the alert for full volumes', () => {
     const { objects } = declare({ walStorage, metrics: Metrics.ofSystem() });
     const [{ rules }] = objects.find(({ kind }) => kind === 'PrometheusRule').spec.groups;
@@ -121,12 +130,12 @@ describe("the superuser's login", () => {
     expect(declare({ superuserLogin: { passwordSecret } }, chart).spec.superuserSecret).toEqual({ name: 'db-admin' });
   });
 
-  test('gets a warning if any address can reach the server', () => {
+  test.each([[undefined], [['0.0.0.0/0']]])('gets a warning with the source ranges %j', (allowedSourceRanges) => {
     const limited = PostgresExternalAccess.loadBalancer({ host, allowedSourceRanges: ['203.0.113.0/24'] });
     declare({ superuserLogin: {}, externalAccess: limited });
     declare({ externalAccess });
     expect(warnings()).not.toContain('superuserLogin');
-    declare({ superuserLogin: {}, externalAccess });
+    declare({ superuserLogin: {}, externalAccess: PostgresExternalAccess.loadBalancer({ host, allowedSourceRanges }) });
     expect(warnings()).toContain('only a password protects the superuser');
   });
 
