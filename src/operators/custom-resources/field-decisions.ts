@@ -20,7 +20,7 @@ export interface FieldRisk {
   readonly fields: readonly string[];
 }
 
-/** The decisions of an operator, by the kind of its resources. A patch of a field without one needs an accepted risk. */
+/** The decisions for the resources of an operator, by kind. A patch of a field without one needs an accepted risk. */
 export type FreeFields = Readonly<Record<string, FieldDecisions>>;
 
 /** The fields of all pod templates on which no guarantee depends. */
