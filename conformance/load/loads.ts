@@ -13,6 +13,13 @@ interface Load {
   lastFailure: string;
 }
 
+/** Prints the first failure of a load that has never worked, because the experiment waits long before it fails. */
+function noteFailure(load: Load, failed: unknown): void {
+  const isFirst = load.lastSuccess === 0 && load.lastFailure === 'none';
+  load.lastFailure = String(failed).slice(-600);
+  if (isFirst) process.stdout.write(`    ${load.name}: the first round has failed: ${load.lastFailure}\n`);
+}
+
 export class Loads {
   private readonly loads: Load[] = [];
   private readonly running: Promise<void>[] = [];
@@ -28,7 +35,7 @@ export class Loads {
         const began = Date.now();
         await round().then(
           () => (load.lastSuccess = began),
-          (failed) => (load.lastFailure = String(failed).slice(-600)),
+          (failed) => noteFailure(load, failed),
         );
         await sleep(pauseSeconds * 1000);
       }

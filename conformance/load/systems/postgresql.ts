@@ -69,7 +69,7 @@ async function countFreeConnections(client: Client): Promise<number> {
   return Number(/could not create connection for client (\d+)/.exec(err)![1]);
 }
 
-/** Half of the connections write, and the others sort, join, or build an index. */
+/** Some connections join or build an index. Half of the others write, and half sort. */
 export async function fillPostgres(client: Client, size: MemberSize, loads: Loads): Promise<Figures> {
   await shell(client, `pgbench --initialize --quiet --init-steps=dtGvp --scale=${SCALES[size]}`);
   // The index is built on a copy, because it would block the writes to its table.
@@ -77,8 +77,9 @@ export async function fillPostgres(client: Client, size: MemberSize, loads: Load
   const plan = (await client.query(`EXPLAIN ${JOIN}`)).join('\n');
   expected(plan.includes('Parallel Hash Join'), `the join has the plan ${plan}`);
   const connections = await countFreeConnections(client);
-  const writers = Math.floor(connections / 2);
-  const sorters = connections - writers - JOINING_CLIENTS - FREE_CONNECTIONS;
+  const remaining = connections - JOINING_CLIENTS - FREE_CONNECTIONS;
+  const sorters = Math.floor(remaining / 2);
+  const writers = remaining - sorters;
   const pgbench = (clients: number) => `pgbench --no-vacuum --time=${ROUND_SECONDS} --client=${clients}`;
   loads.repeat('writes', () => shell(client, `${pgbench(writers)} --rate=100`), 0.5);
   loads.repeat('sorts', () => shell(client, `${pgbench(sorters)} --file=- <<< '${SORT}'`), 0.5);
