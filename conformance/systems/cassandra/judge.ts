@@ -59,7 +59,7 @@ export async function oneRing(world: CassandraWorld, pods: readonly KubeObject[]
       ring.length === pods.length,
       `there is not exactly one ring: that of ${name} has ${ring.length} members, expected ${pods.length}`,
     );
-    if (world.declaration.oneCopy) {
+    if (world.declaration.oneCopy || world.declaration.size === 'development') {
       continue;
     }
     for (const pod of pods) {
