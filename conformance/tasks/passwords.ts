@@ -6,7 +6,7 @@ import { TaskWorld } from './world';
 import { PATIENCE_SECONDS } from './writers';
 import { poll } from '../harness/poll';
 
-const ROTATED = rotated([SUCCESSOR], SUCCESSOR);
+const WITH_OWN_SECRET = rotated([SUCCESSOR], SUCCESSOR, { hasOwnSecret: true });
 const [FIRST_PASSWORD, SECOND_PASSWORD] = ['a', 'b'].map((letter) => letter.repeat(40));
 
 async function writePassword({ api, namespace }: TaskWorld, name: string, password: string): Promise<void> {
@@ -30,17 +30,19 @@ export async function rotateWithSuccessor(world: TaskWorld) {
   const { writers } = world;
   const users = [CLIENT, SUCCESSOR];
   await world.prepare();
-  await writePassword(world, OWN_SECRET, FIRST_PASSWORD);
   await world.install(rotated([CLIENT], CLIENT));
   writers.forget();
   await world.apply(rotated(users, CLIENT));
   await world.run(ROTATE.wait);
-  await valkeyAccepts(world, FIRST_PASSWORD);
-  await world.apply(rotated(users, SUCCESSOR, true));
+  await valkeyAccepts(
+    world,
+    await world.api.secretValue(world.namespace, `sessions-${SUCCESSOR}-password`, 'password'),
+  );
+  await world.apply(rotated(users, SUCCESSOR, { keepsOldPods: true }));
   await world.jobsComplete();
   await writers.goOn(2);
   await world.install(rotated(users, SUCCESSOR));
-  await world.install(ROTATED);
+  await world.install(rotated([SUCCESSOR], SUCCESSOR));
   await world.run(ROTATE.deleteSecrets);
   const secrets = (await world.api.list(world.of('Secret'))).map(({ metadata }) => metadata.name);
   expect(secrets.filter((name) => /^db-shop-(?!2)/.test(name))).toEqual([]);
@@ -65,8 +67,10 @@ export async function changePostgresPassword(world: TaskWorld, user: string, run
 }
 
 export async function changeInPlace(world: TaskWorld) {
+  await writePassword(world, OWN_SECRET, FIRST_PASSWORD);
+  await world.install(WITH_OWN_SECRET);
   await writePassword(world, OWN_SECRET, SECOND_PASSWORD);
-  await changePostgresPassword(world, SUCCESSOR, ROTATED);
+  await changePostgresPassword(world, SUCCESSOR, WITH_OWN_SECRET);
   expect(await world.writers.run('postgresql', `${PSQL} "$DATABASE_URL" -c 'SELECT 1'`)).toBe('1');
   await valkeyAccepts(world, SECOND_PASSWORD);
   return world.writers.checkKept(...BOTH);
@@ -77,7 +81,7 @@ export async function changeValkeyAdministrator(world: TaskWorld) {
   const former = await password();
   await world.run('kubectl delete secret -n shop sessions-admin-password');
   await deleteJobs(world, 'sessions', 'users');
-  await world.apply(ROTATED);
+  await world.apply(WITH_OWN_SECRET);
   await world.jobsComplete();
   await world.run('kubectl delete pods -n shop -l app.kubernetes.io/instance=sessions');
   const figures = await world.writers.checkKept(...BOTH);

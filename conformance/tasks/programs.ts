@@ -71,12 +71,12 @@ export const installed =
   };
 
 export const SUCCESSOR = `${CLIENT}-2`;
-/** The Secret of the successor in Valkey, whose password can then be changed in place. */
+/** The Secret of the successor in Valkey, for a change in place. Adding it restarts the server. */
 export const OWN_SECRET = 'own-password';
 
 /** The users of a rotation, and the one that the client has. */
 export const rotated =
-  (users: readonly string[], used: string, keepsOldPods = false): Program =>
+  (users: readonly string[], used: string, { keepsOldPods = false, hasOwnSecret = false } = {}): Program =>
   (chart) => {
     const shop = client(chart, BOTH, keepsOldPods);
     const [db, sessions] = [postgres(chart, 'db'), valkey(chart, 'sessions')];
@@ -85,7 +85,7 @@ export const rotated =
       db: db.addUser(SUCCESSOR, { successorOf: first?.db }),
       sessions: sessions.addUser(SUCCESSOR, {
         successorOf: first?.sessions,
-        passwordSecret: Secret.fromSecretName(chart, OWN_SECRET, OWN_SECRET),
+        passwordSecret: hasOwnSecret ? Secret.fromSecretName(chart, OWN_SECRET, OWN_SECRET) : undefined,
       }),
     });
     const second = users.includes(SUCCESSOR) ? addSuccessors() : undefined;
