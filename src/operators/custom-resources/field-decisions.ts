@@ -1,6 +1,6 @@
 /**
  * How patches of the fields of one kind are judged. A path begins below `spec`, has no indexes of lists, and includes
- * the fields below it. Braces list alternatives, as in a shell: `{topic,user}Operator.logging`.
+ * the fields below it. Braces list alternatives, as in a shell: `{clients,cluster}Ca.renewalDays`.
  */
 export interface FieldDecisions {
   /** No guarantee depends on these. A patch may add them, or add to them, but not change a rendered value. */

@@ -45,7 +45,7 @@ const KAFKA: FieldDecisions = {
     `${HELPER_TEMPLATES}.pod.{affinity,schedulerName,terminationGracePeriodSeconds,tmpDirSizeLimit,topologySpreadConstraints}`,
     'cruiseControl.{brokerCapacity,metricsConfig}',
     `cruiseControl.template.apiService.${IP_FAMILIES}`,
-    'entityOperator.{topic,user}Operator.reconciliationIntervalMs',
+    'entityOperator.{topicOperator,userOperator}.reconciliationIntervalMs',
     'entityOperator.topicOperator.startupProbe',
     'kafka.{brokerRackInitImage,logging,metricsConfig,quotas}',
     'kafka.listeners.configuration.{allocateLoadBalancerNodePorts,class,finalizers,maxConnectionCreationRate,maxConnections}',
