@@ -177,7 +177,8 @@ END
     write: () => installation.write(),
     fill: (loads) => fill(world, size, loads),
     beginRollingRestart: () => installation.beginRollingRestart(),
-    settled: (seconds) => installation.settled(seconds),
+    // On two cores, three full brokers need nearly all of the usual time for their restart.
+    settled: (seconds) => installation.settled(2 * seconds),
     remove: () => installation.remove(),
   };
 }
