@@ -20,7 +20,7 @@ interface ContainerStatus {
   readonly name: string;
   readonly containerID?: string;
   readonly restartCount: number;
-  readonly lastState?: object;
+  readonly lastState?: { readonly terminated?: { readonly exitCode: number } };
 }
 
 interface Memory {
@@ -52,6 +52,15 @@ function readMemory(cluster: LocalCluster, pod: KubeObject, { containerID = '' }
   return undefined;
 }
 
+/** Whether a restarted container has ended without an error, as CloudNativePG's primary does in a switchover. */
+async function hasEndedOnPurpose({ api }: LocalCluster, pod: KubeObject, status: ContainerStatus): Promise<boolean> {
+  const { namespace, uid, labels = {} } = pod.metadata;
+  if (!('cnpg.io/cluster' in labels) || status.lastState?.terminated?.exitCode !== 0) return false;
+  // A server that a probe stops can have the same exit code.
+  const events = await api.list({ apiVersion: 'v1', kind: 'Event', namespace });
+  return !events.some(({ involvedObject, message }) => involvedObject.uid === uid && /failed \w+ probe/.test(message));
+}
+
 interface Watched {
   readonly namespace: string;
   readonly labels: string;
@@ -79,7 +88,8 @@ export async function withoutKills(
           restartsBefore.set(id, status.restartCount);
         }
         const hasRestarted = status.restartCount > (restartsBefore.get(id) ?? 0);
-        expected(!hasRestarted, `killed: the container ${place} has restarted: ${JSON.stringify(status.lastState)}`);
+        const wasKilled = hasRestarted && !(await hasEndedOnPurpose(cluster, pod, status));
+        expected(!wasKilled, `killed: the container ${place} has restarted: ${JSON.stringify(status.lastState)}`);
         const memory = readMemory(cluster, pod, status);
         expected(!memory?.kills, `killed: a process in the container ${place} has exceeded the memory limit`);
         if (memory && status.name === container && memory.usedBytes > (peak?.usedBytes ?? 0)) {
