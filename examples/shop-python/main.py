@@ -97,7 +97,7 @@ def shop(chart: Chart, production: bool) -> None:
 
     # Valkey is the queue of a Celery worker, and Django's cache.
     if production:
-        queue = ValkeyCluster(chart, "queue", **over_zones, version=ValkeyVersion.V9, resources=sized(256))
+        queue = ValkeyCluster(chart, "queue", **over_zones, version=ValkeyVersion.V9, resources=sized(256), max_connections=1000)
     else:
         queue = ValkeyCluster.development(chart, "queue", version=ValkeyVersion.V9)
     worker = deployment("worker", image=image, command=["python3", "-m", "celery", "--app=orders.tasks", "worker", "--concurrency=2"])
