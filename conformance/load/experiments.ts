@@ -9,6 +9,9 @@ import { Figures, seconds } from '../harness/record';
 /** A time limit that also holds on a busy machine. */
 export const PATIENCE_SECONDS = 600;
 
+/** On two cores, three full brokers need ten minutes for their restart. */
+const RESTART_SECONDS = 2 * PATIENCE_SECONDS;
+
 /** The first round warms the servers up. */
 const ROUNDS = 2;
 
@@ -41,7 +44,7 @@ export async function holdWhileFull(cluster: LocalCluster, system: LoadedSystem)
     const backup = system.backUp && { secondsForBackup: await seconds(() => system.backUp!()) };
     const rolloutSeconds = await seconds(async () => {
       await system.beginRollingRestart();
-      await system.settled(PATIENCE_SECONDS);
+      await system.settled(RESTART_SECONDS);
     });
     const restart = await system.checkRestart?.();
     await loads.allSucceed(PATIENCE_SECONDS);

@@ -77,17 +77,15 @@ export async function withoutKills(
   { namespace, labels, container }: Watched,
   action: () => Promise<Figures>,
 ): Promise<Figures> {
-  const restartsBefore = new Map<string, number>();
+  const knownRestarts = new Map<string, number>();
   let peak: Memory | undefined;
   const look = async (isFirst: boolean) => {
     for (const pod of await cluster.api.list({ apiVersion: 'v1', kind: 'Pod', namespace, labels })) {
       for (const status of (pod.status?.containerStatuses ?? []) as ContainerStatus[]) {
         const place = `${status.name} of ${pod.metadata.name}`;
         const id = `${pod.metadata.uid}/${status.name}`;
-        if (isFirst) {
-          restartsBefore.set(id, status.restartCount);
-        }
-        const hasRestarted = status.restartCount > (restartsBefore.get(id) ?? 0);
+        const hasRestarted = !isFirst && status.restartCount > (knownRestarts.get(id) ?? 0);
+        knownRestarts.set(id, status.restartCount);
         const wasKilled = hasRestarted && !(await hasEndedOnPurpose(cluster, pod, status));
         expected(!wasKilled, `killed: the container ${place} has restarted: ${JSON.stringify(status.lastState)}`);
         const memory = readMemory(cluster, pod, status);

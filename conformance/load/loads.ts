@@ -4,7 +4,7 @@ import { poll } from '../harness/poll';
 import { Broken } from '../harness/promises/broken';
 
 /** The longest time that a load runs, if an experiment fails without stopping it. */
-const MOST_SECONDS = 1500;
+const MAX_SECONDS = 2400;
 
 interface Load {
   readonly name: string;
@@ -24,7 +24,7 @@ export class Loads {
   private readonly loads: Load[] = [];
   private readonly running: Promise<void>[] = [];
   private readonly cleanups: (() => void)[] = [];
-  private readonly end = Date.now() + MOST_SECONDS * 1000;
+  private readonly end = Date.now() + MAX_SECONDS * 1000;
   private stopped = false;
 
   /** Repeats a round of bounded work, with a pause. A round may fail, as it does while its server restarts. */

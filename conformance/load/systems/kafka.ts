@@ -177,8 +177,7 @@ END
     write: () => installation.write(),
     fill: (loads) => fill(world, size, loads),
     beginRollingRestart: () => installation.beginRollingRestart(),
-    // On two cores, three full brokers need nearly all of the usual time for their restart.
-    settled: (seconds) => installation.settled(2 * seconds),
+    settled: (seconds) => installation.settled(seconds),
     remove: () => installation.remove(),
   };
 }
