@@ -8,7 +8,7 @@ import { checkGitOpsName } from './names';
 import { STAGES } from './stage';
 import { refuse } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
-import { SYNC_OPTIONS } from '../core/manifests/size';
+import { mergeSyncOptions, SYNC_OPTIONS } from '../core/manifests/sync-options';
 import { lazy } from '../core/manifests/write/lazy';
 
 const SYNC_WAVE_ANNOTATION = 'argocd.argoproj.io/sync-wave';
@@ -115,13 +115,7 @@ function healthChecksConfigMap(namespaceName: string, charts: DeployedChart[]): 
 
 /** Adds sync options. Options that the user set are kept. */
 function addSyncOptions(object: ApiObject, options: string[]): void {
-  const existing = (findUnpatchedAnnotation(object, SYNC_OPTIONS) ?? '')
-    .split(',')
-    .map((option) => option.trim())
-    .filter((option) => option !== '');
-  const optionName = (option: string) => option.split('=')[0];
-  const missing = options.filter((option) => !existing.some((other) => optionName(other) === optionName(option)));
-  if (missing.length > 0) object.metadata.addAnnotation(SYNC_OPTIONS, [...existing, ...missing].join(','));
+  object.metadata.addAnnotation(SYNC_OPTIONS, mergeSyncOptions(findUnpatchedAnnotation(object, SYNC_OPTIONS), options));
 }
 
 function checkTextWithoutSpaces(path: string, what: string, text: string, example: string): string {

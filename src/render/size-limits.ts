@@ -12,8 +12,8 @@ import {
   MAX_ANNOTATION_BYTES,
   MAX_DATA_BYTES,
   objectBytes,
-  SYNC_OPTIONS,
 } from '../core/manifests/size';
+import { SYNC_OPTIONS } from '../core/manifests/sync-options';
 import { Fields, isMap, asMaps } from '../core/manifests/value';
 import { PlannedObject } from '../core/manifests/write/planned-object';
 import { MIB } from '../core/props/bytes';

@@ -92,10 +92,14 @@ export interface KnownKind {
   readonly versionPaths?: { readonly version: FieldPath; readonly stateVersion: FieldPath };
   /** Returns which data is deleted with the object and which stays, or undefined if none is deleted. */
   describeDataLoss?(object: KubeObject): string | undefined;
+  /** Returns what stays if a tool keeps the removed object, and how to delete it. */
+  describeKept?(object: KubeObject): string;
   /** Returns the same text for objects that stand for the same thing under different names, such as the same topic. */
   identity?(object: KubeObject): string;
   /** Whether an added object of another kind takes the place of a removed one, without its data. */
   isReplacedBy?(object: KubeObject, added: KubeObject): boolean;
+  /** Returns the field that has the `affinity` of its members, if they have persistent volumes. */
+  placementPath?(object: KubeObject): FieldPath | undefined;
   /** Returns the name of the Secret that is deleted with the object. */
   secretName?(object: KubeObject): string | undefined;
   /** Returns the versions that its members run. */

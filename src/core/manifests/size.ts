@@ -1,5 +1,6 @@
 import { stringifyJson } from './json-text';
 import { annotationOf, KubeObject } from './kube-object';
+import { SYNC_OPTIONS } from './sync-options';
 import { at, Fields, asMap } from './value';
 
 /**
@@ -15,9 +16,6 @@ export const MAX_ANNOTATION_BYTES = 256 * 1024;
 
 /** The annotation in which `kubectl apply` stores the whole object, unless it applies on the server. */
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
-
-/** The annotation with the options of Argo CD for one object. */
-export const SYNC_OPTIONS = 'argocd.argoproj.io/sync-options';
 
 /** The bytes of all values of a ConfigMap or a Secret. */
 export function dataBytes(object: KubeObject): number {

@@ -41,6 +41,11 @@ export interface ContentPlan {
    * @default false
    */
   readonly suspended?: boolean;
+  /**
+   * Whether it keeps its data when it is removed from the program. Only Kafka's operators can delete it.
+   * @default - true if the cluster retains its volumes
+   */
+  readonly retain?: boolean;
 }
 
 /**

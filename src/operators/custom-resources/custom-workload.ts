@@ -1,7 +1,7 @@
 import { ApiObject, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 import { FreeFields } from './field-decisions';
-import { patchedFields } from './patched-fields';
+import { patchedFields, repeatedFields } from './patched-fields';
 import { refuse } from '../../core/guarantees/message';
 import { patchConflict } from '../../core/guarantees/rules/guarantees-contradiction';
 import { withReplacedImages } from '../../core/manifests/image-fields';
@@ -180,12 +180,11 @@ function withExtraVolumes(spec: k8s.PodSpec): k8s.PodSpec {
  */
 function withPatchConflicts(plan: WorkloadPlan, patched: PlannedObject[], freeFields: FreeFields = {}): WorkloadPlan {
   const conflicts = patched.flatMap((object) => {
-    const fields = patchedFields(
-      object.apiGroup,
-      object.unpatchedContent().spec,
-      object.toJson().spec,
-      freeFields[object.kind],
-    );
+    const { spec } = object.unpatchedContent();
+    const fields = [
+      ...patchedFields(object.apiGroup, spec, object.toJson().spec, freeFields[object.kind]),
+      ...repeatedFields(spec, object.appliedPatches),
+    ];
     return fields.map(({ path, ...decision }) =>
       patchConflict(`${object.kind} ${object.nameWithoutHash}: ${path}`, decision),
     );

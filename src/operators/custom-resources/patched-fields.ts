@@ -1,3 +1,4 @@
+import { JsonPatch } from 'cdk8s';
 import { FieldDecisions, FieldTable, FREE_POD_FIELDS } from './field-decisions';
 import { at, Fields, isMap, unionOfKeys, isDeepEqual } from '../../core/manifests/value';
 import { RESERVED_LABELS } from '../../render/builtin/names';
@@ -39,6 +40,8 @@ interface Place {
   /** The path as the tables have it. */
   readonly tablePath: string;
 }
+
+const SPEC: Place = { field: 'spec', path: 'spec', tablePath: '' };
 
 /** Returns the fields in which two specs of a resource differ, each with its decision. */
 export function patchedFields(
@@ -96,7 +99,20 @@ export function patchedFields(
     return keys.flatMap((key) => compare(rendered[key], next[key], childPlace(place, key)));
   }
 
-  return compare(before, after, { field: 'spec', path: 'spec', tablePath: '' });
+  return compare(before, after, SPEC);
+}
+
+/**
+ * Returns the fields that patches set to their rendered values. A program may have accepted a risk for such a field
+ * before the library wrote it.
+ */
+export function repeatedFields(spec: unknown, patches: JsonPatch[]): PatchedField[] {
+  return patches.flatMap((patch) => {
+    const { op, path, value } = patch._toJson();
+    const [, root, ...keys] = String(path).split('/');
+    const isRepeated = op === 'add' && root === 'spec' && isDeepEqual(at(spec, ...keys), value);
+    return isRepeated ? [{ path: keys.reduce(childPlace, SPEC).path, isFree: true }] : [];
+  });
 }
 
 /**

@@ -2,8 +2,8 @@ import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube
 import { at, isDeepEqual } from '../../core/manifests/value';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
 
-/** The kinds that run the members on built-in objects and on Strimzi. */
-const REPLACEMENT_KINDS = ['apps/StatefulSet', 'kafka.strimzi.io/Kafka'];
+/** The kinds that run the members on built-in objects and on Kafka's operators. */
+const REPLACEMENT_KINDS = ['apps/StatefulSet', 'kafka.strimzi.io/Kafka', 'platform.confluent.io/Kafka'];
 
 /**
  * Whether `added` declares the same cluster as the removed `object`, with another `operator` or without one. Its

@@ -18,3 +18,4 @@ export { KafkaUser } from './kafka-user';
 export type { KafkaAcl, KafkaUserOptions } from './kafka-user';
 export { KafkaVariables } from './kafka-variables';
 export * from './kafka-version';
+export * from './removal-policy';

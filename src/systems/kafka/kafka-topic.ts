@@ -2,13 +2,14 @@ import { IConstruct } from 'constructs';
 import { KafkaFlowClient } from './clients/kafka-flow-client';
 import { KafkaUser } from './kafka-user';
 import { KafkaVariables } from './kafka-variables';
+import { RemovalPolicy } from './removal-policy';
 import { ISink, ISource } from '../../core/flow';
 import { FlowClient, FlowConnection, SinkUse } from '../../core/flow/flow-client';
-import { refuse } from '../../core/guarantees/message';
+import { refuse, warn } from '../../core/guarantees/message';
 import { ContentPlan, Delivery, FlowDirection, FlowEnd, UpstreamPlan } from '../../core/plan';
 import { withoutUndefined } from '../../core/plan/absent';
 import { nearestWholeNumber, suggestValidSpelling, stringLiteralCode } from '../../core/props/hint-code';
-import { checkInstance } from '../../core/props/values';
+import { checkInstance, formatValue } from '../../core/props/values';
 import { PasswordGrantOptions } from '../../workloads/cluster/clients/grant-options';
 
 const SETTING_NAME = /^[a-z][a-z0-9.]*$/;
@@ -33,6 +34,12 @@ export interface KafkaTopicOptions {
    * @default - the cluster's settings
    */
   readonly config?: Record<string, string>;
+  /**
+   * Whether the operator deletes the topic with its records when you remove it from the program. Apply a changed policy
+   * before you remove the topic. Without an operator a removed topic always stays.
+   * @default - `RemovalPolicy.RETAIN`, unless the brokers' storage is ephemeral or has `retain: false`
+   */
+  readonly removalPolicy?: RemovalPolicy;
 }
 
 /**
@@ -171,12 +178,13 @@ export class KafkaTopic implements ISource, ISink {
 
   /** The topic as part of the plan. @internal */
   public _toPlan(): ContentPlan {
-    const { partitions: pieces, config: settings } = this.options;
+    const { partitions: pieces, config: settings, removalPolicy } = this.options;
     return {
       name: this.topicName,
       pieces,
       copies: this.replicationFactor,
       ...(settings && Object.keys(settings).length > 0 && { settings }),
+      ...(removalPolicy && { retain: removalPolicy === RemovalPolicy.RETAIN }),
     };
   }
 
@@ -265,6 +273,31 @@ export function checkTopic(path: string, name: string, options: KafkaTopicOption
       });
     }
   }
+}
+
+/** Refuses an unknown removal policy, and warns of a deletion that nothing would carry out. */
+export function checkRemovalPolicy(
+  path: string,
+  name: string,
+  { removalPolicy }: KafkaTopicOptions,
+  hasOperator: boolean,
+): void {
+  if (removalPolicy === undefined || removalPolicy === RemovalPolicy.RETAIN) return;
+  const place = { path, what: `addTopic('${name}').removalPolicy` };
+  if (removalPolicy !== RemovalPolicy.DESTROY) {
+    refuse({
+      ...place,
+      got: formatValue(removalPolicy),
+      expected: 'RemovalPolicy.RETAIN or RemovalPolicy.DESTROY',
+      change: 'write removalPolicy: RemovalPolicy.RETAIN',
+    });
+  }
+  if (hasOperator) return;
+  warn({
+    ...place,
+    problem: 'without an operator a removed topic stays in Kafka',
+    change: 'remove removalPolicy, and delete the topic with kafka-topics.sh --delete',
+  });
 }
 
 /** Returns the code of a setting in Kafka's spelling: `'cleanup.policy': 'compact,delete'` for `cleanupPolicy`. */

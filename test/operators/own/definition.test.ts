@@ -11,9 +11,10 @@ test('a definition is rendered as in the snapshot', () => {
   expect(golden([definitionOf()])).toMatchSnapshot();
 });
 
-test('a definition is neither pruned nor deleted by Argo CD and Flux', () => {
+test('a definition is neither pruned nor deleted by Argo CD, Flux and Helm', () => {
   expect(definitionOf().metadata.annotations).toEqual({
     'argocd.argoproj.io/sync-options': 'ServerSideApply=true,Prune=false,Delete=false',
+    'helm.sh/resource-policy': 'keep',
     'kustomize.toolkit.fluxcd.io/prune': 'disabled',
   });
 });

@@ -215,11 +215,17 @@ describe('on Strimzi', () =>
       {},
       { clusterName: 'other' },
       1,
-      /removed-state events-broker: its nodes are deleted immediately/,
+      /removed-state events: .*seems to be its new name.*The former one stays/,
     ],
     ['volumes are enlarged', {}, sized(200), 0, without('not judged', 'Strimzi enlarges the PVCs')],
     ['volumes do not shrink', {}, sized(50), 1, /Strimzi can't change size/],
-    ['a removed topic loses its records', topic, {}, 1, /removed-state events-orders: .*with all its records/],
+    [
+      'a removed topic keeps its records',
+      topic,
+      {},
+      0,
+      /not judged events-orders.*kubectl apply --prune deletes it.*keeps its records/,
+    ],
     ['a removed user is deleted', report, {}, 0, /removed events-report: .*lose access/],
     [
       'an upgrade keeps the metadata version at first',
@@ -235,7 +241,13 @@ describe('on Strimzi', () =>
       1,
       /version-step events: .*metadataVersion: '4.2'/,
     ],
-    ['built-in objects start with empty disks', {}, { operator: undefined }, 1, /removed-state events-broker/],
+    [
+      'built-in objects start with empty disks',
+      {},
+      { operator: undefined },
+      1,
+      /removed-state events: .*takes its place/,
+    ],
   ]));
 
 describe('on Confluent', () =>

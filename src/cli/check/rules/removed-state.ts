@@ -4,6 +4,7 @@ import { Effect } from '../../../core/changes/known-kind';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
+import { findRetentionReason } from '../delivery/lifecycle';
 import { findPruningOutcome } from '../delivery/owners';
 import { addedObjects } from '../diff/added-objects';
 import { objectsOfKind } from '../diff/lookup';
@@ -95,6 +96,8 @@ function describeResourceLoss(object: KubeObject, diff: ManifestDiff): string | 
   const replaced = replacement
     ? `${formatObjectName(objectNameOf(replacement))} takes its place, but starts without data: give the new cluster another name, and copy the data. `
     : '';
+  const kept = findRetentionReason(object, diff) && findKnownKind(object)?.describeKept?.(object);
+  if (kept && (successor || replacement)) return `${renamed}${replaced}The former one stays. ${kept}`;
   return `${renamed}${replaced}${loss}; ${INTENDED_DELETION_HINT}`;
 }
 

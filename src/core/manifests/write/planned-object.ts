@@ -1,6 +1,7 @@
 import { ApiObjectProps, JsonPatch } from 'cdk8s';
 import { Construct } from 'constructs';
 import { PlainObject } from './plain-object';
+import { mergeSyncOptions, SYNC_OPTIONS } from '../sync-options';
 
 /** The annotation that marks patched objects. */
 export const PATCHED_ANNOTATION = 'cdk8s-data/patched';
@@ -62,14 +63,19 @@ export class PlannedObject extends PlainObject {
     return this.jsonPatches.length > 0 ? this.toJson() : this.manifest;
   }
 
-  /** Adds the library's annotations after all patches, so that a patch can't remove them. */
+  /**
+   * Adds the library's annotations after all patches, so that a patch can't remove them. The program's sync options
+   * are added to those that protect the object from pruning.
+   */
   public toJson(): any {
     const json = super.toJson();
-    if (this.jsonPatches.length === 0) return json;
+    const isPatched = this.jsonPatches.length > 0;
+    const syncOptions = this.renderedAnnotations[SYNC_OPTIONS]?.split(',');
+    if (!isPatched && !syncOptions) return json;
     const annotations = {
       ...json.metadata?.annotations,
-      ...this.manifest.metadata?.annotations,
-      [PATCHED_ANNOTATION]: 'true',
+      ...(isPatched && { ...this.renderedAnnotations, [PATCHED_ANNOTATION]: 'true' }),
+      ...(syncOptions && { [SYNC_OPTIONS]: mergeSyncOptions(json.metadata?.annotations?.[SYNC_OPTIONS], syncOptions) }),
     };
     return { ...json, metadata: { ...json.metadata, annotations } };
   }

@@ -5,7 +5,7 @@ import { monitoringObjects } from './render/monitoring';
 import { createdSecrets, memberLabels } from './render/names';
 import { clientService, podConnections, clusterNetworkPolicies } from './render/network';
 import { checkPlan } from './render/plan-check';
-import { withPruneProtection } from './render/prune-protection';
+import { withClusterProtection } from './render/prune-protection';
 import { withOperatorSteps } from './render/setup-task';
 import { SitePlan } from '../../../core/plan';
 import { checkOperatorUsable } from '../../../operators/custom-resources/custom-renderer';
@@ -48,7 +48,7 @@ export function k8ssandraRenderer(
         task: (task) => withOperatorSteps(plan, task),
         pods: podConnections(plan),
         volumes: OPERATOR_VOLUMES,
-        egress: (policy) => withPruneProtection(plan, policy),
+        egress: (policy) => withClusterProtection(plan, policy),
       };
       return new CustomWorkload(scope, plan, behavior, [
         ...[
@@ -56,7 +56,7 @@ export function k8ssandraRenderer(
           ...serviceAccounts(plan),
           clientService(path, plan),
           clusterResource(path, plan),
-        ].map((manifest) => withPruneProtection(plan, manifest)),
+        ].map((manifest) => withClusterProtection(plan, manifest)),
         ...medusaObjects(plan),
         ...monitoringObjects(plan),
       ]);

@@ -3,7 +3,7 @@ import { Construct, IConstruct } from 'constructs';
 import { ClientConnection, clientProperties } from './client-properties';
 import { checkGroupIsUnused, sharedPrefixWarnings } from './internal-topics';
 import { KafkaFlowClient } from './kafka-flow-client';
-import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicContext } from '../kafka-topic';
+import { KafkaGrantOptions, KafkaTopic, KafkaTopicOptions, TopicContext, checkRemovalPolicy } from '../kafka-topic';
 import { KafkaUser } from '../kafka-user';
 import { kafkaVariables } from '../kafka-variables';
 import { transactionalIdWarnings } from './transactional-ids';
@@ -69,7 +69,8 @@ export class KafkaClients {
   /** Adds a topic with checked options. */
   public addTopic(name: string, options: KafkaTopicOptions): KafkaTopic {
     const { path } = this.cluster.node;
-    const { brokerSettings, defaultReplicationFactor, existing, promise } = this.facts;
+    const { brokerSettings, defaultReplicationFactor, existing, operator, promise } = this.facts;
+    checkRemovalPolicy(path, name, options, operator !== undefined);
     if (this.topics.has(name)) {
       refuse({
         path,

@@ -68,7 +68,7 @@ export const OPERATIONS: OperationPlan[] = [
   {
     name: 'topics',
     automation: HELPER,
-    how: 'a KafkaTopic for each; changes by other tools are not corrected; when it is deleted, the topic is deleted with its data',
+    how: 'a KafkaTopic for each; changes by other tools are not corrected; a removed topic stays, unless its removalPolicy is DESTROY',
     source: `${DOCS}/co-manage-topics.html`,
   },
   {

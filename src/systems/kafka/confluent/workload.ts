@@ -3,14 +3,15 @@ import { BROKER } from '../identity';
 import { confluentCluster } from './render/cluster';
 import { toolsImage } from './render/images';
 import { PORTS } from './render/listeners';
-import { ConfluentInstallation } from './render/member';
+import { ConfluentInstallation, keepsMembers } from './render/member';
 import { podConnections } from './render/network-policy';
 import { topicResource } from './render/topics';
 import { refuse } from '../../../core/guarantees/message';
 import { Credentials, Duty, PrincipalPlan, TaskPlan, WorkloadPlan } from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
-import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
+import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
 import { FreeFields } from '../../../operators/custom-resources/field-decisions';
+import { withPruneProtection } from '../../../operators/custom-resources/prune-protection';
 import { headlessDnsName } from '../../../workloads/cluster/members/addresses';
 
 const FREE_MEMBER_FIELDS = { free: ['configOverrides.log4j', 'configOverrides.log4j2', 'mountedSecrets'] };
@@ -39,13 +40,14 @@ export class ConfluentWorkload extends CustomWorkload {
       image,
       environment: { ...planned.environment, BOOTSTRAP: bootstrap },
     });
-    const options = {
+    const options: OperatorBehavior = {
       name: operator.name,
       duties: DUTIES_WITHOUT_JOB,
       allowsJobs: true,
       content: topicResource,
       task,
       pods: podConnections(plan),
+      egress: (policy) => withPruneProtection(keepsMembers(plan), policy),
       freeFields: FREE_FIELDS,
     };
     super(scope, plan, options, confluentCluster(path, plan, operator));

@@ -74,7 +74,7 @@ export function operations(drainCleaner: boolean): OperationPlan[] {
     {
       name: 'topics',
       automation: AUTOMATIC,
-      how: 'a KafkaTopic for each; when it is deleted, the topic is deleted in Kafka with its data',
+      how: 'a KafkaTopic for each; a removed topic stays, unless its removalPolicy is DESTROY',
       source: `${DOCS}/modules/operators/ref-operator-topic.adoc`,
     },
     {

@@ -5,7 +5,8 @@ import { strimziCluster } from './render/cluster';
 import { topicResource, userResource } from './render/contents';
 import { createdSecrets } from './render/names';
 import { Duty } from '../../../core/plan';
-import { CustomWorkload } from '../../../operators/custom-resources/custom-workload';
+import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
+import { retainsData, withPruneProtection } from '../../../operators/custom-resources/prune-protection';
 import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
@@ -39,13 +40,14 @@ export function strimziRenderer(path: string, operator: IInstalledOperator, drai
         maxTopicCopies = Math.max(maxTopicCopies, declared.copies ?? 0);
         return topicResource(cluster, declared);
       };
-      const options = {
+      const options: OperatorBehavior = {
         name,
         duties: DUTIES_WITHOUT_JOB,
         allowsJobs: true,
         content,
         principal: userResource,
         pods: podConnections(plan),
+        egress: (policy) => withPruneProtection(retainsData(plan), policy),
         freeFields: FREE_FIELDS,
       };
       return new CustomWorkload(

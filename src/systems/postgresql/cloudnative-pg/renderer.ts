@@ -14,6 +14,7 @@ import { checkPlan } from './render/plan-check';
 import { poolerObjects } from './render/pooler';
 import { majorOf } from '../../../core/props/version';
 import { CustomWorkload, OperatorBehavior } from '../../../operators/custom-resources/custom-workload';
+import { retainsData, withPruneProtection } from '../../../operators/custom-resources/prune-protection';
 import { registerManagingOperator } from '../../../operators/install/operator-conflicts';
 import { IInstalledOperator } from '../../../render/operator/installed-operator';
 import { Renderer } from '../../../render/renderer';
@@ -41,16 +42,20 @@ export function cloudNativePgRenderer(path: string, operator: IInstalledOperator
         return plan.pair?.isPrimary === false ? undefined : databaseResource(clusterPlan, declared);
       };
       // The operator neither creates passwords nor grants permissions on tables, so the setup task remains a Job.
-      const behavior = {
+      const behavior: OperatorBehavior = {
         name,
         duties: [],
         allowsJobs: true,
         content,
         pods: podConnections(plan),
+        egress: (policy) => withPruneProtection(retainsData(plan), policy),
         freeFields: FREE_FIELDS,
       };
       const workload: CustomWorkload = new CustomWorkload(scope, plan, behavior, [
-        clusterNetworkPolicy(plan, operator.namespaceName, () => workload),
+        withPruneProtection(
+          retainsData(plan),
+          clusterNetworkPolicy(plan, operator.namespaceName, () => workload),
+        ),
         clusterResource(
           path,
           plan,

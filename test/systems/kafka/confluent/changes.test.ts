@@ -50,7 +50,7 @@ test.each<[string, Program, Program, string, string]>([
   ],
   ['smaller records', {}, { topic: { config: { 'max.message.bytes': '1000' } } }, 'endpoint', '1000'],
   ['more partitions', {}, { topic: { partitions: 24 } }, 'ignored', 'existing topic'],
-  ['a removed topic', {}, { topic: false }, 'removed-state', 'with all its records'],
+  ['a removed topic', {}, { topic: false }, 'kept', 'keeps its records'],
   ['a removed user', {}, { user: false }, 'ignored', "revoke('User:CN=shop,OU=events,O=orders')"],
 ])('%s', (_, was, is, rule, says) => {
   const findings = compareManifests(manifests(was), manifests(is));

@@ -1,4 +1,4 @@
-import { withPruneProtection } from './prune-protection';
+import { withClusterProtection } from './prune-protection';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ObjectStoreRequest, StoreCaRequest, StoreKeysRequest, WorkloadPlan } from '../../../../core/plan';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
@@ -68,7 +68,7 @@ function certifiModule(folder: string, { key }: StoreCaRequest): string {
 
 function secret(plan: WorkloadPlan, part: string, file: string, content: string): Manifest {
   const data = { [file]: Buffer.from(content).toString('base64') };
-  return withPruneProtection(plan, {
+  return withClusterProtection(plan, {
     apiVersion: 'v1',
     kind: 'Secret',
     metadata: objectMetadata(plan, partName(plan, part)),

@@ -4,11 +4,13 @@ import { KubeObject } from '../../../../core/manifests/kube-object';
 import { at, asMap } from '../../../../core/manifests/value';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
 import { describeLowerTopicLimit, TOPIC_MAX_BATCH_KEY } from '../../changes/record-size';
+import { describeDeletedTopic, describeKeptTopic } from '../../changes/removed-topic';
 import { topicRetentionLosses } from '../../changes/retention';
 
 /** The effects of changes to a KafkaTopic: https://docs.confluent.io/operator/3.4/co-manage-topics.html */
 export const TOPIC_KIND: KnownKind = {
-  describeDataLoss: (topic) => `the topic ${readTopicName(topic)} is deleted in Kafka, with all its records: keep it`,
+  describeDataLoss: (topic) => describeDeletedTopic(topic, readTopicName(topic)),
+  describeKept: (topic) => describeKeptTopic(topic, readTopicName(topic)),
   identity: (topic) => `${clusterKey(topic)} ${readTopicName(topic)}`,
   consequences: (before, after, context) =>
     before

@@ -1,10 +1,11 @@
 import { usesMutualTls, mutualTls, PORTS, restClient } from './listeners';
-import { memberResource, ConfluentInstallation } from './member';
+import { keepsMembers, memberResource, ConfluentInstallation } from './member';
 import { monitoringObjects } from './monitoring';
 import { confluentNetworkPolicy } from './network-policy';
 import { brokersHost, restClass } from './topics';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, PermissionPlan, WorkloadPlan } from '../../../../core/plan';
+import { withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { partName, serviceAccountName } from '../../../../render/builtin/names';
 import { clientServices } from '../../../../render/builtin/networking/service';
@@ -21,7 +22,8 @@ const RACK_PERMISSIONS: PermissionPlan[] = [
 /** Renders a Kafka plan as Confluent's custom resources, with the built-in objects around them. */
 export function confluentCluster(path: string, plan: WorkloadPlan, operator: ConfluentInstallation): Manifest[] {
   const [controllers, brokers] = [CONTROLLER, BROKER].map((part) => plan.components.find(({ name }) => name === part)!);
-  return [
+  const protect = (manifest: Manifest) => withPruneProtection(keepsMembers(plan), manifest);
+  const neededByMembers = [
     // unlike those of built-in objects, they don't disable the token, because the operator's init container uses it
     ...plan.components.map(({ name }): k8s.ServiceAccount => ({
       apiVersion: 'v1',
@@ -30,9 +32,12 @@ export function confluentCluster(path: string, plan: WorkloadPlan, operator: Con
     })),
     ...(hasRacks(plan) ? componentRoles(plan, { ...brokers, permissions: RACK_PERMISSIONS }) : []),
     confluentNetworkPolicy(plan, operator.namespaceName),
+  ];
+  return [
+    ...neededByMembers.map(protect),
     kraftController(path, plan, controllers, operator),
     kafkaResource(path, plan, brokers, operator),
-    restClass(plan),
+    protect(restClass(plan)),
     clientService(path, plan),
     ...monitoringObjects(plan),
   ];

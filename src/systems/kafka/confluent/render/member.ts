@@ -98,6 +98,11 @@ export function memberResource(
   };
 }
 
+/** Whether the brokers or the controllers keep running when the cluster is removed from the program. */
+export function keepsMembers({ components }: WorkloadPlan): boolean {
+  return components.some(({ volumes }) => volumes![0].retain !== false);
+}
+
 function podTemplate(path: string, plan: WorkloadPlan, component: ComponentPlan): Fields {
   const { name, pod, farewell, user } = component;
   const { nodeSelector, priorityClassName, tolerations } = podSpecAdditions(pod);

@@ -2,6 +2,7 @@ import { usesMutualTls, PORTS, certificateSecretName } from './listeners';
 import { API_VERSION } from './member';
 import { ContentPlan, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
+import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { serviceDnsNames, partName } from '../../../../render/builtin/names';
 import { headlessDnsName } from '../../../../workloads/cluster/members/addresses';
@@ -38,8 +39,9 @@ export function restClass(plan: WorkloadPlan): Manifest {
  * Renders a KafkaTopic. It names its cluster and its class, because the operator's defaults fail if a namespace has two
  * clusters.
  */
-export function topicResource(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {
-  return {
+export function topicResource(plan: WorkloadPlan, topic: ContentPlan): Manifest {
+  const { name, pieces, copies, settings, retain = retainsData(plan) } = topic;
+  return withPruneProtection(retain, {
     apiVersion: API_VERSION,
     kind: 'KafkaTopic',
     metadata: objectMetadata(plan, topicObjectName(plan, name)),
@@ -51,5 +53,5 @@ export function topicResource(plan: WorkloadPlan, { name, pieces, copies, settin
       partitionCount: pieces,
       replicas: copies,
     },
-  };
+  });
 }

@@ -2,6 +2,7 @@ import { readBrokerSettings, topicsOfCluster } from './cluster-lookup';
 import { ComparedManifests, Consequence, Effect, KnownKind } from '../../../../core/changes/known-kind';
 import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps, isDeepEqual } from '../../../../core/manifests/value';
+import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
 import { brokerRetentionLosses } from '../../changes/broker-settings';
 import { BROKER_MAX_BATCH_KEY, describeLowerBrokerLimit } from '../../changes/record-size';
 import { POOLS_ANNOTATION } from '../render/kafka';
@@ -19,7 +20,12 @@ export const KAFKA_KIND: KnownKind = {
     (at(kafka, 'spec', 'clusterCa', 'generateSecretOwnerReference') === false
       ? ''
       : '; its CAs are deleted, and clients do not trust new ones') +
-    ': keep it',
+    ': keep it, or apply its protection from pruning before you remove it',
+  describeKept: () =>
+    'Its nodes keep running, with their PVCs and CAs, but removed users lose access. To delete it, delete its KafkaTopics first, then this resource, its pools and their PVCs',
+  // A cluster that is added while another one is removed is taken for its successor, which starts without data.
+  identity: () => 'cluster',
+  isReplacedBy,
   software: (kafka) => ({
     system: 'kafka',
     version: optionalString(at(kafka, 'spec', 'kafka', 'version')),
@@ -28,9 +34,14 @@ export const KAFKA_KIND: KnownKind = {
   versionPaths: { version: ['spec', 'kafka', 'version'], stateVersion: ['spec', 'kafka', 'metadataVersion'] },
   consequences: (before, after, context) =>
     before
-      ? [brokerSettingChanges, listenerChanges, legacyReplicasChanges, restartChanges, poolsHashChanges].flatMap(
-          (judge) => judge(before, after, context),
-        )
+      ? [
+          brokerSettingChanges,
+          listenerChanges,
+          superUserChanges,
+          legacyReplicasChanges,
+          restartChanges,
+          poolsHashChanges,
+        ].flatMap((judge) => judge(before, after, context))
       : [],
 };
 
@@ -96,13 +107,13 @@ function listenerChanges(before: KubeObject, after: KubeObject): Consequence[] {
         },
       ];
     }
-    return CLIENT_FACING_FIELDS.filter(({ read }) => !isDeepEqual(read(listener), read(nextListener))).map(
-      ({ field, read }) => ({
+    return [...CLIENT_FACING_FIELDS, ...ADDRESS_FIELDS.filter(({ read }) => read(listener) !== undefined)]
+      .filter(({ read }) => !isDeepEqual(read(listener), read(nextListener)))
+      .map(({ field, read }) => ({
         effect: Effect.CLIENTS_BROKEN,
         path: [...path, ...field],
         remedy: `clients of listener ${listener.name} can't connect until they are reconfigured (${field.join('.')} ${formatOrNone(read(listener))} -> ${formatOrNone(read(nextListener))}): ${remedy}`,
-      }),
-    );
+      }));
   });
 }
 
@@ -113,6 +124,21 @@ const CLIENT_FACING_FIELDS: { readonly field: string[]; readonly read: (listener
   { field: ['tls'], read: ({ tls }) => tls },
   { field: ['authentication'], read: (listener) => at(listener, 'authentication', 'type') },
 ];
+
+/** The bootstrap address of an external listener. Without these fields, the platform chooses it. */
+const ADDRESS_FIELDS = ['host', 'nodePort'].map((name) => {
+  const field = ['configuration', 'bootstrap', name];
+  return { field, read: (listener: Fields): unknown => at(listener, ...field) };
+});
+
+/** Names the principals that become super users. */
+function superUserChanges(before: KubeObject, after: KubeObject): Consequence[] {
+  const path = ['spec', 'kafka', 'authorization', 'superUsers'];
+  const [previous, next] = [before, after].map((kafka): unknown[] => [at(kafka, ...path) ?? []].flat());
+  const added = next.filter((principal) => !previous.includes(principal));
+  const remedy = `no ACL limits ${added.join(', ')} any more, who can read and delete all topics`;
+  return added.length > 0 ? [{ effect: Effect.RESTARTED, path, remedy }] : [];
+}
 
 function formatOrNone(value: unknown): string {
   return value === undefined ? 'none' : String(value);

@@ -14,6 +14,9 @@ export const NODE_POOL_KIND: KnownKind = {
     `its nodes are deleted immediately, and Strimzi does not check ${hasRole(pool, 'controller') ? 'whether the others can vote without them' : 'whether they hold partitions'}; ` +
     `PVCs ${readVolumes(pool).some(({ fields }) => fields.deleteClaim === true) ? 'are deleted with them' : 'stay, but no node uses them any more'}: keep it. ` +
     describeMoveToAnotherPool(pool),
+  describeKept: () => 'Its nodes keep running. Delete it after its Kafka resource, or when they hold no data',
+  placementPath: (pool) =>
+    readVolumes(pool).some(({ fields }) => fields.type !== 'ephemeral') ? ['spec', 'template', 'pod'] : undefined,
   identity: (pool) => `${clusterKey(pool)} ${readRoles(pool)}`,
   consequences: (before, after, context) =>
     before

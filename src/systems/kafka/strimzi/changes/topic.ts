@@ -4,6 +4,7 @@ import { annotationOf, KubeObject, objectNameOf } from '../../../../core/manifes
 import { at, asMap } from '../../../../core/manifests/value';
 import { MORE_PARTITIONS_EFFECT } from '../../changes/kafka-changes';
 import { describeLowerTopicLimit, TOPIC_MAX_BATCH_KEY } from '../../changes/record-size';
+import { describeDeletedTopic, describeKeptTopic } from '../../changes/removed-topic';
 import { topicRetentionLosses } from '../../changes/retention';
 
 const MANAGED_ANNOTATION = 'strimzi.io/managed';
@@ -15,8 +16,9 @@ const MANAGED_ANNOTATION = 'strimzi.io/managed';
 export const TOPIC_KIND: KnownKind = {
   describeDataLoss: (topic) =>
     isManaged(topic)
-      ? `the topic ${readTopicName(topic)} is deleted in Kafka, with all its records: keep it. To keep the topic without its object, write the annotation ${MANAGED_ANNOTATION}: 'false' in an earlier change`
+      ? `${describeDeletedTopic(topic, readTopicName(topic))}. To keep the topic without its object, write the annotation ${MANAGED_ANNOTATION}: 'false' in an earlier change`
       : undefined,
+  describeKept: (topic) => describeKeptTopic(topic, readTopicName(topic)),
   identity: (topic) => `${clusterKey(topic)} ${readTopicName(topic)}`,
   deletionEffect: 'the topic stays in Kafka, but Strimzi no longer manages it',
   consequences: (before, after, context) => (before && isManaged(after) ? topicChanges(before, after, context) : []),

@@ -8,6 +8,7 @@ import { rebalanceTemplate } from './rebalance';
 import { WorkloadPlan } from '../../../../core/plan';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { clientServices } from '../../../../render/builtin/networking/service';
+import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 
 /**
  * Renders a Kafka plan as Strimzi's custom resources, with a Service under the name that clients use.
@@ -23,10 +24,13 @@ export function strimziCluster(
   checkPlan(path, version, plan);
   checkStrimziNames(path, plan);
   const pools = plan.components.map((component) => nodePool(path, plan, component));
+  // Only the status of the Kafka resource and of its pools has the cluster ID and the node IDs that the volumes need.
+  // The Kafka resource also owns the CAs and the brokers' NetworkPolicy.
+  const protect = (manifest: Manifest) => withPruneProtection(retainsData(plan), manifest);
   return [
-    ...pools,
+    ...pools.map(protect),
     ...(hasCruiseControl(plan) ? rebalanceTemplate(plan) : []),
-    kafkaResource(path, plan, pools, topicCopies),
+    protect(kafkaResource(path, plan, pools, topicCopies)),
     ...clientServices(path, plan).map((service) => withBrokerSelector(plan, service)),
     ...metricsObjects(plan, { [STRIMZI_CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' }),
   ];

@@ -1,6 +1,7 @@
 import { metadataWithClusterLabel, userObjectName } from './names';
 import { API_VERSION } from './node-pool';
 import { ContentPlan, Credentials, PrincipalPlan, RightPlan, WorkloadPlan } from '../../../../core/plan';
+import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { topicObjectName } from '../../server/custom-resources';
 
@@ -8,13 +9,14 @@ import { topicObjectName } from '../../server/custom-resources';
  * Renders a KafkaTopic. The topic's name is a separate field, because the object's name also contains the cluster's
  * name.
  */
-export function topicResource(plan: WorkloadPlan, { name, pieces, copies, settings }: ContentPlan): Manifest {
-  return {
+export function topicResource(plan: WorkloadPlan, topic: ContentPlan): Manifest {
+  const { name, pieces, copies, settings, retain = retainsData(plan) } = topic;
+  return withPruneProtection(retain, {
     apiVersion: API_VERSION,
     kind: 'KafkaTopic',
     metadata: metadataWithClusterLabel(plan, topicObjectName(plan, name)),
     spec: { config: settings, partitions: pieces, replicas: copies, topicName: name },
-  };
+  });
 }
 
 /** Renders a KafkaUser with its permissions. Strimzi creates the credentials. */

@@ -1,6 +1,7 @@
 import type * as k8s from '../../../../core/manifests/k8s';
 import { ScrapeWay, WorkloadPlan } from '../../../../core/plan';
 import { withoutUndefined } from '../../../../core/plan/absent';
+import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { Manifest, objectMetadata } from '../../../../render/builtin/manifest';
 import { alertRules } from '../../../../render/builtin/monitoring/alert-rules';
 import { dashboardConfigMap } from '../../../../render/builtin/monitoring/dashboard';
@@ -33,12 +34,13 @@ export function metricsObjects(plan: WorkloadPlan, podLabels: Record<string, str
   const { monitoring } = plan;
   if (!monitoring) return [];
   return [
-    {
+    // The operator stops reconciling a cluster whose ConfigMap is missing.
+    withPruneProtection(retainsData(plan), {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: objectMetadata(plan, metricsConfigMapName(plan)),
       data: withoutUndefined({ [RULES_KEY]: monitoring.exporterRules }),
-    } satisfies k8s.ConfigMap,
+    } satisfies k8s.ConfigMap),
     ...(monitoring.scrape.way === ScrapeWay.POD_MONITOR
       ? [podMonitorForSelector(plan, monitoring.scrape, EXPORTER_PORT.name, { matchLabels: podLabels })]
       : []),

@@ -18,6 +18,7 @@ import {
   withSupportedMounts,
 } from '../../../../render/builtin/volumes/pod-mounts';
 import { withNodeSelector } from '../../server/custom-resources';
+import { withoutAssignedIds } from '../../../../render/builtin/pods/pod-security';
 
 /** Strimzi's templates have some of the fields of a pod and of a container. */
 type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<
@@ -25,6 +26,7 @@ type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<
   | 'affinity'
   | 'imagePullSecrets'
   | 'priorityClassName'
+  | 'securityContext'
   | 'terminationGracePeriodSeconds'
   | 'tolerations'
   | 'topologySpreadConstraints'
@@ -115,6 +117,7 @@ export function nodePoolTemplate(
   return {
     pod: {
       ...podTemplateAdditions(pod, affinity(plan, component, labels), strimziScrapeAnnotations(plan)),
+      securityContext: volumeOwnership(plan.site, component),
       terminationGracePeriodSeconds: farewell?.graceSeconds,
       topologySpreadConstraints: topologySpread(plan, component, labels)?.map((constraint) =>
         scales ? withFixedMaxSkew(plan, constraint) : constraint,
@@ -123,6 +126,15 @@ export function nodePoolTemplate(
     kafkaContainer: containerTemplate(pod),
     initContainer: { securityContext: RESTRICTED_SECURITY_CONTEXT },
   };
+}
+
+/**
+ * Returns the security context with which the kubelet doesn't visit all files at each start. It replaces Strimzi's own,
+ * so it repeats that `fsGroup`: BaselinePodSecurityProvider.java.
+ */
+function volumeOwnership(site: SitePlan, { volumes = [] }: ComponentPlan): k8s.PodSecurityContext | undefined {
+  if (!volumes.some(({ durable }) => durable)) return undefined;
+  return withoutAssignedIds(site, { fsGroup: 0, fsGroupChangePolicy: 'OnRootMismatch' });
 }
 
 /** Refuses the user's sidecars, which Strimzi does not support, and labels that Strimzi sets itself. */

@@ -81,6 +81,8 @@ export function clusterResource(
           principals().length > 0 ? { roles: withSetupPassword(plan, managedRoles(principals())) } : undefined,
       }),
       monitoring: queryReferences(plan),
+      // On OpenShift the operator ignores this field.
+      podSecurityContext: plan.site.admission?.assignsUsers ? undefined : POD_SECURITY_CONTEXT,
       postgresql: {
         parameters: Lazy.any({
           produce: () => ({
@@ -124,6 +126,16 @@ function storageField({ site }: WorkloadPlan, { bytes, storageClass = site.stora
 function secretReference(name?: string): object | undefined {
   return name === undefined ? undefined : { name };
 }
+
+/**
+ * Without the policy the kubelet visits all files at each start. The other fields are the operator's defaults, which it
+ * omits from a declared context: GetPodSecurityContext in its pkg/specs.
+ */
+const POD_SECURITY_CONTEXT: k8s.PodSecurityContext = {
+  fsGroup: 26,
+  fsGroupChangePolicy: 'OnRootMismatch',
+  runAsNonRoot: true,
+};
 
 /**
  * A frozen server ignores SIGTERM, and its sessions hang until it is killed, also after a failover. By default the

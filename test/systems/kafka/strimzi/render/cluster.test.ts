@@ -190,7 +190,9 @@ describe('a Kafka cluster on Strimzi', () => {
     const { cluster, workload, object } = declare();
     cluster.addTopic('orders', { partitions: 1 }).grantProduce(workload('web'));
     for (const { networkPolicyPeers } of object('Kafka', 'events').spec.kafka.listeners) {
-      expect(networkPolicyPeers).toEqual([{ podSelector: { matchLabels: { 'strimzi.io/cluster': 'events' } } }]);
+      expect(networkPolicyPeers).toEqual([
+        { podSelector: { matchLabels: { 'strimzi.io/cluster': 'events', 'strimzi.io/kind': 'Kafka' } } },
+      ]);
     }
     expect(object('NetworkPolicy', 'events-client-web').spec.podSelector.matchLabels).toEqual({
       'strimzi.io/cluster': 'events',
