@@ -1,6 +1,7 @@
 import { formatMessage, refuse, createWarnOnce } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { ComponentPlan, IdentityPlan, PodPlan, SitePlan, WorkloadPlan } from '../core/plan';
+import { affinityPermits, findSelectedValues } from '../core/plan/node-labels';
 import { AZURE_CLIENT_ID, AZURE_POD_LABELS } from '../core/platform/azure-identity';
 import { suggestDeclaringVersion } from '../core/platform/kubernetes-version';
 import { isNativeSidecar } from '../core/props/pod-spec';
@@ -37,6 +38,7 @@ export function withPodOptions(path: string, plan: WorkloadPlan): WorkloadPlan {
  */
 export function checkPodOnSite(path: string, site: SitePlan, pod: PodPlan, warn: Warn = createWarnOnce()): void {
   warnOfRegularSidecar(path, pod, warn);
+  checkSomeNodeMatches(path, site, pod);
   const native = pod.addedInitContainers?.find(isNativeSidecar);
   if (native && site.kubernetesMinor < MINOR_WITH_NATIVE_SIDECARS) {
     refuse({
@@ -132,4 +134,21 @@ function mergeIdentities(path: string, declared: IdentityPlan, storeIdentity: Id
       ...declared.podLabels,
     },
   };
+}
+
+/** Refuses a node affinity that contradicts itself, the node selector, or all zones of the platform. */
+function checkSomeNodeMatches(path: string, { zones, zoneLabel }: SitePlan, pod: PodPlan): void {
+  for (const { key } of pod.nodeAffinity ?? []) {
+    const reject = (reason: string) =>
+      refuse({
+        path,
+        what: 'pods.nodeAffinity',
+        problem: `${reason}, so the pods would stay Pending`,
+        change: `remove ${key} from pods.nodeAffinity`,
+      });
+    if (findSelectedValues(pod, key)?.length === 0) reject(`it excludes each value of ${key} that the pods select`);
+    if (key === zoneLabel && zones.length > 0 && !zones.some((zone) => affinityPermits(pod, key, zone))) {
+      reject(`it permits none of the platform's zones (${zones.join(', ')})`);
+    }
+  }
 }

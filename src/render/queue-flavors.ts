@@ -10,6 +10,7 @@ import { refuse } from '../core/guarantees/message';
 import type * as k8s from '../core/manifests/k8s';
 import { mapPodSpecs, podSpecsIn } from '../core/manifests/pod-specs';
 import { QueueFlavor, WorkloadPlan } from '../core/plan';
+import { withNodeSelector } from './builtin/pods/node-affinity';
 
 type Placement = Pick<k8s.PodSpec, 'affinity' | 'nodeSelector' | 'tolerations'>;
 type Labels = Record<string, string>;
@@ -85,26 +86,7 @@ function nodeSelectionForFlavors(
 ): Placement {
   const merged = flavors.map(({ nodeLabels }) => ({ ...selector, ...nodeLabels }));
   if (merged.every((one) => sortedJson(one) === sortedJson(merged[0]))) return { nodeSelector: merged[0] };
-  return { nodeSelector: undefined, affinity: withRequiredNodeLabels(affinity, selector) };
-}
-
-/**
- * Returns the affinity with the node labels as a further requirement. A node must match only one of the terms, so each
- * term gets the labels.
- */
-function withRequiredNodeLabels(affinity: k8s.Affinity | undefined, labels: Labels): k8s.Affinity {
-  const required = Object.keys(labels)
-    .sort()
-    .map((key): k8s.NodeSelectorRequirement => ({ key, operator: 'In', values: [labels[key]] }));
-  const terms = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [{}];
-  const nodeSelectorTerms = terms.map((term) => ({
-    ...term,
-    matchExpressions: [...(term.matchExpressions ?? []), ...required],
-  }));
-  return {
-    ...affinity,
-    nodeAffinity: { ...affinity?.nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } },
-  };
+  return { nodeSelector: undefined, affinity: withNodeSelector(affinity, selector) };
 }
 
 /** Appends the missing tolerations, as the queue would. */

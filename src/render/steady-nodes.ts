@@ -1,6 +1,6 @@
 import { refuse } from '../core/guarantees/message';
 import { ComponentPlan, Failure, WorkloadPlan } from '../core/plan';
-import { selectsSpotNodes, withDoNotDisrupt } from '../core/props/nodes';
+import { selectsSpotNodes, withDoNotDisrupt, spotSelectingProp } from '../core/props/nodes';
 
 /*
  * The option `steadyNodes` of a platform. A cloud reclaims several spot nodes at once and ignores disruption budgets,
@@ -39,7 +39,7 @@ function steadyComponent(path: string, { site, budgets }: WorkloadPlan, componen
   if (selectsSpotNodes(site, pod)) {
     refuse({
       path,
-      what: 'pods.nodeSelector',
+      what: spotSelectingProp(site, pod),
       problem: `it selects spot nodes, which the ${name} pods avoid with steadyNodes, so they would never start`,
       change: 'remove these labels, or give this construct a platform with steadyNodes: false',
     });

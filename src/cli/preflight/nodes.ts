@@ -17,11 +17,12 @@ import { chooseFix } from './volumes';
 import { formatMiBOrGiB, formatCount } from '../../core/guarantees/words';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { memoize } from '../../core/manifests/lookups';
+import { permittedLabelValues } from '../../core/manifests/node-selection';
 import { at, Fields, asMap, asMaps } from '../../core/manifests/value';
 import { parseQuantity } from '../../render/builtin/quantity';
 import { valueOrUndefined } from '../cluster/lists';
 import { effectivePodRequest } from '../cost/read/pods';
-import { isZoneKey, permittedLabelValues } from '../model/judge/scheduling-rules';
+import { isZoneKey } from '../model/judge/scheduling-rules';
 import { isNodeLost } from '../model/read/health';
 import { toLabels, selectorMatches } from '../model/read/selectors';
 

@@ -16,9 +16,10 @@ import { ManifestRequirements } from './requirements';
 import { chooseFix } from './volumes';
 import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
+import { permittedLabelValues } from '../../core/manifests/node-selection';
 import { Fields, asMap } from '../../core/manifests/value';
 import { valueOrUndefined } from '../cluster/lists';
-import { isZoneKey, permittedLabelValues } from '../model/judge/scheduling-rules';
+import { isZoneKey } from '../model/judge/scheduling-rules';
 
 /** The drivers to which Kubernetes passes the claims of its former built-in provisioners. */
 const CSI_MIGRATION_DRIVERS: Readonly<Record<string, string>> = {

@@ -54,3 +54,8 @@ export function sortedKeys(map: object): string[] {
 export function unionOfKeys(a: Fields, b: Fields): string[] {
   return [...new Set([...Object.keys(a), ...Object.keys(b)])].sort();
 }
+
+/** Returns a scalar as text. */
+export function scalarText(value: unknown): string | undefined {
+  return value === undefined || typeof value === 'object' ? undefined : String(value);
+}

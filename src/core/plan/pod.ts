@@ -23,6 +23,21 @@ export interface TolerationPlan {
 }
 
 /**
+ * A condition on a label of nodes, as in `matchExpressions` of a Kubernetes node affinity.
+ */
+export interface NodeRequirementPlan {
+  /** The label's key. */
+  readonly key: string;
+  /** `In`, `NotIn`, `Exists`, `DoesNotExist`, `Gt` or `Lt`. A node without the label matches `NotIn`. */
+  readonly operator: string;
+  /**
+   * One or more values for `In` and `NotIn`, and one whole number for `Gt` and `Lt`.
+   * @default - none, for `Exists` and `DoesNotExist`
+   */
+  readonly values?: string[];
+}
+
+/**
  * A folder with the keys of a Secret or a ConfigMap as read-only files. Specify either `secretName` or `configMapName`.
  */
 export interface PodMountPlan {
@@ -67,6 +82,12 @@ export interface PodPlan {
    * @default - any node
    */
   readonly nodeSelector?: Record<string, string>;
+  /**
+   * Conditions that a node must all meet: `[{ key: 'pool', operator: 'In', values: ['data', 'spare'] }]`. They must
+   * permit each zone that the guarantees count on.
+   * @default - any node
+   */
+  readonly nodeAffinity?: NodeRequirementPlan[];
   /**
    * Taints that the pods tolerate.
    * @default - none

@@ -66,6 +66,7 @@ export const FAMILIAR_NAMES: Readonly<Record<string, Readonly<Record<string, Fam
     serviceAccount: { prop: 'existingServiceAccount', example: "'...'" },
     serviceAccountName: { prop: 'existingServiceAccount', example: "'...'" },
     serviceAccountAnnotations: { prop: 'cloudIdentity', example: '{ annotations: { ... } }', convert: () => ({}) },
+    affinity: { prop: 'nodeAffinity', example: "[{ key: 'pool', operator: 'In', values: ['data'] }]" },
     priorityClassName: { prop: 'priorityClass', example: "'high'" },
   },
   KafkaTopicOptions: {

@@ -1,5 +1,6 @@
 import { refuse } from '../guarantees/message';
 import { PodPlan, SitePlan } from '../plan';
+import { findSelectedValues } from '../plan/node-labels';
 
 /** Returns the node selector and the tolerations for interruptible nodes (spot nodes). */
 export function spotNodePlacement(path: string, { platform, interruptible }: SitePlan): PodPlan {
@@ -30,10 +31,15 @@ export function withDoNotDisrupt(pod: PodPlan | undefined): PodPlan {
   return { ...pod, annotations: { ...DO_NOT_DISRUPT, ...pod?.annotations } };
 }
 
-/** Whether the node selector of pods has the labels of the platform's spot nodes, or of Karpenter's. */
+/** Whether pods require the labels of the platform's spot nodes, or of Karpenter's. */
 export function selectsSpotNodes({ interruptible }: SitePlan, pod: PodPlan | undefined): boolean {
   const selects = (labels: Record<string, string> = {}) =>
     Object.keys(labels).length > 0 &&
-    Object.entries(labels).every(([key, value]) => pod?.nodeSelector?.[key] === value);
+    Object.entries(labels).every(([key, value]) => findSelectedValues(pod, key)?.every((one) => one === value));
   return selects(interruptible?.labels) || selects(KARPENTER_SPOT);
+}
+
+/** Returns the prop by which pods select spot nodes, for messages. */
+export function spotSelectingProp(site: SitePlan, pod: PodPlan | undefined): string {
+  return selectsSpotNodes(site, { nodeSelector: pod?.nodeSelector }) ? 'pods.nodeSelector' : 'pods.nodeAffinity';
 }

@@ -5,7 +5,7 @@ import { hasToken } from './tokens';
 import { formatValue } from './values';
 import { Problem, refuse } from '../guarantees/message';
 import { Fields } from '../manifests/value';
-import { PodMountPlan, PodPlan, TolerationPlan } from '../plan';
+import { NodeRequirementPlan, PodMountPlan, PodPlan, TolerationPlan } from '../plan';
 import { orNone, withoutUndefined } from '../plan/absent';
 
 /** https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#syntax-and-character-set */
@@ -32,6 +32,34 @@ export function checkLabels(path: string, what: string, labels: Record<string, s
     checkKey(path, what, key);
     const isValid = LABEL_VALUE.test(String(value)) || hasToken(value);
     checker(path)(`${what}['${key}']`, value, isValid, 'up to 63 letters, digits, and -_. between them');
+  }
+}
+
+/** The values that each operator of a node affinity takes. */
+const REQUIREMENT_VALUES = [
+  { operators: ['In', 'NotIn'], fit: (values: string[]) => values.length > 0 },
+  { operators: ['Exists', 'DoesNotExist'], fit: (values: string[]) => values.length === 0 },
+  { operators: ['Gt', 'Lt'], fit: (values: string[]) => values.length === 1 && /^\d+$/.test(values[0]) },
+];
+
+function checkNodeAffinity(path: string, requirements: NodeRequirementPlan[] = []): void {
+  const what = 'pods.nodeAffinity';
+  for (const requirement of Array.isArray(requirements) ? requirements : [undefined]) {
+    const { key, operator = '', values = [] } = requirement ?? {};
+    const areTexts = Array.isArray(values) && values.every((value) => typeof value === 'string');
+    const rule = REQUIREMENT_VALUES.find(({ operators }) => operators.includes(operator));
+    if (typeof key !== 'string' || !areTexts || !rule?.fit(values)) {
+      refuse({
+        path,
+        what,
+        got: formatValue(requirement ?? requirements),
+        expected:
+          'a list of conditions on a key: In or NotIn with values, Exists or DoesNotExist without, or Gt or Lt with one number as text',
+        change: "write pods: { nodeAffinity: [{ key: 'pool', operator: 'In', values: ['data'] }] }",
+      });
+    }
+    checkKey(path, what, key);
+    for (const value of values) checkLabels(path, what, { [key]: value });
   }
 }
 
@@ -86,9 +114,10 @@ const MOUNT_EXAMPLE = "pods: { mounts: [{ path: '/mnt/settings', configMapName: 
 const isName = (name: unknown) => typeof name === 'string' && (isObjectName(name) || hasToken(name));
 const isKey = (key: unknown) => typeof key === 'string' && /^(?!\.\.|\.$)[-._a-zA-Z0-9]{1,253}$/.test(key);
 
-/** Checks the variables, files, volumes and containers, and the identity. */
+/** Checks the variables, files, volumes and containers, the node affinity, and the identity. */
 export function checkPodReferences(path: string, pods: PodPlan | undefined): void {
   checkPodSpecFields(path, pods ?? {});
+  checkNodeAffinity(path, pods?.nodeAffinity);
   const { secretVariables = [], mounts = [] } = pods ?? {};
   for (const variable of Array.isArray(secretVariables) ? secretVariables : [undefined]) {
     if (
@@ -161,7 +190,7 @@ export function mergePodOptions(general: PodPlan, specific: PodPlan = {}): PodPl
   return {
     labels: { ...general.labels, ...specific.labels },
     annotations: { ...general.annotations, ...specific.annotations },
-    nodeSelector: { ...general.nodeSelector, ...specific.nodeSelector },
+    ...mergeNodeSelection(general, specific),
     environment: { ...Object.fromEntries(inherited), ...specific.environment },
     secretVariables: [
       ...(general.secretVariables ?? []).filter(({ name }) => !names.includes(name)),
@@ -181,6 +210,17 @@ export function mergePodOptions(general: PodPlan, specific: PodPlan = {}): PodPl
       cloudIdentity: specific.cloudIdentity ?? general.cloudIdentity,
     }),
   };
+}
+
+/** Merges node selectors and node affinities. For each label, the specific conditions replace the general ones. */
+function mergeNodeSelection(general: PodPlan, { nodeSelector = {}, nodeAffinity = [] }: PodPlan): PodPlan {
+  const isInAffinity = (label: string) => nodeAffinity.some(({ key }) => key === label);
+  const labels = Object.entries(general.nodeSelector ?? {}).filter(([key]) => !isInAffinity(key));
+  const requirements = (general.nodeAffinity ?? []).filter(({ key }) => !isInAffinity(key) && !(key in nodeSelector));
+  return withoutUndefined({
+    nodeSelector: { ...Object.fromEntries(labels), ...nodeSelector },
+    nodeAffinity: orNone([...requirements, ...nodeAffinity]),
+  });
 }
 
 function mergeListsByKey(key: string, general: Fields[] = [], specific: Fields[] = []): Fields[] | undefined {

@@ -6,6 +6,7 @@ import { PodPlan, SitePlan } from '../../core/plan';
 import { orNone, withoutUndefined } from '../../core/plan/absent';
 import { refusePodFields } from '../../core/props/pod';
 import { addedSecretVariables } from '../../render/builtin/pods/environment';
+import { withNodeRequirements } from '../../render/builtin/pods/node-affinity';
 import { podSpecAdditions } from '../../render/builtin/pods/pod-additions';
 import { OperatorChart } from '../vendor/entry';
 
@@ -29,8 +30,13 @@ const OCI = 'oci://';
 
 /**
  * Returns the pod settings as chart values. Empty values are omitted, because they would override the chart's defaults.
+ * `antiAffinity` keeps the replicas apart.
  */
-export function podChartValues(path: string, pods: PodPlan | undefined): Record<string, any> {
+export function podChartValues(
+  path: string,
+  pods: PodPlan | undefined,
+  antiAffinity?: k8s.Affinity,
+): Record<string, any> {
   if (pods?.sidecars?.length) {
     refuse({
       path,
@@ -53,7 +59,7 @@ export function podChartValues(path: string, pods: PodPlan | undefined): Record<
     change: 'remove it, or use OperatorInstall.vendored()',
   });
   const { imagePullSecrets: _, ...values } = podSpecAdditions(pods);
-  return withoutUndefined(values);
+  return withoutUndefined({ ...values, affinity: withNodeRequirements(antiAffinity, pods?.nodeAffinity) });
 }
 
 /** Returns the names of pull Secrets as chart values. */
@@ -69,7 +75,7 @@ export function pullSecretValues(pods: PodPlan | undefined): Record<string, any>
 export function refuseUnsupportedByChart(
   path: string,
   pods: PodPlan | undefined,
-  ...names: ('annotations' | 'environment' | 'labels' | 'priorityClass')[]
+  ...names: ('annotations' | 'environment' | 'labels' | 'nodeAffinity' | 'priorityClass')[]
 ): void {
   const unsupported = [...names, ...(names.includes('environment') ? (['secretVariables'] as const) : [])];
   const declared = unsupported.find((name) => Object.keys(pods?.[name] ?? {}).length > 0);

@@ -21,7 +21,7 @@ export function kueueValues(
     frameworks,
   }: { readonly watched: WatchedNamespaces; readonly excluded: string[]; readonly frameworks: string[] },
 ): Record<string, any> {
-  refuseUnsupportedByChart(request.path, pods, 'labels', 'environment');
+  refuseUnsupportedByChart(request.path, pods, 'labels', 'environment', 'nodeAffinity');
   const { priorityClassName, ...placement } = podChartValues(request.path, pods);
   const isReplicated = request.replicas !== undefined && request.replicas > 1;
   return {

@@ -33,9 +33,9 @@ import {
 import { withoutUndefined } from '../../core/plan/absent';
 import { effectiveCpuLimitMillis, warnOfDiskLimit } from '../../core/platform/limits';
 import { MIB } from '../../core/props/bytes';
-import { selectsSpotNodes } from '../../core/props/nodes';
+import { selectsSpotNodes, spotSelectingProp } from '../../core/props/nodes';
 import { IDENTITY_FIELDS } from '../../core/props/pod';
-import { requestedCpuMillis, resolveResources } from '../../core/props/resources';
+import { requestedCpuMillis, resolveResources, processMemory } from '../../core/props/resources';
 import { checkInstance, checkWholeNumber } from '../../core/props/values';
 import { resolveStoreCredentials } from '../../core/store/access';
 import { caMounts } from '../../core/store/encryption';
@@ -235,14 +235,16 @@ function resolvePodResources(
   const memory = podMemory(
     path,
     role,
-    request.memoryBytes ?? (role === DRIVER ? DEFAULT_DRIVER_BYTES : DEFAULT_EXECUTOR_BYTES),
+    request.memoryRequestBytes ??
+      request.memoryBytes ??
+      (role === DRIVER ? DEFAULT_DRIVER_BYTES : DEFAULT_EXECUTOR_BYTES),
     isPython,
     options.memory,
   );
   const resources: ResourcePlan = {
     cpuMillis: requestedCpuMillis(request, 1000 * cores),
     cpuLimitMillis: request.cpuLimitMillis,
-    memoryBytes: memory.total * MIB,
+    ...processMemory(request, memory.total * MIB),
   };
   return { resources, settings: memorySettings(role, memory) };
 }
@@ -292,7 +294,7 @@ function checkRequest(
   if (selectsSpotNodes(site, pods)) {
     refuse({
       path,
-      what: 'pods.nodeSelector',
+      what: spotSelectingProp(site, pods),
       problem: 'it selects spot nodes for the driver, whose loss ends all executors',
       change: 'remove these labels, and write spot: true in the application',
     });

@@ -25,6 +25,7 @@ import {
 import { IStore } from '../../core/store';
 import { JOB_PLACEHOLDER } from '../../render/builtin/jobs/job-name';
 import { Renderer } from '../../render/renderer';
+import { isPlatformDefault } from '../../core/platform/defaults';
 
 /**
  * The time in addition to a checkpoint, until the signal arrives and until the process has ended. It is the default
@@ -361,8 +362,13 @@ function workerPodOptions(
   const jobSelector = Object.entries(pods.nodeSelector ?? {}).filter(
     ([label, value]) => site.pods?.nodeSelector?.[label] !== value,
   );
+  const isChosenByJob = (label: string) => added.some(({ nodeSelector = {} }) => label in nodeSelector);
+  const nodeAffinity = pods.nodeAffinity?.filter(
+    (requirement) => !(isChosenByJob(requirement.key) && isPlatformDefault(site.pods?.nodeAffinity, requirement)),
+  );
   return {
     ...pods,
+    ...(nodeAffinity && { nodeAffinity }),
     annotations: { ...(!spot && DO_NOT_DISRUPT), ...pods.annotations },
     environment: { ...pods.environment, ...environment },
     nodeSelector: Object.assign(

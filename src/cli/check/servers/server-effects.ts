@@ -1,6 +1,6 @@
 import { ServerEffect } from './effects';
 import { mountEffects } from './server-mounts';
-import { nodeEffects, zoneEffects } from './server-nodes';
+import { nodeEffects, zoneEffects, affinityZoneEffects } from './server-nodes';
 import { operatorSettingEffects, settingEffects, taskSettingEffects } from './server-settings';
 import { userEffects } from './server-users';
 import { serverChanges } from './servers';
@@ -28,6 +28,7 @@ export function serverEffects(diff: ManifestDiff): ServerEffect[] {
       ]),
       ...nodeEffects(before, after, diff),
       ...servers.flatMap(zoneEffects),
+      ...affinityZoneEffects(before, after),
       ...operatorSettingEffects(before, after),
     ];
   });

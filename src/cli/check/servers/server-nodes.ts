@@ -6,16 +6,24 @@ import { ServerEffect } from './effects';
 import { inventoryOf, podSpecPath, ServerChange, serversOf } from './servers';
 import { Effect } from '../../../core/changes/known-kind';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { at, asMaps, isDeepEqual } from '../../../core/manifests/value';
-import { isZoneKey, permittedLabelValues, permittedNodes } from '../../model/judge/scheduling-rules';
+import { excludedLabelValues, permittedLabelValues } from '../../../core/manifests/node-selection';
+import { at, asMap, asMaps, Fields, isDeepEqual } from '../../../core/manifests/value';
+import { isZoneKey, permittedNodes } from '../../model/judge/scheduling-rules';
 import { Mount, NON_DATA_PATH, writableMounts } from '../../model/read/storage';
 import { podSpecOf } from '../../model/read/workload';
 import { ManifestDiff } from '../diff/manifest-diff';
+import { findKnownKind } from '../systems/known-kinds';
 import { isLibraryObject } from '../systems/library-objects';
 
 /** The fields of a pod's spec that choose its node. */
 const NODE_FIELDS = [['nodeName'], ['nodeSelector'], ['affinity', 'nodeAffinity']];
 const WORKLOAD_KINDS = ['StatefulSet', 'Deployment'];
+
+const FEWER_ZONES = {
+  effect: Effect.NOT_KNOWN,
+  remedy:
+    "a disk can't leave its zone, and its pod stays Pending in another one: check the zones of the PersistentVolumes",
+};
 
 /** Returns the effect of other permitted nodes on a workload that keeps data on the disk of its node. */
 export function nodeEffects(before: KubeObject, after: KubeObject, diff: ManifestDiff): ServerEffect[] {
@@ -57,9 +65,32 @@ export function zoneEffects({ previous, next }: ServerChange): ServerEffect[] {
   if (previous.pool.storage.value !== 'zone' || isLibraryObject(source)) return [];
   const [was, is] = [previous, next].map(({ pool }) => permittedLabelValues(pool.scheduling.spec, isZoneKey));
   if (is === undefined || was?.every((zone) => is.includes(zone))) return [];
-  const remedy =
-    "a disk can't leave its zone, and its pod stays Pending in another one: check the zones of the PersistentVolumes";
-  return [{ object: source, path: [...podSpecPath(source), '[zones]'], was, is, effect: Effect.NOT_KNOWN, remedy }];
+  return [{ object: source, path: [...podSpecPath(source), '[zones]'], was, is, ...FEWER_ZONES }];
+}
+
+/**
+ * Returns the effect of a node affinity that takes zones from the library's members with volumes. Members that must
+ * spread over the zones have those of the platform, which other rules compare.
+ */
+export function affinityZoneEffects(before: KubeObject, after: KubeObject): ServerEffect[] {
+  const hasClaims = at(before, 'spec', 'volumeClaimTemplates') !== undefined;
+  const placement = hasClaims ? podSpecPath(before) : findKnownKind(before)?.placementPath?.(before);
+  if (!placement || !isLibraryObject(after)) return [];
+  const mustSpread = asMaps(at(after, ...placement, 'topologySpreadConstraints')).some(
+    ({ topologyKey, whenUnsatisfiable }) => isZoneKey(topologyKey) && whenUnsatisfiable === 'DoNotSchedule',
+  );
+  const path = [...placement, 'affinity', 'nodeAffinity'];
+  const [was, is] = [before, after].map((object) => at(object, ...path));
+  if (mustSpread || keepsZones(asMap(at(before, ...placement)), { affinity: { nodeAffinity: is } })) return [];
+  return [{ object: after, path, was, is, ...FEWER_ZONES }];
+}
+
+/** Whether the next spec of a pod permits each zone that the previous one did. */
+function keepsZones(previous: Fields, next: Fields): boolean {
+  const [permittedBefore, permitted] = [previous, next].map((spec) => permittedLabelValues(spec, isZoneKey));
+  const [excludedBefore, excluded] = [previous, next].map((spec) => excludedLabelValues(spec, isZoneKey));
+  if (permittedBefore) return permittedBefore.every((zone) => permitted?.includes(zone) ?? !excluded.includes(zone));
+  return permitted === undefined && excluded.every((zone) => excludedBefore.includes(zone));
 }
 
 /** Returns the local mount with the data of a server, or else one in which another program may keep data. */

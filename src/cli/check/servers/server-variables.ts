@@ -5,8 +5,7 @@
 import { posix } from 'path';
 import { inventoryOf, DataServer, ServerChange } from './servers';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { at, Fields, asMaps } from '../../../core/manifests/value';
-import { scalarText } from '../../model/read/selectors';
+import { at, Fields, asMaps, scalarText } from '../../../core/manifests/value';
 import { readDataEntries } from '../../model/read/setting-sources';
 import { podSpecOf } from '../../model/read/workload';
 import { ManifestDiff } from '../diff/manifest-diff';

@@ -4,10 +4,10 @@
  */
 
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
+import { scalarText } from '../../../core/manifests/value';
 import { ServerData } from '../../model/read/data';
 import { Inventory } from '../../model/read/inventory';
 import { RecognizedServer, recognizeServers } from '../../model/read/recognize';
-import { scalarText } from '../../model/read/selectors';
 import { isDurable } from '../../model/read/storage';
 import { readPodSet } from '../../model/read/workload';
 import { differencesUnder } from '../diff/change';

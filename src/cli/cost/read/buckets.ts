@@ -3,9 +3,8 @@
  */
 
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
-import { at } from '../../../core/manifests/value';
+import { at, scalarText } from '../../../core/manifests/value';
 import { Inventory } from '../../model/read/inventory';
-import { scalarText } from '../../model/read/selectors';
 
 /**
  * The CSI drivers for S3, Cloud Storage, Azure Blob Storage, Alibaba's OSS and rclone, and the usual names of their

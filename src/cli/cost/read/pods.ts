@@ -5,11 +5,10 @@
 
 import { isBucketClaim } from './buckets';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
+import { permittedLabelValues } from '../../../core/manifests/node-selection';
+import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { parseQuantity } from '../../../render/builtin/quantity';
-import { permittedLabelValues } from '../../model/judge/scheduling-rules';
 import { Inventory } from '../../model/read/inventory';
-import { scalarText } from '../../model/read/selectors';
 import { PodDemand } from '../../model/system';
 import { CostGap, PodUsage, sum, sumOfKnown, VolumeUsage } from '../model';
 

@@ -5,9 +5,8 @@
 
 import { AUTOSCALER_GAP, parseJavaBytes, readPodUsage, uncountedPods, withRequests } from './pods';
 import { readYaml } from '../../../core/manifests/read/yaml';
-import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
+import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { withoutUndefined } from '../../../core/plan/absent';
-import { scalarText } from '../../model/read/selectors';
 import { containerCommandLine } from '../../model/read/setting-sources';
 import { parseCount } from '../../model/read/workload';
 import { PodUsage } from '../model';

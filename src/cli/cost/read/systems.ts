@@ -1,7 +1,8 @@
 import { readPodUsage } from './pods';
 import { readWorkloadUsage } from './workloads';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { isZoneKey, permittedLabelValues } from '../../model/judge/scheduling-rules';
+import { permittedLabelValues } from '../../../core/manifests/node-selection';
+import { isZoneKey } from '../../model/judge/scheduling-rules';
 import { Inventory } from '../../model/read/inventory';
 import { Pool, totalReplicas, System } from '../../model/system';
 import { DataFacts, PodUsage } from '../model';

@@ -4,8 +4,9 @@
  * https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/
  */
 
-import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value';
-import { selectorMatches, scalarText } from '../read/selectors';
+import { permittedLabelValues } from '../../../core/manifests/node-selection';
+import { at, Fields, isMap, asMap, asMaps, scalarText } from '../../../core/manifests/value';
+import { selectorMatches } from '../read/selectors';
 import { DecidingField } from '../report';
 import { Pool, totalReplicas, PodSet } from '../system';
 import { decidingField } from '../words';
@@ -93,23 +94,6 @@ function zonesNeeded(pool: Pool): number {
 /** Returns the nodes that the spec of a pod names, or undefined if it names none. */
 export function permittedNodes(spec: Fields): string[] | undefined {
   return typeof spec.nodeName === 'string' ? [spec.nodeName] : permittedLabelValues(spec, (key) => key === HOSTNAME);
-}
-
-/**
- * Returns the values that a node selector and a required node affinity permit for a label, or undefined if they permit
- * all.
- */
-export function permittedLabelValues(spec: Fields, isKey: (key: unknown) => boolean): string[] | undefined {
-  const selected = Object.entries(asMap(spec.nodeSelector)).find(([key]) => isKey(key));
-  if (selected) return [scalarText(selected[1]) ?? ''];
-  const terms = asMaps(at(spec, 'affinity', 'nodeAffinity', REQUIRED_TERMS_KEY, 'nodeSelectorTerms')).map((term) =>
-    asMaps(term.matchExpressions).find(
-      ({ key, operator, values }) => isKey(key) && operator === 'In' && Array.isArray(values) && values.length > 0,
-    ),
-  );
-  return terms.length === 0 || terms.includes(undefined)
-    ? undefined
-    : [...new Set<string>(terms.flatMap((term) => term?.values.map((value: unknown) => scalarText(value) ?? '')))];
 }
 
 function antiAffinityTerms(pool: Pool): Fields[] {

@@ -3,11 +3,11 @@
  */
 
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
-import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value';
+import { at, Fields, isMap, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { hasBuildTag } from '../../../core/props/image';
 import { readBudget } from '../read/budgets';
 import { Inventory } from '../read/inventory';
-import { toLabels, scalarText } from '../read/selectors';
+import { toLabels } from '../read/selectors';
 import { Settings } from '../read/settings';
 import { readClaimVolume, readPodVolume, DataVolume, unboundVolume } from '../read/storage';
 import { parseCount } from '../read/workload';

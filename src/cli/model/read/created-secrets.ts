@@ -4,11 +4,10 @@
  */
 
 import { Inventory } from './inventory';
-import { scalarText } from './selectors';
 import { podSpecOf } from './workload';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
-import { at, asMaps } from '../../../core/manifests/value';
+import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../../render/builtin/names';
 
 type SecretNamesReader = (object: KubeObject, inventory: Inventory) => unknown[];

@@ -1,9 +1,9 @@
 import { Inventory } from './inventory';
 import { RecognizedServer } from './recognize';
-import { selectorIndex, scalarText } from './selectors';
+import { selectorIndex } from './selectors';
 import { objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys } from '../../../core/manifests/lookups';
-import { at, asMap } from '../../../core/manifests/value';
+import { at, asMap, scalarText } from '../../../core/manifests/value';
 import { PodSet } from '../system';
 
 /** The ends of names that only tell the workloads of one system apart. */

@@ -2,11 +2,10 @@
  * Finds servers whose name or folder changes with each pod, so that a new pod does not find the data of the old one.
  */
 
-import { scalarText } from './selectors';
 import { Settings } from './settings';
 import { podSpecOf } from './workload';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { at, Fields, asMaps } from '../../../core/manifests/value';
+import { at, Fields, asMaps, scalarText } from '../../../core/manifests/value';
 import { SourcedValue } from '../system';
 import { decidingField } from '../words';
 

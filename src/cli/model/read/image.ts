@@ -1,4 +1,4 @@
-import { scalarText } from './selectors';
+import { scalarText } from '../../../core/manifests/value';
 import { hasBuildTag } from '../../../core/props/image';
 import { BITNAMI_IMAGE, ImageFamily } from '../data-definition';
 

@@ -5,13 +5,12 @@
 import { parseImage } from './image';
 import { Inventory } from './inventory';
 import { findSimilarSystem } from './recognize';
-import { scalarText } from './selectors';
 import { readClaimVolume } from './storage';
 import { claimTemplatesOf, podSpecOf, readPodSet, REPLICATED_KINDS } from './workload';
 import { holdsData, runsNoDataSystem } from '../../../catalogue/data-kinds';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { annotationOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
-import { at, asMaps } from '../../../core/manifests/value';
+import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { RESTORES_STATE_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { isLibraryObject } from '../../command/library-objects';
 import { releaseDataSign } from '../signs/releases';

@@ -1,13 +1,12 @@
 import { readServerData, ServerData } from './data';
 import { parseImage } from './image';
 import { Inventory } from './inventory';
-import { scalarText } from './selectors';
 import { containerCommandLine } from './setting-sources';
 import { Settings } from './settings';
 import { isDurable, likelyDataMount, writableMounts, unboundVolume, USE_CLAIM_ADVICE } from './storage';
 import { podSpecOf, readReadiness, readMinReplicas, readRestartBatchSize } from './workload';
 import { objectNameOf } from '../../../core/manifests/kube-object';
-import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
+import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { ServerContainer, ServerPool, SystemDefinition } from '../definition';
 import { PodSet, Pool } from '../system';
 import { SYSTEMS } from '../systems';

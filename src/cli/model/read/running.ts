@@ -5,10 +5,10 @@
 import { readDeclaredGuarantees } from './declared-guarantees';
 import { hasEnded, isBeingDeleted, isExported, isNodeLost, isConditionTrue, resourceHealth } from './health';
 import { Inventory } from './inventory';
-import { namespacedIndexKeys, toLabels, lookUpInNamespaceOf, selectorIndex, scalarText } from './selectors';
+import { namespacedIndexKeys, toLabels, lookUpInNamespaceOf, selectorIndex } from './selectors';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
-import { at, asMaps } from '../../../core/manifests/value';
+import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { ZONE_LABEL } from '../../../core/platform/site';
 import { PodPositions } from '../judge/placement';
 import { RunningPod } from '../live';

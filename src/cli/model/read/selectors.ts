@@ -1,6 +1,6 @@
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys } from '../../../core/manifests/lookups';
-import { at, isMap, asMap, asMaps } from '../../../core/manifests/value';
+import { at, isMap, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { selectsLabels } from '../../../render/builtin/patches/read-back';
 import { PodSet } from '../system';
 
@@ -9,11 +9,6 @@ export function toLabels(...maps: unknown[]): Record<string, string> {
   return Object.fromEntries(
     maps.flatMap((map) => Object.entries(asMap(map))).map(([key, value]) => [key, scalarText(value) ?? '']),
   );
-}
-
-/** Returns a scalar as text. */
-export function scalarText(value: unknown): string | undefined {
-  return value === undefined || typeof value === 'object' ? undefined : String(value);
 }
 
 /** Whether a label selector from any manifest matches. A missing selector matches nothing. */

@@ -3,12 +3,11 @@
  */
 
 import { Inventory } from './inventory';
-import { scalarText } from './selectors';
 import { FieldPath } from '../../../core/changes/known-kind';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { memoize } from '../../../core/manifests/lookups';
-import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value';
+import { at, Fields, isMap, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 
 export interface SettingSource {
   readonly kind: 'variable' | 'command' | 'file' | 'script';

@@ -5,11 +5,11 @@
 
 import { posix } from 'path';
 import { Inventory } from './inventory';
-import { toLabels, scalarText } from './selectors';
+import { toLabels } from './selectors';
 import { claimTemplatesOf, podSpecOf } from './workload';
 import { annotationOf, KubeObject } from '../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
-import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
+import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { Storage } from '../report';
 import { Pool } from '../system';
 import { decidingField } from '../words';

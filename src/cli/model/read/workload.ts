@@ -3,9 +3,9 @@
  */
 
 import { Inventory } from './inventory';
-import { toLabels, scalarText } from './selectors';
+import { toLabels } from './selectors';
 import { KubeObject } from '../../../core/manifests/kube-object';
-import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
+import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { SourcedValue, Pool, Readiness, PodSet } from '../system';
 import { decidingField } from '../words';
 

@@ -7,9 +7,8 @@ import { declaresData } from './values';
 import { isChartWithoutData, suggestsData } from '../../../catalogue/data-names';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { readYaml } from '../../../core/manifests/read/yaml';
-import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
+import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
 import { Inventory } from '../read/inventory';
-import { scalarText } from '../read/selectors';
 
 /** A chart or a folder that a release deploys. */
 interface ReleaseSource {

@@ -1,13 +1,13 @@
 import { KAFKA_LIVE } from './kafka-live';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
-import { at, asMaps } from '../../../core/manifests/value';
+import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { quorumCondition } from '../conditions/quorum';
 import { replicatedDataCondition } from '../conditions/replicated-data';
 import { bitnamiFamily, OFFICIAL_IMAGE, officialFamily, settingPattern } from '../data-definition';
 import { ServerContainer, mergedSettings, SystemDefinition } from '../definition';
 import { Inventory } from '../read/inventory';
-import { sharesNamespace, scalarText } from '../read/selectors';
+import { sharesNamespace } from '../read/selectors';
 import { containerCommandLine } from '../read/setting-sources';
 import { explainMissingConfig, Settings } from '../read/settings';
 import { podSpecOf } from '../read/workload';

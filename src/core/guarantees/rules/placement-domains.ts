@@ -1,5 +1,6 @@
 import { RuleViolation, RuleDefinition } from './rule-definition';
 import { ComponentPlan, Domain, Failure, WorkloadPlan } from '../../plan';
+import { affinityPermits, findSelectedValues } from '../../plan/node-labels';
 import { evenShare } from '../arithmetic';
 import { allOf, fix } from '../fix';
 import { componentsOf, redundantGroups, replicatesData } from '../groups';
@@ -11,14 +12,15 @@ export const PLACEMENT_DOMAINS: RuleDefinition = {
   id: 'placement/domains',
   proves:
     'Members that must not fail together run on different nodes and, with `survives: ZONE`, in different zones: a hard placement limits the pods per ' +
-    'node and per zone, and the zones are known and have room for all pods.',
+    'node and per zone, and the zones are known, are permitted by the node affinity, and have room for all pods.',
   source:
     'Kubernetes, Pod Topology Spread Constraints: https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/ ' +
     '(skew counts only eligible domains, so on one node all members land together at skew 0; a soft constraint is a preference); ' +
     'Kubernetes, Inter-pod affinity and anti-affinity: https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/',
   check: (plan) => {
-    if (plan.promise.survives === Failure.NONE) {
-      return [];
+    const ofAffinity = [...validatePermittedZones(plan), ...validatePermittedNodes(plan)];
+    if (plan.promise.survives === Failure.NONE || ofAffinity.length > 0) {
+      return ofAffinity;
     }
     const findings = requiredPlacementLimits(plan).flatMap(({ component, maxPerNode }) =>
       validateNodePlacement(component, maxPerNode),
@@ -62,6 +64,40 @@ function requiredPlacementLimits(plan: WorkloadPlan): PlacementLimits[] {
         },
       ];
     });
+}
+
+/** The limits per zone, the racks and the other rules all count on each zone of the platform. */
+function validatePermittedZones({ components, site: { zones, zoneLabel } }: WorkloadPlan): RuleViolation[] {
+  return components
+    .filter((component) => hardPlacementLimit(component, Domain.ZONE) !== undefined)
+    .flatMap(({ name, pod }) => {
+      // Drivers of volumes repeat the zone in their own labels, such as topology.ebs.csi.aws.com/zone.
+      const onZones = (pod?.nodeAffinity ?? []).filter(
+        ({ key, values = [] }) =>
+          key === zoneLabel || (key.endsWith('/zone') && values.some((value) => zones.includes(value))),
+      );
+      return [...new Set(onZones.map(({ key }) => key))].flatMap((label) => {
+        const excluded = zones.filter((zone) => !affinityPermits(pod, label, zone));
+        if (excluded.length === 0) return [];
+        return {
+          problem: `the ${name} pods are distributed over all ${zones.length} zones of the platform, but the node affinity excludes ${excluded.join(', ')}`,
+          inProps: [fix`remove ${label} from pods.nodeAffinity`],
+        };
+      });
+    });
+}
+
+function validatePermittedNodes({ components, site: { hostLabel } }: WorkloadPlan): RuleViolation[] {
+  return components.flatMap((component) => {
+    const { name, pod, replicas } = component;
+    const nodes = findSelectedValues({ nodeAffinity: pod?.nodeAffinity }, hostLabel);
+    const perNode = hardPlacementLimit(component, Domain.HOST) ?? replicas;
+    if (!nodes || nodes.length * perNode >= replicas) return [];
+    return {
+      problem: `the node affinity permits only ${nodes.join(', ')}, where ${nodes.length * perNode} of the ${replicas} ${name} pods can be scheduled`,
+      inProps: [fix`remove ${hostLabel} from pods.nodeAffinity`],
+    };
+  });
 }
 
 function validateNodePlacement(component: ComponentPlan, maxPerNode: number): RuleViolation[] {

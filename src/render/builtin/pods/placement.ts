@@ -11,6 +11,7 @@ import {
 } from '../../../core/plan';
 import { KARPENTER_SPOT } from '../../../core/props/nodes';
 import { selectorLabels, componentsSelector } from '../names';
+import { withNodeRequirements } from './node-affinity';
 
 /*
  * `DoNotSchedule` alone is not enough. The skew is relative to the emptiest eligible domain, so on a single node all
@@ -152,7 +153,8 @@ export function affinity(
   component: ComponentPlan,
   labels = selectorLabels(plan, component.name),
 ): k8s.Affinity | undefined {
-  const nodes = nodeAffinity(plan, component);
+  const planned = { nodeAffinity: nodeAffinity(plan, component) };
+  const nodes = withNodeRequirements(planned, component.pod?.nodeAffinity)?.nodeAffinity;
   if (component.exclusiveBy !== undefined) {
     return { nodeAffinity: nodes, ...exclusiveAffinity(plan, component.exclusiveBy) };
   }

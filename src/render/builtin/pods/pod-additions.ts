@@ -1,4 +1,5 @@
 import { RESERVED_LABELS } from '../names';
+import { withNodeRequirements } from './node-affinity';
 import { restrictedSecurity } from './pod-security';
 import { Problem, refuse, warn } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
@@ -16,9 +17,10 @@ export function toleration({ key, value, effect }: TolerationPlan): k8s.Tolerati
 /** Returns the user's additions to the spec of a pod. */
 export function podSpecAdditions(
   pod: PodPlan | undefined,
-): Pick<k8s.PodSpec, 'imagePullSecrets' | 'nodeSelector' | 'priorityClassName' | 'tolerations'> {
+): Pick<k8s.PodSpec, 'affinity' | 'imagePullSecrets' | 'nodeSelector' | 'priorityClassName' | 'tolerations'> {
   const nonEmpty = <T>(items: T[] | undefined) => (items && items.length > 0 ? items : undefined);
   return {
+    affinity: withNodeRequirements(undefined, pod?.nodeAffinity),
     imagePullSecrets: nonEmpty(pod?.imagePullSecrets?.map((name) => ({ name }))),
     nodeSelector: pod?.nodeSelector && Object.keys(pod.nodeSelector).length > 0 ? { ...pod.nodeSelector } : undefined,
     priorityClassName: pod?.priorityClass,

@@ -15,7 +15,7 @@ export function k8ssandraValues(
 ): Fields {
   const { pods, imageRegistry } = props;
   const version = withoutVPrefix(props.version);
-  refuseUnsupportedByChart(path, pods, 'environment', 'priorityClass');
+  refuseUnsupportedByChart(path, pods, 'environment', 'nodeAffinity', 'priorityClass');
   const registry = imageRegistry === undefined ? {} : { registry: imageRegistry };
   const sharedValues = () =>
     withoutUndefined({

@@ -10,7 +10,7 @@ import { InstallRequest } from '../../../operators/install/installation';
 import { resourceQuantities } from '../../../operators/install/resources';
 import { isVersion } from '../../../operators/vendor/entry';
 import { WatchedNamespaces } from '../../../operators/vendor/watched';
-import { withNodeSelector } from '../server/custom-resources';
+import { withNodeSelector } from '../../../render/builtin/pods/node-affinity';
 
 /** A label of the operator's pods, unless the chart's value `name` was changed. */
 export const OPERATOR_LABELS = { app: 'confluent-operator' };
@@ -22,7 +22,8 @@ export function confluentValues(
   watched: WatchedNamespaces,
 ): Fields {
   const { pods, imageRegistry, licenseSecret } = props;
-  const { nodeSelector, ...placement } = podChartValues(path, pods);
+  const antiAffinity = (replicas ?? 1) > 1 ? softAntiAffinity(OPERATOR_LABELS, site) : undefined;
+  const { affinity, nodeSelector, ...placement } = podChartValues(path, pods, antiAffinity);
   const [pullSecret, ...otherSecrets] = pods?.imagePullSecrets ?? [];
   if (otherSecrets.length > 0) {
     refuse({
@@ -41,9 +42,7 @@ export function confluentValues(
     imagePullSecretRef: pullSecret,
     replicas,
     resources: orNone(resourceQuantities(path, props.resources)),
-    affinity: orNone(
-      withNodeSelector((replicas ?? 1) > 1 ? softAntiAffinity(OPERATOR_LABELS, site) : undefined, nodeSelector),
-    ),
+    affinity: withNodeSelector(affinity, nodeSelector),
     // https://github.com/confluentinc/confluent-kubernetes-examples/tree/master/security/openshift-security
     ...(site.admission?.assignsUsers && { podSecurity: { enabled: false } }),
     ...placement,

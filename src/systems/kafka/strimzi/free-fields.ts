@@ -133,7 +133,7 @@ const NODE_POOL: FieldDecisions = {
   props: {
     'combined': ['roles'],
     'heap': ['jvmOptions.{-Xms,-Xmx}'],
-    'pods': ['template.{init,kafka}Container.{env,volumeMounts}', 'template.pod.volumes'],
+    'pods': ['template.{init,kafka}Container.{env,volumeMounts}', 'template.pod.{affinity.nodeAffinity,volumes}'],
     'replicas and controllers': ['replicas'],
     'resources and controllerResources': ['resources'],
     'storage and controllerStorage': ['storage.volumes.{class,deleteClaim,size,sizeLimit}'],
@@ -198,7 +198,7 @@ const CONNECT: FieldDecisions = {
     image: ['image'],
     kafka: ['authentication', 'bootstrapServers', 'tls', 'version'],
     metrics: ['metricsConfig'],
-    pods: ['template.{connect,init}Container.{env,volumeMounts}', 'template.pod.volumes'],
+    pods: ['template.{connect,init}Container.{env,volumeMounts}', 'template.pod.{affinity.nodeAffinity,volumes}'],
     replicas: ['replicas'],
     resources: ['jvmOptions.{-Xms,-Xmx}', 'resources'],
   },

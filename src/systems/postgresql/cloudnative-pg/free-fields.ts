@@ -31,7 +31,7 @@ const CLUSTER: FieldDecisions = {
     'certificates and externalAccess': ['certificates.{serverAltDNSNames,serverCASecret,serverTLSSecret}'],
     'config': ['postgresql.{parameters,shared_preload_libraries}'],
     'metrics': ['monitoring.customQueriesConfigMap'],
-    'pods': ['affinity.nodeSelector', 'env', 'projectedVolumeTemplate'],
+    'pods': ['affinity.{nodeAffinity,nodeSelector}', 'env', 'projectedVolumeTemplate'],
     'replicas': ['instances'],
     'resources': ['resources'],
     'restore and site': ['bootstrap.recovery', 'externalClusters', 'replica'],
@@ -119,7 +119,7 @@ const POOLER: FieldDecisions = {
   adjustable: ['template.spec.{containers,initContainers}.resources', 'template.spec.resources'],
   metadata: ['{serviceTemplate,template}.metadata'],
   props: {
-    pods: ['template.spec.{nodeSelector,volumes}'],
+    pods: ['template.spec.{affinity.nodeAffinity,nodeSelector,volumes}'],
     pooler: ['instances', 'pgbouncer.{image,imageCatalogRef,parameters,poolMode}'],
   },
   risks: [

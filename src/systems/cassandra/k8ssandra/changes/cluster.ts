@@ -1,6 +1,7 @@
 import { medusaConsequences } from './medusa';
 import { asImpossible, Consequence, Effect, FieldPath, KnownKind } from '../../../../core/changes/known-kind';
 import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
+import { permittedLabelValues } from '../../../../core/manifests/node-selection';
 import { at, Fields, asMaps, isDeepEqual } from '../../../../core/manifests/value';
 import { isReplacedBy } from '../../../../operators/custom-resources/replaced-cluster';
 import { SpecChange } from '../../../../operators/custom-resources/spec-change';
@@ -264,8 +265,8 @@ function rackConsequences(change: DatacenterChange): Consequence[] {
         );
   }
   const zones = (list: Fields[]) =>
-    list.map(({ nodeAffinityLabels = {} }) =>
-      Object.entries(nodeAffinityLabels).filter(([key]) => /\bzone$/.test(key)),
+    list.map(({ affinity, nodeAffinityLabels: nodeSelector }) =>
+      permittedLabelValues({ affinity, nodeSelector }, (key) => /\bzone$/.test(String(key))),
     );
   return isDeepEqual(zones(previous), zones(next))
     ? change.effectIfChanged(Effect.RESTARTED, 'racks', ROLLING_RESTART)

@@ -4,6 +4,7 @@ import { statefulSetName } from './names';
 import { racks } from './racks';
 import { InvalidValue, Problem, refuse, warn } from '../../../../core/guarantees/message';
 import { ObjectStoreKind, WorkloadPlan } from '../../../../core/plan';
+import { affinityPermits } from '../../../../core/plan/node-labels';
 import { IMAGES } from '../../../../core/props/known-images';
 import { KARPENTER_SPOT } from '../../../../core/props/nodes';
 import { variableNames } from '../../../../core/props/pod';
@@ -38,7 +39,8 @@ export function checkPlan(path: string, plan: WorkloadPlan): void {
  */
 function warnOfSpotNodes(path: string, { site: { interruptible }, components: [{ steady, pod }] }: WorkloadPlan): void {
   const labels = Object.keys({ ...interruptible?.labels, ...KARPENTER_SPOT });
-  if (!steady || interruptible?.onRequest || labels.some((key) => pod?.nodeSelector?.[key] !== undefined)) return;
+  const declared = [...Object.keys(pod?.nodeSelector ?? {}), ...(pod?.nodeAffinity ?? []).map(({ key }) => key)];
+  if (!steady || interruptible?.onRequest || labels.some((key) => declared.includes(key))) return;
   warn({
     path,
     what: 'steadyNodes of the platform',
@@ -131,6 +133,13 @@ function checkPods(
       what: 'pods.nodeSelector',
       problem: 'it selects one zone, but the platform has several',
       change: 'remove the zone, or give the cluster a platform with that zone only',
+    });
+  }
+  if (!site.zones.every((zone) => affinityPermits(pod, site.zoneLabel, zone))) {
+    reject({
+      what: 'pods.nodeAffinity',
+      problem: 'it excludes a zone of the platform, in which a rack may have to run',
+      change: `remove ${site.zoneLabel} from pods.nodeAffinity`,
     });
   }
   if (guardedRollout) {

@@ -1,11 +1,15 @@
+import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, Domain, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
+import { withNodeSelector } from '../../../../render/builtin/pods/node-affinity';
+import { podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
 import { SINGLE_RACK } from '../../identity';
 import { rackZones } from '../../ring';
 
 /** A rack of a K8ssandraCluster. */
 interface Rack {
   readonly name: string;
+  readonly affinity?: k8s.Affinity;
   readonly nodeAffinityLabels?: Record<string, string>;
 }
 
@@ -15,10 +19,13 @@ interface Rack {
  */
 export function racks(plan: WorkloadPlan): Rack[] {
   const zones = rackZones(plan);
-  const selector = plan.components[0].pod?.nodeSelector;
+  const { affinity, nodeSelector } = podSpecAdditions(plan.components[0].pod);
+  // The operator joins an affinity and the labels by "or", so a rack has only one of the two.
+  const rack = (name: string, labels: Record<string, string>): Rack =>
+    affinity ? { name, affinity: withNodeSelector(affinity, labels) } : { name, nodeAffinityLabels: orNone(labels) };
   return zones.length === 0
-    ? [{ name: SINGLE_RACK, nodeAffinityLabels: orNone({ ...selector }) }]
-    : zones.map((zone) => ({ name: zone, nodeAffinityLabels: { ...selector, [plan.site.zoneLabel]: zone } }));
+    ? [rack(SINGLE_RACK, { ...nodeSelector })]
+    : zones.map((zone) => rack(zone, { ...nodeSelector, [plan.site.zoneLabel]: zone }));
 }
 
 /**

@@ -7,6 +7,7 @@ import { scrapeAnnotationsForPort } from '../../../../render/builtin/monitoring/
 import { serviceAccountName } from '../../../../render/builtin/names';
 import { addedVariables } from '../../../../render/builtin/pods/environment';
 import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { withNodeRequirements } from '../../../../render/builtin/pods/node-affinity';
 import { podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
 import { containerSecurity, podSecurity } from '../../../../render/builtin/pods/pod-security';
 import { DATACENTER } from '../../identity';
@@ -51,22 +52,14 @@ function podMetadata(plan: WorkloadPlan): object | undefined {
 export function reaperSpec(path: string, plan: WorkloadPlan): object | undefined {
   if (!needsReaper(plan)) return undefined;
   const [{ pod, volumes = [] }] = plan.components;
-  const { nodeSelector = {}, tolerations } = podSpecAdditions(pod);
-  const matchExpressions = Object.entries(nodeSelector).map(([key, value]): k8s.NodeSelectorRequirement => ({
-    key,
-    operator: 'In',
-    values: [value],
-  }));
+  const { affinity, nodeSelector = {}, tolerations } = podSpecAdditions(pod);
+  const selected = Object.entries(nodeSelector).map(([key, value]) => ({ key, operator: 'In', values: [value] }));
   const resources = () =>
     withContainerLimits(plan.site, { limits: { memory: '1Gi' }, requests: { cpu: '100m', memory: '1Gi' } });
   return {
     ServiceAccountName: serviceAccountName(plan, REAPER),
     additionalEnvVars: orNone(addedVariables(helperPodOptions(plan.site, pod))),
-    affinity:
-      orNone(matchExpressions) &&
-      ({
-        nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchExpressions }] } },
-      } satisfies k8s.Affinity),
+    affinity: withNodeRequirements(affinity, selected),
     // Full repairs. The default, incremental repairs, marks the data files, which can only be undone while a member is
     // stopped.
     autoScheduling: { enabled: true, repairType: 'ADAPTIVE' },

@@ -45,6 +45,7 @@ const identity = () => 'members';
 export const CONTROLLER_KIND: KnownKind = {
   identity,
   isReplacedBy,
+  placementPath: () => ['spec', 'podTemplate'],
   describeDataLoss: () => `${PVCS_DELETED}; the brokers can't use their data without this metadata: keep it`,
   consequences: SpecChange.consequences((change) => [
     ...controllerCountChanges(change),
@@ -65,6 +66,7 @@ export const CONTROLLER_KIND: KnownKind = {
 export const KAFKA_KIND: KnownKind = {
   identity,
   isReplacedBy,
+  placementPath: () => ['spec', 'podTemplate'],
   describeDataLoss: () => `${PVCS_DELETED}: keep it`,
   consequences: (before, after, context) => {
     if (!before) return [];

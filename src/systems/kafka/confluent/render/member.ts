@@ -14,13 +14,13 @@ import { scrapeAnnotationsForPort } from '../../../../render/builtin/monitoring/
 import { partName, selectorLabels, serviceAccountName } from '../../../../render/builtin/names';
 import { addedSecretVariables } from '../../../../render/builtin/pods/environment';
 import { withContainerLimits } from '../../../../render/builtin/pods/limits';
+import { withNodeSelector } from '../../../../render/builtin/pods/node-affinity';
 import { affinity, topologySpread } from '../../../../render/builtin/pods/placement';
 import { resourceRequirements } from '../../../../render/builtin/pods/pod';
 import { mergePodAnnotations, mergePodLabels, podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
 import { podSecurity } from '../../../../render/builtin/pods/pod-security';
 import { byteQuantity } from '../../../../render/builtin/quantity';
 import { addedMounts, addedVolumes } from '../../../../render/builtin/volumes/pod-mounts';
-import { withNodeSelector } from '../../server/custom-resources';
 import { certificatePrincipal } from '../../server/subjects';
 import { GROUP } from '../release';
 

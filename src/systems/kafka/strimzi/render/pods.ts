@@ -8,8 +8,10 @@ import { refusePodFields } from '../../../../core/props/pod';
 import { volumeTypes } from '../../../../core/props/pod-spec';
 import { RESERVED_LABELS } from '../../../../render/builtin/names';
 import { addedSecretVariables } from '../../../../render/builtin/pods/environment';
+import { withNodeSelector } from '../../../../render/builtin/pods/node-affinity';
 import { affinity, topologySpread } from '../../../../render/builtin/pods/placement';
 import { checkNoPullPolicy, podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
+import { withoutAssignedIds } from '../../../../render/builtin/pods/pod-security';
 import {
   addedMounts,
   addedVolumes,
@@ -17,8 +19,6 @@ import {
   MountLimit,
   withSupportedMounts,
 } from '../../../../render/builtin/volumes/pod-mounts';
-import { withNodeSelector } from '../../server/custom-resources';
-import { withoutAssignedIds } from '../../../../render/builtin/pods/pod-security';
 
 /** Strimzi's templates have some of the fields of a pod and of a container. */
 type PodTemplate = { metadata?: k8s.ObjectMeta } & Pick<
@@ -178,18 +178,19 @@ function withFixedMaxSkew(
 }
 
 /**
- * Returns the user's additions in the form of Strimzi's templates, merged with the library's affinity and annotations.
+ * Returns the user's additions in the form of Strimzi's templates, merged with the library's annotations.
+ * `fullAffinity`: the affinity of a component, which includes the user's.
  */
 export function podTemplateAdditions(
   pod: PodPlan | undefined,
-  libraryAffinity?: k8s.Affinity,
+  fullAffinity?: k8s.Affinity,
   annotations: Record<string, string> = {},
 ): PodTemplate {
   const { nodeSelector, ...additions } = podSpecAdditions(pod);
   const metadata = { annotations: orNone({ ...pod?.annotations, ...annotations }), labels: orNone(pod?.labels) };
   return {
     ...additions,
-    affinity: withNodeSelector(libraryAffinity, nodeSelector),
+    affinity: withNodeSelector(fullAffinity ?? additions.affinity, nodeSelector),
     metadata: metadata.annotations || metadata.labels ? metadata : undefined,
     volumes: orNone(addedVolumes(withSupportedMounts(pod, MOUNT_LIMIT))),
   };

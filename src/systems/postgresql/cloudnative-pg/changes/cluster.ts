@@ -20,6 +20,7 @@ export const CLUSTER_KIND: KnownKind = {
   describeDataLoss: () => 'its PVCs are deleted with it, because it owns them, and only backups stay: keep it',
   identity: (cluster) => objectNameOf(cluster).namespace ?? '',
   isReplacedBy,
+  placementPath: () => ['spec'],
   consequences: SpecChange.consequences((change) => [
     ...bootstrapConsequences(change),
     ...siteConsequences(change),

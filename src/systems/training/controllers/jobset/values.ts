@@ -20,18 +20,13 @@ export function jobSetValues(
 ): Record<string, any> {
   refuseUnsupportedByChart(request.path, pods, 'labels', 'priorityClass');
   const isReplicated = request.replicas !== undefined && request.replicas > 1;
+  const podLabels = { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'controller' };
   return withoutUndefined({
     controller: orNone({
       replicas: request.replicas,
-      ...(isReplicated && {
-        affinity: softAntiAffinity(
-          { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'controller' },
-          request.site,
-        ),
-        podDisruptionBudget: { enabled: true },
-      }),
+      ...(isReplicated && { podDisruptionBudget: { enabled: true } }),
       resources,
-      ...podChartValues(request.path, pods),
+      ...podChartValues(request.path, pods, isReplicated ? softAntiAffinity(podLabels, request.site) : undefined),
       podAnnotations: orNone(pods?.annotations),
       env: orNone(podEnvVars(pods)),
     }),

@@ -29,6 +29,7 @@ export function trainerValues(
   }
   refuseUnsupportedByChart(request.path, pods, 'priorityClass');
   const isReplicated = request.replicas !== undefined && request.replicas > 1;
+  const podLabels = { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'manager' };
   return withoutUndefined({
     ...(jobSet && { jobset: { install: false } }),
     image: orNone({
@@ -37,14 +38,8 @@ export function trainerValues(
     }),
     manager: orNone({
       replicas: request.replicas,
-      ...(isReplicated && {
-        affinity: softAntiAffinity(
-          { 'app.kubernetes.io/instance': release, 'app.kubernetes.io/component': 'manager' },
-          request.site,
-        ),
-      }),
       resources,
-      ...podChartValues(request.path, pods),
+      ...podChartValues(request.path, pods, isReplicated ? softAntiAffinity(podLabels, request.site) : undefined),
       labels: orNone(pods?.labels),
       podAnnotations: orNone(pods?.annotations),
       env: orNone(podEnvVars(pods)),

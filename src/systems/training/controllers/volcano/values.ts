@@ -11,6 +11,7 @@ import { InstallRequest } from '../../../../operators/install/installation';
 import { namespaceSelectorTerms } from '../../../../operators/install/namespace-choice';
 import { Quantities } from '../../../../operators/vendor/controller-settings';
 import { WatchedNamespaces } from '../../../../operators/vendor/watched';
+import { withNodeRequirements } from '../../../../render/builtin/pods/node-affinity';
 
 /** The components of Volcano, by their keys in the values and their pod labels. */
 const COMPONENTS = { admission: 'volcano-admission', controller: 'volcano-controller', scheduler: 'volcano-scheduler' };
@@ -25,7 +26,7 @@ export function volcanoValues(
 ): Record<string, any> {
   const { path, replicas, site } = request;
   refuseUnsupportedByChart(path, pods, 'annotations', 'environment', 'priorityClass');
-  const { nodeSelector, tolerations } = podChartValues(path, pods);
+  const { affinity, nodeSelector, tolerations } = podChartValues(path, pods);
   const secrets = pullSecretValues(pods).imagePullSecrets ?? [];
   if (secrets.length > 1) {
     refuse({
@@ -48,10 +49,13 @@ export function volcanoValues(
       ...(replicas !== undefined &&
         replicas > 1 && {
           leader_elect_enable: true,
-          ...forAllComponents((part, app) => ({ [`${part}_affinity`]: softAntiAffinity({ app }, site) })),
+          ...forAllComponents((part, app) => ({
+            [`${part}_affinity`]: withNodeRequirements(softAntiAffinity({ app }, site), pods?.nodeAffinity),
+          })),
         }),
       ...forAllComponents((part) => (resources[part] ? { [`${part}_resources`]: resources[part] } : {})),
       ...forAllComponents((part) => withoutUndefined({ [`${part}_podLabels`]: orNone(pods?.labels) })),
+      default_affinity: affinity,
       default_ns: orNone(nodeSelector),
       default_tolerations: orNone(tolerations),
       webhooks_namespace_selector_expressions: namespaceSelectorTerms(
