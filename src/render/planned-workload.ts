@@ -3,6 +3,7 @@ import { Construct } from 'constructs';
 import { admissionWarnings, withPlatformMinCpu } from './admission';
 import { BUILTIN_RENDERER } from './builtin/builtin-renderer';
 import { volumeOwnerWarnings } from './builtin/init-containers/volume-check';
+import { memoryEvictionWarnings } from './memory-eviction';
 import { registerDataSystem, findPodDeletionRisk } from './neighbours';
 import { withPodOptions } from './pod-options';
 import { Renderer, Rendering } from './renderer';
@@ -254,6 +255,7 @@ export class PlannedWorkload {
     const ruleWarnings = planVerdict.warnings.filter((warning) => patchedVerdict.warnings.includes(warning));
     const platformWarnings = [
       ...admissionWarnings(plan),
+      ...memoryEvictionWarnings(plan),
       ...volumeOwnerWarnings(plan),
       ...missingStorageClassWarnings(patchedPlan),
     ].map((problem) => formatMessage({ path, ...problem }));

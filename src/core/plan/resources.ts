@@ -12,8 +12,13 @@ export interface ResourcePlan {
    * @default - no limit
    */
   readonly cpuLimitMillis?: number;
-  /** Memory in bytes. Request and limit are equal, because the limit also covers the page cache. */
+  /** The memory limit in bytes. It also covers the page cache. */
   readonly memoryBytes: number;
+  /**
+   * A memory request below the limit, in bytes.
+   * @default - the request equals the limit
+   */
+  readonly memoryRequestBytes?: number;
   /**
    * The part of the memory that is used as a managed heap, in bytes.
    * @default - the system has no managed heap

@@ -1,5 +1,6 @@
 import { Size } from 'cdk8s';
 import { ContainerResources, Cpu } from 'cdk8s-plus-27';
+import { MIB } from './bytes';
 import { checkInstance } from './values';
 import { refuse } from '../guarantees/message';
 
@@ -18,10 +19,15 @@ export interface ResourceRequest {
    */
   readonly cpuLimitMillis?: number;
   /**
-   * Memory in bytes. Request and limit are equal.
+   * The memory limit in bytes.
    * @default - the engine's default
    */
   readonly memoryBytes?: number;
+  /**
+   * A memory request below the limit, in bytes.
+   * @default - the request equals the limit
+   */
+  readonly memoryRequestBytes?: number;
 }
 
 function toCpuMillis(path: string, what: string, cpu?: Cpu): number | undefined {
@@ -41,6 +47,47 @@ function toBytes(path: string, what: string, size?: Size): number | undefined {
  */
 export function requestedCpuMillis({ cpuMillis, cpuLimitMillis }: ResourceRequest, defaultMillis: number): number {
   return cpuMillis ?? Math.min(defaultMillis, cpuLimitMillis ?? defaultMillis);
+}
+
+/** Memory that a process fills in normal use, and doesn't give back. */
+interface FilledMemory {
+  /** Such as `the heap`. */
+  readonly name: string;
+  readonly bytes: number;
+}
+
+/**
+ * Returns the field of a plan for a memory request below the limit, if one is declared. `what`: the prop, for messages.
+ * @throws if the request doesn't cover the filled memory
+ */
+export function resolveMemoryRequest(
+  path: string,
+  { memoryRequestBytes }: ResourceRequest,
+  filled: FilledMemory,
+  what = 'resources',
+): Pick<ResourceRequest, 'memoryRequestBytes'> {
+  if (memoryRequestBytes === undefined) return {};
+  if (memoryRequestBytes >= filled.bytes) return { memoryRequestBytes };
+  const neededMebibytes = Math.ceil(filled.bytes / MIB);
+  return refuse({
+    path,
+    what: `${what}.memory.request`,
+    got: `${Math.floor(memoryRequestBytes / MIB)} MiB`,
+    expected: `at least ${neededMebibytes} MiB for ${filled.name}, because the node reserves only the request`,
+    change: `write request: Size.mebibytes(${neededMebibytes}), or specify only the limit`,
+  });
+}
+
+/**
+ * Returns the memory of a system that divides all of it among its parts, as Flink and Spark do. The process gets the
+ * request, and a higher limit is headroom.
+ */
+export function processMemory(
+  { memoryBytes, memoryRequestBytes }: ResourceRequest,
+  processBytes: number,
+): { memoryBytes: number; memoryRequestBytes?: number } {
+  if (memoryRequestBytes === undefined) return { memoryBytes: processBytes };
+  return { memoryBytes: memoryBytes!, memoryRequestBytes: processBytes };
 }
 
 /** The disk space to request, which is also the limit. */
@@ -64,8 +111,8 @@ export function resolveDiskBytes(
 }
 
 /**
- * Converts cdk8s-plus resources for a plan. Memory request and limit must be equal. For messages: `what` is the prop,
- * and `diskHint` says how to declare disk space instead of `ephemeralStorage`.
+ * Converts cdk8s-plus resources for a plan. A single value of the memory is both request and limit. For messages:
+ * `what` is the prop, and `diskHint` says how to declare disk space instead of `ephemeralStorage`.
  */
 export function resolveResources(
   path: string,
@@ -75,12 +122,12 @@ export function resolveResources(
 ): ResourceRequest {
   const request = toBytes(path, `${what}.memory.request`, resources.memory?.request);
   const limit = toBytes(path, `${what}.memory.limit`, resources.memory?.limit);
-  if (request !== undefined && limit !== undefined && request !== limit) {
+  if (request !== undefined && limit !== undefined && request > limit) {
     refuse({
       path,
       what: `${what}.memory`,
       got: `request ${request / 1048576} MiB and limit ${limit / 1048576} MiB`,
-      expected: 'equal values, because memory above the request can be reclaimed while heap and page cache are full',
+      expected: 'a request of at most the limit',
       change: 'specify only the limit',
     });
   }
@@ -98,5 +145,11 @@ export function resolveResources(
       change: 'remove the limit',
     });
   }
-  return { cpuMillis, cpuLimitMillis, memoryBytes: limit ?? request };
+  const isBelowLimit = request !== undefined && limit !== undefined && request < limit;
+  return {
+    cpuMillis,
+    cpuLimitMillis,
+    memoryBytes: limit ?? request,
+    ...(isBelowLimit && { memoryRequestBytes: request }),
+  };
 }

@@ -28,7 +28,7 @@ export interface InstalledOperatorProps {
    */
   readonly replicas?: number;
   /**
-   * CPU and memory of the controller. Memory request and limit are equal.
+   * CPU and memory of the controller. A single value of the memory is both request and limit.
    * @default - the resources of the release
    */
   readonly resources?: ContainerResources;

@@ -120,7 +120,7 @@ const WEBHOOK_RISK = {
 
 function controllerComponent(request: ControllerRequest, electsLeader: boolean, replicas: number): ComponentPlan {
   const { path, name, controller, webhookSecret } = request;
-  const { cpuMillis = 10, cpuLimitMillis, memoryBytes = 128 * MEBIBYTE } = resolveResources(path, controller.resources);
+  const { cpuMillis = 10, memoryBytes = 128 * MEBIBYTE, ...declared } = resolveResources(path, controller.resources);
   const { alivePath = '/healthz', readyPath = '/readyz' } = controller;
   const httpProbe = (httpPath: string) => ({ command: [], http: { port: 'health', path: httpPath } });
   return {
@@ -130,7 +130,7 @@ function controllerComponent(request: ControllerRequest, electsLeader: boolean, 
     image: checkImage(path, 'controller.image', controller.image),
     command: controller.command,
     user: controller.user ?? DEFAULT_USER_ID,
-    resources: { cpuMillis, cpuLimitMillis, memoryBytes },
+    resources: { ...declared, cpuMillis, memoryBytes },
     ports: resolvePorts(path, controller),
     environment: controllerEnvironment(request, electsLeader),
     secrets:

@@ -3,7 +3,7 @@ import { refuse } from '../../core/guarantees/message';
 import { formatMiBOrGiB } from '../../core/guarantees/words';
 import { ResourcePlan } from '../../core/plan';
 import { GIB, MIB } from '../../core/props/bytes';
-import { requestedCpuMillis } from '../../core/props/resources';
+import { requestedCpuMillis, resolveMemoryRequest } from '../../core/props/resources';
 import { checkInstance } from '../../core/props/values';
 import { PlanRequest } from '../../workloads/cluster/engine';
 import { halfOfMemory } from '../../workloads/cluster/members/java-heap';
@@ -59,6 +59,7 @@ export function memberResources({ path, resources }: PlanRequest, heap?: Size): 
     cpuMillis: requestedCpuMillis(resources, DEFAULT_RESOURCES.cpuMillis),
     cpuLimitMillis,
     memoryBytes,
+    ...resolveMemoryRequest(path, resources, { name: 'the heap', bytes: heapBytes }),
     heapBytes,
     usesPageCache: true,
   };

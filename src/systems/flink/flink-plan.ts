@@ -93,7 +93,7 @@ import { withoutUndefined } from '../../core/plan/absent';
 import { warnOfDiskLimit } from '../../core/platform/limits';
 import { GIB, MIB } from '../../core/props/bytes';
 import { checkImage } from '../../core/props/image';
-import { resolveDiskBytes, requestedCpuMillis, resolveResources } from '../../core/props/resources';
+import { resolveDiskBytes, requestedCpuMillis, resolveResources, processMemory } from '../../core/props/resources';
 import { checkInstance } from '../../core/props/values';
 import { optionalScriptCommand } from '../../core/script/added-script';
 import { StreamRequest } from '../../workloads/stream/stream-application';
@@ -305,7 +305,7 @@ function leaderComponent(processor: Processor): ComponentPlan {
     'leaderResources',
     'remove it: JobManagers keep no state on disk',
   );
-  const memory = resolveLeaderMemory(path, resources.memoryBytes ?? 2 * GIB);
+  const memory = resolveLeaderMemory(path, resources.memoryRequestBytes ?? resources.memoryBytes ?? 2 * GIB);
   const leaderSettings = { ...settings, ...leaderMemorySettings(memory) };
   const { files, ...rest } = commonComponentFields(
     processor,
@@ -328,7 +328,7 @@ function leaderComponent(processor: Processor): ComponentPlan {
     name: LEADER,
     ...(state ? statefulLeaderFields(request) : { ...STATELESS_LEADER_FIELDS, ...suspendedField(request) }),
     replicas: hasStandby ? 2 : 1,
-    resources: { ...resolveCpu(resources, 500), memoryBytes: memory.process, heapBytes: memory.heap },
+    resources: { ...resolveCpu(resources, 500), ...processMemory(resources, memory.process), heapBytes: memory.heap },
     ports: [...leaderPorts(), ...(request.metrics ? [METRICS_PORT_PLAN] : [])],
     program: { ...program, ...initialStateFields(request, state) },
     ...(state && { permissions: leaderPermissions(request, options.version) }),
@@ -432,7 +432,11 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
   const { ephemeralStorage: _, ...cpuAndMemory } = options.workerResources ?? {};
   const resources = resolveResources(request.path, cpuAndMemory, 'workerResources');
   const diskBytes = resolveDiskBytes(request.path, options.workerResources, 'workerResources');
-  const memory = resolveWorkerMemory(request.path, resources.memoryBytes ?? 4 * GIB, division);
+  const memory = resolveWorkerMemory(
+    request.path,
+    resources.memoryRequestBytes ?? resources.memoryBytes ?? 4 * GIB,
+    division,
+  );
   const volume = localRecoveryVolume(request, options, state);
   if (volume && diskBytes !== undefined) {
     refuse({
@@ -468,7 +472,7 @@ function workerComponent(processor: Processor, division: MemoryDivision): Compon
     ...(volume && { restoresState: true }),
     resources: {
       ...resolveCpu(resources, 1000 * work.slotsPerWorker),
-      memoryBytes: memory.process,
+      ...processMemory(resources, memory.process),
       heapBytes: memory.frameworkHeap + memory.taskHeap,
       ...disk,
     },

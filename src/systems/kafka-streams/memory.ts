@@ -5,7 +5,7 @@ import { refuse, warn } from '../../core/guarantees/message';
 import { ResourcePlan } from '../../core/plan';
 import { GIB, MIB } from '../../core/props/bytes';
 import { stringListCode } from '../../core/props/hint-code';
-import { requestedCpuMillis, resolveResources } from '../../core/props/resources';
+import { requestedCpuMillis, resolveResources, resolveMemoryRequest } from '../../core/props/resources';
 import { resolveRenamedProp, checkInstance, formatValue } from '../../core/props/values';
 import { StreamRequest } from '../../workloads/stream/stream-application';
 
@@ -45,7 +45,13 @@ export function resolveStreamsResources(
     });
   }
   const cpuMillis = requestedCpuMillis(declared, 1000 * threadsPerPod);
-  return { cpuMillis, cpuLimitMillis, memoryBytes, heapBytes };
+  return {
+    cpuMillis,
+    cpuLimitMillis,
+    memoryBytes,
+    ...resolveMemoryRequest(path, declared, { name: 'the heap', bytes: heapBytes }),
+    heapBytes,
+  };
 }
 
 /**

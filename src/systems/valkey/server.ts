@@ -26,6 +26,7 @@ import {
   PortPlan,
   SecretMountPlan,
   UpdateOrder,
+  ResourcePlan,
 } from '../../core/plan';
 import { MIB } from '../../core/props/bytes';
 import { requestedCpuMillis } from '../../core/props/resources';
@@ -124,7 +125,7 @@ export function passwordMount(user: string, secretName: string): SecretMountPlan
 export function serverComponent(
   request: PlanRequest,
   images: Images,
-  memoryBytes: number,
+  memory: Pick<ResourcePlan, 'memoryBytes' | 'memoryRequestBytes'>,
   files: FilePlan[],
   failoverSeconds: number,
 ): ComponentPlan {
@@ -142,7 +143,7 @@ export function serverComponent(
       : scriptCommand('server.sh'),
     ...(replicas > 1 && { companions: sidecars(images) }),
     user: VALKEY_USER,
-    resources: { cpuMillis: requestedCpuMillis(resources, 250), cpuLimitMillis: resources.cpuLimitMillis, memoryBytes },
+    resources: { cpuMillis: requestedCpuMillis(resources, 250), cpuLimitMillis: resources.cpuLimitMillis, ...memory },
     ports: ports(replicas),
     environment: { HEADLESS: headlessDnsName(request, SERVER), REPLICAS: String(replicas) },
     secretVariables: [{ name: 'REDISCLI_AUTH', secretName: passwordSecret(request.name, ADMIN), key: 'password' }],

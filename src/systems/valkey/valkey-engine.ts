@@ -21,6 +21,7 @@ import { withoutUndefined } from '../../core/plan/absent';
 import { MIB } from '../../core/props/bytes';
 import { warnOfImageVersionMismatch } from '../../core/props/image';
 import { IMAGES } from '../../core/props/known-images';
+import { resolveMemoryRequest } from '../../core/props/resources';
 import { checkInstance, formatValue } from '../../core/props/values';
 import { majorOf } from '../../core/props/version';
 import { serviceDnsNames } from '../../render/builtin/names';
@@ -115,9 +116,11 @@ export class ValkeyEngine implements LibraryEngine<ValkeyOptions> {
     });
     const backupRequest = { ...request, rcloneImage: options.rcloneImage };
     const recovery = resolveRecovery(backupRequest, options, memory, memoryBytes);
+    const data = { name: 'maxmemory', bytes: memory.dataMebibytes * MIB };
+    const serverMemory = { memoryBytes, ...resolveMemoryRequest(path, request.resources, data) };
     const baseServer = withRecovery(
       backupRequest,
-      serverComponent(request, images, memoryBytes, files, failoverSeconds),
+      serverComponent(request, images, serverMemory, files, failoverSeconds),
       recovery,
       options.initializeAgain,
     );

@@ -91,8 +91,8 @@ export interface CommonClusterProps extends BaseClusterProps {
    */
   readonly guarantees?: Guarantees;
   /**
-   * CPU and memory of each member that holds data. Memory request and limit are equal
-   * (`limit`, otherwise `request`). CPU is only limited if `cpu.limit` is set.
+   * CPU and memory of each member that holds data. A single value of the memory is both request and limit. A lower
+   * request must cover the heap, `shared_buffers` or `maxmemory`. CPU is only limited if `cpu.limit` is set.
    * @default - the engine's defaults
    */
   readonly resources?: ContainerResources;

@@ -105,7 +105,7 @@ function warnOfIgnoredSizes({ components }: WorkloadPlan, { path, storage, resou
         "copy request.storage.storageClass into its volume, or remove the class if the cluster is installed, because PVCs can't change theirs",
     });
   }
-  const ignored = (['memoryBytes', 'cpuMillis', 'cpuLimitMillis'] as const).filter(
+  const ignored = (['memoryBytes', 'memoryRequestBytes', 'cpuMillis', 'cpuLimitMillis'] as const).filter(
     (field) => resources[field] !== undefined && components.every((one) => one.resources[field] !== resources[field]),
   );
   if (ignored.length === 0) return;

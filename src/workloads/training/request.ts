@@ -11,6 +11,7 @@ import { TrainingJobProps } from './training-props';
 import { refuse } from '../../core/guarantees/message';
 import { formatMiBOrGiB as inWords } from '../../core/guarantees/words';
 import { Failure, FarewellPlan, PodPlan, QueuePlan, ResourcePlan, SitePlan, VolumePlan } from '../../core/plan';
+import { isPlatformDefault } from '../../core/platform/defaults';
 import { resolveAcceptedRisks } from '../../core/props/construct';
 import { suggestValidSpelling } from '../../core/props/hint-code';
 import { checkImage } from '../../core/props/image';
@@ -25,7 +26,6 @@ import {
 import { IStore } from '../../core/store';
 import { JOB_PLACEHOLDER } from '../../render/builtin/jobs/job-name';
 import { Renderer } from '../../render/renderer';
-import { isPlatformDefault } from '../../core/platform/defaults';
 
 /**
  * The time in addition to a checkpoint, until the signal arrives and until the process has ended. It is the default
@@ -209,7 +209,11 @@ function gangSchedulerName(mechanism: RequestContext['mechanism'], queue: QueueP
 }
 
 function workerResources(path: string, { resources, accelerators }: TrainingJobProps): ResourcePlan {
-  const { cpuMillis, cpuLimitMillis, memoryBytes, diskBytes } = resolvePodResources(path, resources, 'resources');
+  const { cpuMillis, cpuLimitMillis, memoryBytes, memoryRequestBytes, diskBytes } = resolvePodResources(
+    path,
+    resources,
+    'resources',
+  );
   if (memoryBytes === undefined) {
     refuse({
       path,
@@ -226,6 +230,7 @@ function workerResources(path: string, { resources, accelerators }: TrainingJobP
     cpuMillis,
     cpuLimitMillis,
     memoryBytes: memoryBytes!,
+    memoryRequestBytes,
     diskBytes,
     devices,
   };

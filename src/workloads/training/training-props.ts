@@ -61,8 +61,8 @@ export interface TrainingJobProps {
    */
   readonly shell?: boolean;
   /**
-   * The resources of one worker. Memory is required, and its request and limit are equal. CPU is only limited if
-   * `cpu.limit` is set. `ephemeralStorage` is the size of `/tmp`, and is reserved on the disk of the node.
+   * The resources of one worker. Memory is required, and a single value is both request and limit. CPU is only limited
+   * if `cpu.limit` is set. `ephemeralStorage` is the size of `/tmp`, and is reserved on the disk of the node.
    */
   readonly resources: ContainerResources;
   /**

@@ -115,9 +115,9 @@ describe('mistakes that the constructor or the called method refuses', () => {
       'shop/events: resources.memory: got 128 MiB, expected at least 768 MiB',
     ],
     [
-      'a memory request below the limit',
-      () => declare(memory({ memory: { request: Size.gibibytes(1), limit: Size.gibibytes(2) } })),
-      'got request 1024 MiB and limit 2048 MiB',
+      'a memory request above the limit',
+      () => declare(memory({ memory: { request: Size.gibibytes(3), limit: Size.gibibytes(2) } })),
+      'got request 3072 MiB and limit 2048 MiB',
     ],
     [
       'a CPU limit below the request',

@@ -11,7 +11,9 @@ export const PLACEMENT_NODE_SIZE: RuleDefinition = {
     'Kubernetes, Resource Management for Pods and Containers, Troubleshooting: ' +
     'https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/ (a pod that is larger than all nodes is never scheduled)',
   check: ({ components, site: { nodeSizes } }) =>
-    components.flatMap(({ name, resources: { cpuMillis = 0, memoryBytes } }) => {
+    components.flatMap(({ name, resources }) => {
+      const cpuMillis = resources.cpuMillis ?? 0;
+      const memoryBytes = resources.memoryRequestBytes ?? resources.memoryBytes;
       if (!nodeSizes || nodeSizes.some((node) => cpuMillis <= node.cpuMillis && memoryBytes <= node.memoryBytes)) {
         return [];
       }

@@ -325,7 +325,8 @@ function readResources(
 ): ResourcePlan {
   const requested = parseQuantity(resources?.requests?.memory);
   const limit = parseQuantity(resources?.limits?.memory);
-  if (limit === undefined || (requested !== undefined && requested !== limit)) {
+  const isAsDeclared = requested === planned.memoryRequestBytes && limit === planned.memoryBytes;
+  if (limit === undefined || (requested !== undefined && requested !== limit && !isAsDeclared)) {
     report(
       owner,
       'memory of the main container',
@@ -344,6 +345,7 @@ function readResources(
     cpuLimitMillis: millis(resources?.limits?.cpu),
     // without a limit, only the request is guaranteed
     memoryBytes: limit ?? requested ?? 0,
+    ...(planned.memoryRequestBytes !== undefined && { memoryRequestBytes: requested }),
   };
 }
 

@@ -1,4 +1,5 @@
 import { podTemplate } from './pod';
+import { refuse } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { embeddedYaml } from '../../../core/manifests/write/yaml-quoting';
 import { ComponentPlan, WorkloadPlan } from '../../../core/plan';
@@ -38,6 +39,14 @@ export function withLaunchedPods(path: string, plan: WorkloadPlan, component: Co
   const manifests = plan.components
     .filter(({ launchedBy }) => launchedBy?.component === component.name)
     .map((launched) => {
+      if (launched.resources.memoryRequestBytes !== undefined) {
+        refuse({
+          path,
+          what: `memory of ${launched.name}`,
+          problem: `without an operator the ${component.name} creates these pods, and sets their limit to their request`,
+          change: 'specify only the limit',
+        });
+      }
       const pod: k8s.Pod = { apiVersion: 'v1', kind: 'Pod', ...launchedPodTemplate(path, plan, launched) };
       // JSON drops undefined fields and shared references
       return [launched.launchedBy!.variable, embeddedYaml(JSON.parse(JSON.stringify(pod)))];

@@ -60,21 +60,20 @@ export function hasPermissions(component: ComponentPlan): boolean {
   return (component.permissions ?? []).length > 0;
 }
 
-/** Renders the requests and limits of a container. The memory request equals the limit. */
+/** Renders the requests and limits of a container. */
 export function resourceRequirements(plan: ResourcePlan): k8s.ResourceRequirements {
-  const memory = byteQuantity(plan.memoryBytes);
   const disk = plan.diskBytes === undefined ? {} : { 'ephemeral-storage': byteQuantity(plan.diskBytes) };
   return {
     limits: {
       ...plan.devices,
       cpu: plan.cpuLimitMillis === undefined ? undefined : cpuQuantity(plan.cpuLimitMillis),
-      memory,
+      memory: byteQuantity(plan.memoryBytes),
     },
     requests: {
       ...plan.devices,
       ...disk,
       cpu: plan.cpuMillis === undefined ? undefined : cpuQuantity(plan.cpuMillis),
-      memory,
+      memory: byteQuantity(plan.memoryRequestBytes ?? plan.memoryBytes),
     },
   };
 }

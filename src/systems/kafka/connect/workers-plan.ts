@@ -33,7 +33,7 @@ import { GIB, MIB } from '../../../core/props/bytes';
 import { checkImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
 import { propertiesFile } from '../../../core/props/properties-file';
-import { requestedCpuMillis, ResourceRequest } from '../../../core/props/resources';
+import { requestedCpuMillis, ResourceRequest, resolveMemoryRequest } from '../../../core/props/resources';
 import { optionalScriptCommand } from '../../../core/script/added-script';
 import { halfOfMemory, heapOptions } from '../../../workloads/cluster/members/java-heap';
 import { memberPlacement } from '../../../workloads/cluster/members/placement';
@@ -171,6 +171,7 @@ function workerResources({ path, resources }: WorkersRequest): ResourcePlan {
     cpuMillis: requestedCpuMillis(resources, 500),
     cpuLimitMillis,
     memoryBytes,
+    ...resolveMemoryRequest(path, resources, { name: 'the heap', bytes: heapBytes }),
     heapBytes,
   };
 }

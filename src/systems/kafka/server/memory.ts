@@ -2,7 +2,7 @@ import { Size } from 'cdk8s';
 import { refuse } from '../../../core/guarantees/message';
 import { ResourcePlan } from '../../../core/plan';
 import { GIB, MIB } from '../../../core/props/bytes';
-import { requestedCpuMillis, ResourceRequest } from '../../../core/props/resources';
+import { requestedCpuMillis, ResourceRequest, resolveMemoryRequest } from '../../../core/props/resources';
 import { halfOfMemory } from '../../../workloads/cluster/members/java-heap';
 
 /**
@@ -38,6 +38,7 @@ export function memberResources(
     cpuMillis: requestedCpuMillis(request, defaults.cpuMillis),
     cpuLimitMillis: request.cpuLimitMillis,
     memoryBytes,
+    ...resolveMemoryRequest(path, request, { name: 'the heap', bytes: heapBytes }, what),
     heapBytes,
     usesPageCache: true,
   };

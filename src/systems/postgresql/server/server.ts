@@ -5,7 +5,7 @@ import { Audience, ComponentLife, ComponentPlan, UpdateOrder, VolumePlan } from 
 import { MIB } from '../../../core/props/bytes';
 import { checkImage } from '../../../core/props/image';
 import { imageName, IMAGES } from '../../../core/props/known-images';
-import { requestedCpuMillis } from '../../../core/props/resources';
+import { requestedCpuMillis, resolveMemoryRequest } from '../../../core/props/resources';
 import { hasToken } from '../../../core/props/tokens';
 import { checkInstance } from '../../../core/props/values';
 import { majorOf } from '../../../core/props/version';
@@ -15,7 +15,7 @@ import { memberPlacement } from '../../../workloads/cluster/members/placement';
 import { parseDatabaseImage } from '../../database-images';
 import { PostgresOptions } from '../postgres-options';
 import { serverSettings } from '../settings/settings';
-import { checkSettings } from '../settings/settings-check';
+import { checkSettings, parseSettingBytes } from '../settings/settings-check';
 
 /**
  * The default images, with their users. The operator's process runs in the same container as the server, and needs
@@ -54,6 +54,8 @@ export function serverComponent(request: PlanRequest, options: PostgresOptions):
   if (typeof options.image === 'string' && defaults === OFFICIAL_IMAGE) {
     warnOfHarmfulImage(path, options.image, options.version);
   }
+  const settings = serverSettings(request, memoryBytes, options);
+  const sharedBuffers = { name: 'shared_buffers', bytes: parseSettingBytes(settings.shared_buffers, 8192) };
   return {
     name: SERVER,
     life: ComponentLife.MEMBER,
@@ -63,9 +65,14 @@ export function serverComponent(request: PlanRequest, options: PostgresOptions):
         ? imageName(defaults.image, request.imageRegistry, options.version.version)
         : checkCustomImage(request, options.image, options.version.major),
     user: defaults.user,
-    resources: { ...resources, cpuMillis: requestedCpuMillis(resources, 500), memoryBytes },
+    resources: {
+      ...resources,
+      cpuMillis: requestedCpuMillis(resources, 500),
+      memoryBytes,
+      ...resolveMemoryRequest(path, resources, sharedBuffers),
+    },
     ports: [{ ...PORT, audience: options.externalAccess ? Audience.OUTSIDE : Audience.CLIENTS }],
-    settings: serverSettings(request, memoryBytes, options),
+    settings,
     volumes,
     // /usr/bin/pg_isready is a wrapper in Perl.
     gate: {

@@ -116,7 +116,12 @@ class TensorFlowFramework implements ITrainingFramework {
   public plan(request: TrainingRequest): WorkloadPlan {
     const { devices, ...withoutDevices } = request.resources;
     const roleOverrides = (resources: PodResources): Pick<RolePlan, 'resources' | 'pod'> => ({
-      resources: { ...withoutDevices, ...withoutUndefined(resources) },
+      resources: {
+        ...withoutDevices,
+        // a role with its own limit doesn't inherit the workers' request
+        ...(resources.memoryBytes !== undefined && { memoryRequestBytes: undefined }),
+        ...withoutUndefined(resources),
+      },
       ...(devices && { pod: request.podsWithoutDevices }),
     });
     const ranks = rolesWithTfConfig(this.tasks).map((role) =>

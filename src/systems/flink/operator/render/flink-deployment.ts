@@ -51,6 +51,8 @@ export function flinkDeployment(path: string, plan: WorkloadPlan, operator: Flin
     extraSettings: {
       ...cpuLimitSettings(plan, 'jobmanager', leader),
       ...cpuLimitSettings(plan, 'taskmanager', worker),
+      ...memoryLimitSettings('jobmanager', leader),
+      ...memoryLimitSettings('taskmanager', worker),
       ...(!operator.standalone && {
         'kubernetes.taskmanager.service-account': serviceAccountName(plan, worker.name),
         ...standbyWorkerSettings(plan, worker),
@@ -109,6 +111,13 @@ function cpuLimitSettings({ site }: WorkloadPlan, role: string, { resources }: C
   const cpuLimitMillis = effectiveCpuLimitMillis(site, resources);
   if (cpuMillis === undefined || cpuLimitMillis === undefined) return {};
   return { [`kubernetes.${role}.cpu.limit-factor`]: String(cpuLimitMillis / cpuMillis) };
+}
+
+/** Returns the setting with the memory limit as a factor of the request. */
+function memoryLimitSettings(role: string, { resources }: ComponentPlan): Record<string, string> {
+  const { memoryBytes, memoryRequestBytes } = resources;
+  if (memoryRequestBytes === undefined) return {};
+  return { [`kubernetes.${role}.memory.limit-factor`]: String(memoryBytes / memoryRequestBytes) };
 }
 
 function rbacAndNetworkPolicy(path: string, plan: WorkloadPlan, component: ComponentPlan): Manifest[] {

@@ -90,7 +90,7 @@ export function flinkPodTemplate(
 
 /** Returns the resources of a Flink process. The memory is that of the whole process, and not only the heap. */
 export function flinkProcessResources({ site }: WorkloadPlan, component: ComponentPlan): object {
-  const { cpuMillis, memoryBytes, diskBytes: declared } = component.resources;
+  const { cpuMillis, memoryBytes, memoryRequestBytes = memoryBytes, diskBytes: declared } = component.resources;
   // the operator writes it as request and as limit
   const diskBytes = site.admission?.limits
     ? site.admission.limits.diskBytes + nodeDiskVolumeBytes(component)
@@ -98,6 +98,6 @@ export function flinkProcessResources({ site }: WorkloadPlan, component: Compone
   return {
     cpu: cpuMillis === undefined ? undefined : cpuMillis / 1000,
     ephemeralStorage: diskBytes === undefined ? undefined : byteQuantity(diskBytes),
-    memory: byteQuantity(memoryBytes),
+    memory: byteQuantity(memoryRequestBytes),
   };
 }

@@ -2,6 +2,7 @@ import type * as k8s from '../../../../core/manifests/k8s';
 import { ComponentPlan, FinishPlan, PodFact, WorkloadPlan } from '../../../../core/plan';
 import { orNone } from '../../../../core/plan/absent';
 import { effectiveCpuLimitMillis } from '../../../../core/platform/limits';
+import { MIB } from '../../../../core/props/bytes';
 import { scrapeAnnotations } from '../../../../render/builtin/monitoring/pod-monitor';
 import { selectorLabels, serviceAccountName } from '../../../../render/builtin/names';
 import { fieldVariable } from '../../../../render/builtin/pods/environment';
@@ -13,7 +14,7 @@ import { cleanupAndStartCommand, EARLIER_EXECUTORS, SCRIPT_VARIABLES } from '../
 /*
  * The spec of a SparkApplication: api/v1beta2/sparkapplication_types.go and
  * internal/controller/sparkapplication/submission.go at the tag v2.5.2. The pods are described by templates, which
- * Spark reads, and not by the fields that the operator's webhook applies.
+ * Spark reads, and not by the fields that the operator's webhook applies, except `memoryLimit`.
  */
 
 type Fields = Record<string, unknown>;
@@ -94,7 +95,7 @@ function sparkPodSpec(
 ): Fields {
   const {
     name,
-    resources: { cpuMillis = 1000 },
+    resources: { cpuMillis = 1000, memoryBytes, memoryRequestBytes },
   } = component;
   const cpuLimitMillis = effectiveCpuLimitMillis(plan.site, component.resources);
   const cores = Number(settings[`spark.${name}.cores`] ?? 1);
@@ -106,6 +107,8 @@ function sparkPodSpec(
     // them, so network policies still match.
     labels: selectorLabels(plan, name),
     memory: settings[`spark.${name}.memory`],
+    // Spark sets the limit to the request, and only the operator's webhook can raise it.
+    memoryLimit: memoryRequestBytes === undefined ? undefined : `${Math.floor(memoryBytes / MIB)}m`,
     memoryOverhead: settings[`spark.${name}.memoryOverhead`],
     serviceAccount: serviceAccountName(plan, name),
     template: sparkPodTemplate(path, plan, component),

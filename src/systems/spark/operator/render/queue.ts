@@ -1,6 +1,6 @@
 import { ApplicationSpec } from './application';
 import { refuse } from '../../../../core/guarantees/message';
-import { ComponentPlan, WorkloadPlan } from '../../../../core/plan';
+import { ComponentPlan, WorkloadPlan, ResourcePlan } from '../../../../core/plan';
 import { SPARK_QUEUE_KIND, VOLCANO_SCHEDULER } from '../../../../operators/queues';
 import { podSpecAdditions } from '../../../../render/builtin/pods/pod-additions';
 import { byteQuantity, cpuQuantity } from '../../../../render/builtin/quantity';
@@ -60,14 +60,16 @@ function withVolcanoQueue(
     });
   }
   const executors = spec.dynamicAllocation?.minExecutors ?? executor.replicas;
-  const sum = (field: 'cpuMillis' | 'memoryBytes') =>
-    (driver.resources[field] ?? 0) + executors * (executor.resources[field] ?? 0);
+  const sum = (read: (resources: ResourcePlan) => number) =>
+    read(driver.resources) + executors * read(executor.resources);
+  const cpu = cpuQuantity(sum(({ cpuMillis = 0 }) => cpuMillis));
+  const memory = byteQuantity(sum(({ memoryBytes, memoryRequestBytes }) => memoryRequestBytes ?? memoryBytes));
   return {
     ...spec,
     batchScheduler: VOLCANO_SCHEDULER,
     batchSchedulerOptions: {
       queue,
-      resources: { cpu: cpuQuantity(sum('cpuMillis')), memory: byteQuantity(sum('memoryBytes')) },
+      resources: { cpu, memory },
     },
   };
 }
