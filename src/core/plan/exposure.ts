@@ -6,6 +6,8 @@ export enum ExposedBy {
   LOAD_BALANCER = 'load-balancer',
   /** By a port on every node. */
   NODE_PORT = 'node-port',
+  /** By a Route of OpenShift, which passes TLS through. Only Strimzi creates them. */
+  ROUTE = 'route',
 }
 
 /**

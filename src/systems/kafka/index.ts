@@ -8,6 +8,7 @@ export type {
   KafkaExternalAccessOptions,
   KafkaLoadBalancerOptions,
   KafkaNodePortOptions,
+  KafkaRouteOptions,
 } from './kafka-external-access';
 export * from './kafka-interface';
 export * from './kafka-options';

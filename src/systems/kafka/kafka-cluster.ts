@@ -12,13 +12,14 @@ import { ExistingKafkaProps } from './existing/existing-options';
 import { BROKER, KAFKA_USER } from './identity';
 import { KafkaAuthentication } from './kafka-authentication';
 import { KafkaEngine } from './kafka-engine';
-import { KafkaExternalAccess } from './kafka-external-access';
+import { externalAddress, KafkaExternalAccess } from './kafka-external-access';
 import { IKafkaCluster } from './kafka-interface';
-import { KafkaOptions } from './kafka-options';
+import { KafkaListenerOptions, KafkaOptions } from './kafka-options';
 import { checkTopic, KafkaGrantOptions, KafkaTopic, KafkaTopicOptions } from './kafka-topic';
 import { KafkaUser, KafkaUserOptions } from './kafka-user';
 import { warnOfUnmonitoredVolumes } from './monitoring/full-volumes';
 import { script } from './scripts';
+import { listenerCredentials } from './server/added-listeners';
 import { CLIENTS_LISTENER, EXTERNAL_LISTENER, Listener, SCRAM_LISTENER } from './server/listeners';
 import { RESERVED_USERS } from './server/subjects';
 import { checkTopicSettings, warnOfNewerSettings } from './settings/known-settings';
@@ -27,10 +28,11 @@ import { resolveKafkactlImage } from './setup/kafkactl';
 import { resolveDrainingBrokers } from './setup/rebalance';
 import { loginsTask, TaskContext, topicsTask, usersTask } from './setup/tasks';
 import { formatMessage, refuse, warn, createWarnOnce } from '../../core/guarantees/message';
-import { ConflictPlan, PromisePlan } from '../../core/plan';
+import { ConflictPlan, Credentials, PromisePlan } from '../../core/plan';
 import { dnsName } from '../../core/platform/network';
 import { suggestValidSpelling } from '../../core/props/hint-code';
 import { propertiesFile } from '../../core/props/properties-file';
+import { formatValue } from '../../core/props/values';
 import { ClusterUsers } from '../../workloads/cluster/clients/cluster-users';
 import { SECRETS_TASK } from '../../workloads/cluster/clients/connection-secrets';
 import { GrantOptions } from '../../workloads/cluster/clients/grant-options';
@@ -118,6 +120,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
   private readonly activeBrokers: number;
   private readonly config: Record<string, string>;
   private readonly resolvedExternalAccess?: KafkaExternalAccess;
+  private readonly resolvedListeners: KafkaListenerOptions[];
   private readonly canCheckSettings: boolean;
 
   /**
@@ -132,13 +135,16 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     this.config = props.config ?? {};
     this.promise = this.plan.promise;
     this.resolvedExternalAccess = props.externalAccess;
+    this.resolvedListeners = props.addedListeners ?? [];
     this.canCheckSettings = props.version.proven; // newer versions may have other settings
+    // The Service also has the ports of the added listeners.
+    const needsTls = this.resolvedListeners.every(({ tls = true }) => tls);
     this.users = this._manageUsers<KafkaUser>({
       serverCertificate: BROKER,
       reservedUsers: RESERVED_USERS,
       addUser: (name) => this.addUser(name),
       port: (user) => listenerForUser(user).portNumber,
-      tls: { hosts: encryptedHosts(this.plan), switches: TLS_SWITCHES },
+      tls: { hosts: needsTls ? encryptedHosts(this.plan) : [], switches: TLS_SWITCHES },
       clientFiles: (user) => ({ 'client.properties': propertiesFile(this.clientProperties(user)) }),
       rights: (user) => user._plannedRights(),
       usersTask: (users) => usersTask(this.taskContext, users, this.revokedPrincipals),
@@ -153,6 +159,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     });
     warnOfUnmonitoredVolumes(this.node.path, props, this.promise);
     this.node.addValidation({ validate: () => this.warnOfUnreachableUsers() });
+    this.node.addValidation({ validate: () => this.warnOfClosedListeners() });
     this._clients = new KafkaClients(this, this.users, {
       imageVersion: this.plan.version,
       promise: this.promise,
@@ -256,7 +263,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
 
   /** Returns the bootstrap address for a user. Users with certificates and with passwords have different ports. */
   public bootstrapServers(user?: KafkaUser): string {
-    return `${dnsName(this.taskContext.site, `${this.clusterName}.${this.namespaceName}.svc`)}:${listenerForUser(user).portNumber}`;
+    return this.serviceAddress(listenerForUser(user).portNumber);
   }
 
   /**
@@ -272,7 +279,7 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         change: "write externalAccess: KafkaExternalAccess.loadBalancer({ bootstrapHost: 'kafka.example.com', ... })",
       });
     }
-    const { _bootstrap: bootstrap, _requiresPassword: password } = this.resolvedExternalAccess;
+    const { _requiresPassword: password } = this.resolvedExternalAccess;
     if (user && user.authentication.password !== password) {
       refuse({
         path: this.node.path,
@@ -281,7 +288,16 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         change: `add a user with ${authenticationCode(password)}, or write authentication: ${authenticationCode(!password)} in externalAccess`,
       });
     }
-    return `${bootstrap.host}:${bootstrap.nodePort ?? EXTERNAL_LISTENER.portNumber}`;
+    return externalAddress(this.resolvedExternalAccess, EXTERNAL_LISTENER.portNumber);
+  }
+
+  /**
+   * Returns the bootstrap address of one of `addedListeners`.
+   * @throws if no listener has this name
+   */
+  public listenerBootstrapServers(listenerName: string): string {
+    const { externalAccess, port } = this.resolveListener('listenerBootstrapServers', listenerName);
+    return externalAccess ? externalAddress(externalAccess, port) : this.serviceAddress(port);
   }
 
   /**
@@ -355,9 +371,52 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
     this.users.clients.admit(peer, user);
   }
 
+  /**
+   * Opens one of `addedListeners` to a peer, with a network policy. A listener with `externalAccess` is open to all.
+   * @param peer a workload, pods, namespaces or addresses of any cdk8s-plus version
+   * @throws if it is not such a peer, or if no listener has this name
+   */
+  public admitToListener(peer: IConstruct, listenerName: string): void {
+    const { name, port } = this.resolveListener('admitToListener', listenerName);
+    this.users.clients.admitToPort(peer, `listener-${name}`, port);
+  }
+
   /** Refuses a user of another cluster. @internal */
   public _checkUser(what: string, user: KafkaUser): void {
     this.users.checkBelongsToCluster(what, user);
+  }
+
+  private serviceAddress(port: number): string {
+    return `${dnsName(this.taskContext.site, `${this.clusterName}.${this.namespaceName}.svc`)}:${port}`;
+  }
+
+  private resolveListener(method: string, listenerName: string): KafkaListenerOptions {
+    const names = this.resolvedListeners.map(({ name }) => name);
+    return (
+      this.resolvedListeners[names.indexOf(listenerName)] ??
+      refuse({
+        path: this.node.path,
+        what: method,
+        got: formatValue(listenerName),
+        expected: `the name of one of addedListeners: ${names.join(', ') || 'there are none'}`,
+        change: 'correct the name, or add that listener',
+      })
+    );
+  }
+
+  private warnOfClosedListeners(): string[] {
+    for (const { name, port, externalAccess } of this.resolvedListeners) {
+      if (externalAccess || this.users.clients.isPortOpen(port)) continue;
+      this.warnOnce(
+        formatMessage({
+          path: this.node.path,
+          what: 'addedListeners',
+          problem: `the network policies admit no client to the listener '${name}'`,
+          change: `call admitToListener(peer, '${name}')`,
+        }),
+      );
+    }
+    return [];
   }
 
   /**
@@ -370,6 +429,8 @@ export class KafkaCluster extends DataCluster implements IKafkaCluster {
         this.resolvedExternalAccess && user.authentication.password !== this.resolvedExternalAccess._requiresPassword,
     );
     if (users.length === 0 || this.warnedOfUnreachable || this.users.clients.isPortOpenFor(users[0])) return [];
+    const credentials = users[0].authentication.password ? Credentials.PASSWORD : Credentials.CERTIFICATE;
+    if (this.resolvedListeners.map(listenerCredentials).includes(credentials)) return [];
     this.warnedOfUnreachable = true;
     const {
       userName,

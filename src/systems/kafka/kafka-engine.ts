@@ -11,6 +11,7 @@ import { KafkaOptions } from './kafka-options';
 import { KafkaVersion, OLDEST_METADATA } from './kafka-version';
 import { agentSetup, monitoring } from './monitoring/watching';
 import { OPERATIONS } from './operations';
+import { checkAddedListeners, listenerEndpoints, listenerPort } from './server/added-listeners';
 import { checkKafkaImage } from './server/image';
 import { clientEndpoints, QUORUM_LISTENER } from './server/listeners';
 import { ResolvedCluster, memberComponent, MemberGroup } from './server/members';
@@ -88,6 +89,7 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
       });
     }
     this.checkExternalAccessProp(request);
+    checkAddedListeners(request, options);
     const config = checkBrokerConfig(request.path, options.version, options.config, request.operatorName);
     const derived = derivedReplication(request.replicas);
     const replication = declaredReplication(derived, config);
@@ -127,7 +129,10 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
         ),
       groups: replicationGroups(members, replication, request),
       budgets: disruptionBudgets(members),
-      endpoints: clientEndpoints(cluster.plaintext, options.externalAccess),
+      endpoints: [
+        ...clientEndpoints(cluster.plaintext, options.externalAccess),
+        ...(options.addedListeners ?? []).flatMap(listenerEndpoints),
+      ],
       certificates,
       tasks: tasks.map((task) => ({ ...task, ...withoutUndefined({ pod: request.pods }) })),
       spread: rebalanceSpeed,
@@ -169,6 +174,7 @@ export class KafkaEngine implements LibraryEngine<KafkaOptions> {
       superUsers: certificates.map((c) => this.superUserPrincipal(c)),
       bootstrapControllers: memberAddresses(request, quorumComponent, voterCount, QUORUM_LISTENER.portNumber),
       externalAccess: options.externalAccess,
+      addedPorts: (options.addedListeners ?? []).map(listenerPort),
     };
   }
 

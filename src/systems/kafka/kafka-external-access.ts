@@ -88,6 +88,24 @@ export interface KafkaNodePortOptions extends KafkaExternalAccessOptions {
   readonly firstNodePort: number;
 }
 
+/**
+ * Options of external access through Routes of OpenShift.
+ */
+export interface KafkaRouteOptions {
+  /** The DNS name that clients connect to first, such as `kafka.apps.example.com`. */
+  readonly bootstrapHost: string;
+  /** The DNS name of each broker. `{ordinal}` is a placeholder for its number: `kafka-{ordinal}.apps.example.com`. */
+  readonly brokerHost: string;
+  /**
+   * How external clients authenticate.
+   * @default KafkaAuthentication.certificate()
+   */
+  readonly authentication?: KafkaAuthentication;
+}
+
+/** The port on which OpenShift's router accepts TLS. */
+const ROUTER_PORT = 443;
+
 /** The placeholder for the broker's number. */
 export const ORDINAL_PLACEHOLDER = '{ordinal}';
 /** The highest ordinal, because a cluster has at most 1,000 brokers. */
@@ -118,21 +136,7 @@ export class KafkaExternalAccess {
   public static loadBalancer(options: KafkaLoadBalancerOptions): KafkaExternalAccess {
     const path = 'KafkaExternalAccess.loadBalancer';
     const { bootstrapHost, brokerHost } = options;
-    checkHost(path, 'bootstrapHost', bootstrapHost, false);
-    checkHost(path, 'brokerHost', brokerHost, true);
-    const [before, after] = brokerHost.split(ORDINAL_PLACEHOLDER);
-    if (
-      bootstrapHost.startsWith(before) &&
-      bootstrapHost.endsWith(after) &&
-      /^\d+$/.test(bootstrapHost.slice(before.length, bootstrapHost.length - after.length))
-    ) {
-      refuse({
-        path,
-        what: 'bootstrapHost',
-        problem: `'${bootstrapHost}' is the name of one broker, but must lead to all of them`,
-        change: 'use another name',
-      });
-    }
+    checkSeparateHosts(path, bootstrapHost, brokerHost);
     const exposure = resolveLoadBalancer(path, options);
     return new KafkaExternalAccess(
       requiresPassword(path, options),
@@ -172,6 +176,23 @@ export class KafkaExternalAccess {
     );
   }
 
+  /**
+   * Lets Strimzi create a Route of OpenShift for each broker, and one for all of them. The names must resolve to the
+   * router, and clients connect to its port 443.
+   *
+   * @throws if a name is not valid
+   */
+  public static route(options: KafkaRouteOptions): KafkaExternalAccess {
+    const path = 'KafkaExternalAccess.route';
+    const { bootstrapHost, brokerHost } = options;
+    checkSeparateHosts(path, bootstrapHost, brokerHost);
+    return new KafkaExternalAccess(
+      requiresPassword(path, options),
+      { by: ExposedBy.ROUTE, host: bootstrapHost },
+      { by: ExposedBy.ROUTE, host: brokerHost },
+    );
+  }
+
   private constructor(
     /** @internal Whether clients authenticate with a password. */
     public readonly _requiresPassword: boolean,
@@ -180,6 +201,14 @@ export class KafkaExternalAccess {
     /** @internal The exposure of each broker. */
     public readonly _brokerExposure: ExposurePlan,
   ) {}
+}
+
+/** Returns the address that external clients connect to first. */
+export function externalAddress(
+  { _bootstrap: { by, host, nodePort } }: KafkaExternalAccess,
+  listenerPort: number,
+): string {
+  return `${host}:${by === ExposedBy.ROUTE ? ROUTER_PORT : (nodePort ?? listenerPort)}`;
 }
 
 /** Returns the external names for the brokers' certificate. */
@@ -227,9 +256,10 @@ export function checkExternalAccess(
   }
 }
 
-function requiresPassword(
+/** Whether the clients of a listener log in with passwords. */
+export function requiresPassword(
   path: string,
-  { authentication = KafkaAuthentication.certificate() }: KafkaExternalAccessOptions,
+  { authentication = KafkaAuthentication.certificate() }: Pick<KafkaExternalAccessOptions, 'authentication'>,
 ): boolean {
   const { password, secretName } = checkInstance(
     path,
@@ -247,6 +277,25 @@ function requiresPassword(
     });
   }
   return password;
+}
+
+/** Checks the names of an access that tells the brokers apart by their names. */
+function checkSeparateHosts(path: string, bootstrapHost: string, brokerHost: string): void {
+  checkHost(path, 'bootstrapHost', bootstrapHost, false);
+  checkHost(path, 'brokerHost', brokerHost, true);
+  const [before, after] = brokerHost.split(ORDINAL_PLACEHOLDER);
+  if (
+    bootstrapHost.startsWith(before) &&
+    bootstrapHost.endsWith(after) &&
+    /^\d+$/.test(bootstrapHost.slice(before.length, bootstrapHost.length - after.length))
+  ) {
+    refuse({
+      path,
+      what: 'bootstrapHost',
+      problem: `'${bootstrapHost}' is the name of one broker, but must lead to all of them`,
+      change: 'use another name',
+    });
+  }
 }
 
 function checkHost(path: string, what: string, host: string, isBrokerHost: boolean): void {

@@ -1,5 +1,6 @@
 import { Size } from 'cdk8s';
 import { ContainerResources } from 'cdk8s-plus-27';
+import { KafkaAuthentication } from './kafka-authentication';
 import { KafkaExternalAccess } from './kafka-external-access';
 import { KafkaVersion } from './kafka-version';
 import { DataStorage } from '../../workloads/cluster/data-storage';
@@ -115,9 +116,47 @@ export interface KafkaOptions {
    */
   readonly externalAccess?: KafkaExternalAccess;
   /**
+   * Listeners beside those of the grants and of `externalAccess`, such as one without TLS for old clients. Only with
+   * Strimzi. A change restarts the brokers.
+   * @default - none
+   */
+  readonly addedListeners?: KafkaListenerOptions[];
+  /**
    * Subjects of the certificates in existing Secrets, by `broker`, `controller` and `admin`, in
    * Kafka's notation: `CN=events-broker,O=orders`. Only with `Certificates.secrets()`.
    * @default - CN=<name>-<component>,O=<namespace>
    */
   readonly memberSubjects?: Record<string, string>;
+}
+
+/**
+ * A further listener of the brokers. Without `externalAccess`, only the peers of `KafkaCluster.admitToListener()` reach
+ * it.
+ */
+export interface KafkaListenerOptions {
+  /** Up to 11 lower-case letters and digits, other than the names of the cluster's own ports, such as `external`. */
+  readonly name: string;
+  /** The port, from 9096. Strimzi uses 9404 and 9999. */
+  readonly port: number;
+  /**
+   * How clients inside of the Kubernetes cluster authenticate. `externalAccess` has its own option.
+   * @default - `KafkaAuthentication.certificate()`, or `KafkaAuthentication.scram()` without TLS
+   */
+  readonly authentication?: KafkaAuthentication;
+  /**
+   * Whether connections are encrypted. Without TLS you must accept the risk `Rule.SECURITY_ENCRYPTED`.
+   * @default true
+   */
+  readonly tls?: boolean;
+  /**
+   * Whether clients connect without a login. **They are super users**, so you must accept the risk
+   * `Rule.SECURITY_AUTHENTICATED`.
+   * @default false
+   */
+  readonly anonymous?: boolean;
+  /**
+   * Access from outside of the Kubernetes cluster, always with TLS and a login.
+   * @default - the listener has a port of the cluster's Service
+   */
+  readonly externalAccess?: KafkaExternalAccess;
 }

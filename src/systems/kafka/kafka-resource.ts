@@ -23,6 +23,8 @@ export enum KafkaOperation {
   DESCRIBE_CONFIGS = 'DESCRIBE_CONFIGS',
   /** Change these settings. */
   ALTER_CONFIGS = 'ALTER_CONFIGS',
+  /** Every operation, including the deletion of topics. On the cluster it makes the user an administrator. */
+  ALL = 'ALL',
 }
 
 const { READ, WRITE, CREATE, DELETE, ALTER, DESCRIBE, DESCRIBE_CONFIGS, ALTER_CONFIGS } = KafkaOperation;
@@ -113,6 +115,6 @@ export class KafkaResource {
 
   /** The operations that Kafka supports for this resource type. @internal */
   public get _operations(): KafkaOperation[] {
-    return OPERATIONS[this.resourceType];
+    return [...OPERATIONS[this.resourceType], KafkaOperation.ALL];
   }
 }

@@ -42,6 +42,14 @@ function exposedService(
       change: 'change its audience, or expose another port',
     });
   }
+  if (exposure.by === ExposedBy.ROUTE) {
+    refuse({
+      path,
+      what: 'externalAccess',
+      problem: 'only Strimzi creates Routes',
+      change: 'use a load balancer or node ports',
+    });
+  }
   const name =
     ordinal === undefined
       ? endpointServiceName(plan, endpoint)

@@ -15,7 +15,9 @@ export function transactionalIdWarnings(path: string, users: KafkaUser[], client
   const processors = new Map(clients.map(({ user, client }) => [user, client]));
   const holders: AclHolder[] = users.flatMap((user) =>
     user.rights
-      .filter(({ resourceType, operation }) => resourceType === 'TRANSACTIONAL_ID' && operation === 'WRITE')
+      .filter(
+        ({ resourceType, operation }) => resourceType === 'TRANSACTIONAL_ID' && ['ALL', 'WRITE'].includes(operation),
+      )
       .map((acl) => ({ user, acl })),
   );
   // sharedPrefixWarnings() reports an overlap between two Kafka Streams applications

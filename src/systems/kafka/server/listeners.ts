@@ -107,24 +107,24 @@ export function clientEndpoints(plaintext: boolean, external?: KafkaExternalAcce
       credentials: Credentials.CERTIFICATE,
     },
     { ...anyBroker, name: 'scram', port: SCRAM_LISTENER.portName, encrypted: true, credentials: Credentials.PASSWORD },
-    ...(external ? externalEndpoints(external) : []),
+    ...(external ? externalEndpoints(EXTERNAL_LISTENER.portName, external) : []),
   ];
 }
 
 /** Returns the external endpoints: the bootstrap address of all brokers, and the address of each broker. */
-function externalEndpoints(access: KafkaExternalAccess): EndpointPlan[] {
+export function externalEndpoints(name: string, access: KafkaExternalAccess): EndpointPlan[] {
   const common = {
     component: BROKER,
-    port: EXTERNAL_LISTENER.portName,
-    suffix: 'external',
+    port: name,
+    suffix: name,
     encrypted: true,
     credentials: access._requiresPassword ? Credentials.PASSWORD : Credentials.CERTIFICATE,
   };
   return [
-    { ...common, name: 'external', role: EndpointRole.ANY, told: RoleTold.ALL, exposure: access._bootstrap },
+    { ...common, name, role: EndpointRole.ANY, told: RoleTold.ALL, exposure: access._bootstrap },
     {
       ...common,
-      name: 'external-brokers',
+      name: `${name}-brokers`,
       role: EndpointRole.EACH,
       told: RoleTold.ORDINAL,
       exposure: access._brokerExposure,

@@ -12,7 +12,15 @@ import {
 import { commonScript, script } from '../scripts';
 import { ADMIN_CERTIFICATE } from './subjects';
 import { MEMBER_TMP_BYTES } from './tmp-sizes';
-import { ComponentLife, ComponentPlan, FilePlan, ResourcePlan, SecretMountPlan, UpdateOrder } from '../../../core/plan';
+import {
+  ComponentLife,
+  ComponentPlan,
+  FilePlan,
+  ResourcePlan,
+  SecretMountPlan,
+  UpdateOrder,
+  PortPlan,
+} from '../../../core/plan';
 import { dnsName } from '../../../core/platform/network';
 import { propertiesFile } from '../../../core/props/properties-file';
 import { tlsSecretName } from '../../../workloads/cluster/clients/credentials';
@@ -50,6 +58,8 @@ export interface ResolvedCluster {
   readonly superUsers: string[];
   readonly bootstrapControllers: string[];
   readonly externalAccess?: KafkaExternalAccess;
+  /** The brokers' ports for `addedListeners`. */
+  readonly addedPorts: PortPlan[];
 }
 
 /** The in-memory folder with the files of a member. */
@@ -110,7 +120,10 @@ export function memberComponent(cluster: ResolvedCluster, group: MemberGroup): C
     command: ['bash', `${RUN_PATH}/files/${external ? 'external.sh' : 'start.sh'}`],
     user: KAFKA_USER,
     resources: group.resources,
-    ports: [...(isBroker ? brokerPorts(plaintext, external) : []), ...(isController ? [quorumPort(isBroker)] : [])],
+    ports: [
+      ...(isBroker ? brokerPorts(plaintext, external).concat(cluster.addedPorts) : []),
+      ...(isController ? [quorumPort(isBroker)] : []),
+    ],
     environment: memberEnvironment(cluster, group, stop.waitSeconds),
     settings: group.settings,
     files: [

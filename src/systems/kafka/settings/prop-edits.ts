@@ -21,7 +21,17 @@ export function kafkaPropEdits({ replicas }: PlanRequest, options: KafkaOptions)
     controllerStorageEdits(options),
     removalEdits(options, 'combined', [Rule.QUORUM_DEDICATED]),
     removalEdits(options, 'plaintext', [Rule.SECURITY_ENCRYPTED, Rule.SECURITY_AUTHENTICATED]),
+    listenerOptionRemoval(options, 'tls', Rule.SECURITY_ENCRYPTED),
+    listenerOptionRemoval(options, 'anonymous', Rule.SECURITY_AUTHENTICATED),
   ];
+}
+
+function listenerOptionRemoval({ addedListeners }: KafkaOptions, option: 'anonymous' | 'tls', rule: Rule): KafkaEdits {
+  if (addedListeners === undefined) return { rules: [], edits: [] };
+  const removal = optionEdit<KafkaOptions>(fix`remove ${option} from addedListeners`, () => ({
+    addedListeners: addedListeners.map((listener) => ({ ...listener, [option]: undefined })),
+  }));
+  return { rules: [rule], edits: [removal] };
 }
 
 function settingRemoval(key: string, rules: Rule[]): KafkaEdits {

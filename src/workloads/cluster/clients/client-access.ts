@@ -85,7 +85,11 @@ export class ClientAccess<User extends ClientUser> {
 
   /** Whether any client may use the port that accepts the credentials of the user. */
   public isPortOpenFor(user: User): boolean {
-    return this.openPorts.has(this.protocol.port(user));
+    return this.isPortOpen(this.protocol.port(user));
+  }
+
+  public isPortOpen(port: number): boolean {
+    return this.openPorts.has(port);
   }
 
   /** Returns the chart and the namespace of a workload. @throws if it has no namespace */
@@ -157,14 +161,21 @@ export class ClientAccess<User extends ClientUser> {
     const namespaces = Namespaces.select(scope, 'namespace', { names: [location.namespaceName] });
     const pods = Pods.select(scope, 'pods', { labels: podLabels, namespaces });
     this.grantRecorder.addPeer(pods);
-    this.admitInGroup(group, pods, user);
+    this.admitInGroup(group, pods, this.portsOf(user));
   }
 
   /** Admits a peer that is no workload of this program. */
   public admit(peer: IConstruct, user?: User): void {
     const checked = checkNetworkPolicyPeer(this.cluster.node.path, 'admit(peer)', peer);
     this.grantRecorder.addPeer(checked);
-    this.admitInGroup('admitted', checked, user);
+    this.admitInGroup('admitted', checked, this.portsOf(user));
+  }
+
+  /** Admits a peer to a port that grants don't use. `group` is a part of the policy's name. */
+  public admitToPort(peer: IConstruct, group: string, port: number): void {
+    const checked = checkNetworkPolicyPeer(this.cluster.node.path, 'peer', peer);
+    this.grantRecorder.addPeer(checked);
+    this.admitInGroup(group, checked, [port], false);
   }
 
   /**
@@ -172,7 +183,7 @@ export class ClientAccess<User extends ClientUser> {
    * default.
    */
   public admitClient(pods: ClientPods, user?: User, numbered = true): void {
-    this.admitInGroup(`client-${pods.name}`, pods.peer, user, numbered);
+    this.admitInGroup(`client-${pods.name}`, pods.peer, this.portsOf(user), numbered);
     this.egress.allow(pods, this.portsOf(user));
   }
 
@@ -181,19 +192,18 @@ export class ClientAccess<User extends ClientUser> {
   }
 
   /**
-   * Opens the port for the user's credentials to a peer of a group. A group consists of the peers of one user, or of
-   * all admitted peers.
+   * Opens ports to a peer of a group. A group consists of the peers of one user or port, or of all admitted peers.
    *
    * The first policy of a group contains all its peers, so that removing one peer never disconnects another. Each
    * further peer also has a numbered policy, unless `numbered` is false. It is redundant, but existing clusters have
    * policies with these names, and a tool that deletes objects before it applies new ones would disconnect their peers.
    */
-  private admitInGroup(name: string, peer: INetworkPolicyPeer, user?: User, numbered = true): void {
+  private admitInGroup(name: string, peer: INetworkPolicyPeer, portNumbers: number[], numbered = true): void {
     const { cluster } = this;
-    this.openPorts.add(this.protocol.port(user));
+    for (const number of portNumbers) this.openPorts.add(number);
     // A policy for the pods of an existing server would refuse its other clients.
     if (!isDeclaredCluster(cluster)) return;
-    const ports = this.portsOf(user).map((number) => NetworkPolicyPort.tcp(number));
+    const ports = portNumbers.map((number) => NetworkPolicyPort.tcp(number));
     const createPolicy = (number: number) =>
       new NetworkPolicy(this.cluster, `policy-${name}-${number}`, {
         metadata: {

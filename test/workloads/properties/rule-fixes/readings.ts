@@ -134,6 +134,11 @@ const PROPS: Reading[] = [
     /^(?:remove retain: false from|use DataStorage\.persistent\(\) for) (\w+)$/,
     ([name]) => ({ [`work.${name}`]: STORAGE }),
   ],
+  [/^remove \S+ from pods\.nodeAffinity$/, () => ({ 'work.pods.nodeAffinity': undefined })],
+  [
+    /^remove (?:tls|anonymous) from addedListeners$/,
+    () => ({ 'work.addedListeners': [{ name: 'legacy', port: 9096 }] }),
+  ],
   [/^correct the setting$/, (_, situation) => correctSetting(situation)],
   [/^remove the setting$/, (_, situation) => ({ [settingPath(situation)]: undefined })],
   [

@@ -46,6 +46,10 @@ const SMALL_NODES = { 'platform.nodeSizes': '=[{ cores: 0.4, memory: Size.gibiby
 const SHORT_DRAIN = { 'platform.drainLimit': '=Duration.seconds(45)' };
 const FEW_ZONES = given(ZONE, each('platform.zones', [], ['a', 'b']));
 const ONE_ZONE_SELECTED = { ...ZONE, "work.pods.nodeSelector['topology.kubernetes.io/zone']": 'eu-central-1a' };
+const ONE_ZONE_EXCLUDED = {
+  ...ZONE,
+  'work.pods.nodeAffinity': [{ key: 'topology.kubernetes.io/zone', operator: 'NotIn', values: ['eu-central-1a'] }],
+};
 
 const POD = '/spec/template/spec';
 const ownerPatch = (path: string, value?: unknown): Patch => ({ kinds: ['StatefulSet', 'Deployment'], path, value });
@@ -91,6 +95,7 @@ const CLUSTER_MISTAKES: Changes[] = [
   { ...ZONE, platform: undefined },
   { ...ZONE, 'platform.volumesFollowPods': false },
   ONE_ZONE_SELECTED,
+  ONE_ZONE_EXCLUDED,
   ...each(
     'work.storage',
     '=DataStorage.ephemeral(Size.gibibytes(10))',
@@ -116,6 +121,9 @@ const KAFKA_MISTAKES: Changes[] = [
   HEAP,
   { 'work.combined': true },
   { 'work.plaintext': true },
+  ...[{ tls: false }, { anonymous: true }].map((option) => ({
+    'work.addedListeners': [{ name: 'legacy', port: 9096, ...option }],
+  })),
   { 'work.controllerStorage': '=DataStorage.persistent(Size.gibibytes(10), { retain: false })' },
   ...each('work.controllers', 1, 2, 4),
   ...setting('min.insync.replicas', '1', '3'),
@@ -313,6 +321,7 @@ const PROCESSOR_MISTAKES: Changes[] = [
   ...FEW_ZONES,
   ZONE,
   ONE_ZONE_SELECTED,
+  ONE_ZONE_EXCLUDED,
   SERVES,
   { ...NONE, ...SERVES },
   SMALL_NODES,

@@ -6,9 +6,9 @@ import { nodePool } from './node-pool';
 import { checkPlan } from './plan-check';
 import { rebalanceTemplate } from './rebalance';
 import { WorkloadPlan } from '../../../../core/plan';
+import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 import { Manifest } from '../../../../render/builtin/manifest';
 import { clientServices } from '../../../../render/builtin/networking/service';
-import { retainsData, withPruneProtection } from '../../../../operators/custom-resources/prune-protection';
 
 /**
  * Renders a Kafka plan as Strimzi's custom resources, with a Service under the name that clients use.
@@ -30,7 +30,7 @@ export function strimziCluster(
   return [
     ...pools.map(protect),
     ...(hasCruiseControl(plan) ? rebalanceTemplate(plan) : []),
-    protect(kafkaResource(path, plan, pools, topicCopies)),
+    protect(kafkaResource(path, version, plan, pools, topicCopies)),
     ...clientServices(path, plan).map((service) => withBrokerSelector(plan, service)),
     ...metricsObjects(plan, { [STRIMZI_CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' }),
   ];

@@ -78,12 +78,12 @@ export const POOLS_ANNOTATION = 'cdk8s-data/pools';
  */
 export function kafkaResource(
   path: string,
+  version: string,
   plan: WorkloadPlan,
   pools: Manifest[],
   topicCopies: () => number,
 ): Manifest {
   const brokers = brokerComponent(plan);
-  const secured = plan.endpoints.some(({ credentials }) => credentials !== Credentials.NONE);
   return {
     apiVersion: API_VERSION,
     kind: 'Kafka',
@@ -94,9 +94,9 @@ export function kafkaResource(
         : undefined,
       entityOperator: entityOperator(plan, brokers),
       kafka: {
-        authorization: secured ? { type: 'simple' } : undefined,
+        authorization: authorization(plan),
         config: orNone(resolveStrimziConfig(path, brokers.settings ?? {})),
-        listeners: strimziListeners(path, plan),
+        listeners: strimziListeners(path, version, plan),
         metadataVersion: plan.stateVersion,
         metricsConfig: metricsConfig(plan),
         rack: plan.site.zones.length > 1 ? { topologyKey: plan.site.zoneLabel } : undefined,
@@ -117,6 +117,13 @@ export function kafkaResource(
       },
     },
   };
+}
+
+/** Returns the authorizer. A KafkaUser can't give ACLs to the clients of an anonymous listener. */
+function authorization({ endpoints }: WorkloadPlan): object | undefined {
+  const anonymous = endpoints.filter(({ credentials }) => credentials === Credentials.NONE);
+  if (anonymous.length === endpoints.length) return undefined;
+  return { superUsers: anonymous.length > 0 ? ['ANONYMOUS'] : undefined, type: 'simple' };
 }
 
 /** Whether to deploy Cruise Control, which needs at least two brokers. */

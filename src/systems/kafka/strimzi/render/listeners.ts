@@ -1,6 +1,8 @@
 import { STRIMZI_CLUSTER_LABEL } from './names';
 import type * as k8s from '../../../../core/manifests/k8s';
 import { Credentials, EndpointPlan, EndpointRole, ExposedBy, WorkloadPlan } from '../../../../core/plan';
+import { orNone } from '../../../../core/plan/absent';
+import { compareVersions } from '../../../../core/props/version';
 import { serviceDnsNames } from '../../../../render/builtin/names';
 import { exposureAnnotations } from '../../../../render/builtin/networking/exposed-service';
 import { resolveEndpointTarget } from '../../../../render/builtin/networking/service';
@@ -12,34 +14,35 @@ const AUTHENTICATION: Record<Credentials, { type: string } | undefined> = {
   [Credentials.NONE]: undefined,
 };
 
-/** Returns a listener for each port that clients use. */
-export function strimziListeners(path: string, plan: WorkloadPlan): any[] {
+const LISTENER_TYPES: Record<ExposedBy, string> = {
+  [ExposedBy.LOAD_BALANCER]: 'loadbalancer',
+  [ExposedBy.NODE_PORT]: 'nodeport',
+  [ExposedBy.ROUTE]: 'route',
+};
+
+/** Returns a listener for each port that clients use. `version`: that of Strimzi. */
+export function strimziListeners(path: string, version: string, plan: WorkloadPlan): any[] {
   const onePerPort = plan.endpoints.filter(
     (endpoint, i, all) => all.findIndex(({ port }) => port === endpoint.port) === i,
   );
+  const ownPods = { [STRIMZI_CLUSTER_LABEL]: plan.name, 'strimzi.io/kind': 'Kafka' };
   return onePerPort.map((endpoint) => {
     const { port } = resolveEndpointTarget(path, plan, endpoint);
     const exposed = plan.endpoints.filter((other) => other.port === endpoint.port && other.exposure);
     return {
       authentication: AUTHENTICATION[endpoint.credentials],
-      configuration: exposed.length > 0 ? externalConfiguration(path, plan, exposed) : internalConfiguration(plan),
+      configuration:
+        exposed.length > 0 ? externalConfiguration(path, version, plan, exposed) : internalConfiguration(plan),
       name: port.name,
       // Strimzi's own policy would allow all clients. This limits it to the cluster's pods, and each client gets a
       // separate policy.
       networkPolicyPeers:
-        exposed.length > 0
-          ? undefined
-          : [{ podSelector: { matchLabels: { [STRIMZI_CLUSTER_LABEL]: plan.name } } } satisfies k8s.NetworkPolicyPeer],
+        exposed.length > 0 ? undefined : [{ podSelector: { matchLabels: ownPods } } satisfies k8s.NetworkPolicyPeer],
       port: port.number,
       tls: endpoint.encrypted,
-      type: listenerType(exposed),
+      type: exposed.length > 0 ? LISTENER_TYPES[exposed[0].exposure!.by] : 'internal',
     };
   });
-}
-
-function listenerType(exposed: EndpointPlan[]): string {
-  if (exposed.length === 0) return 'internal';
-  return exposed[0].exposure!.by === ExposedBy.LOAD_BALANCER ? 'loadbalancer' : 'nodeport';
 }
 
 /** The names of the Service that clients use. Strimzi must add them to its certificates. */
@@ -53,13 +56,23 @@ function internalConfiguration({ name, namespaceName, site }: WorkloadPlan): any
 }
 
 /** The external configuration: one address for all brokers, and one for each broker. */
-function externalConfiguration(path: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): any {
+function externalConfiguration(path: string, version: string, plan: WorkloadPlan, endpoints: EndpointPlan[]): any {
   const bootstrap = endpoints.find(({ role }) => role !== EndpointRole.EACH)!;
   const perBroker = endpoints.find(({ role }) => role === EndpointRole.EACH)!;
   const { component } = resolveEndpointTarget(path, plan, perBroker);
   const { by, host, nodePort, loadBalancerClass, sourceRanges } = bootstrap.exposure!;
+  const hostTemplate = perBroker.exposure!.host.replace('{ordinal}', '{nodeId}');
+  if (by === ExposedBy.ROUTE) return { bootstrap: { host }, hostTemplate };
+  const annotationsTemplate = exposureAnnotations(path, plan, perBroker, {
+    ...perBroker.exposure!,
+    host: hostTemplate,
+  });
   const byLoadBalancer = by === ExposedBy.LOAD_BALANCER;
   return {
+    // The templates cover the brokers that the list lacks: one that is drained before its removal, and IDs with gaps.
+    // Without its annotations, a private load balancer can become public.
+    advertisedHostTemplate: hostTemplate,
+    perBrokerAnnotationsTemplate: hasAnnotationsTemplate(version) ? orNone(annotationsTemplate) : undefined,
     bootstrap: {
       alternativeNames: [host],
       annotations: exposureAnnotations(path, plan, bootstrap, bootstrap.exposure!),
@@ -75,4 +88,9 @@ function externalConfiguration(path: string, plan: WorkloadPlan, endpoints: Endp
     externalTrafficPolicy: byLoadBalancer ? 'Local' : 'Cluster',
     loadBalancerSourceRanges: sourceRanges,
   };
+}
+
+/** Whether a version of Strimzi has `perBrokerAnnotationsTemplate`. */
+export function hasAnnotationsTemplate(version: string): boolean {
+  return compareVersions(version, '1.1.0') >= 0;
 }

@@ -114,4 +114,27 @@ export function checkStrimziNames(path: string, plan: WorkloadPlan): void {
       change: `shorten ${plan.name} to ${maxNameLength} characters, or write clusterName`,
     });
   }
+  const longService = listenerServiceNames(plan).find((name) => name.length > MAX_LABEL_LENGTH);
+  if (longService) {
+    refuse({
+      path,
+      what: 'externalAccess',
+      got: `the Service ${longService} with ${longService.length} characters, which Strimzi derives from the listener's name`,
+      expected: `at most ${MAX_LABEL_LENGTH}`,
+      change: 'declare it in addedListeners with a shorter name, or give a new cluster a shorter clusterName',
+    });
+  }
+}
+
+/** Returns the longest names of the Services for external listeners: ListenersUtils.java. */
+function listenerServiceNames(plan: WorkloadPlan): string[] {
+  return plan.endpoints
+    .filter(({ exposure }) => exposure)
+    .flatMap(({ component, port }) => {
+      const { replicas } = plan.components.find(({ name }) => name === component)!;
+      return [
+        `${plan.name}-kafka-${port}-bootstrap`,
+        `${plan.name}-${poolName(plan, component)}-${port}-${replicas - 1}`,
+      ];
+    });
 }

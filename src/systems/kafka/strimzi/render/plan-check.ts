@@ -1,6 +1,7 @@
+import { hasAnnotationsTemplate } from './listeners';
 import { checkPodOptions } from './pods';
-import { refuse } from '../../../../core/guarantees/message';
-import { WorkloadPlan } from '../../../../core/plan';
+import { refuse, warn } from '../../../../core/guarantees/message';
+import { ExposedBy, WorkloadPlan } from '../../../../core/plan';
 import { minorOf } from '../../../../core/props/version';
 
 /**
@@ -32,6 +33,7 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): vo
     });
   }
   checkPodOptions(path, plan.site, plan.components[0].pod);
+  checkExposures(path, version, plan);
   const [option] = plan.builtinOptions ?? [];
   if (option !== undefined) {
     refuse({
@@ -64,6 +66,25 @@ export function checkPlan(path: string, version: string, plan: WorkloadPlan): vo
       what: 'guards.rollout',
       problem: 'it is not supported with strimzi, which already delays a restart until it is safe',
       change: 'remove guards.rollout',
+    });
+  }
+}
+
+function checkExposures(path: string, version: string, { endpoints, site }: WorkloadPlan): void {
+  const uses = (by: ExposedBy) => endpoints.some(({ exposure }) => exposure?.by === by);
+  const place = { path, what: 'externalAccess' };
+  if (uses(ExposedBy.ROUTE) && !site.admission?.assignsUsers) {
+    refuse({
+      ...place,
+      problem: 'only OpenShift has Routes',
+      change: 'declare Platform.openShift(), or use a load balancer or node ports',
+    });
+  }
+  if (uses(ExposedBy.LOAD_BALANCER) && !hasAnnotationsTemplate(version)) {
+    warn({
+      ...place,
+      problem: `with Strimzi ${version}, the load balancer of a broker loses its annotations while the broker is removed, so a private one can become public`,
+      change: 'upgrade to Strimzi 1.1.0 or later before you reduce replicas',
     });
   }
 }

@@ -1,5 +1,5 @@
 import { Secret } from 'cdk8s-plus-27';
-import { KafkaAuthentication } from '../../../../../src';
+import { KafkaAuthentication, KafkaOperation, KafkaResource } from '../../../../../src';
 import { declare } from '../declare';
 
 test('a topic becomes a KafkaTopic with the name of the cluster and the topic', () => {
@@ -115,4 +115,12 @@ test.each([
   ['with a name that is too long for a certificate', 'a'.repeat(60), 'with 67 characters, expected at most 64'],
 ])('a user %s is refused', (_, name, message) => {
   expect(() => declare().cluster.addUser(name)).toThrow(message);
+});
+
+test('a user gets all operations on a resource with one ACL', () => {
+  const { cluster, object } = declare();
+  cluster.addUser('team').allow(KafkaResource.topicPrefix('team-'), [KafkaOperation.ALL]);
+  expect(object('KafkaUser', 'events-team').spec.authorization.acls).toEqual([
+    { operations: ['All'], resource: { name: 'team-', patternType: 'prefix', type: 'topic' }, type: 'allow' },
+  ]);
 });
