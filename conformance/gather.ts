@@ -28,6 +28,7 @@ import { kubeStateMetrics, prometheusServer } from './harness/artifacts/promethe
 import { Parts } from './harness/cluster/parts';
 import { FlinkJob, Suite, TrainingPart } from './harness/suite';
 import { exporterImage, exporterJar } from './harness/watching/exporter';
+import { Archive, imageNames, linkByContent, readArchive, selectArchives } from './images/archives';
 import { kafkaImage } from './images/kafka/recipe';
 import { objectStoreImage } from './images/object-store';
 import { pauseImage } from './images/pause';
@@ -93,13 +94,39 @@ export async function gatherAlone(suites: readonly Suite[]): Promise<void> {
 }
 
 /** Returns the parts of a cluster. Builds run one at a time, because each uses all cores. */
-export async function gather(suites: readonly Suite[], up: boolean): Promise<Omit<Parts, Own | Last>> {
+export async function gather(
+  suites: readonly Suite[],
+  up: boolean,
+  archives: readonly Archive[],
+): Promise<Omit<Parts, Own | Last>> {
   const { env } = await tools();
   const { bin, version } = await kube();
   const store = await etcd();
   const dns = await coredns();
   const certificates = await certManager();
   const enforcer = await networkPolicies();
+  const { standIns, supplied } = await gatherImages(suites, up, archives);
+  const images = [...standIns.map(({ file }) => file), ...supplied.map((one) => linkByContent(one, cacheFolder()))];
+  for (const download of suites.flatMap((s) => s.downloads ?? [])) {
+    await download();
+  }
+  if (suites.some((s) => s.alerts || s.metrics)) {
+    await promtool();
+  }
+  if (suites.some((s) => s.prometheus)) {
+    await prometheusServer();
+    await kubeStateMetrics();
+  }
+  const flux = suites.some((s) => s.flux) ? await kustomizeController() : undefined;
+  const argo = suites.some((s) => s.argoCd) ? await argoCd() : undefined;
+  const training = await trainingParts(suites);
+  const operators = { flux, argoCd: argo, training: training.manifests };
+  const addOns = { coredns: dns.program, certManager: certificates, networkPolicies: enforcer.program };
+  return { cache: cacheFolder(), kube: bin, etcd: store.program, version, ...addOns, ...operators, images, env };
+}
+
+/** Builds the stand-in images of the suites, and selects the archives that replace or complete them. */
+export async function gatherImages(suites: readonly Suite[], up: boolean, archives: readonly Archive[]) {
   const images = [await pauseImage(path.dirname((await pause()).program))];
   for (const each of kafkaVersions(suites, up)) {
     images.push(await kafkaImage(each));
@@ -107,36 +134,31 @@ export async function gather(suites: readonly Suite[], up: boolean): Promise<Omi
   for (const image of new Set(suites.flatMap((s) => s.images ?? []))) {
     images.push(await image.build());
   }
-  for (const download of suites.flatMap((s) => s.downloads ?? [])) {
-    await download();
-  }
   for (const job of new Set(suites.flatMap((s) => s.jobs ?? []))) {
     images.push(await JOB_IMAGES[job]());
   }
   if (suites.some((s) => s.objectStore)) {
     images.push(await objectStoreImage());
   }
-  if (suites.some((s) => s.alerts)) {
-    await promtool();
-  }
-  if (suites.some((s) => s.prometheus)) {
-    await prometheusServer();
-    await kubeStateMetrics();
-  }
   if (suites.some((s) => s.metrics)) {
     images.push(await exporterImage());
-    await promtool();
   }
   if (suites.some((s) => s.example === OWN_OPERATOR)) {
     images.push(await controllerImage());
   }
-  const flux = suites.some((s) => s.flux) ? await kustomizeController() : undefined;
-  const argo = suites.some((s) => s.argoCd) ? await argoCd() : undefined;
-  const training = await trainingParts(suites);
-  images.push(...training.images);
-  const operators = { flux, argoCd: argo, training: training.manifests };
-  const addOns = { coredns: dns.program, certManager: certificates, networkPolicies: enforcer.program };
-  return { cache: cacheFolder(), kube: bin, etcd: store.program, version, ...addOns, ...operators, images, env };
+  images.push(...(await trainingParts(suites)).images);
+  const standIns = images.map((file) => readArchive(file));
+  return selectArchives(standIns, archives, suppliedImageNames(suites));
+}
+
+/** Returns the names of all images that the pods of the suites run. */
+export async function neededImageNames(suites: readonly Suite[]): Promise<string[]> {
+  const { standIns } = await gatherImages(suites, false, []);
+  return [...new Set([...imageNames(standIns), ...suppliedImageNames(suites)])].sort();
+}
+
+function suppliedImageNames(suites: readonly Suite[]): string[] {
+  return suites.flatMap(({ supplied }) => supplied?.images ?? []);
 }
 
 /** Returns the images of trainers and operators, and the operators' manifests by name. */

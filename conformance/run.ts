@@ -1,4 +1,4 @@
-// npm run conformance -- [suite ...] [--prove] [--only pattern] [--kubeconfig file]
+// npm run conformance -- [suite ...] [--prove] [--only pattern] [--kubeconfig file] [--images folder] [--list-images]
 // Builds missing parts, starts a cluster in its own namespaces, runs the suites there, and deletes everything
 // afterwards. The whole cluster runs in a process namespace, so the kernel ends it when this program ends for any
 // reason. With --kubeconfig the suites run on that cluster, except those that break nodes. Suites that need no cluster
@@ -6,7 +6,7 @@
 import { spawn } from 'child_process';
 import * as fs from 'fs';
 import * as path from 'path';
-import { gather, gatherAlone, gatherLast, missing } from './gather';
+import { gather, gatherAlone, gatherLast, missing, neededImageNames } from './gather';
 import { cacheFolder } from './harness/artifacts/cache';
 import { writeParts } from './harness/cluster/parts';
 import { jest } from './harness/jest';
@@ -14,10 +14,11 @@ import { passedSuites } from './harness/journal';
 import { collectLogs } from './harness/kept-logs';
 import { newRun, removeLeftovers, removeRun } from './harness/leftovers';
 import { Suite } from './harness/suite';
+import { Archive, ArchivedImage, describeMissing, readArchives } from './images/archives';
 import { changedSince, commitToProve } from './proof/commit';
 import { updatePages } from './proof/pages';
 import { proven, readProof, withOutdated, writeProof } from './proof/proof';
-import { ALL, suitesOf, UP, usage } from './suites';
+import { ALL, SUITES, suitesOf, UP, usage } from './suites';
 
 /** The signal handler. Before there is a cluster, it ends the builds with this program. */
 let stop: () => void = () => process.exit(130);
@@ -53,9 +54,11 @@ async function main(): Promise<number> {
     }
     process.env.CONFORMANCE_ONLY = pattern;
   }
+  const imagesFolder = takeImagesFolder(args, kubeconfig !== undefined);
+  const archives = imagesFolder === undefined ? [] : readArchives(imagesFolder);
   const commit = prove ? commitToProve() : undefined;
-  const words = args.filter((a) => a !== '--prove');
-  const suites = suitesOf(words, kubeconfig !== undefined, (suite) => {
+  const words = args.filter((a) => a !== '--prove' && a !== '--list-images');
+  const selected = suitesOf(words, kubeconfig !== undefined, (suite) => {
     const proof = proven(suite);
     if (proof) {
       console.log(
@@ -63,6 +66,16 @@ async function main(): Promise<number> {
       );
     }
     return proof !== undefined;
+  });
+  if (args.includes('--list-images')) {
+    console.log((await neededImageNames(selected)).join('\n'));
+    return 0;
+  }
+  const suites = selected.filter((suite) => {
+    const lacking = describeMissing(suite, imagesFolder, archives);
+    if (lacking && words.includes(suite.name)) throw new Error(lacking);
+    if (lacking) console.log(`skipped: ${lacking}`);
+    return !lacking;
   });
   const alone = suites.filter((s) => s.alone && !words.includes(UP)),
     clustered = suites.filter((s) => !s.alone);
@@ -80,17 +93,45 @@ async function main(): Promise<number> {
     }
     const second = kubeconfig
       ? await onGivenCluster(names, kubeconfig)
-      : await onOwnCluster(names, clustered, (version) => (kubernetes = version));
+      : await onOwnCluster(names, clustered, archives, (version) => (kubernetes = version));
     return first || second;
   } finally {
     if (commit) {
-      keepProofs(figures, commit, kubernetes);
+      await keepProofs(figures, commit, kubernetes, archives);
     }
   }
 }
 
+/** Removes `--images` from the arguments, and returns its folder. The suites get it in a variable. */
+function takeImagesFolder(args: string[], hasKubeconfig: boolean): string | undefined {
+  if (!args.includes('--images')) return undefined;
+  const folder = args.splice(args.indexOf('--images'), 2)[1];
+  if (!folder || !fs.existsSync(folder)) {
+    throw new Error('--images needs an existing folder with image archives.');
+  }
+  if (hasKubeconfig) {
+    throw new Error('--images needs the cluster that a run starts. Omit --kubeconfig, or omit --images.');
+  }
+  process.env.CONFORMANCE_IMAGES = path.resolve(folder);
+  return folder;
+}
+
+/** Returns the images of the archives that a suite runs. */
+async function suppliedImagesOf(name: string, archives: readonly Archive[]): Promise<ArchivedImage[] | undefined> {
+  const suite = SUITES.find((one) => one.name === name)!;
+  if (archives.length === 0 || !suite.nodes) return undefined;
+  const needed = await neededImageNames([suite]);
+  const used = archives.flatMap(({ images }) => images).filter((image) => needed.includes(image.name));
+  return used.length > 0 ? used : undefined;
+}
+
 /** Writes the proofs of the suites that have passed, also if others have failed or the run was interrupted. */
-function keepProofs(journal: string, commit: string, kubernetes: string): void {
+async function keepProofs(
+  journal: string,
+  commit: string,
+  kubernetes: string,
+  archives: readonly Archive[],
+): Promise<void> {
   const passed = passedSuites(journal);
   if (passed.length === 0) {
     return;
@@ -101,7 +142,10 @@ function keepProofs(journal: string, commit: string, kubernetes: string): void {
       `No proof is written, because these files changed during the run: ${changed.join(', ')}. Run it again in a working tree that nothing edits.`,
     );
   }
-  writeProof(passed, commit, kubernetes);
+  const withImages = await Promise.all(
+    passed.map(async (one) => ({ ...one, images: await suppliedImagesOf(one.suite, archives) })),
+  );
+  writeProof(withImages, commit, kubernetes);
   updatePages(withOutdated(readProof()));
   console.log(`proven at ${commit}: ${passed.map(({ suite }) => suite).join(', ')}`);
 }
@@ -119,6 +163,7 @@ function onGivenCluster(names: readonly string[], kubeconfig: string): Promise<n
 async function onOwnCluster(
   names: readonly string[],
   clustered: readonly Suite[],
+  archives: readonly Archive[],
   starts: (version: string) => void,
 ): Promise<number> {
   const lacking = missing();
@@ -131,7 +176,7 @@ async function onOwnCluster(
   for (const run of removeLeftovers(cache)) {
     console.log(`removed what run ${run} had left behind`);
   }
-  const parts = await gather(clustered, names.includes(UP));
+  const parts = await gather(clustered, names.includes(UP), archives);
   starts(parts.version);
   const { run, folder } = newRun(cache);
   writeParts({ ...parts, run, folder, apiServers: {}, definitions: [], complete: false });

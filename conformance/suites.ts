@@ -23,6 +23,7 @@ import { CASSANDRA_SUITES } from './systems/cassandra/suites';
 import { FLINK_SUITES } from './systems/flink/suites';
 import { KAFKA_CONNECT_SUITES } from './systems/kafka/connect/suites';
 import { FOREIGN_TOPICS_SUITE } from './systems/kafka/foreign-topics/suite';
+import { STRIMZI_SUITES } from './systems/kafka/strimzi/suites';
 import { KAFKA_SUITES } from './systems/kafka/suites';
 import { KAFKA_STREAMS_SUITES } from './systems/kafka-streams/suites';
 import { POSTGRESQL_ACCESS_SUITES } from './systems/postgresql/access/suites';
@@ -46,6 +47,7 @@ export const SUITES: readonly Suite[] = [
   ...OPERATOR_SUITES,
   ...GITOPS_SUITES,
   ...KAFKA_SUITES,
+  ...STRIMZI_SUITES,
   ...POSTGRESQL_SUITES,
   ...CLOUDNATIVE_PG_SUITES,
   ...POSTGRESQL_ACCESS_SUITES,
@@ -151,7 +153,7 @@ export function usage(): string {
   const width = Math.max(...SUITES.map((s) => s.name.length)) + 2;
   const line = (name: string, about: string) => `  ${name.padEnd(width)}${about}`;
   return [
-    'npm run conformance -- [suite ...] [--prove] [--only pattern] [--kubeconfig file]',
+    'npm run conformance -- [suite ...] [--prove] [--only pattern] [--kubeconfig file] [--images folder] [--list-images]',
     '',
     ...SUITES.map((s) => line(s.name, s.about)),
     ...SYSTEM_GROUPS.map((group) =>
@@ -173,5 +175,7 @@ export function usage(): string {
     ),
     line('--only', 'run only the tests whose titles match this regular expression'),
     line('--kubeconfig', 'use this cluster, and skip suites that need control over its nodes'),
+    line('--images', 'a folder of image archives from docker save, which replace the stand-ins with their names'),
+    line('--list-images', 'print the names of the images that the suites need, and run nothing'),
   ].join('\n');
 }

@@ -26,6 +26,8 @@ export interface Suite {
   readonly declared?: () => readonly KubeObject[];
   /** The images that its pods run, unless another property implies them. */
   readonly images?: readonly SuiteImage[];
+  /** The names of images and the URLs of files that no package registry has. The folder of `--images` has them. */
+  readonly supplied?: { readonly images: readonly string[]; readonly files: readonly string[] };
   /** Functions that download files into the cache before the cluster starts, which has no access to the internet. */
   readonly downloads?: readonly (() => Promise<string>)[];
   /** The commands of the CLI that it tests. Its proof depends on their sources. */

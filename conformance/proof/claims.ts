@@ -23,6 +23,7 @@ import { FLINK_CLAIMS } from '../systems/flink/claims';
 import { KAFKA_CLAIMS } from '../systems/kafka/claims';
 import { KAFKA_CONNECT_CLAIMS } from '../systems/kafka/connect/claims';
 import { FOREIGN_TOPICS_CLAIMS } from '../systems/kafka/foreign-topics/suite';
+import { STRIMZI_CLAIMS } from '../systems/kafka/strimzi/claims';
 import { KAFKA_STREAMS_CLAIMS } from '../systems/kafka-streams/claims';
 import { POSTGRESQL_ACCESS_CLAIMS } from '../systems/postgresql/access/claims';
 import { POSTGRESQL_CLAIMS } from '../systems/postgresql/claims';
@@ -44,6 +45,7 @@ export const CLAIMS: readonly Claim[] = [
   ...OPERATOR_CLAIMS,
   ...GITOPS_CLAIMS,
   ...KAFKA_CLAIMS,
+  ...STRIMZI_CLAIMS,
   ...POSTGRESQL_CLAIMS,
   ...CLOUDNATIVE_PG_CLAIMS,
   ...POSTGRESQL_ACCESS_CLAIMS,

@@ -18,7 +18,11 @@ function measurement(suite: Suite, proof: SuiteProof | undefined): string {
   if (!proof) {
     return 'Not measured yet.';
   }
-  const when = `Measured on ${proof.on} at commit ${proof.commit}: ${proof.cluster}.`;
+  const images = (proof.images ?? []).map(
+    ({ name, digest, official }) =>
+      ` The image \`${name}\` was ${official ? 'the official one' : 'not the official one'} (\`${digest}\`).`,
+  );
+  const when = `Measured on ${proof.on} at commit ${proof.commit}: ${proof.cluster}.${images.join('')}`;
   if (!proof.load) {
     return `${when} The load of the machine was not recorded.`;
   }

@@ -12,6 +12,7 @@ import {
 } from '../harness/artifacts';
 import { Conditions, Experiment, PassedSuite } from '../harness/journal';
 import { EXPORTER_VERSION } from '../harness/watching/exporter';
+import { ArchivedImage } from '../images/archives';
 import { CONTROLLER_RUNTIME_VERSION } from '../operators/own/image';
 import { SUITES } from '../suites';
 import { VERSION as FLINK } from '../systems/flink/declaration';
@@ -26,6 +27,8 @@ export interface SuiteProof extends Partial<Conditions> {
   readonly on: string;
   /** A description of the cluster, or of the tools that were used instead. */
   readonly cluster: string;
+  /** The images that came from the archives of `--images`. All others were stand-ins. */
+  readonly images?: readonly ArchivedImage[];
   readonly experiments: Record<string, Experiment>;
   /** Whether the suite's key has changed since. `npm run proof` sets it. */
   readonly outdated?: true;
@@ -73,9 +76,13 @@ function versions(name: string, kubernetes: string): string {
 }
 
 /** Adds the measurements of a run. Other suites keep their old measurements. */
-export function writeProof(passed: readonly PassedSuite[], commit: string, kubernetes: string): void {
+export function writeProof(
+  passed: readonly (PassedSuite & Pick<SuiteProof, 'images'>)[],
+  commit: string,
+  kubernetes: string,
+): void {
   const proof = readProof();
-  for (const { suite, load, policies, experiments } of passed) {
+  for (const { suite, load, policies, images, experiments } of passed) {
     proof[suite] = {
       key: currentKey(suite),
       commit,
@@ -83,6 +90,7 @@ export function writeProof(passed: readonly PassedSuite[], commit: string, kuber
       cluster: `${versions(suite, kubernetes)}, ${os.cpus().length} cores, ${Math.round(os.totalmem() / 2 ** 30)} GiB, Linux ${os.release().replace(/-.*/, '')}`,
       load,
       policies,
+      images,
       experiments,
     };
   }
