@@ -7,6 +7,7 @@ import { Claim } from '../harness/claim';
 /** For each row, the suite, and its experiments with a rolling restart, a crash and a lost zone. */
 const HEADLINES = [
   { system: 'Kafka', suite: 'kafka', experiments: ['roll', 'kill-broker', 'lose-zone-six'] },
+  { system: 'Kafka on Strimzi', suite: 'strimzi', experiments: ['roll', 'kill', 'zone'] },
   { system: 'PostgreSQL on CloudNativePG', suite: 'cloudnative-pg', experiments: ['roll', 'kill', 'zone'] },
   { system: 'Valkey', suite: 'valkey', experiments: ['roll', 'kill', 'zone'] },
   { system: 'Cassandra', suite: 'cassandra', experiments: ['roll', 'kill', 'zone'] },

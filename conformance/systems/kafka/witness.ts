@@ -10,6 +10,8 @@ interface Witness {
   readonly reads: KafkaTopic;
   /** Further options of the writer, starting with a space. */
   readonly options?: string;
+  /** The file with its private key. Default: that of cert-manager. */
+  readonly keyFile?: string;
   /** Additional parts of its Deployment. */
   readonly patches?: readonly JsonPatch[];
 }
@@ -17,7 +19,7 @@ interface Witness {
 export function addWitness(
   chart: Chart,
   events: KafkaCluster,
-  { image, writesTo, reads, options = '', patches = [] }: Witness,
+  { image, writesTo, reads, options = '', keyFile = 'tls.key', patches = [] }: Witness,
 ): Deployment {
   const witness = new Deployment(chart, 'witness', { replicas: 1, metadata: { name: 'witness' } });
   const files = `/etc/kafka/${events.node.id}`;
@@ -26,7 +28,7 @@ export function addWitness(
     // unique.
     [
       'writer',
-      `until [ -s ${files}/user/tls.key ]; do sleep 1; done
+      `until [ -s ${files}/user/${keyFile} ]; do sleep 1; done
 exec /opt/kafka/bin/kafka-verifiable-producer.sh --bootstrap-server ${events.bootstrapServers()} --topic ${writesTo.topicName} --throughput 20${options} \
 --value-prefix $(date +%s) --producer.config ${files}/config/client.properties`,
     ],

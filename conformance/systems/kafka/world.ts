@@ -93,6 +93,29 @@ export class KafkaWorld {
     };
   }
 
+  /** Returns the name of the container that runs Kafka. */
+  public containerOf(pod: KubeObject): string {
+    return pod.spec.containers[0].name;
+  }
+
+  public podName(component: Component, ordinal: number): string {
+    return `${CLUSTER}-${component}-${ordinal}`;
+  }
+
+  public claimName(component: Component, ordinal: number): string {
+    return `data-${this.podName(component, ordinal)}`;
+  }
+
+  /** Begins a rolling restart, like `kubectl rollout restart`. */
+  public async restart(component: Component): Promise<void> {
+    const metadata = { name: `${CLUSTER}-${component}`, namespace: this.namespace };
+    const annotations = { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() };
+    await this.api.patch(
+      { apiVersion: 'apps/v1', kind: 'StatefulSet', metadata },
+      { spec: { template: { metadata: { annotations } } } },
+    );
+  }
+
   public async members(component?: Component): Promise<KubeObject[]> {
     const pods = await this.api.list(this.pods(component));
     return pods
@@ -101,7 +124,7 @@ export class KafkaWorld {
   }
 
   public async member(component: Component, ordinal: number): Promise<KubeObject> {
-    const name = `${CLUSTER}-${component}-${ordinal}`;
+    const name = this.podName(component, ordinal);
     const pod = (await this.members(component)).find((p) => p.metadata.name === name);
     if (!pod) {
       throw new Error(`${this.namespace}: there is no pod ${name}`);

@@ -7,7 +7,6 @@ import { zonesOfNodes } from '../../../harness/cluster/zones';
 import { KubeObject } from '../../../harness/kubernetes/api';
 import { isReady } from '../../../harness/kubernetes/status';
 import { Broken } from '../../../harness/promises/broken';
-import { CLUSTER } from '../declaration';
 import { Component, CONNECTED, KafkaWorld, PATIENCE_SECONDS } from '../world';
 
 /**
@@ -28,7 +27,7 @@ export async function killOne(
     { copiesSuffice: true, gapBelow: SESSION_TIMEOUT_SECONDS + REQUEST_TIMEOUT_SECONDS },
     async () => {
       const pod = await world.member(component, ordinal);
-      cluster.killContainer(pod, component);
+      cluster.killContainer(pod, world.containerOf(pod));
       await world.allReady(PATIENCE_SECONDS, [pod]);
     },
   );
@@ -52,7 +51,7 @@ export async function killAll(cluster: LocalCluster, world: KafkaWorld): Promise
   return underLoad(world, { copiesSuffice: false }, async () => {
     const pods = await world.members();
     for (const pod of pods) {
-      cluster.killContainer(pod, pod.metadata.labels!['app.kubernetes.io/component']);
+      cluster.killContainer(pod, world.containerOf(pod));
     }
     await world.allReady(PATIENCE_SECONDS, pods);
   });
@@ -84,10 +83,10 @@ async function restartAll(
   return underLoad(world, { copiesSuffice: false }, async () => {
     const pods = await world.members();
     for (const pod of pods) {
-      cluster.killContainer(pod, pod.metadata.labels!['app.kubernetes.io/component']);
+      cluster.killContainer(pod, world.containerOf(pod));
     }
-    for (const component of ['broker', 'controller']) {
-      await cluster.emptyVolume(world.namespace, `data-${CLUSTER}-${component}-${emptied}`);
+    for (const component of ['broker', 'controller'] as const) {
+      await cluster.emptyVolume(world.namespace, world.claimName(component, emptied));
     }
     // New pods, so that data in memory can't replace the data on the disk.
     for (const pod of pods) {
@@ -131,10 +130,8 @@ export async function loseZone(cluster: LocalCluster, worlds: readonly KafkaWorl
     }
     const gone = before.map((pods) => pods.filter((p) => cluster.zoneOfNode(p.spec.nodeName) === zone));
     await Promise.all(
-      worlds.map(async (world, i) => {
-        const mover = before[i].filter(
-          (p) => p.metadata.labels!['app.kubernetes.io/component'] === 'broker' && !gone[i].includes(p),
-        )[0];
+      worlds.map(async (world) => {
+        const mover = (await world.members('broker')).find((p) => cluster.zoneOfNode(p.spec.nodeName) !== zone)!;
         await world.api.delete(mover, { gracePeriodSeconds: 1 });
         await world.api.until(
           `${world.namespace}: ${mover.metadata.name} runs again while ${zone} is lost`,

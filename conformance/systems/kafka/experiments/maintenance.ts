@@ -20,7 +20,7 @@ export async function roll(world: KafkaWorld, components: readonly Component[]):
     await Promise.all(
       components.map(async (component) => {
         const before = new Set((await world.members(component)).map((p) => p.metadata.uid));
-        await restart(world, component);
+        await world.restart(component);
         await world.api.until(
           `${world.namespace}: all ${component}s have restarted`,
           world.pods(component),
@@ -62,7 +62,7 @@ export async function rollWhileBehind(world: KafkaWorld): Promise<Figures> {
     let behind: number | undefined;
     await throttle(world, true);
     try {
-      await restart(world, 'broker');
+      await world.restart('broker');
       await world.api.until(
         `${world.namespace}: the first broker runs again`,
         world.pods('broker'),
@@ -154,18 +154,5 @@ export async function drain(world: KafkaWorld, node: string): Promise<Figures> {
       throw new Broken(`drain: ${drained.err.trim().split('\n').pop()}`);
     }
     await world.allReady(PATIENCE_SECONDS, there);
-  });
-}
-
-async function restart(world: KafkaWorld, component: Component): Promise<void> {
-  const set: KubeObject = {
-    apiVersion: 'apps/v1',
-    kind: 'StatefulSet',
-    metadata: { name: `${CLUSTER}-${component}`, namespace: world.namespace },
-  };
-  await world.api.patch(set, {
-    spec: {
-      template: { metadata: { annotations: { 'kubectl.kubernetes.io/restartedAt': new Date().toISOString() } } },
-    },
   });
 }

@@ -1,13 +1,66 @@
-import { Claim, claim, DERIVED } from '../../../harness/claim';
+import { Claim, claim, DERIVED, KEEPS, SERVES, SURVIVES_NODE, SURVIVES_ZONE } from '../../../harness/claim';
+import { Rule } from 'cdk8s-data';
 
+const main = claim('strimzi', 'Kafka on Strimzi');
 const options = claim('strimzi-options');
 
 export const STRIMZI_CLAIMS: readonly Claim[] = [
+  main(
+    'install',
+    SURVIVES_ZONE,
+    [Rule.PLACEMENT_DOMAINS],
+    'three brokers and three controllers start in three zones of two nodes each. The operator reconciles every 30 s, and Cruise Control has windows of 20 s',
+  ),
+  main(
+    'roll',
+    SERVES,
+    [Rule.UPDATE_SERIAL],
+    'the operator restarts all members while a client writes',
+    'rolling restart',
+  ),
+  main('kill', SURVIVES_NODE, [Rule.REPLICATION_COPIES], 'a broker is killed with SIGKILL', 'a broker crashes'),
+  main(
+    'drain',
+    SERVES,
+    [Rule.DISRUPTION_BUDGET],
+    'the node of a broker is drained, without the Drain Cleaner',
+    'a node is drained',
+  ),
+  main(
+    'zone',
+    SURVIVES_ZONE,
+    [Rule.PLACEMENT_DOMAINS, Rule.QUORUM_MAJORITY],
+    "a zone other than the operator's is lost, and meanwhile a broker in another zone restarts",
+    'a zone is lost, and another broker restarts',
+  ),
+  main(
+    'lose-disks',
+    KEEPS,
+    [Rule.REPLICATION_ACKNOWLEDGED_COPIES],
+    'all members are killed, and a broker and a controller return with empty volumes',
+    'all members crash, and two lose their volumes',
+  ),
+  main('scale-out', SERVES, [Rule.REPLICATION_COPIES], 'Cruise Control fills a fourth broker, and no other restarts'),
+  main('scale-in', SERVES, [Rule.REPLICATION_COPIES], 'it is emptied and removed, and no other restarts'),
+  main(
+    'pruned-topic',
+    KEEPS,
+    [],
+    'with simulated pruning, a topic that is removed from the manifests keeps its records',
+  ),
+  main('status', DERIVED, [], '`status` says at risk while a broker is missing, and healthy before and after'),
+  main(
+    'revoked-grant',
+    DERIVED,
+    [Rule.SECURITY_AUTHENTICATED],
+    'a connected writer is refused when its user is pruned',
+  ),
+
   options(
     'install',
     DERIVED,
     [],
-    'the operator is vendored and installed under the pod security level `restricted`; one broker starts with a node affinity and a memory request below its limit, and `status --deep` says healthy',
+    'the operator is vendored and installed under the pod security level `restricted`; one broker starts with a node affinity and a memory request below its limit, and `status` says healthy',
   ),
   options(
     'update',
