@@ -14,7 +14,6 @@ import { PlanRequest } from '../../../workloads/cluster/engine';
 import { BROKER } from '../identity';
 import { checkExternalAccess, externalDnsNames, KafkaExternalAccess, requiresPassword } from '../kafka-external-access';
 import { KafkaListenerOptions, KafkaOptions } from '../kafka-options';
-import { STRIMZI } from '../strimzi/release';
 
 const OWN_LISTENERS = [CLIENTS_LISTENER, SCRAM_LISTENER, EXTERNAL_LISTENER, INTERNAL_LISTENER, QUORUM_LISTENER];
 /** The library's port for metrics, and the names that Strimzi gives its own ports. */
@@ -37,7 +36,7 @@ export function checkAddedListeners({ path, operatorName, replicas }: PlanReques
     reject('it must be a list of listeners', `write addedListeners: [{ name: 'legacy', port: ${MIN_PORT} }]`);
   }
   if (listeners.length === 0) return;
-  if (operatorName !== STRIMZI.name) reject('only Strimzi has further listeners', 'remove addedListeners');
+  if (operatorName !== 'strimzi') reject('only Strimzi has further listeners', 'remove addedListeners');
   if (plaintext) reject('with plaintext: true the cluster has no users', 'remove plaintext or addedListeners');
 
   const takenAddresses = externalAccess ? claimedAddresses(externalAccess, replicas) : [];
