@@ -60,9 +60,9 @@ describe('a declaration is refused with', () => {
       'leaderResources.memory: 600 MiB is too little to leave 128 MiB of heap after metaspace (256 MiB), overhead (192 MiB) and off-heap memory (128 MiB). Write leaderResources: { memory: { limit: Size.mebibytes(704) } }',
     ],
     [
-      'a memory limit above the request',
-      () => declare({}, { workerResources: { memory: { request: Size.gibibytes(2), limit: Size.gibibytes(4) } } }),
-      'shop/fraud: workerResources.memory: got request 2048 MiB and limit 4096 MiB',
+      'a memory limit below the request',
+      () => declare({}, { workerResources: { memory: { request: Size.gibibytes(6), limit: Size.gibibytes(4) } } }),
+      'shop/fraud: workerResources.memory: got request 6144 MiB and limit 4096 MiB',
     ],
     [
       'a network fraction of 1',
