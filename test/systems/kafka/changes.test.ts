@@ -224,7 +224,7 @@ describe('on Strimzi', () =>
       topic,
       {},
       0,
-      /not judged events-orders.*kubectl apply --prune deletes it.*keeps its records/,
+      /kept events-orders.*kubectl apply --prune deletes it.*keeps its records/,
     ],
     ['a removed user is deleted', report, {}, 0, /removed events-report: .*lose access/],
     [

@@ -29,9 +29,8 @@ export const KEPT: ChangeRule = {
     const kept = known?.describeDataLoss?.(before) && known.describeKept?.(before);
     if (!kept) return [{ ...remaining[0], remedy: `${reason}. Delete it by hand when nothing needs it any more` }];
     // Without the Application, Kustomization or HelmRelease, the tool that applies it is not known.
-    const judged = ownerOf(before) !== undefined;
-    const caveat = judged ? '' : ', but kubectl apply --prune deletes it';
-    return [{ ...remaining[0], judged, remedy: `${reason}${caveat}. ${kept}` }];
+    const caveat = ownerOf(before) ? '' : ', but kubectl apply --prune deletes it';
+    return [{ ...remaining[0], remedy: `${reason}${caveat}. ${kept}` }];
   },
 };
 
