@@ -30,13 +30,14 @@ type Mistake = Pick<Problem, 'problem' | 'change'>;
 
 /** @throws if the operator would refuse a listener, or if two of them would share an external address */
 export function checkAddedListeners({ path, operatorName, replicas }: PlanRequest, options: KafkaOptions): void {
-  const { addedListeners: listeners = [], externalAccess, plaintext } = options;
+  const { externalAccess, plaintext } = options;
+  const listeners = options.addedListeners ?? [];
   const reject = (problem: string, change: string) => refuse({ path, what: 'addedListeners', problem, change });
+  if (Array.isArray(listeners) && listeners.length === 0) return;
+  if (operatorName !== 'strimzi') reject('only Strimzi has further listeners', 'remove addedListeners');
   if (!Array.isArray(listeners) || listeners.some((listener) => !listener)) {
     reject('it must be a list of listeners', `write addedListeners: [{ name: 'legacy', port: ${MIN_PORT} }]`);
   }
-  if (listeners.length === 0) return;
-  if (operatorName !== 'strimzi') reject('only Strimzi has further listeners', 'remove addedListeners');
   if (plaintext) reject('with plaintext: true the cluster has no users', 'remove plaintext or addedListeners');
 
   const takenAddresses = externalAccess ? claimedAddresses(externalAccess, replicas) : [];
