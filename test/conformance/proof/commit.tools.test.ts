@@ -12,7 +12,7 @@ const git = (...args: string[]) =>
   });
 const write = (file: string, text: string) => writeFileSync(join(root, file), text);
 const readme = (pause: string) =>
-  ['Kafka', 'PostgreSQL on CloudNativePG', 'Valkey', 'Cassandra']
+  ['Kafka', 'Kafka on Strimzi', 'PostgreSQL on CloudNativePG', 'Valkey', 'Cassandra']
     .map((system) => `| ${system} | ${pause} |\n`)
     .join('');
 
