@@ -1,7 +1,7 @@
 export type { ICaptureSource } from './capture';
 export * from './database-flow';
-export * from './ends';
-export * from './flow-database';
-export * from './flow-server';
+export type * from './ends';
+export type * from './flow-database';
+export type * from './flow-server';
 export * from './sink';
 export * from './source';
