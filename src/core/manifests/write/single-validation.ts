@@ -1,4 +1,5 @@
 import { ApiObject, App, Chart, DependencyGraph } from 'cdk8s';
+import type { IValidation } from 'constructs';
 
 /*
  * Keeps the time of a synthesis proportional to the number of charts.
@@ -11,6 +12,23 @@ import { ApiObject, App, Chart, DependencyGraph } from 'cdk8s';
 /** The function of cdk8s that `Chart.toJson` calls. It is not part of the public API. */
 interface Internals {
   _synthChart?: (chart: Chart) => unknown[];
+}
+
+/** The checks that have run in the current synthesis. It is undefined outside of one. */
+let finishedChecks: Set<() => void> | undefined;
+
+/**
+ * Returns a validation that runs a slow check once in a synthesis, which validates the app twice. The check may only
+ * warn, and must not need the objects that other validations add.
+ */
+export function oncePerSynthesis(check: () => void): IValidation {
+  return {
+    validate: () => {
+      if (!finishedChecks?.has(check)) check();
+      finishedChecks?.add(check);
+      return [];
+    },
+  };
 }
 
 /**
@@ -29,9 +47,12 @@ export function synthWithSingleValidation<T>(app: App, synthesize: () => T): T {
     validated = true;
     return manifests;
   };
+  const outerChecks = finishedChecks;
+  finishedChecks = new Set();
   try {
     return synthesize();
   } finally {
+    finishedChecks = outerChecks;
     internals._synthChart = originalSynthChart;
   }
 }

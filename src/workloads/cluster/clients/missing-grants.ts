@@ -9,6 +9,7 @@ import { Problem, createWarnOnce } from '../../../core/guarantees/message';
 import type * as k8s from '../../../core/manifests/k8s';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { asItems, asMap } from '../../../core/manifests/value';
+import { oncePerSynthesis } from '../../../core/manifests/write/single-validation';
 import { chartNamespace } from '../../../core/props/construct';
 import { selectsLabels } from '../../../render/builtin/patches/read-back';
 import { belongsToLibrary, isHelmTest } from '../../grantees/grantees';
@@ -162,16 +163,14 @@ export class GrantRecord implements GrantRecorder {
 const grantRecordsOfApp = memoize<GrantRecord[], IConstruct>((root) => {
   const records: GrantRecord[] = [];
   const warnOnce = createWarnOnce();
-  root.node.addValidation({
-    validate: () => {
-      for (const { record, pods } of findClientPods(root, records)) {
-        const missing = record.findMissingGrant(pods);
-        if (missing) warnOnce('grant/missing', missing);
-        for (const problem of record.findClientsWithoutTls(pods)) warnOnce('grant/tls-disabled', problem);
-      }
-      return [];
-    },
-  });
+  const warnOfClients = () => {
+    for (const { record, pods } of findClientPods(root, records)) {
+      const missing = record.findMissingGrant(pods);
+      if (missing) warnOnce('grant/missing', missing);
+      for (const problem of record.findClientsWithoutTls(pods)) warnOnce('grant/tls-disabled', problem);
+    }
+  };
+  root.node.addValidation(oncePerSynthesis(warnOfClients));
   return records;
 });
 

@@ -1,7 +1,7 @@
 import { ApiObject, App, Chart, Testing } from 'cdk8s';
 import { Construct } from 'constructs';
 import * as fc from 'fast-check';
-import { synthWithSingleValidation } from '../../../../src/core/manifests/write/single-validation';
+import { oncePerSynthesis, synthWithSingleValidation } from '../../../../src/core/manifests/write/single-validation';
 import { enableSafeYamlQuoting } from '../../../../src/core/manifests/write/yaml-quoting';
 
 const configMap = (scope: Construct, id: string) => new ApiObject(scope, id, { apiVersion: 'v1', kind: 'ConfigMap' });
@@ -62,4 +62,20 @@ test('a chart that is converted after the synthesis, or belongs to another app, 
   });
   own.node.addValidation({ validate: () => ['late'] });
   expect(() => own.toJson()).toThrow('late');
+});
+
+test('a slow check runs once in each synthesis, and at each validation outside of one', () => {
+  const app = Testing.app();
+  enableSafeYamlQuoting(app);
+  configMap(new Chart(app, 'chart'), 'settings');
+  const check = jest.fn();
+  app.node.addValidation(oncePerSynthesis(check));
+
+  app.synth();
+  expect(check).toHaveBeenCalledTimes(1);
+  app.synthYaml();
+  expect(check).toHaveBeenCalledTimes(2);
+  app.node.validate();
+  app.node.validate();
+  expect(check).toHaveBeenCalledTimes(4);
 });
