@@ -66,6 +66,7 @@ fi
 
 echo 'An install from git has the same files.'
 cp -r node_modules/cdk8s-data "$work/packed"
+echo allow-git=root >> .npmrc # as in the README; npm 12 needs it
 install "git+file://$repo"
 diff -r "$work/packed" node_modules/cdk8s-data
 readme_program git
