@@ -11,9 +11,10 @@ export const MIN_KUBERNETES_MINOR = 27;
  * have the oldest one.
  */
 export function suggestDeclaringVersion(minor: number): string {
+  const hint = "write kubernetesVersion: '1.34' in the platform, with the version of the cluster";
   return minor === MIN_KUBERNETES_MINOR
-    ? "write Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(app) before the first chart, or kubernetesVersion: '1.34' in your platform, with the version of the cluster"
-    : "write kubernetesVersion: '1.34' in the platform, with the version of the cluster";
+    ? `${hint}, because the default is 1.${minor}. Without a platform, write Platform.onPrem({ kubernetesVersion: '1.34' }).applyTo(app) before the first chart`
+    : hint;
 }
 
 /**

@@ -357,7 +357,7 @@ describe('the operator is refused', () => {
           version: '1.2.0',
           install,
         }),
-    ).toThrow('got 1.27');
+    ).toThrow(/got 1\.27.*because the default is 1\.27\. Without a platform, write Platform\.onPrem/);
   });
 
   test('without a namespace', () => {
