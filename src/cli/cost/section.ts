@@ -5,7 +5,7 @@ import { CostSection } from '../model/cost-section';
 export const COST_SECTION: CostSection = {
   options: COST_OPTIONS,
   render(...args) {
-    // eslint-disable-next-line @typescript-eslint/no-require-imports
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- loaded only when the section is shown
     const { renderCostSection }: typeof import('./output/bars') = require('./output/bars');
     return renderCostSection(...args);
   },
