@@ -43,7 +43,8 @@ function withStacks(example: string, stacks: number): string {
 /** Writes a program as JavaScript that uses the compiled package, and returns its folder. */
 function project(folder: string, source: string, library: string = ROOT): string {
   mkdirSync(folder);
-  symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
+  // The program needs the library's own copy of cdk8s. With a second one, each chart validates the whole app.
+  symlinkSync(join(library, 'node_modules'), join(folder, 'node_modules'));
   symlinkSync(join(SHOP, 'charts'), join(folder, 'charts'));
   const linked = replaced(source, /'cdk8s-data'/, JSON.stringify(join(library, 'lib')));
   writeFileSync(
