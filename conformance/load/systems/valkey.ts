@@ -1,6 +1,7 @@
 // Valkey: small and large values up to `maxmemory`, all connections, and subscribers that don't read.
 import { runBackupJob } from '../../harness/backup-job';
 import { LocalCluster } from '../../harness/cluster/cluster';
+import { KubeObject } from '../../harness/kubernetes/api';
 import { namespaceOf } from '../../harness/kubernetes/namespace';
 import { isReady } from '../../harness/kubernetes/status';
 import { MemberSize } from '../../harness/member-size';
@@ -51,8 +52,14 @@ export function valkeyDeclaration(size: MemberSize): ValkeyDeclaration {
 
 /** Runs a script in the pod of the client. Its function `benchmark` connects with the variables of the grant. */
 async function runClient({ api, namespace }: ValkeyWorld, script: string): Promise<string> {
-  const pods = await api.list({ apiVersion: 'v1', kind: 'Pod', namespace });
-  const pod = pods.find((each) => each.metadata.name.startsWith(`${CLIENT}-`) && isReady(each))!;
+  const isReadyClient = (pod: KubeObject) => pod.metadata.name.startsWith(`${CLIENT}-`) && isReady(pod);
+  const pods = await api.until(
+    'the client is Ready',
+    { apiVersion: 'v1', kind: 'Pod', namespace },
+    (all) => all.some(isReadyClient),
+    PATIENCE_SECONDS,
+  );
+  const pod = pods.find(isReadyClient)!;
   const functions = `
     benchmark() {
       timeout "\${LIMIT:-120}" valkey-benchmark -h "$VALKEY_HOST" --tls --cacert "$VALKEY_CA_FILE" --user "$VALKEY_USERNAME" -a "$VALKEY_PASSWORD" --csv "$@" 2>&1
