@@ -5,7 +5,7 @@ import { NEW_VERSION, OLD_VERSION } from './upgrade-images';
 import { hostIn, PORT, PROVIDED, Provider } from '../../../existing/postgresql/provider';
 import { LOOPBACK, Outcome } from '../../../grant-histories/stage';
 import { Api, KubeObject } from '../../../harness/kubernetes/api';
-import { condition } from '../../../harness/kubernetes/status';
+import { condition, isReady } from '../../../harness/kubernetes/status';
 import { poll } from '../../../harness/poll';
 import { expected } from '../../../harness/promises/broken';
 import { archiveAll, firstBackup } from '../cloudnative-pg/experiments/backups';
@@ -157,6 +157,7 @@ export class Operated extends PodBackend implements DeclaredBackend {
       ({ status }) => status.managedRolesStatus.byStatus.reconciled?.every((role: string) => kept.includes(role)),
       CLUSTER,
     );
+    await this.waitForRestart();
 
     const primary = await world.primary(CLUSTER);
     await world.sql(primary, `DROP DATABASE IF EXISTS ${DATABASE} WITH (FORCE)`);
@@ -172,6 +173,7 @@ export class Operated extends PodBackend implements DeclaredBackend {
 
   public override async apply(program: Program): Promise<string> {
     const log = await super.apply(program);
+    await this.waitForRestart();
     // The operator sets passwords and reloads pg_hba.conf independently of the Job.
     for (const user of Object.keys(program.users)) {
       // A user without a grant is refused after its login.
@@ -206,6 +208,19 @@ export class Operated extends PodBackend implements DeclaredBackend {
   protected async psql(args: string[], user?: string): Promise<Outcome> {
     const { metadata } = await this.world.primary(this.deployment.name);
     return this.runPsql(metadata.name, CONTAINER, args, user ? await this.loginOf(user) : undefined);
+  }
+
+  /** 57dafa72 has no `fsGroupChangePolicy`, so the operator replaces the pod after a change from or to its manifests. */
+  private async waitForRestart(): Promise<void> {
+    const { name } = this.deployment;
+    const cluster = await this.api.get(API_VERSION, 'Cluster', name, NAMESPACE);
+    const policy = cluster!.spec.podSecurityContext?.fsGroupChangePolicy;
+    await this.api.until(
+      'the instance is Ready with the declared fsGroupChangePolicy',
+      this.world.instancesOf(name),
+      (pods) => pods.some((pod) => isReady(pod) && pod.spec.securityContext.fsGroupChangePolicy === policy),
+      HEALING_SECONDS,
+    );
   }
 }
 
