@@ -87,6 +87,7 @@ function firstPage(proof: Proof): string {
     '',
     'A write counts as lost if the system acknowledged it and did not have it afterwards. The pause is the longest time without an acknowledged write; for a stream',
     'processor it is the time until it runs again. All nodes shared one small machine, so pauses depend on its load, which the section of each suite names.',
+    'The suites did not all run on the same processor, and its speed can halve or double a pause, so compare different suites only roughly.',
     `Kubernetes marked a node as lost after ${NODE_GRACE_SECONDS} s instead of 40 or 50 s, so a pause that waits for this is longer in a cluster with the defaults.`,
     'A pause "until the fault ended" was ended by no failover or restart, so such a fault may need a person if it stays. "Needs a person" means that the system',
     'had not recovered after the fault, and that the runbook of an alert cured it. In `gray-failures-*`, a fault that blocks writes lasts until',
