@@ -57,7 +57,12 @@ export const GITOPS_CLAIMS: readonly Claim[] = [
     [],
     'a Cache, its CRD and its namespace leave the repository: the Cache is deleted, the namespace is protected, and Argo CD does not track CRDs',
   ),
-  argo('mend', DERIVED, [], "a commit can't become healthy: the commit that fixes it is applied immediately"),
+  argo(
+    'mend',
+    DERIVED,
+    [],
+    "a commit can't become healthy: it does not delay the commit that fixes it; the time ends when Argo CD reports the Application as healthy",
+  ),
   argo('orphan', DERIVED, [], 'the Applications are deleted: all deployed objects remain'),
   argo(
     'waves',
@@ -70,7 +75,7 @@ export const GITOPS_CLAIMS: readonly Claim[] = [
     'installed',
     DERIVED,
     [],
-    'a granted pre-install hook is in the chart of its database: the first sync ends, and the Deployment finds its tables',
+    'a granted pre-install hook is in the chart of its database: the sync succeeds, if necessary in a retry, and the Deployment finds its tables',
   ),
   hooks('upgraded', DERIVED, [], 'the next release changes the hook: it runs again'),
   hooks(
