@@ -5,7 +5,7 @@
 
 import { dirname, isAbsolute, join } from 'path';
 import { CHART_FILE_NAME, ChartFiles, chartFiles, isInFolders, readChartFile, readChartMetadata } from './chart-files';
-import { isInRange } from './chart-versions';
+import { satisfiesRange } from './chart-versions';
 import type { FoundChart, PulledCharts } from './delivery/pulled-charts';
 import { Obstacle } from './obstacle';
 import { isExactVersion, RemoteChart } from './remote-chart';
@@ -62,7 +62,7 @@ function findInInput({ chart, version }: Dependency, folder: string, inputs: rea
     return obstacle('is not in the input', 'correct its file:// path, or name a folder that contains both charts');
   }
   const actual = readChartMetadata(folder).version;
-  if (!isInRange(actual, version)) {
+  if (!satisfiesRange(actual, version)) {
     return obstacle(`has the version ${actual}, and not ${version}`, 'change one of them');
   }
   const [nested] = absentDependencies(chartFiles(folder));
@@ -99,7 +99,7 @@ function absentDependencies({ folder, names }: ChartFiles): Dependency[] {
         chart: String(name),
         alias: String(alias ?? name),
         repository: scalarText(repository),
-        version: path === undefined && !isExactVersion(range) && isInRange(locked, range) ? locked : range,
+        version: path === undefined && !isExactVersion(range) && satisfiesRange(locked, range) ? locked : range,
         folder: path && (isAbsolute(path) ? path : join(folder, path)),
       };
     });

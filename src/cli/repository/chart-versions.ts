@@ -13,7 +13,7 @@ interface Semver {
 const loadSemver = (): Semver => require('semver');
 
 /** Like Helm, it reads `v1.2` as 1.2.0. */
-function parseVersion(version: string | undefined): object | null {
+function toSemver(version: string | undefined): object | null {
   return loadSemver().coerce(version, { includePrerelease: true, loose: true });
 }
 
@@ -27,8 +27,8 @@ function toNpmRange(range: string): string {
 }
 
 /** Whether a version is in a range, or equals another version. A prerelease is only in a range that names one. */
-export function isInRange(version: string | undefined, range: string = '*'): boolean {
-  const parsed = parseVersion(version);
+export function satisfiesRange(version: string | undefined, range: string = '*'): boolean {
+  const parsed = toSemver(version);
   const satisfies = (part: string) => loadSemver().satisfies(parsed!, part, { includePrerelease: true, loose: true });
   const isPrerelease = /^[^+]*-/.test(version ?? '');
   return toNpmRange(range)
@@ -46,8 +46,8 @@ export function findNewestInRange<Chart extends { readonly version?: string }>(
   range: string | undefined,
 ): Chart | undefined {
   return charts
-    .filter(({ version }) => isInRange(version, range))
-    .sort((a, b) => loadSemver().rcompare(parseVersion(a.version)!, parseVersion(b.version)!))[0];
+    .filter(({ version }) => satisfiesRange(version, range))
+    .sort((a, b) => loadSemver().rcompare(toSemver(a.version)!, toSemver(b.version)!))[0];
 }
 
 /** Whether a text is a branch or a tag such as `main`, which says nothing about the version of a chart. */

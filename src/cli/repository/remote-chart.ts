@@ -5,7 +5,7 @@
 import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'fs';
 import { homedir } from 'os';
 import { basename, isAbsolute, join, posix } from 'path';
-import { isInRange } from './chart-versions';
+import { satisfiesRange } from './chart-versions';
 import { findExecutable, hashTexts, runTool, runWithUserSettings, ToolOutput, ToolOutputCache } from './tools';
 import { tryStat } from '../../core/manifests/read/folder';
 import { readYaml } from '../../core/manifests/read/yaml';
@@ -100,7 +100,7 @@ function findArchiveProblem(
   if ('error' in output) return `the download is no chart: ${output.error.replaceAll(file, basename(file))}`;
   const metadata = readYaml(output.text)[0]?.value;
   const [name, actual] = ['name', 'version'].map((key) => scalarText(at(metadata, key)));
-  const isRequested = repository?.startsWith('oci://') || (name === chart && isInRange(actual, version));
+  const isRequested = repository?.startsWith('oci://') || (name === chart && satisfiesRange(actual, version));
   return isRequested ? undefined : `the download is the chart ${name} ${actual}`;
 }
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'child_process';
 import { join } from 'path';
 import { TOOLS } from './checkout';
-import { isInRange } from '../../../src/cli/repository/chart-versions';
+import { satisfiesRange } from '../../../src/cli/repository/chart-versions';
 import { Folders } from '../check/folders';
 
 const VERSIONS = '0.0.3 0.2.1 0.3.0 1.2 1.2.3 v1.2.3 1.2.3+b7 1.2.4-rc.1 1.4.0 2.0.0-rc.1 2.0.0 2.1.0 10.0.0'.split(
@@ -23,7 +23,7 @@ test('a version is in a range if it is so for Helm', () => {
   );
   const out = execFileSync(TOOLS.helm, ['template', join(folders.home, 'chart')], { encoding: 'utf8' });
   folders.remove();
-  expect(pairs.map(([range, version]) => `"${version} in ${range}": ${isInRange(version, range)}`)).toEqual(
+  expect(pairs.map(([range, version]) => `"${version} in ${range}": ${satisfiesRange(version, range)}`)).toEqual(
     out.match(/^".*/gm),
   );
 });
