@@ -44,7 +44,8 @@ export const PATCH_DOWNGRADES: Readonly<Record<string, PatchDowngrade>> = {
     source: 'https://www.cockroachlabs.com/docs/stable/upgrade-cockroach-version#roll-back-a-patch-upgrade',
   },
   'confluent-platform': { outcome: 'starts', source: KAFKA_UPGRADE },
-  'consul': { outcome: 'unknown', source: 'https://developer.hashicorp.com/consul/docs/upgrade/instructions' },
+  // downgrades are not supported, and fail if the Raft log has a newer kind of entry
+  'consul': { outcome: 'unknown', source: 'https://github.com/hashicorp/consul/issues/4674' },
   // servers before 7.2 don't check, but downgrades were never supported
   'elasticsearch': {
     outcome: (_, to) => (compareMinors(to, '7.2') < 0 ? 'unknown' : 'refuses'),
@@ -78,7 +79,12 @@ export const PATCH_DOWNGRADES: Readonly<Record<string, PatchDowngrade>> = {
   'redis': { outcome: 'starts', source: RDB_VERSION },
   // only a feature release raises the version of the cluster
   'redpanda': { outcome: 'starts', source: 'https://docs.redpanda.com/current/upgrade/rolling-upgrade' },
-  'scylladb': { outcome: 'unknown', source: 'https://docs.scylladb.com/manual/stable/upgrade/' },
+  // its rollback is only for an upgrade that has not reached all nodes
+  'scylladb': {
+    outcome: 'unknown',
+    source:
+      'https://docs.scylladb.com/manual/master/upgrade/upgrade-guides/upgrade-guide-from-2026.x.y-to-2026.x.z.html',
+  },
   'valkey': { outcome: 'starts', source: 'https://github.com/valkey-io/valkey/blob/unstable/src/rdb.h' },
   'vault': { outcome: 'unknown', source: 'https://developer.hashicorp.com/vault/docs/upgrade/rollback' },
   'zookeeper': {

@@ -21,14 +21,13 @@ function knownWords(family: string): string[] {
 describe('the table of features', () => {
   /** Options, settings, statements and tools. */
   const CODE = /(?<=\s)--?[a-z][\w-]*|[\w-]+[_.]\w[\w.]*|\b[A-Z]{2,}\b|\b\w*[a-z][A-Z]\w*|\b\w+(?:ctl|utl)\b/g;
-  /** The words of Kubernetes, the names of programs, and the fields with which operators place pods. */
+  /** The words of Kubernetes, and the names of programs. */
   const NO_FEATURES = `
     PVC PVCs PDB PodDisruptionBudget maxUnavailable DoNotSchedule labelSelector nodeSelector StatefulSet ConfigMap
     OnDelete podManagementPolicy --cascade strategy.type strategy.rollingUpdate kubernetes.io topology.kubernetes.io
-    topologyKey CloudNativePG RabbitMQ PostgreSQL ClickHouse CockroachDB ZooKeeper NATS RedisReplication volumeClaimTemplates
-    podDistribution ShardAntiAffinity affinity.podAntiAffinityType affinity.topologyKey enable_pod_antiaffinity
-    pod_antiaffinity_topology_key affinity.antiAffinityTopologyKey affinity.antiAffinityEnabled nodeAffinityLabels
-    override.statefulSet.spec.template.spec`.split(/\s+/);
+    topologyKey CloudNativePG RabbitMQ PostgreSQL ClickHouse CockroachDB ZooKeeper NATS RedisReplication volumeClaimTemplates`.split(
+    /\s+/,
+  );
 
   test('has each system', () => {
     expect(Object.keys(SYSTEM_FEATURES).sort()).toEqual(SYSTEMS.map(({ engine }) => engine).sort());
@@ -128,6 +127,21 @@ describe('the advice', () => {
     const advice = adviceFor(statefulSet('db', image, { mountPath, ...options }));
     expect(advice).toMatch(has);
     expect(advice).not.toMatch(lacks);
+  });
+
+  test.each([
+    [
+      'acid.zalan.do/v1/postgresql',
+      { numberOfInstances: 3, patroni: { synchronous_mode: true } },
+      "(needs Zalando's operator 1.2 or later)",
+    ],
+    [
+      'k8s.mariadb.com/v1alpha1/MariaDB',
+      { replicas: 3, galera: { enabled: true } },
+      'affinity.antiAffinityEnabled: true (needs mariadb-operator 0.0.28 or later)',
+    ],
+  ])('to separate the pods of %s names the version of the operator', (type, spec, words) => {
+    expect(JSON.stringify(systemOf(resource(type, 'db', spec)).events)).toContain(words);
   });
 
   test("for a custom resource names the operator's version, and follows that of the server", () => {

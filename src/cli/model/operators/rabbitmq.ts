@@ -1,7 +1,7 @@
 import { podDemand, operatorPool, SpecField, findVersionTag, ZONE_KEY } from './pools';
 import { OperatorDefinition } from '../definition';
 import { queuesDesign, RABBITMQ } from '../systems/rabbitmq';
-import { parseVersion } from '../versions/feature';
+import { findVersionNumber } from '../versions/feature';
 
 /**
  * The operator creates no budget. A pod that stops waits until the quorum queues can spare it, which has the effect of
@@ -45,7 +45,7 @@ export const RABBITMQ_OPERATOR: OperatorDefinition = {
         version,
         settings,
         pools: [nodes],
-        ...queuesDesign([nodes], settings, parseVersion(version)),
+        ...queuesDesign([nodes], settings, findVersionNumber(version)),
       },
     ];
   },

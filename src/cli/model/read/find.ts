@@ -12,7 +12,7 @@ import { statelessCondition } from '../conditions/stateless';
 import { mergedSettings } from '../definition';
 import { OPERATORS } from '../operators';
 import { System, PodSet } from '../system';
-import { parseVersion } from '../versions/feature';
+import { findVersionNumber } from '../versions/feature';
 import { originalVersion } from '../versions/features';
 
 export interface FoundSystems {
@@ -34,7 +34,7 @@ export function findSystems(inventory: Inventory): FoundSystems {
           family: system.engine,
           title: rest.title ?? system.title,
           version: /\d+(\.\d+)?/.exec(scalarText(version) ?? '')?.[0],
-          originalVersion: originalVersion(system.engine, rest.engine ?? system.engine, parseVersion(version)),
+          originalVersion: originalVersion(system.engine, rest.engine ?? system.engine, findVersionNumber(version)),
           objects: [resource, ...otherResources],
           sources: [...operator.sources, ...system.sources],
           live: operator.live,

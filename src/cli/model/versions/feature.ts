@@ -44,7 +44,7 @@ export interface SystemFeatures {
 }
 
 /** Returns up to three numbers of a version in a custom resource. */
-export function parseVersion(value: unknown): string | undefined {
+export function findVersionNumber(value: unknown): string | undefined {
   return /\d+(\.\d+){0,2}/.exec(scalarText(value) ?? '')?.[0];
 }
 

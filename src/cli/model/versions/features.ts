@@ -12,6 +12,16 @@ const cloudNativePg = (version: string) => ({
   since: version,
   source: github(`cloudnative-pg/cloudnative-pg/blob/v${version}.0/api/v1/cluster_types.go`),
 });
+const altinity = (version: string) => ({
+  program: "Altinity's operator",
+  since: version,
+  source: github(`Altinity/clickhouse-operator/tree/${version}.0/pkg/apis/clickhouse.altinity.com/v1`),
+});
+const mariadbOperator = (version: string, tag = `v${version}`) => ({
+  program: 'mariadb-operator',
+  since: version,
+  source: github(`mariadb-operator/mariadb-operator/tree/${tag}/api/v1alpha1`),
+});
 const VAULT_CHANGELOG = github('hashicorp/vault/blob/v1.13.0/CHANGELOG.md');
 
 /** Before 4.0.5, a queue is classic unless its client or its virtual host names another type. */
@@ -52,7 +62,13 @@ export const SYSTEM_FEATURES: Readonly<Record<string, SystemFeatures>> = {
       {
         name: 'write_consistency_levels_disallowed',
         since: '4.1',
-        source: github('apache/cassandra/blob/cassandra-4.1.0/conf/cassandra.yaml'),
+        source: 'https://cassandra.apache.org/_/blog/Apache-Cassandra-4.1-Features-Guardrails-Framework.html',
+      },
+      {
+        name: 'nodeAffinityLabels',
+        program: 'cass-operator',
+        since: '1.6',
+        source: github('k8ssandra/cass-operator/tree/v1.6.0/operator/pkg/apis/cassandra/v1beta1'),
       },
     ],
     inAllVersions: 'ALTER KEYSPACE QUORUM system_auth UN seeds dc datacenter rack',
@@ -73,10 +89,22 @@ export const SYSTEM_FEATURES: Readonly<Record<string, SystemFeatures>> = {
         instead: 'clickhouse-backup',
         source: github('ClickHouse/ClickHouse/issues/50885'),
       },
+      { name: 'podDistribution ShardAntiAffinity with topologyKey', ...altinity('0.16') },
+      { name: 'podDistribution ShardAntiAffinity', ...altinity('0.8') },
     ],
     inAllVersions: 'ClickHouse MergeTree insert_quorum SYSTEM SYNC REPLICA shard.id',
   },
-  'clickhouse-keeper': { title: 'ClickHouse Keeper', inAllVersions: 'raft_configuration' },
+  'clickhouse-keeper': {
+    title: 'ClickHouse Keeper',
+    features: [
+      {
+        name: 'podDistribution ShardAntiAffinity',
+        ...altinity('0.24'),
+        source: github('Altinity/clickhouse-operator/tree/release-0.24.0/pkg/model/chk/normalizer'),
+      },
+    ],
+    inAllVersions: 'raft_configuration',
+  },
   'cockroachdb': {
     title: 'CockroachDB',
     features: [
@@ -225,7 +253,7 @@ export const SYSTEM_FEATURES: Readonly<Record<string, SystemFeatures>> = {
       },
     ],
     inAllVersions: `
-      --replSet replSet replSetName rs.initiate rs.add rs.remove SECONDARY configdb
+      --replSet replSet replSetName rs.initiate rs.add rs.remove SECONDARY configdb affinity.antiAffinityTopologyKey
       replica.set.name replica.set.mode sharding.mode initial.primary.host cfg.primary.host mongos.host`,
   },
   'mysql': {
@@ -237,14 +265,24 @@ export const SYSTEM_FEATURES: Readonly<Record<string, SystemFeatures>> = {
         written: /group[-_]replication[-_]group[-_]name/,
         source: 'https://dev.mysql.com/doc/relnotes/mysql/5.7/en/news-5-7-17.html',
       },
+      { name: 'replication.semiSyncEnabled', ...mariadbOperator('25.10', '25.10.0') },
+      { name: 'affinity.antiAffinityEnabled', ...mariadbOperator('0.0.28') },
+      { name: 'galera.recovery.enabled', ...mariadbOperator('0.0.16') },
       {
-        name: 'replication.semiSyncEnabled',
-        program: 'mariadb-operator',
-        since: '25.10',
-        source: github('mariadb-operator/mariadb-operator/tree/25.10.0/api/v1alpha1'),
+        name: 'pxc.autoRecovery',
+        program: "Percona's operator",
+        since: '1.7',
+        source: github('percona/percona-xtradb-cluster-operator/blob/v1.7.0/pkg/apis/pxc/v1/pxc_types.go'),
+      },
+      {
+        name: 'mysql.autoRecovery',
+        program: "Percona's operator",
+        since: '0.6',
+        source: github('percona/percona-server-mysql-operator/tree/v0.6.0/api/v1alpha1'),
       },
     ],
-    inAllVersions: 'InnoDB mysql.clusterType replication.mode master.host force.safetobootstrap',
+    inAllVersions: `
+      InnoDB mysql.clusterType affinity.antiAffinityTopologyKey replication.mode master.host force.safetobootstrap`,
   },
   'nats': {
     title: 'NATS',
@@ -280,17 +318,24 @@ export const SYSTEM_FEATURES: Readonly<Record<string, SystemFeatures>> = {
         since: '2.0',
         source: github('patroni/patroni/blob/master/docs/releases.rst'),
       },
+      {
+        name: 'enable_pod_antiaffinity',
+        aliases: ['pod_antiaffinity_topology_key'],
+        program: "Zalando's operator",
+        since: '1.2',
+        source: github('zalando/postgres-operator/tree/v1.2.0/pkg/apis/acid.zalan.do/v1'),
+      },
       { name: 'failoverQuorum', ...cloudNativePg('1.28') },
       { name: 'postgresql.synchronous', ...cloudNativePg('1.24') },
       { name: 'enablePDB', ...cloudNativePg('1.23') },
       { name: 'primaryUpdateMethod', ...cloudNativePg('1.15') },
     ],
-    // Patroni had its synchronous modes before it supported Kubernetes
+    // Patroni had its synchronous modes before it supported Kubernetes, and CloudNativePG its affinity before its API group
     inAllVersions: `
       fsync synchronous_commit synchronous_standby_names pg_stat_replication pg_dumpall
       synchronous_mode synchronous_mode_strict patronictl --set bootstrap.dcs
       POSTGRESQL_NUM_SYNCHRONOUS_REPLICAS num.synchronous.replicas synchronous.commit.mode replication.mode node.type
-      master.host primary.host`,
+      master.host primary.host affinity.podAntiAffinityType affinity.topologyKey`,
   },
   'pulsar': {
     title: 'Pulsar',
@@ -321,7 +366,7 @@ export const SYSTEM_FEATURES: Readonly<Record<string, SystemFeatures>> = {
       { name: '--default-queue-type', since: '3.10.8', source: rabbitmq('main/release-notes/3.10.8.md') },
       { name: 'rabbitmq-queues grow', since: '3.8', source: rabbitmq('v3.8.0/docs/rabbitmq-queues.8') },
     ],
-    inAllVersions: 'rabbitmqctl cluster_status force.boot',
+    inAllVersions: 'rabbitmqctl cluster_status force.boot override.statefulSet.spec.template.spec',
   },
   'redis': {
     title: 'Redis',
