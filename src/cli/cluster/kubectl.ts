@@ -8,8 +8,8 @@ import { formatMessage } from '../../core/guarantees/message';
 import { tryParseJson } from '../../core/manifests/json-text';
 import { UsageError } from '../../core/manifests/read/usage-error';
 import { Fields, isMap } from '../../core/manifests/value';
+import { hideSecrets } from '../../core/secrets/hide-secrets';
 import { escapeControlCharacters } from '../command/printable';
-import { hideSecrets } from '../command/secrets';
 import { findExecutable } from '../repository/tools';
 
 const REQUEST_TIMEOUT_SECONDS = 30;

@@ -2,8 +2,8 @@
  * The last step of each format: no secret and no control character of the input leaves a command.
  */
 
-import { hideSecrets } from './secrets';
 import { stringifyJson } from '../../core/manifests/json-text';
+import { hideSecrets } from '../../core/secrets/hide-secrets';
 
 /** The characters that move the cursor, colour text, end a line or reverse its direction, but not the line feed. */
 const CONTROL_CHARACTER = /[^\P{Cc}\n]|[\p{Bidi_Control}\p{Zl}\p{Zp}]/gu;

@@ -2,7 +2,7 @@ import { DecidingField } from './report';
 import { SourcedValue, Pool } from './system';
 import { stringifyJson } from '../../core/manifests/json-text';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
-import { hideSecrets } from '../command/secrets';
+import { hideSecrets } from '../../core/secrets/hide-secrets';
 
 const MAX_VALUE_LENGTH = 120;
 

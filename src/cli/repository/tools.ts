@@ -8,7 +8,7 @@ import { accessSync, constants, mkdtempSync, rmSync } from 'fs';
 import { tmpdir } from 'os';
 import { delimiter, isAbsolute, join } from 'path';
 import { MAX_INPUT_MEGABYTES, tryStat } from '../../core/manifests/read/folder';
-import { hideSecrets } from '../command/secrets';
+import { hideSecrets } from '../../core/secrets/hide-secrets';
 
 const TIMEOUT_SECONDS = 60;
 

@@ -3,9 +3,9 @@
  */
 
 import { StatusEntry, LogSource, StatusProblem } from './report';
+import { hideSecrets } from '../../core/secrets/hide-secrets';
 import { formatShellCommand, Kubectl } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
-import { hideSecrets } from '../command/secrets';
 
 export const MAX_LOGS = 20;
 const MAX_LOG_LINES = 100;

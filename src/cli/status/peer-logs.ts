@@ -8,9 +8,9 @@ import { StatusEntry, StatusProblem } from './report';
 import { findLiveDefinition, findMembers } from './system';
 import { ClusterView, namespaceOf } from './view';
 import { asMaps, at } from '../../core/manifests/value';
+import { hideSecrets } from '../../core/secrets/hide-secrets';
 import { Kubectl } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
-import { hideSecrets } from '../command/secrets';
 import { RunningPod, serverContainerName } from '../model/live';
 import { System } from '../model/system';
 

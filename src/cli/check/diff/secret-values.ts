@@ -3,7 +3,7 @@ import { Change } from './manifest-diff';
 import { memoize } from './memoize';
 import { Path } from './path';
 import { at, scalarText } from '../../../core/manifests/value';
-import { hideSecrets } from '../../command/secrets';
+import { hideSecrets } from '../../../core/secrets/hide-secrets';
 
 /** Returns the values of a changed field as reports may show them. */
 export function withoutSecretValues(

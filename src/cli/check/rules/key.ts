@@ -1,7 +1,7 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { isEncryptionKeyName } from '../../../catalogue/data-risks';
 import { formatObjectName, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
-import { HIDDEN_VALUE } from '../../command/secrets';
+import { HIDDEN_VALUE } from '../../../core/secrets/hide-secrets';
 import { readDataEntries } from '../../model/read/setting-sources';
 import { Difference } from '../diff/difference';
 import { ManifestDiff } from '../diff/manifest-diff';

@@ -8,7 +8,7 @@ import { findName, settingKey } from './names';
 import { Harm, needsReview, SettingRule, SettingsTable, ValueChange } from './table';
 import { Effect } from '../../../core/changes/known-kind';
 import { groupByKeys } from '../../../core/manifests/lookups';
-import { HIDDEN_VALUE, hideSecrets } from '../../command/secrets';
+import { HIDDEN_VALUE, hideSecrets } from '../../../core/secrets/hide-secrets';
 import { ARGUMENT, isText, OTHER_TEXT } from '../read/command-syntax';
 import { WrittenSetting } from '../read/setting-list';
 

@@ -1,9 +1,9 @@
 /*
- * Hides passwords, tokens, keys and the logins of URLs, for all commands and formats.
+ * Hides passwords, tokens, keys and the logins of URLs, for all commands and formats, and for the record of a program.
  */
 
 import { isInSecretCollection, isSecretName, SECRET_STEM } from './secret-names';
-import { at, isMap, scalarText } from '../../core/manifests/value';
+import { at, isMap, scalarText } from '../manifests/value';
 
 export const HIDDEN_VALUE = '(hidden)';
 

@@ -1,4 +1,4 @@
-import { hideSecrets } from '../../../src/cli/command/secrets';
+import { hideSecrets } from '../../../src/core/secrets/hide-secrets';
 
 /** In the tables, `hunter2` stands for the part that is hidden. */
 const hidden = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value).replaceAll('hunter2', '(hidden)'));
