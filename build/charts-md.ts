@@ -4,15 +4,8 @@ import { filesOf, judge, Judged } from './charts/judged';
 import { SetUp } from './charts/set-ups';
 import { HELM_FLAGS, helmFlag, isChart } from './charts/source';
 import { head, row } from './markdown';
-import {
-  DecidingField,
-  EVENT_LABELS,
-  EventName,
-  EVENTS,
-  Judgement,
-  SystemReport,
-  VERDICT_LABELS,
-} from '../src/cli/model/report';
+import { EVENT_LABELS, EventName, EVENTS, SystemReport, VERDICT_LABELS } from '../src/cli/model/report';
+import { DecidingField, Judgement } from '../src/support/model/verdict';
 
 /** A shell script that writes the manifests of all set-ups to the current folder. */
 export function commands(setUps: Record<string, SetUp[]>): string {

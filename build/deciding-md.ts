@@ -7,12 +7,12 @@ import { withProofMarks } from './proof-marks';
 import { GivenAnswers, withDefaultAnswers } from '../src/cli/decide/answers';
 import { decide, describeDecision } from '../src/cli/decide/decision';
 import { maturityGaps, expiryRisk } from '../src/cli/decide/maturity';
-import { CHECKED_ON, COMMITS_UNTIL } from '../src/cli/decide/projects';
 import { decisionReport } from '../src/cli/decide/report';
-import { Mechanism, SystemProfile } from '../src/cli/decide/system';
 import { findSystemByName, SYSTEM_PROFILES } from '../src/cli/decide/systems';
 import { formatDecisionText } from '../src/cli/decide/text';
 import { OperationPlan } from '../src/core/plan';
+import { Mechanism, SystemProfile } from '../src/support/decide/profile';
+import { CHECKED_ON, COMMITS_UNTIL } from '../src/support/decide/projects';
 
 const DOCS = join(__dirname, '../docs/commands');
 

@@ -5,7 +5,9 @@ import { Suite } from '../harness/suite';
 const CLI = 'src/cli/';
 
 /** The rest of src/ counts through the manifests that it writes, so that a refactoring outdates no proof. */
-const FOLLOWED = ['conformance/', 'examples/', 'test/', CLI];
+const CODE_OF_COMMANDS = /^src\/(cli\/|support\/|catalogue\/systems\.ts|systems\/(others|[^/]+\/commands)\/)/;
+
+const FOLLOWED = ['conformance/', 'examples/', 'test/'];
 
 const NOT_FOLLOWED = [
   // These build the programs of all systems. A key has the versions and the recipes of its own suite.
@@ -26,7 +28,7 @@ function isFollowed(importer: string, imported: string): boolean {
     return importer.startsWith(CLI);
   }
   const contains = (prefix: string) => imported.startsWith(prefix);
-  return FOLLOWED.some(contains) && !NOT_FOLLOWED.some(contains);
+  return (FOLLOWED.some(contains) || CODE_OF_COMMANDS.test(imported)) && !NOT_FOLLOWED.some(contains);
 }
 
 /** Returns paths relative to the root of the repository. */
@@ -39,10 +41,10 @@ export function experimentFiles(suite: Suite, tree: SourceTree): string[] {
     if (!file.endsWith('.ts')) continue;
     const imports = tree.imports(file).filter((imported) => isFollowed(file, imported));
     // A command names pages only in its messages.
-    const data = tree.dataFiles(file).filter((named) => !file.startsWith(CLI) || named.startsWith('src/'));
+    const data = tree.dataFiles(file).filter((named) => !CODE_OF_COMMANDS.test(file) || named.startsWith('src/'));
     for (const used of [...imports, ...data]) files.add(used);
   }
   const isForAbsentSystem = (file: string) =>
-    file.startsWith(CLI) && absentSystems.some((system) => file.includes(`/${system}`));
+    CODE_OF_COMMANDS.test(file) && absentSystems.some((system) => file.includes(`/${system}`));
   return [...files].filter((file) => !isForAbsentSystem(file));
 }

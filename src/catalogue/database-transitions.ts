@@ -1,6 +1,13 @@
 import { withPatchDowngrades } from './patch-downgrades';
-import { compareSeries, formatSeries, parseSeries, Series, UpgradePath, upgradePathValidator } from './upgrade-path';
 import { UpgradeProblem, UpgradeValidator } from '../core/changes/transition';
+import {
+  compareSeries,
+  formatSeries,
+  parseSeries,
+  Series,
+  UpgradePath,
+  upgradePathValidator,
+} from '../support/versions/upgrade-path';
 
 /** Returns the series after this one. `lastMinors` has the last minor version of each completed major version. */
 function nextSeries([major, minor]: Series, lastMinors: Record<number, number>, firstMinor = 0): Series {

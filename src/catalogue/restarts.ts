@@ -1,7 +1,7 @@
 import { FindHoldConflicts } from '../core/changes/held-server';
-import { kafkaHoldConflicts } from '../systems/kafka/changes/hold-conflicts';
-import { postgresHoldConflicts } from '../systems/postgresql/changes/hold-conflicts';
-import { valkeyHoldConflicts } from '../systems/valkey/hold-conflicts';
+import { kafkaHoldConflicts } from '../systems/kafka/commands/changes/hold-conflicts';
+import { postgresHoldConflicts } from '../systems/postgresql/commands/changes/hold-conflicts';
+import { valkeyHoldConflicts } from '../systems/valkey/commands/hold-conflicts';
 
 /** The changes of each system that `holdRestarts` can't defer, besides those of all systems. */
 export const HOLD_CONFLICTS: Readonly<Record<string, FindHoldConflicts>> = {

@@ -1,15 +1,15 @@
 import { CompareSystems, DeclaredSystem } from '../core/changes/system-change';
-import { cassandraChanges } from '../systems/cassandra/changes/cassandra-changes';
-import { flinkChanges } from '../systems/flink/changes';
-import { readDeclaredRun } from '../systems/flink/declared-run';
-import { kafkaChanges } from '../systems/kafka/changes/kafka-changes';
-import { kafkaConnectChanges } from '../systems/kafka/connect/changes';
-import { kafkaStreamsChanges } from '../systems/kafka-streams/changes';
-import { readStreamsSources } from '../systems/kafka-streams/changes/processor';
-import { postgresChanges } from '../systems/postgresql/changes/postgres-changes';
-import { sparkChanges } from '../systems/spark/changes';
-import { readStream } from '../systems/spark/changes/stream';
-import { valkeyChanges } from '../systems/valkey/changes';
+import { cassandraChanges } from '../systems/cassandra/commands/changes/cassandra-changes';
+import { readDeclaredRun } from '../systems/flink/commands/changes/declared-run';
+import { flinkChanges } from '../systems/flink/commands/changes/flink-changes';
+import { kafkaConnectChanges } from '../systems/kafka/commands/changes/connect';
+import { kafkaChanges } from '../systems/kafka/commands/changes/kafka-changes';
+import { kafkaStreamsChanges } from '../systems/kafka-streams/commands/changes';
+import { readStreamsSources } from '../systems/kafka-streams/commands/changes/processor';
+import { postgresChanges } from '../systems/postgresql/commands/changes/postgres-changes';
+import { sparkChanges } from '../systems/spark/commands/changes';
+import { readStream } from '../systems/spark/commands/changes/stream';
+import { valkeyChanges } from '../systems/valkey/commands/changes';
 import { Consumer } from '../workloads/stream/changes/shared-groups';
 import { KafkaSource } from '../workloads/stream/changes/stream-state';
 

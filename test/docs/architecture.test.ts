@@ -63,11 +63,12 @@ test('folders import only from the folders below them in the tree', () => {
   expect(between.filter(([file, other]) => layerOf(file) > layerOf(other))).toEqual([]);
 });
 
-test('no system imports another', () => {
+test("no system imports another, except that Kafka's operators run ZooKeeper too", () => {
   const systemOf = (file: string) => /^systems\/([-a-z]+)\//.exec(file)?.[1];
-  expect(
-    IMPORTS.filter(([file, other]) => systemOf(file) && systemOf(other) && systemOf(file) !== systemOf(other)),
-  ).toEqual([]);
+  const imported = IMPORTS.filter(
+    ([file, other]) => systemOf(file) && systemOf(other) && systemOf(file) !== systemOf(other),
+  ).map(([file, other]) => `${systemOf(file)} ${other}`);
+  expect([...new Set(imported)]).toEqual(['kafka systems/others/zookeeper/model.ts']);
 });
 
 test('no subfolder imports itself through other subfolders', () => {

@@ -1,8 +1,8 @@
 import { Estimate, CostReport } from './estimate';
-import { CostKind, COST_KINDS, sum, sumOfKnown } from './model';
 import { costItemKey } from './names';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { isDeepEqual } from '../../core/manifests/value';
+import { CostKind, COST_KINDS, sum, sumOfKnown } from '../../support/cost/model';
 
 /** An item that is added or removed, or whose usage changes. */
 export interface CostChange {

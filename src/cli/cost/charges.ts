@@ -2,9 +2,9 @@
  * Quantities, and their multiplication with rates.
  */
 
-import { ByKind, HOURS_PER_MONTH, CostKind, COST_KINDS, Period, PodUsage, sumOfKnown } from './model';
 import { Rate, Rates } from './prices/prices';
 import { withoutUndefined } from '../../core/plan/absent';
+import { ByKind, HOURS_PER_MONTH, CostKind, COST_KINDS, Period, PodUsage, sumOfKnown } from '../../support/cost/model';
 
 /** A quantity of one kind with one rate. */
 export interface Charge {

@@ -1,11 +1,21 @@
 import { sumByKind, chargeIfKnown, chargesOfPods, priceCharges, PricedCharges } from './charges';
 import { ManagedCost, estimateManagedCost } from './managed';
-import { ByKind, CostGap, CostItem, CostKind, COST_KINDS, Period, sumOfKnown, UncountedObject, Usage } from './model';
 import { factsByKey, costItemKey, shortNameLookup } from './names';
 import { CostOptions, UsageFacts } from './options';
 import { Cloud, ratesOlderThanAYear, Prices, Rate } from './prices/prices';
 import { Saving, suggestSavings } from './savings';
 import { isEventLog, estimateTraffic } from './traffic';
+import {
+  ByKind,
+  CostGap,
+  CostItem,
+  CostKind,
+  COST_KINDS,
+  Period,
+  sumOfKnown,
+  UncountedObject,
+  Usage,
+} from '../../support/cost/model';
 
 /** The cost of an item in one cloud. */
 export interface Bill extends PricedCharges {

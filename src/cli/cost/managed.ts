@@ -3,10 +3,10 @@
  */
 
 import { chargeIfKnown, Charge, chargesOfPods, priceCharges, PricedCharges } from './charges';
-import { DataFacts, CostItem, sum, sumOfKnown } from './model';
 import { SECONDS_PER_MONTH } from './options';
 import { Cloud, Rate, ManagedService } from './prices/prices';
 import { crossZoneCopies, Traffic } from './traffic';
+import { DataFacts, CostItem, sum, sumOfKnown } from '../../support/cost/model';
 
 export interface ManagedCost {
   readonly service: string;

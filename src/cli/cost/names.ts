@@ -2,11 +2,11 @@
  * The names of items in the output and on the command line.
  */
 
-import { CostItem } from './model';
 import { UsageFacts, GivenFact } from './options';
 import { groupByKeys } from '../../core/manifests/lookups';
+import { CostItem } from '../../support/cost/model';
+import { formatShortList } from '../../support/model/words';
 import { refuse } from '../command/arguments';
-import { formatShortList } from '../command/lines';
 
 /** Returns the names of an item, the shortest first: `db`, `shop/db`, `production:db`, `production:shop/db`. */
 function candidateNames({ name, namespace, environment }: CostItem): string[] {

@@ -2,12 +2,12 @@
  * Reads the values of `COST_OPTIONS`: the prices, and the facts that manifests lack.
  */
 
-import { HOURS_PER_MONTH } from './model';
 import { readPrices } from './prices/price-file';
 import { Prices } from './prices/prices';
-import { GIB, normalizeAcceleratorModel } from './read/pods';
 import { COST_OPTIONS } from './shared-options';
 import { nearestWholeNumber } from '../../core/props/hint-code';
+import { HOURS_PER_MONTH } from '../../support/cost/model';
+import { GIB, normalizeAcceleratorModel } from '../../support/cost/pods';
 import { readingsOfAmount } from '../command/amount';
 import { refuse } from '../command/arguments';
 

@@ -3,9 +3,9 @@
  */
 
 import { chargeIfKnown, chargesOfPods, priceCharges } from './charges';
-import { CostItem, PodUsage } from './model';
 import { Cloud } from './prices/prices';
 import { isEventLog, Traffic } from './traffic';
+import { CostItem, PodUsage } from '../../support/cost/model';
 
 export interface Saving {
   /** A clause that begins with a verb. */

@@ -3,8 +3,8 @@
  * use.
  */
 
-import { DataFacts, CostGap } from './model';
 import { UsageFacts } from './options';
+import { DataFacts, CostGap } from '../../support/cost/model';
 
 export interface Traffic {
   readonly writeGigabytes?: number;

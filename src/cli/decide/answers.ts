@@ -1,5 +1,4 @@
 import {
-  Answers,
   joinWithConjunction,
   isListQuestion,
   ListName,
@@ -9,12 +8,12 @@ import {
   RISK_IDS,
   SKILLS,
 } from './questions';
-import { isService, SystemProfile } from './system';
 import { formatMessage } from '../../core/guarantees/message';
 import { nearestWord } from '../../core/guarantees/nearest';
 import { UsageError, throwUsageError } from '../../core/manifests/read/usage-error';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
+import { Answers, isService, SystemProfile } from '../../support/decide/profile';
 import { readingsOfAmount } from '../command/amount';
 
 /** The answers that were given. The others have defaults. */

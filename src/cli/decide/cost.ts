@@ -7,12 +7,12 @@ import { Arguments } from './arguments';
 import { joinWithConjunction } from './questions';
 import { DecisionSubject } from './subjects';
 import { formatCount } from '../../core/guarantees/words';
+import { CostItem } from '../../support/cost/model';
+import { uncountedPods } from '../../support/cost/pods';
 import { Estimate, CostReport, costReports, reportFromEstimates } from '../cost/estimate';
-import { CostItem } from '../cost/model';
 import { resolveCostOptions } from '../cost/options';
 import { describeBreakEven, describeOtherRegions, selfHostingVerdict } from '../cost/output/remarks';
 import { COST_KIND_LABELS, formatMoney } from '../cost/output/words';
-import { uncountedPods } from '../cost/read/pods';
 
 export interface Cost {
   readonly report: CostReport;

@@ -1,10 +1,17 @@
 import { GivenAnswers, withDefaultAnswers } from './answers';
 import { assessMechanism, MechanismAssessment } from './judge';
-import { Answers } from './questions';
 import { commonGaps, commonRisks } from './requirements';
-import { BUILT_IN_MECHANISM, DecisionRisk, Gap, Mechanism, SystemProfile, itemsIf } from './system';
 import { DECISION_RISKS } from '../../core/guarantees/decision-risks';
 import { Declaration } from '../../core/props/decision-object';
+import {
+  Answers,
+  BUILT_IN_MECHANISM,
+  DecisionRisk,
+  Gap,
+  itemsIf,
+  Mechanism,
+  SystemProfile,
+} from '../../support/decide/profile';
 
 /** A system and the facts about it. */
 export interface DecisionInput {

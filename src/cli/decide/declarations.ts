@@ -14,7 +14,7 @@ import {
   DECLARATION_KEY,
   RECORD_NAME,
 } from '../../core/props/decision-object';
-import { CostItem } from '../cost/model';
+import { CostItem } from '../../support/cost/model';
 import { readObjectsUsage } from '../cost/read/usage';
 import { exclusionTest } from '../repository/exclusion';
 

@@ -1,9 +1,10 @@
 import { findContradiction, GivenAnswers, validListItems } from './answers';
 import { DecisionInput, decide, Decision } from './decision';
-import { Answers, joinWithConjunction, ListName, formatAnswer, QuestionName, questionsOf } from './questions';
+import { joinWithConjunction, ListName, formatAnswer, QuestionName, questionsOf } from './questions';
 import { describeListItem, describeAnswer } from './words';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
+import { Answers } from '../../support/decide/profile';
 
 /** One changed answer. */
 interface AnswerChange {

@@ -2,7 +2,7 @@ import { Decision, describeDecision } from './decision';
 import { existingSystemSnippet } from './options';
 import { RecordState } from './record/states';
 import { DecisionReport } from './report';
-import { DecisionRisk, Gap } from './system';
+import { DecisionRisk, Gap } from '../../support/decide/profile';
 import { printableJson } from '../command/printable';
 import { itemJson } from '../cost/output/json';
 

@@ -1,13 +1,12 @@
 import { maturityGaps, DatedRisk, expiryRisk, maturityRisks, unconfirmedLosses } from './maturity';
 import { Need, requiredOperations, Purpose } from './needs';
-import { Project } from './projects';
-import { Answers } from './questions';
-import { DecisionRisk, Gap, isService, Mechanism, SystemProfile, itemsIf } from './system';
 import { describeOperation, describeAnswer, describeSeconds } from './words';
 import { Automation, OperationPlan } from '../../core/plan';
 import { Skill } from '../../core/props/decision';
 import { Declaration } from '../../core/props/decision-object';
 import { compareMinors } from '../../core/props/version';
+import { Answers, DecisionRisk, Gap, isService, itemsIf, Mechanism, SystemProfile } from '../../support/decide/profile';
+import { Project } from '../../support/decide/projects';
 
 /** A mechanism, compared with the answers. Accepted risks are not applied yet. */
 export interface MechanismAssessment {

@@ -1,5 +1,5 @@
-import { CHECKED_ON, Project } from './projects';
-import { DecisionRisk, Gap, itemsIf } from './system';
+import { DecisionRisk, Gap, itemsIf } from '../../support/decide/profile';
+import { CHECKED_ON, Project } from '../../support/decide/projects';
 
 /**
  * The minimum maturity (the floor) of an operator's project. These limits are this library's judgement, not

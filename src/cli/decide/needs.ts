@@ -1,8 +1,7 @@
-import { Answers } from './questions';
-import { SystemProfile, itemsIf } from './system';
 import { describeFailureDomain, describeOperation } from './words';
 import { Failure } from '../../core/plan';
 import { DataRole } from '../../core/props/decision';
+import { Answers, itemsIf, needsGangScheduling, SystemProfile } from '../../support/decide/profile';
 
 /** Why an operation is needed, which decides whether a person may do it. */
 export enum Purpose {
@@ -100,11 +99,6 @@ export function requiredOperations(system: SystemProfile, answers: Answers): Nee
       ),
     ),
   ];
-}
-
-/** Whether the pods of a training job can only work together. The trials of a sweep are independent. */
-export function needsGangScheduling({ replicas, needs }: Answers): boolean {
-  return replicas > 1 && !needs.includes('sweep');
 }
 
 /** Whether the answers require backups. Other workloads than clusters keep their data in other systems. */

@@ -1,8 +1,8 @@
 import { Decision, Fallback } from './decision';
 import { MechanismAssessment } from './judge';
 import { joinWithConjunction } from './questions';
-import { DecisionRisk, itemsIf } from './system';
 import { describeOperation } from './words';
+import { DecisionRisk, itemsIf } from '../../support/decide/profile';
 
 /** A way to run the system, with the reasons for or against it. */
 interface Option {

@@ -5,25 +5,7 @@ import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
 import { WorkloadKind } from '../../core/props/decision-object';
 import { parseDurationMillis } from '../../core/props/hint-code';
-
-/** The input of a decision. Durations are seconds, or Infinity without a guarantee. */
-export interface Answers {
-  readonly data: DataRole;
-  readonly onCall: OnCall;
-  readonly knows: readonly string[];
-  readonly mayInstallOperators: boolean;
-  readonly mayBeManaged: boolean;
-  readonly grows: boolean;
-  readonly survives: Failure;
-  readonly keepsAcknowledgedWrites: boolean;
-  readonly servesDuringMaintenance: boolean;
-  readonly recoveryPoint: number;
-  readonly recoveryTime: number;
-  readonly replicas: number;
-  readonly zones: number;
-  readonly needs: readonly string[];
-  readonly accept: readonly string[];
-}
+import { Answers } from '../../support/decide/profile';
 
 export type QuestionName = keyof Answers;
 export type ListName = 'knows' | 'needs' | 'accept';

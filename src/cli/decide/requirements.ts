@@ -1,12 +1,11 @@
 import { GivenAnswers, parseAnswers } from './answers';
 import { needsBackups } from './needs';
-import { Answers } from './questions';
-import { DecisionRisk, Gap, isService, SystemProfile, itemsIf } from './system';
 import { describeAnswer, describeSeconds } from './words';
 import { formatCount } from '../../core/guarantees/words';
 import { Failure } from '../../core/plan';
 import { DataRole, OnCall, Skill } from '../../core/props/decision';
 import { Declaration } from '../../core/props/decision-object';
+import { Answers, DecisionRisk, Gap, isService, itemsIf, SystemProfile } from '../../support/decide/profile';
 
 /** The longest time until a person starts to work. Office hours have a gap from Friday at 17:00 to Monday at 9:00. */
 export const REACTION_SECONDS: Readonly<Record<OnCall, number>> = {

@@ -5,12 +5,12 @@ import { DecisionInput } from './decision';
 import { DeclaredInput, readDeclarations } from './declarations';
 import { joinWithConjunction, isListQuestion, QuestionName, questionsOf } from './questions';
 import { recordPath, readRecord, readRecords, StoredRecord } from './record/store';
-import { SystemProfile } from './system';
 import { refuseSystem, findSystemByName, SYSTEM_PROFILES } from './systems';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
+import { CostItem } from '../../support/cost/model';
+import { SystemProfile } from '../../support/decide/profile';
 import { refuse } from '../command/arguments';
 import { DEFAULT_FOLDER, findDefaultFolder } from '../command/inputs';
-import { CostItem } from '../cost/model';
 
 /** The input of a decision, with its name and its record. */
 export interface DecisionSubject extends DecisionInput {

@@ -2,11 +2,11 @@
  * Plain words for the answers, operations and risks. People who don't run Kubernetes read the decisions too, so a text
  * names the effect first, and has the details for engineers in parentheses.
  */
-import { Answers, joinWithConjunction, ListName, QuestionName } from './questions';
-import { SystemProfile } from './system';
+import { joinWithConjunction, ListName, QuestionName } from './questions';
 import { formatCount } from '../../core/guarantees/words';
 import { Failure } from '../../core/plan';
 import { Skill } from '../../core/props/decision';
+import { Answers, SystemProfile } from '../../support/decide/profile';
 import { Ability } from '../../workloads/training/needs';
 
 /** The terms that a decision can't avoid. */

@@ -1,7 +1,6 @@
 import { RELEASE_KINDS } from './read/not-judged';
 import { Report } from './report';
 import { SYSTEMS } from './systems';
-import { kindAndName } from './words';
 import { formatMessage } from '../../core/guarantees/message';
 import { formatCount } from '../../core/guarantees/words';
 import { groupKindOf, KubeObject } from '../../core/manifests/kube-object';
@@ -9,6 +8,7 @@ import { Note } from '../../core/manifests/read/manifests';
 import { UsageError } from '../../core/manifests/read/usage-error';
 import { readYaml } from '../../core/manifests/read/yaml';
 import { at, isMap } from '../../core/manifests/value';
+import { kindAndName } from '../../support/model/words';
 import { asOwner } from '../repository/delivery/owner';
 import { Repository } from '../repository/model';
 import { ReadOptions, readRepository } from '../repository/repository';

@@ -17,8 +17,8 @@ import { namespaceOf, ManifestRequirements } from './requirements';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { asMaps } from '../../core/manifests/value';
+import { isBeingDeleted } from '../../support/model/read/health';
 import { groupOfVersion, ApiResource, valueOrUndefined } from '../cluster/lists';
-import { isBeingDeleted } from '../model/read/health';
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io';
 

@@ -28,8 +28,8 @@ import { MINOR_WITH_SUCCESS_POLICY } from '../../render/builtin/jobs/job';
 import { MINOR_WITH_LIMIT_PER_INDEX } from '../../render/builtin/jobs/sweep';
 import { NAME_LABEL } from '../../render/builtin/names';
 import { MINOR_WITH_NATIVE_SIDECARS } from '../../render/pod-options';
+import { podSpecOf } from '../../support/model/read/workload';
 import { groupOfVersion } from '../cluster/lists';
-import { podSpecOf } from '../model/read/workload';
 
 /** Returns 34 for `v1.34.2-gke.1500`. */
 export function parseKubernetesMinor(version: string): number {

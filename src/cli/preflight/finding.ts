@@ -1,7 +1,7 @@
 import type { PreflightFacts } from './collect';
 import type { ManifestRequirements } from './requirements';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
-import { formatShortList } from '../command/lines';
+import { formatShortList } from '../../support/model/words';
 
 /** `warning`: it may work, for example after an autoscaler has added nodes. `unknown`: the facts could not be read. */
 export type PreflightOutcome = 'passed' | 'warning' | 'unknown' | 'failed';

@@ -22,11 +22,10 @@ import { permittedLabelValues } from '../../core/manifests/node-selection';
 import { at, Fields, asMap, asMaps } from '../../core/manifests/value';
 import { isMetBy } from '../../core/plan/node-labels';
 import { parseQuantity } from '../../render/builtin/quantity';
+import { effectivePodRequest } from '../../support/cost/pods';
+import { isNodeLost } from '../../support/model/read/health';
+import { isZoneKey, selectorMatches, toLabels } from '../../support/model/read/selectors';
 import { valueOrUndefined } from '../cluster/lists';
-import { effectivePodRequest } from '../cost/read/pods';
-import { isZoneKey } from '../model/judge/scheduling-rules';
-import { isNodeLost } from '../model/read/health';
-import { toLabels, selectorMatches } from '../model/read/selectors';
 import { selectableZones } from '../model/read/zones';
 
 const REQUIRED_TERMS_KEY = 'requiredDuringSchedulingIgnoredDuringExecution';

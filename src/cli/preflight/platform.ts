@@ -8,8 +8,8 @@ import type { ClusterFacts } from './collect';
 import { AUTO_MODE_DRIVER, findDriverProblem } from './storage';
 import { REGION_LABEL } from './zones';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
+import { findDefaultStorageClass, isDefaultStorageClass } from '../../support/model/read/storage';
 import { valueOrUndefined } from '../cluster/lists';
-import { findDefaultStorageClass, isDefaultStorageClass } from '../model/read/storage';
 import { AKS_NODE_LABEL, zoneOfNode } from '../model/read/zones';
 
 /** The placeholder for a value that the factory needs, but that could not be read. */

@@ -19,10 +19,10 @@ import { formatMiBOrGiB } from '../../core/guarantees/words';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps } from '../../core/manifests/value';
 import { parseQuantity } from '../../render/builtin/quantity';
+import { effectivePodRequest } from '../../support/cost/pods';
+import { toLabels } from '../../support/model/read/selectors';
+import { findDefaultStorageClass } from '../../support/model/read/storage';
 import { qualifiedResourceName, valueOrUndefined } from '../cluster/lists';
-import { effectivePodRequest } from '../cost/read/pods';
-import { toLabels } from '../model/read/selectors';
-import { findDefaultStorageClass } from '../model/read/storage';
 
 /** A quota on one of these refuses each container that does not declare it. */
 const MANDATORY_QUOTA_KEY = /^(?:(requests|limits)\.)?(cpu|memory)$/;

@@ -19,10 +19,10 @@ import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manif
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMap } from '../../core/manifests/value';
 import { INSTANCE_LABEL, MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
+import { findCondition, isConditionTrue } from '../../support/model/read/health';
+import { readReferences, Reference } from '../../support/model/read/references';
 import { valueOrUndefined } from '../cluster/lists';
 import { findSecretCreators } from '../model/read/created-secrets';
-import { findCondition, isConditionTrue } from '../model/read/health';
-import { readReferences, Reference } from '../model/read/references';
 
 /** The kinds whose fields with such names describe other Secrets, or some that a controller creates. */
 const IGNORED_KINDS = [

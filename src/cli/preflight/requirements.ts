@@ -3,11 +3,17 @@
 import { isClusterScoped } from '../../core/manifests/kinds';
 import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { at, Fields, isMap, asMap, asMaps } from '../../core/manifests/value';
+import { Inventory } from '../../support/model/read/inventory';
+import { toLabels } from '../../support/model/read/selectors';
+import {
+  claimTemplatesOf,
+  parseCount,
+  podSpecOf,
+  readMinReplicas,
+  REPLICATED_KINDS,
+} from '../../support/model/read/workload';
 import { findSystems } from '../model/read/find';
-import { Inventory } from '../model/read/inventory';
 import { RELEASE_KINDS } from '../model/read/not-judged';
-import { toLabels } from '../model/read/selectors';
-import { claimTemplatesOf, parseCount, podSpecOf, readMinReplicas, REPLICATED_KINDS } from '../model/read/workload';
 
 export const CRD_KIND = 'apiextensions.k8s.io/CustomResourceDefinition';
 

@@ -19,9 +19,9 @@ import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { permittedLabelValues } from '../../core/manifests/node-selection';
 import { Fields, asMap } from '../../core/manifests/value';
+import { isZoneKey } from '../../support/model/read/selectors';
+import { findDefaultStorageClass } from '../../support/model/read/storage';
 import { valueOrUndefined } from '../cluster/lists';
-import { isZoneKey } from '../model/judge/scheduling-rules';
-import { findDefaultStorageClass } from '../model/read/storage';
 
 /** The drivers to which Kubernetes passes the claims of its former built-in provisioners. */
 const CSI_MIGRATION_DRIVERS: Readonly<Record<string, string>> = {

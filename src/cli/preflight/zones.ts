@@ -17,7 +17,7 @@ import { chooseFix } from './volumes';
 import { KubeObject, labelOf } from '../../core/manifests/kube-object';
 import { permittedLabelValues } from '../../core/manifests/node-selection';
 import { ZONE_LABEL } from '../../core/platform/site';
-import { isZoneKey } from '../model/judge/scheduling-rules';
+import { isZoneKey } from '../../support/model/read/selectors';
 import { selectableZones, zonesOfNodes } from '../model/read/zones';
 
 export const REGION_LABEL = 'topology.kubernetes.io/region';

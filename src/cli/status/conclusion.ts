@@ -1,7 +1,7 @@
 import { Arguments } from './arguments';
 import { StatusEntry, isPassingState, Status } from './report';
 import { formatCount } from '../../core/guarantees/words';
-import { formatShortList } from '../command/lines';
+import { formatShortList } from '../../support/model/words';
 
 export interface Conclusion {
   readonly passed: boolean;

@@ -4,10 +4,17 @@ import { killedProcessProblems } from './memory';
 import { StatusProblem } from './report';
 import { findLiveDefinition, findMembers } from './system';
 import { namespaceOf, ClusterView } from './view';
+import {
+  Fault,
+  HealthCheck,
+  CheckOutput,
+  healthCheckScript,
+  RunningPod,
+  serverContainerName,
+} from '../../support/model/live';
+import { System } from '../../support/model/system';
 import { FORBIDDEN, Kubectl, KubectlResult } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
-import { Fault, HealthCheck, CheckOutput, healthCheckScript, RunningPod, serverContainerName } from '../model/live';
-import { System } from '../model/system';
 
 /** The result of a system's health checks. */
 export interface DeepResult {

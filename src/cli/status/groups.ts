@@ -6,8 +6,8 @@ import { EXISTING_LABEL } from '../../core/manifests/existing';
 import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { INSTANCE_LABEL, NAME_LABEL } from '../../render/builtin/names';
-import { resourceHealth } from '../model/read/health';
-import { System } from '../model/system';
+import { resourceHealth } from '../../support/model/read/health';
+import { System } from '../../support/model/system';
 
 /** The objects of one entry. It has no pods, apart from those with the labels of this library. */
 export interface ObjectGroup {

@@ -7,7 +7,7 @@ import { ClusterView, DAY, MINUTE } from './view';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { asMaps, at } from '../../core/manifests/value';
-import { CheckOutput, findFact, serverContainerName } from '../model/live';
+import { CheckOutput, findFact, serverContainerName } from '../../support/model/live';
 
 /** For this time, a kill puts its system at risk. Afterwards it is a remark, so that `--wait` can end. */
 const AT_RISK_SECONDS = 10 * MINUTE;

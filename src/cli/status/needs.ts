@@ -17,12 +17,12 @@ import { BACKUP_TASK, DRILL_TASK } from '../../render/backup-schedules';
 import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
 import { WAITS_FOR_ANNOTATION } from '../../render/builtin/annotations/change-hints';
 import { INSTANCE_LABEL } from '../../render/builtin/names';
-import { NeededObject } from '../model/live';
+import { NeededObject } from '../../support/model/live';
+import { isConditionTrue, resourceHealth } from '../../support/model/read/health';
+import { Inventory } from '../../support/model/read/inventory';
+import { readReferences } from '../../support/model/read/references';
+import { selectorMatches, toLabels } from '../../support/model/read/selectors';
 import { readDeclaredGuarantees } from '../model/read/declared-guarantees';
-import { isConditionTrue, resourceHealth } from '../model/read/health';
-import { Inventory } from '../model/read/inventory';
-import { readReferences } from '../model/read/references';
-import { selectorMatches, toLabels } from '../model/read/selectors';
 
 export interface Need extends NeededObject {
   /** The object that shows the need. */

@@ -17,7 +17,7 @@ import { ExistingMarker } from '../../core/manifests/existing';
 import { annotationOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { SUSPENDED_ANNOTATION } from '../../render/builtin/annotations/member-state';
 import { NAME_LABEL } from '../../render/builtin/names';
-import { hasEnded, isBeingDeleted, resourceHealth } from '../model/read/health';
+import { hasEnded, isBeingDeleted, resourceHealth } from '../../support/model/read/health';
 import { isPodReady } from '../model/read/running';
 
 function titleOf(system: string): string {

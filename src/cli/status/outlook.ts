@@ -4,14 +4,14 @@
 
 import { DrainVerdict, Outlook } from './report';
 import { groupByKeys } from '../../core/manifests/lookups';
+import { RunningPod } from '../../support/model/live';
+import { SystemDesign, ServingCondition, System } from '../../support/model/system';
+import { Judgement } from '../../support/model/verdict';
 import { judgeEvent, judgeIncident, judgePresent } from '../model/judge/events';
 import { isWorseVerdict } from '../model/judge/explain';
 import { healthyState, conditionsToJudge, runningState, Surroundings } from '../model/judge/setup';
 import { SystemState } from '../model/judge/system-state';
-import { RunningPod } from '../model/live';
 import { runningPositions } from '../model/read/running';
-import { Judgement } from '../model/report';
-import { SystemDesign, ServingCondition, System } from '../model/system';
 
 export type Loss = 'node' | 'zone';
 

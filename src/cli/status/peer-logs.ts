@@ -9,10 +9,10 @@ import { findLiveDefinition, findMembers } from './system';
 import { ClusterView, namespaceOf } from './view';
 import { asMaps, at } from '../../core/manifests/value';
 import { hideSecrets } from '../../core/secrets/hide-secrets';
+import { RunningPod, serverContainerName } from '../../support/model/live';
+import { System } from '../../support/model/system';
 import { Kubectl } from '../cluster/kubectl';
 import { valueOrUndefined } from '../cluster/lists';
-import { RunningPod, serverContainerName } from '../model/live';
-import { System } from '../model/system';
 
 const LIMITS = ['--since=1h', '--tail=1000', '--limit-bytes=500000'];
 

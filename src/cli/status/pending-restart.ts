@@ -7,7 +7,7 @@ import { ClusterView } from './view';
 import { annotationOf, groupKindOf, KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-object';
 import { at } from '../../core/manifests/value';
 import { HOLD_ANNOTATION } from '../../render/builtin/annotations/change-hints';
-import { LiveDefinition } from '../model/live';
+import { LiveDefinition } from '../../support/model/live';
 import { podsOfWorkload } from '../model/read/running';
 
 /** Returns a remark for each workload with a pending restart. The system stays healthy, because that is intended. */

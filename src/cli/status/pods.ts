@@ -11,11 +11,11 @@ import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-obj
 import { permittedLabelValues } from '../../core/manifests/node-selection';
 import { at, Fields, asMaps } from '../../core/manifests/value';
 import { NAME_LABEL } from '../../render/builtin/names';
+import { findCondition, isBeingDeleted, isNodeLost, isConditionTrue } from '../../support/model/read/health';
+import { isZoneKey } from '../../support/model/read/selectors';
+import { formatShortList } from '../../support/model/words';
 import { NODES, STORAGE_CLASSES } from '../cluster/lists';
-import { formatShortList } from '../command/lines';
-import { isZoneKey } from '../model/judge/scheduling-rules';
 import { findSecretCreator } from '../model/read/created-secrets';
-import { findCondition, isBeingDeleted, isNodeLost, isConditionTrue } from '../model/read/health';
 import { findNodeOfPod } from '../model/read/running';
 import { selectableZones, zonesOfNodes } from '../model/read/zones';
 

@@ -2,7 +2,7 @@
  * The result of `cdk8s-data status`. The text and the JSON are written from it.
  */
 
-import { Verdict } from '../model/report';
+import { Verdict } from '../../support/model/verdict';
 
 /** The states, from the best to the worst. An `external` system runs outside of the cluster, and is not contacted. */
 export const STATES = ['healthy', 'external', 'unknown', 'at-risk', 'down'] as const;

@@ -6,7 +6,7 @@ import { Findings, NO_FINDINGS, StatusProblem } from './report';
 import { createdAt, HOUR, MINUTE, ClusterView } from './view';
 import { groupKindOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { at, asMap, asMaps } from '../../core/manifests/value';
-import { findCondition, isStatusOutdated, isConditionTrue, resourceHealth } from '../model/read/health';
+import { findCondition, isStatusOutdated, isConditionTrue, resourceHealth } from '../../support/model/read/health';
 
 export const CERTIFICATE = 'cert-manager.io/Certificate';
 

@@ -4,9 +4,9 @@
 
 import { ClusterView, namespaceOf, newestFirst } from './view';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
+import { isConditionTrue } from '../../support/model/read/health';
 import { formatShellCommand } from '../cluster/kubectl';
 import { findSecretCreators } from '../model/read/created-secrets';
-import { isConditionTrue } from '../model/read/health';
 
 /** Returns the completed Jobs that create a Secret, the newest first, unless anything else may still create it. */
 export function findFinishedCreators(name: string, referrer: KubeObject, { inventory }: ClusterView): KubeObject[] {

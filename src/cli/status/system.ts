@@ -27,14 +27,14 @@ import { formatCount } from '../../core/guarantees/words';
 import { annotationOf, KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { Failure } from '../../core/plan';
 import { RISKS_ANNOTATION } from '../../render/builtin/annotations/accepted-risks';
+import { LiveDefinition, RunningPod } from '../../support/model/live';
+import { readDeclaredGroups } from '../../support/model/read/declared-groups';
+import { isBeingDeleted } from '../../support/model/read/health';
+import { System } from '../../support/model/system';
 import { PODS } from '../cluster/lists';
 import { findReasonNotToJudge, Surroundings } from '../model/judge/setup';
-import { LiveDefinition, RunningPod } from '../model/live';
-import { readDeclaredGroups } from '../model/read/declared-groups';
 import { readDeclaredGuarantees } from '../model/read/declared-guarantees';
-import { isBeingDeleted } from '../model/read/health';
 import { hasKnownZones, runningPods } from '../model/read/running';
-import { System } from '../model/system';
 
 const DECLARED_LOSSES: Readonly<Record<string, readonly Loss[]>> = {
   [Failure.NODE]: ['node'],

@@ -14,10 +14,10 @@ import { at } from '../../core/manifests/value';
 import { maxCronIntervalSeconds } from '../../core/props/schedule';
 import { BACKUP_TASK, DRILL_TASK } from '../../render/backup-schedules';
 import { COMPONENT_LABEL } from '../../render/builtin/names';
-import { formatShortList } from '../command/lines';
-import { BackupRun, Backups, LiveDefinition } from '../model/live';
+import { BackupRun, Backups, LiveDefinition } from '../../support/model/live';
+import { readReferences } from '../../support/model/read/references';
+import { formatShortList } from '../../support/model/words';
 import { readJobListVariable } from '../model/read/created-secrets';
-import { readReferences } from '../model/read/references';
 
 type RunbookPages = Partial<LiveDefinition['runbooks']>;
 

@@ -2,8 +2,9 @@ import { Arguments } from './arguments';
 import { Conclusion, drainVerdict, entryDisplayName, STATE_LABELS } from './conclusion';
 import { StatusEntry, isPassingState, Leftovers, StatusProblem, Status, UnreadResource } from './report';
 import { groupByKeys } from '../../core/manifests/lookups';
+import { formatShortList } from '../../support/model/words';
 import { formatShellCommand } from '../cluster/kubectl';
-import { joinBlocks, formatShortList } from '../command/lines';
+import { joinBlocks } from '../command/lines';
 import { textTable } from '../command/table';
 
 /** Further problems of an entry are counted. `--json` has all. */

@@ -4,8 +4,8 @@ import { KubeObject, labelOf, objectNameOf } from '../../core/manifests/kube-obj
 import { groupByKeys } from '../../core/manifests/lookups';
 import { at, asMaps } from '../../core/manifests/value';
 import { MANAGED_BY_LABEL, MANAGED_BY_VALUE } from '../../render/builtin/names';
+import { Inventory } from '../../support/model/read/inventory';
 import { qualifiedResourceName, ApiResource } from '../cluster/lists';
-import { Inventory } from '../model/read/inventory';
 
 export const [MINUTE, HOUR, DAY] = [60, 3600, 86400];
 

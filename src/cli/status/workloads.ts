@@ -8,7 +8,13 @@ import { ClusterView } from './view';
 import { formatCount } from '../../core/guarantees/words';
 import { KubeObject, objectNameOf } from '../../core/manifests/kube-object';
 import { at, asMaps } from '../../core/manifests/value';
-import { findCondition, hasEnded, isBeingDeleted, isStatusOutdated, isConditionTrue } from '../model/read/health';
+import {
+  findCondition,
+  hasEnded,
+  isBeingDeleted,
+  isStatusOutdated,
+  isConditionTrue,
+} from '../../support/model/read/health';
 import { isPodReady, podsOfWorkload } from '../model/read/running';
 
 export function desiredReplicas(workload: KubeObject): number {

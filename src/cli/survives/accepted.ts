@@ -4,10 +4,11 @@ import { stringifyJson } from '../../core/manifests/json-text';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { throwUsageError } from '../../core/manifests/read/usage-error';
 import { isMap } from '../../core/manifests/value';
+import { Verdict, VERDICTS } from '../../support/model/verdict';
 import { readAcceptedFile } from '../command/accepted-file';
 import { misspellingHint } from '../command/misspelling';
 import { isWorseVerdict } from '../model/judge/explain';
-import { EventName, EVENTS, Report, SystemReport, Verdict, VERDICTS } from '../model/report';
+import { EventName, EVENTS, Report, SystemReport } from '../model/report';
 
 /** A finding that a person reviewed. */
 interface Acceptance {

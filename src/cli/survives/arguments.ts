@@ -1,7 +1,8 @@
 import { nearestWord } from '../../core/guarantees/nearest';
+import { Verdict } from '../../support/model/verdict';
 import { OutputFormat, resolveOutputFormat, Option, parseCommandLine, refuse } from '../command/arguments';
 import { EXCLUDE_OPTION, resolveInputs } from '../command/inputs';
-import { EventName, EVENTS, Incident, EVENT_SHORT_NAMES, Verdict } from '../model/report';
+import { EventName, EVENTS, Incident, EVENT_SHORT_NAMES } from '../model/report';
 import { CHART_OPTIONS, ChartOptions, resolveChartOptions } from '../repository/chart-options';
 
 export interface Arguments {

@@ -2,13 +2,13 @@ import { relative } from 'path';
 import { objectKeyOf, KubeObject } from '../../core/manifests/kube-object';
 import { groupByKeys } from '../../core/manifests/lookups';
 import { isDeepEqual } from '../../core/manifests/value';
+import { Inventory } from '../../support/model/read/inventory';
+import { kindAndName } from '../../support/model/words';
 import { readExternalSystems } from '../command/external';
-import { Inventory } from '../model/read/inventory';
 import { NotJudged, Report } from '../model/report';
 import { fileDataSign } from '../model/signs/files';
 import { compareSigns } from '../model/signs/sign';
 import { surveyManifests } from '../model/survey';
-import { kindAndName } from '../model/words';
 import { asOwner } from '../repository/delivery/owner';
 import { Repository } from '../repository/model';
 

@@ -3,7 +3,7 @@
 import { qualifiedSystemName } from './accepted';
 import { stringifyJson } from '../../core/manifests/json-text';
 import { groupByKeys } from '../../core/manifests/lookups';
-import { formatShortList } from '../command/lines';
+import { formatShortList } from '../../support/model/words';
 import { EventName, EVENTS, NotJudged, SystemReport } from '../model/report';
 
 /** A system, and the environments in which it has the same findings. */

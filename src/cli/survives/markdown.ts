@@ -3,8 +3,8 @@ import { groupByReason, suggestedChanges, environmentSuffix, SystemRow, systemRo
 import { describeConclusion, SurvivesResult, describeUnlisted } from './result';
 import { STEPS_TITLE } from './steps';
 import { formatCount } from '../../core/guarantees/words';
+import { formatShortList } from '../../support/model/words';
 import { formatExternalSystem } from '../command/external';
-import { formatShortList } from '../command/lines';
 import { markdownCode, escapeHtmlText, escapeMarkdown } from '../command/markdown';
 import { markdownHeader, markdownRow } from '../command/table';
 import {

@@ -1,5 +1,6 @@
+import { Verdict } from '../../support/model/verdict';
 import { isWorseVerdict } from '../model/judge/explain';
-import { EventName, Report, SystemReport, Verdict } from '../model/report';
+import { EventName, Report, SystemReport } from '../model/report';
 
 /** A finding that makes `--require` fail. */
 export interface UnmetRequirement {

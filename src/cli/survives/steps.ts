@@ -1,4 +1,4 @@
-import { Judgement } from '../model/report';
+import { Judgement } from '../../support/model/verdict';
 
 export const STEPS_TITLE = 'on a running system, in this order';
 

@@ -6,23 +6,22 @@ import { ACCEPTED_FILE } from './usage';
 import { WhatIf } from './what-if';
 import { formatCount } from '../../core/guarantees/words';
 import { stringifyJson } from '../../core/manifests/json-text';
+import { DecidingField, Judgement, Verdict } from '../../support/model/verdict';
+import { formatShortList } from '../../support/model/words';
 import { ExternalSystem, formatExternalSystem } from '../command/external';
-import { joinBlocks, formatShortList } from '../command/lines';
+import { joinBlocks } from '../command/lines';
 import { textTable } from '../command/table';
 import {
-  DecidingField,
   EVENT_LABELS,
   EVENTS,
   EXTERNAL_SYSTEMS_NOTE,
   Finding,
   Incident,
-  Judgement,
   MemberState,
   NotJudged,
   EVENT_SHORT_NAMES,
   SITE_LOSS_LABEL,
   SystemReport,
-  Verdict,
   VERDICT_LABELS,
 } from '../model/report';
 import { UNUSED_REASON } from '../repository/repository';

@@ -1,4 +1,4 @@
-import { parseCqlStatement } from './changes/statement';
+import { parseCqlStatement } from './statement';
 import { refuse } from '../../core/guarantees/message';
 import { formatValue } from '../../core/props/values';
 

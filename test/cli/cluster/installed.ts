@@ -1,9 +1,9 @@
 import { App, Chart, Testing } from 'cdk8s';
 import { hoursAgo } from './fake-cluster';
 import { Platform } from '../../../src';
-import { readReferences } from '../../../src/cli/model/read/references';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
+import { readReferences } from '../../../src/support/model/read/references';
 import { node } from '../model/running';
 
 export const ZONES = ['zone-a', 'zone-b', 'zone-c'];

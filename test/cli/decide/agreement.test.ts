@@ -20,8 +20,8 @@ import {
   ValkeyVersion,
 } from '../../../src';
 import { decide } from '../../../src/cli/decide/decision';
-import { CHECKED_ON } from '../../../src/cli/decide/projects';
 import { findSystemByName } from '../../../src/cli/decide/systems';
+import { CHECKED_ON } from '../../../src/support/decide/projects';
 
 const storage = DataStorage.persistent(Size.gibibytes(10));
 const backup = { store: ObjectStore.s3({ bucket: 'backups' }), speed: Size.gibibytes(10) };

@@ -3,7 +3,7 @@ import { tmpdir } from 'os';
 import { join } from 'path';
 import { CommandResult, errorResult } from '../../../src/cli/command/result';
 import { run } from '../../../src/cli/decide/cli';
-import { CHECKED_ON } from '../../../src/cli/decide/projects';
+import { CHECKED_ON } from '../../../src/support/decide/projects';
 
 interface JsonFinding {
   readonly id: string;

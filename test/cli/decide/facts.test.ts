@@ -5,11 +5,11 @@ import { OPERATOR_CATALOGUE } from '../../../src/catalogue/operators';
 import { withDefaultAnswers } from '../../../src/cli/decide/answers';
 import { maturityGaps, maturityRisks } from '../../../src/cli/decide/maturity';
 import { requiredOperations } from '../../../src/cli/decide/needs';
-import { Project, STRIMZI_PROJECT, VOLCANO_PROJECT } from '../../../src/cli/decide/projects';
-import { isService } from '../../../src/cli/decide/system';
 import { SYSTEM_PROFILES } from '../../../src/cli/decide/systems';
 import { DataRole } from '../../../src/core/props/decision';
 import { testedVersionsOf } from '../../../src/operators/vendor/entry';
+import { isService } from '../../../src/support/decide/profile';
+import { Project, STRIMZI_PROJECT, VOLCANO_PROJECT } from '../../../src/support/decide/projects';
 import { fragments } from '../../docs/fragments';
 
 const MECHANISMS = SYSTEM_PROFILES.flatMap((system) =>

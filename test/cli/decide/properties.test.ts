@@ -1,13 +1,13 @@
 import { decide as run, decisions, inEmptyFolder } from './command';
 import { findContradiction, GivenAnswers, withDefaultAnswers } from '../../../src/cli/decide/answers';
 import { decide } from '../../../src/cli/decide/decision';
-import { CHECKED_ON } from '../../../src/cli/decide/projects';
 import { formatAnswer, QuestionName, questionsOf, SKILLS } from '../../../src/cli/decide/questions';
-import { SystemProfile } from '../../../src/cli/decide/system';
 import { SYSTEM_PROFILES } from '../../../src/cli/decide/systems';
 import { DECISION_RISKS } from '../../../src/core/guarantees/decision-risks';
 import { Failure } from '../../../src/core/plan';
 import { DataRole, OnCall } from '../../../src/core/props/decision';
+import { SystemProfile } from '../../../src/support/decide/profile';
+import { CHECKED_ON } from '../../../src/support/decide/projects';
 import { fc } from '../../seeded';
 
 inEmptyFolder();

@@ -4,14 +4,14 @@ import { reportOf, ZONE } from './manifests';
 import { SAMPLES, serverOf } from './servers';
 import { OPERATORS } from '../../../src/cli/model/operators';
 import { findSystems } from '../../../src/cli/model/read/find';
-import { Inventory } from '../../../src/cli/model/read/inventory';
 import { KUBERNETES_PROCEDURES } from '../../../src/cli/model/steps/kubernetes';
 import { OPERATOR_PROCEDURES } from '../../../src/cli/model/steps/operators';
-import { Procedure } from '../../../src/cli/model/steps/procedure';
 import { SYSTEM_STEPS } from '../../../src/cli/model/steps/systems';
 import { SYSTEMS } from '../../../src/cli/model/systems';
 import { groupKindOf } from '../../../src/core/manifests/kube-object';
 import { memoize } from '../../../src/core/manifests/lookups';
+import { Procedure } from '../../../src/support/model/procedure';
+import { Inventory } from '../../../src/support/model/read/inventory';
 
 const follow = memoize(followAll);
 

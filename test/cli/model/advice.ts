@@ -8,13 +8,14 @@ import { ChangeFinding, compareManifests } from '../../../src/cli/check/compare'
 import { isFailingClass } from '../../../src/cli/check/risk/change-class';
 import { isWorseVerdict } from '../../../src/cli/model/judge/explain';
 import { findSystems } from '../../../src/cli/model/read/find';
-import { Inventory } from '../../../src/cli/model/read/inventory';
-import { EVENTS, Verdict } from '../../../src/cli/model/report';
+import { EVENTS } from '../../../src/cli/model/report';
 import { surveyManifests } from '../../../src/cli/model/survey';
-import { Pool, System } from '../../../src/cli/model/system';
-import { plural } from '../../../src/cli/model/words';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
 import { Fields } from '../../../src/core/manifests/value';
+import { Inventory } from '../../../src/support/model/read/inventory';
+import { Pool, System } from '../../../src/support/model/system';
+import { Verdict } from '../../../src/support/model/verdict';
+import { plural } from '../../../src/support/model/words';
 
 const FOLLOWERS = ['arbiter', 'replica'];
 

@@ -5,8 +5,9 @@ import { KubeObject } from '../../../conformance/harness/kubernetes/api';
 import { CLAIMS } from '../../../conformance/proof/claims';
 import { readProof } from '../../../conformance/proof/proof';
 import { softPlacement, withoutGate } from '../../../conformance/systems/kafka/broken';
-import { EventName, Verdict } from '../../../src/cli/model/report';
+import { EventName } from '../../../src/cli/model/report';
 import { readManifests } from '../../../src/core/manifests/read/manifests';
+import { Verdict } from '../../../src/support/model/verdict';
 import { synth } from '../../examples/snapshot';
 
 type Defect = (object: KubeObject) => unknown;

@@ -11,8 +11,9 @@ import {
   ZONED,
 } from './manifests';
 import { OPERATOR_CASES } from './operator-cases';
-import { Member, Placement, VERDICTS } from '../../../src/cli/model/report';
+import { Member, Placement } from '../../../src/cli/model/report';
 import { isMap } from '../../../src/core/manifests/value';
+import { VERDICTS } from '../../../src/support/model/verdict';
 import { fc } from '../../seeded';
 
 const ZONES = ['zone-1', 'zone-2', 'zone-3'];

@@ -1,12 +1,12 @@
 import { ROWS } from './advice-cases';
 import { configMap, reportOf, resource, statefulSet, systemOf, WorkloadOptions, ZONED } from './manifests';
 import { findSystems } from '../../../src/cli/model/read/find';
-import { Inventory } from '../../../src/cli/model/read/inventory';
-import { Settings } from '../../../src/cli/model/read/settings';
 import { SYSTEMS } from '../../../src/cli/model/systems';
-import { isInRange } from '../../../src/cli/model/versions/feature';
 import { SYSTEM_FEATURES } from '../../../src/cli/model/versions/features';
 import { KubeObject } from '../../../src/core/manifests/kube-object';
+import { Inventory } from '../../../src/support/model/read/inventory';
+import { Settings } from '../../../src/support/model/read/settings';
+import { isInRange } from '../../../src/support/versions/feature';
 
 const familyOf = (objects: KubeObject[]) => findSystems(new Inventory(objects)).systems[0].family;
 

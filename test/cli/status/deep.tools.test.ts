@@ -2,8 +2,12 @@ import { spawnSync } from 'child_process';
 import { once } from 'events';
 import { chmodSync } from 'fs';
 import { AddressInfo, createServer } from 'net';
-import { healthCheckScript } from '../../../src/cli/model/live';
+import { join } from 'path';
+import { scriptReader } from '../../../src/core/script/script-folder';
+import { healthCheckScript } from '../../../src/support/model/live';
 import { Folders } from '../check/folders';
+
+const readScript = scriptReader(join(__dirname, '../../../src/systems'));
 
 describe('the check of a volume', () => {
   const folders = new Folders();
@@ -12,7 +16,7 @@ describe('the check of a volume', () => {
   /** `tick` stands for the passing of a second. */
   function check(state: string, tick: string = ':'): string {
     const status = folders.write('proc/7/task/7/status', `State:\t${state}\nvoluntary_ctxt_switches:\t5\n`);
-    const script = `sleep() { ${tick}; }\n${healthCheckScript('pooler.sh')}\nreport_volume "$PROC"`;
+    const script = `sleep() { ${tick}; }\n${healthCheckScript(readScript('postgresql/commands/scripts/pooler.sh'))}\nreport_volume "$PROC"`;
     return spawnSync('bash', ['-c', script], {
       env: { PATH: process.env.PATH, PROC: `${folders.home}/proc`, CGROUP: folders.home, status },
       encoding: 'utf8',
@@ -42,10 +46,14 @@ describe("the check of Cassandra's ring", () => {
     const ring = ['UN  127.0.0.1  1 MiB', 'UN  127.0.0.2  1 MiB', 'DN  127.0.0.3  1 MiB'];
     chmodSync(folders.write('bin/nodetool', `#!/bin/sh\necho '${ring.join('\n')}'\n`), 0o755);
     const { port } = listener.address() as AddressInfo;
-    const { stdout } = spawnSync('bash', ['-c', healthCheckScript('cassandra.sh'), 'status', String(port)], {
-      env: { PATH: `${folders.home}/bin:${process.env.PATH}`, PROC: folders.home, CGROUP: folders.home },
-      encoding: 'utf8',
-    });
+    const { stdout } = spawnSync(
+      'bash',
+      ['-c', healthCheckScript(readScript('cassandra/commands/scripts/health.sh')), 'status', String(port)],
+      {
+        env: { PATH: `${folders.home}/bin:${process.env.PATH}`, PROC: folders.home, CGROUP: folders.home },
+        encoding: 'utf8',
+      },
+    );
     expect(stdout.match(/^(ring|unreachable) .*/gm)).toEqual([
       'ring UN 127.0.0.1',
       'ring UN 127.0.0.2',

@@ -1,9 +1,9 @@
 // Derives the objects of a healthy cluster from manifests, with those that controllers and operators add.
 import { findSystems } from '../../../src/cli/model/read/find';
-import { Inventory } from '../../../src/cli/model/read/inventory';
-import { readReferences } from '../../../src/cli/model/read/references';
 import { groupKindOf, KubeObject } from '../../../src/core/manifests/kube-object';
 import { asMaps, Fields } from '../../../src/core/manifests/value';
+import { Inventory } from '../../../src/support/model/read/inventory';
+import { readReferences } from '../../../src/support/model/read/references';
 import { FakeCluster, hoursAgo } from '../cluster/fake-cluster';
 import { condition, installed, readyPod, stored, withSecrets } from '../cluster/installed';
 

@@ -6,7 +6,6 @@ import { SUITES } from '../../../conformance/suites';
 
 const TREE = new SourceTree();
 const findSuite = (name: string) => SUITES.find((suite) => suite.name === name)!;
-const findCliFile = (name: string) => TREE.expand('src/cli').find((file) => file.endsWith(`/${name}`))!;
 const addCode = (text: string) => `${text}\nfail();\n`;
 const changeCommands = (text: string) => text.replaceAll('kubectl ', 'kubectl --wait ');
 
@@ -34,9 +33,9 @@ test('an emptied test file outdates its suite', () => {
 test.each([
   ['status', 'src/cli/status/pods.ts'],
   ['status', 'src/cli/preflight/cli.ts'],
-  ['status', findCliFile('postgresql.sh')],
-  ['gray-failures-kafka', findCliFile('kafka.sh')],
-  ['gray-failures-cloudnative-pg', findCliFile('postgresql.sh')],
+  ['status', 'src/systems/postgresql/commands/scripts/health.sh'],
+  ['gray-failures-kafka', 'src/systems/kafka/commands/scripts/health.sh'],
+  ['gray-failures-cloudnative-pg', 'src/systems/postgresql/commands/scripts/health.sh'],
   ['gitops-deletions', 'src/cli/check/cli.ts'],
   ['reader', 'src/core/manifests/read/yaml.ts'],
   ['cloudnative-pg-cost', 'src/cli/cost/cli.ts'],
@@ -72,7 +71,9 @@ test.each([
 
 test('comments outdate nothing', () => {
   expect(isOutdatedBy('status', 'src/cli/status/cli.ts', (text) => text.replace(';\n', '; // why\n\n'))).toBe(false);
-  expect(isOutdatedBy('status', findCliFile('postgresql.sh'), (text) => `${text}# why\n`)).toBe(false);
+  expect(isOutdatedBy('status', 'src/systems/postgresql/commands/scripts/health.sh', (text) => `${text}# why\n`)).toBe(
+    false,
+  );
 });
 
 test('no suite depends on a list that all systems share', () => {

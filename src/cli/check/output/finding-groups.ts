@@ -1,6 +1,6 @@
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { formatObjectName } from '../../../core/manifests/kube-object';
-import { formatShortList } from '../../command/lines';
+import { formatShortList } from '../../../support/model/words';
 import { groupByKeys } from '../diff/memoize';
 import { ReportedFinding } from '../verdict';
 

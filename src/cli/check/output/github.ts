@@ -9,9 +9,9 @@ import {
   restartSuffix,
 } from './summary';
 import { formatObjectName } from '../../../core/manifests/kube-object';
+import { formatShortList } from '../../../support/model/words';
 import { formatAccessText } from '../../access/change-report';
 import { GithubAnnotation, formatGithubAnnotations } from '../../command/annotations';
-import { formatShortList } from '../../command/lines';
 import { isSkippedFile } from '../input/skipped-files';
 import { ChangeClass } from '../risk/change-class';
 import { ReportedFinding, CheckVerdict, failsCheck, failsIfStrict } from '../verdict';

@@ -11,12 +11,17 @@ import { stringifyJson } from '../../../core/manifests/json-text';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { formatObjectName, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { formatShortList } from '../../command/lines';
-import { parseImage } from '../../model/read/image';
+import { parseImage } from '../../../support/model/read/image';
+import {
+  lookUpInNamespaceOf,
+  namespacedIndexKeys,
+  selectorIndex,
+  toLabels,
+} from '../../../support/model/read/selectors';
+import { PodSet } from '../../../support/model/system';
+import { formatShortList } from '../../../support/model/words';
 import { isWorkload, RELEASE_KINDS } from '../../model/read/not-judged';
-import { lookUpInNamespaceOf, namespacedIndexKeys, selectorIndex, toLabels } from '../../model/read/selectors';
 import { declaresVolume } from '../../model/signs/values';
-import { PodSet } from '../../model/system';
 import { asOwner } from '../../repository/delivery/owner';
 import { isReleaseWithVolume, isToolChart } from '../delivery/releases';
 import { findCounterpart } from '../diff/lookup';

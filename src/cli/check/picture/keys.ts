@@ -6,7 +6,7 @@ import { containersOf } from './volumes';
 import { isEncryptionKeyName } from '../../../catalogue/data-risks';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { asMaps, at } from '../../../core/manifests/value';
-import { readDataEntries } from '../../model/read/setting-sources';
+import { readDataEntries } from '../../../support/model/read/setting-sources';
 import { Owner, ownerOf } from '../../repository/delivery/owner';
 import { RANDOM_PLACEHOLDER } from '../../repository/helm';
 import { hasApplicationOption } from '../delivery/annotations';

@@ -16,9 +16,9 @@ import {
 } from '../../../catalogue/data-risks';
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { asMaps, at, Fields, scalarText } from '../../../core/manifests/value';
-import { parseImage } from '../../model/read/image';
-import { containerCommandLine, readDataEntries } from '../../model/read/setting-sources';
-import { NON_DATA_PATH } from '../../model/read/storage';
+import { parseImage } from '../../../support/model/read/image';
+import { containerCommandLine, readDataEntries } from '../../../support/model/read/setting-sources';
+import { NON_DATA_PATH } from '../../../support/model/read/storage';
 import { isImageWithData } from '../../model/signs/values';
 import { asOwner } from '../../repository/delivery/owner';
 import { ManifestDiff } from '../diff/manifest-diff';

@@ -8,8 +8,8 @@ import { ACTING_METADATA, REPORTING_SETTING } from '../../../catalogue/data-risk
 import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { asMap, at, Fields, isDeepEqual, isMap, unionOfKeys } from '../../../core/manifests/value';
 import { parseQuantity } from '../../../render/builtin/quantity';
-import { parseImage } from '../../model/read/image';
-import { readPodVolume } from '../../model/read/storage';
+import { parseImage } from '../../../support/model/read/image';
+import { readPodVolume } from '../../../support/model/read/storage';
 import { Difference } from '../diff/difference';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { inventoryOf, serversOf } from '../servers/servers';

@@ -4,9 +4,9 @@
 
 import { KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { asMap, asMaps, at, Fields, scalarText } from '../../../core/manifests/value';
-import { readReferences, Reference } from '../../model/read/references';
-import { lookUpInNamespaceOf, namespacedIndexKeys } from '../../model/read/selectors';
-import { NON_DATA_PATH } from '../../model/read/storage';
+import { readReferences, Reference } from '../../../support/model/read/references';
+import { lookUpInNamespaceOf, namespacedIndexKeys } from '../../../support/model/read/selectors';
+import { NON_DATA_PATH } from '../../../support/model/read/storage';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { serversOf } from '../servers/servers';
 import { claimTemplatesOf, findPodTemplate } from '../workloads/workload';

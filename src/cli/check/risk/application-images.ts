@@ -4,7 +4,7 @@
 
 import { groupKindOf } from '../../../core/manifests/kube-object';
 import { Fields, isMap, isDeepEqual } from '../../../core/manifests/value';
-import { parseImage } from '../../model/read/image';
+import { parseImage } from '../../../support/model/read/image';
 import { RELEASE_KINDS } from '../../model/read/not-judged';
 import { isImageWithData } from '../../model/signs/values';
 import { Change } from '../diff/manifest-diff';

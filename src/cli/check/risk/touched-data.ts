@@ -8,8 +8,13 @@ import { suggestsData } from '../../../catalogue/data-names';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { groupKindOf, KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, Fields, isMap, asMap, asMaps, scalarText } from '../../../core/manifests/value';
+import {
+  namespacedIndexKeys,
+  toLabels,
+  lookUpInNamespaceOf,
+  selectorIndex,
+} from '../../../support/model/read/selectors';
 import { isWorkload, looksLikeDatabase, RELEASE_KINDS } from '../../model/read/not-judged';
-import { namespacedIndexKeys, toLabels, lookUpInNamespaceOf, selectorIndex } from '../../model/read/selectors';
 import { releaseDataSign } from '../../model/signs/releases';
 import { resourceDataSign } from '../../model/signs/resources';
 import { DataSign, strongestSign } from '../../model/signs/sign';

@@ -1,6 +1,6 @@
 import { ChangeRule } from './rule-definition';
 import { formatObjectName, objectNameOf } from '../../../core/manifests/kube-object';
-import { formatShortList } from '../../command/lines';
+import { formatShortList } from '../../../support/model/words';
 import { asOwner } from '../../repository/delivery/owner';
 import { dependentResources, dropsCrds, operatorReleases } from '../delivery/operator-crds';
 import { ChangeClass } from '../risk/change-class';

@@ -2,7 +2,7 @@ import { describeDataLoss } from './removed-state';
 import { ChangeRule } from './rule-definition';
 import { formatObjectName, KubeObject, objectKeyOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { asMaps, at, isDeepEqual } from '../../../core/manifests/value';
-import { formatShortList } from '../../command/lines';
+import { formatShortList } from '../../../support/model/words';
 import { asOwner, formatOwner, Owner, ownerOf } from '../../repository/delivery/owner';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { ChangeClass } from '../risk/change-class';

@@ -2,7 +2,7 @@ import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
 import { objectKeyOf, KubeObject } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { Verdict } from '../../model/report';
+import { Verdict } from '../../../support/model/verdict';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { Change, ManifestDiff } from '../diff/manifest-diff';

@@ -1,6 +1,6 @@
 import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { at } from '../../../core/manifests/value';
-import { ANOTHER_RUN_HINT, findTrainingRun } from '../../../systems/training/changes';
+import { ANOTHER_RUN_HINT, findTrainingRun } from '../../../systems/training/commands/changes';
 import { isIgnoredHook } from '../delivery/lifecycle';
 import { differencesUnder } from '../diff/change';
 import { parseFieldPath } from '../diff/path';

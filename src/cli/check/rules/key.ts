@@ -2,7 +2,7 @@ import { ChangeJudgement, ChangeRule } from './rule-definition';
 import { isEncryptionKeyName } from '../../../catalogue/data-risks';
 import { formatObjectName, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { HIDDEN_VALUE } from '../../../core/secrets/hide-secrets';
-import { readDataEntries } from '../../model/read/setting-sources';
+import { readDataEntries } from '../../../support/model/read/setting-sources';
 import { Difference } from '../diff/difference';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { findEncryptingReader, findStoringServer } from '../picture/keys';

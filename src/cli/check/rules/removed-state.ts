@@ -4,7 +4,7 @@ import { Effect } from '../../../core/changes/known-kind';
 import { stringifyJson } from '../../../core/manifests/json-text';
 import { groupKindOf, KubeObject, objectNameOf, formatObjectName } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
-import { parseImage } from '../../model/read/image';
+import { parseImage } from '../../../support/model/read/image';
 import { isWorkload } from '../../model/read/not-judged';
 import { describeDeletion, findRetentionReason } from '../delivery/lifecycle';
 import { addedObjects, removedObjects } from '../diff/added-objects';

@@ -1,8 +1,8 @@
 import { ChangeRule } from './rule-definition';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { asMap } from '../../../core/manifests/value';
+import { kindAndName } from '../../../support/model/words';
 import { describeSharingEffect, FolderSharing, folderSharingByServer } from '../../model/read/sharing';
-import { kindAndName } from '../../model/words';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { memoize } from '../diff/memoize';

@@ -1,7 +1,7 @@
 import { findBootstrapRecord } from './founded-again';
 import { ChangeRule } from './rule-definition';
 import { Effect } from '../../../core/changes/known-kind';
-import { readDeclaredGroups } from '../../model/read/declared-groups';
+import { readDeclaredGroups } from '../../../support/model/read/declared-groups';
 import { Change } from '../diff/manifest-diff';
 import { ChangeClass } from '../risk/change-class';
 import { judgementsWithEffect } from '../systems/known-kinds';

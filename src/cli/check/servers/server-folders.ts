@@ -4,8 +4,8 @@
 
 import { posix } from 'path';
 import { containerDifferences, podSpecPath, DataServer, ServerChange, formatServerWorkload } from './servers';
+import { kindAndName } from '../../../support/model/words';
 import { DataFolder, isFolderDurable } from '../../model/read/data';
-import { kindAndName } from '../../model/words';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { Change } from '../diff/manifest-diff';

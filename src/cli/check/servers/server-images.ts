@@ -8,7 +8,7 @@ import { judgePatchDowngrade } from '../../../catalogue/patch-downgrades';
 import { TRANSITIONS } from '../../../catalogue/transitions';
 import { UpgradeProblem, UpgradeValidator } from '../../../core/changes/transition';
 import { compareVersions } from '../../../core/props/version';
-import { findDistribution, Image } from '../../model/read/image';
+import { findDistribution, Image } from '../../../support/model/read/image';
 import { isLibraryObject } from '../systems/library-objects';
 
 const MIGRATION_REMEDY = 'keep the image, or copy the data into a new installation with a dump or by replication';

@@ -6,9 +6,9 @@ import { ServerEffect } from './effects';
 import { DataServer, formatServerWorkload, podSpecPath, ServerChange } from './servers';
 import { Effect } from '../../../core/changes/known-kind';
 import { at, asMaps } from '../../../core/manifests/value';
-import { findDistribution } from '../../model/read/image';
-import { containerCommandLine } from '../../model/read/setting-sources';
-import { podSpecOf } from '../../model/read/workload';
+import { findDistribution } from '../../../support/model/read/image';
+import { containerCommandLine } from '../../../support/model/read/setting-sources';
+import { podSpecOf } from '../../../support/model/read/workload';
 
 const USER_FIELD = ['securityContext', 'runAsUser'];
 

@@ -6,8 +6,8 @@ import { posix } from 'path';
 import { inventoryOf, DataServer, ServerChange } from './servers';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { at, Fields, asMaps, scalarText } from '../../../core/manifests/value';
-import { readDataEntries } from '../../model/read/setting-sources';
-import { podSpecOf } from '../../model/read/workload';
+import { readDataEntries } from '../../../support/model/read/setting-sources';
+import { podSpecOf } from '../../../support/model/read/workload';
 import { ManifestDiff } from '../diff/manifest-diff';
 
 /** The value of a variable. If the input lacks the object with the value, the reference stands for it. */

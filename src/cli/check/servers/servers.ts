@@ -5,11 +5,11 @@
 
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { scalarText } from '../../../core/manifests/value';
+import { Inventory } from '../../../support/model/read/inventory';
+import { isDurable } from '../../../support/model/read/storage';
+import { readPodSet } from '../../../support/model/read/workload';
 import { ServerData } from '../../model/read/data';
-import { Inventory } from '../../model/read/inventory';
 import { RecognizedServer, recognizeServers } from '../../model/read/recognize';
-import { isDurable } from '../../model/read/storage';
-import { readPodSet } from '../../model/read/workload';
 import { differencesUnder } from '../diff/change';
 import { Difference } from '../diff/difference';
 import { findCounterpart } from '../diff/lookup';

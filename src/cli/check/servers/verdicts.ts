@@ -14,12 +14,13 @@ import {
   objectNameOf,
 } from '../../../core/manifests/kube-object';
 import { INSTANCE_LABEL } from '../../../render/builtin/names';
+import { System, totalReplicas } from '../../../support/model/system';
+import { Judgement } from '../../../support/model/verdict';
+import { kindAndName } from '../../../support/model/words';
 import { isWorseVerdict } from '../../model/judge/explain';
-import { EVENTS, Judgement, SystemReport, VERDICT_LABELS } from '../../model/report';
+import { EVENTS, SystemReport, VERDICT_LABELS } from '../../model/report';
 import { prepareSurvey } from '../../model/survey';
-import { System, totalReplicas } from '../../model/system';
 import { SYSTEMS } from '../../model/systems';
-import { kindAndName } from '../../model/words';
 import { findCounterpart } from '../diff/lookup';
 import { ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';

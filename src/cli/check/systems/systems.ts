@@ -9,7 +9,7 @@ import { at, Fields, isMap, asMap, asMaps } from '../../../core/manifests/value'
 import { VERSION_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { sortedJson } from '../../../render/builtin/content-hash';
 import { COMPONENT_LABEL, INSTANCE_LABEL, NAME_LABEL } from '../../../render/builtin/names';
-import { trainingChanges } from '../../../systems/training/changes';
+import { trainingChanges } from '../../../systems/training/commands/changes';
 import { sharedGroupChanges } from '../../../workloads/stream/changes/shared-groups';
 import type { Change } from '../diff/manifest-diff';
 import { groupByKeys } from '../diff/memoize';

@@ -9,7 +9,7 @@ import { Effect } from '../../../core/changes/known-kind';
 import { groupKindOf, KubeObject, labelOf, objectKeyOf } from '../../../core/manifests/kube-object';
 import { at } from '../../../core/manifests/value';
 import { NAME_LABEL } from '../../../render/builtin/names';
-import { System } from '../../model/system';
+import { System } from '../../../support/model/system';
 import { Change, ManifestDiff } from '../diff/manifest-diff';
 import { groupByKeys, memoize } from '../diff/memoize';
 import { isUnder, Path } from '../diff/path';

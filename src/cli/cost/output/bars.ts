@@ -5,11 +5,11 @@
 
 import { remarkSections } from './remarks';
 import { formatAmount, COST_KIND_LABELS, formatMoney, formatUsage } from './words';
+import { CostKind, COST_KINDS, sum } from '../../../support/cost/model';
 import { resolveToday } from '../../command/date';
 import { Html, html } from '../../command/html';
 import { Repository } from '../../repository/model';
 import { Bill, Estimate, isFullyCounted, costKindsOf, CostReport, costReports, reportFromEstimates } from '../estimate';
-import { CostKind, COST_KINDS, sum } from '../model';
 import { resolveCostOptions } from '../options';
 import { relativeToInput, readRepositoryUsage } from '../read/usage';
 

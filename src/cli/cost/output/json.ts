@@ -1,8 +1,8 @@
 import { bestSavings, selfHostingVerdict } from './remarks';
+import { ByKind, COST_KINDS } from '../../../support/cost/model';
 import { printableJson } from '../../command/printable';
 import { CostChange, changeType } from '../changes';
 import { Estimate, isFullyCounted, isMonthFullyCounted, CostReport, totalCost } from '../estimate';
-import { ByKind, COST_KINDS } from '../model';
 
 /** The version of the format. It changes only if programs that read the former one would misread the new one. */
 const FORMAT_VERSION = 1;

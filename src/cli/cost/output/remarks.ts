@@ -5,7 +5,7 @@
 import { formatMoney } from './words';
 import { formatCount } from '../../../core/guarantees/words';
 import { groupByKeys } from '../../../core/manifests/lookups';
-import { formatShortList } from '../../command/lines';
+import { formatShortList } from '../../../support/model/words';
 import { Bill, CostReport } from '../estimate';
 import { ManagedCost } from '../managed';
 import { Saving } from '../savings';

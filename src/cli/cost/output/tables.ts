@@ -3,6 +3,7 @@
  */
 
 import { formatAmount, formatCostDifference, formatFigure, COST_KIND_LABELS, formatUsage } from './words';
+import { CostKind, COST_KINDS, Period } from '../../../support/cost/model';
 import {
   areComparable,
   CostChange,
@@ -12,7 +13,6 @@ import {
   differsBeyondRounding,
 } from '../changes';
 import { Estimate, isFullyCounted, isMonthFullyCounted, costKindsOf, CostReport, totalCost } from '../estimate';
-import { CostKind, COST_KINDS, Period } from '../model';
 
 const CHANGE_PREFIXES = { added: 'added: ', removed: 'removed: ', changed: '' };
 

@@ -1,4 +1,4 @@
-import { CostKind } from '../model';
+import { CostKind } from '../../../support/cost/model';
 
 const NOT_COUNTED = 'not counted';
 

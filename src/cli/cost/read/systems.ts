@@ -1,11 +1,11 @@
-import { readPodUsage } from './pods';
 import { readWorkloadUsage } from './workloads';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { permittedLabelValues } from '../../../core/manifests/node-selection';
-import { isZoneKey } from '../../model/judge/scheduling-rules';
-import { Inventory } from '../../model/read/inventory';
-import { Pool, totalReplicas, System } from '../../model/system';
-import { DataFacts, PodUsage } from '../model';
+import { DataFacts, PodUsage } from '../../../support/cost/model';
+import { readPodUsage } from '../../../support/cost/pods';
+import { Inventory } from '../../../support/model/read/inventory';
+import { isZoneKey } from '../../../support/model/read/selectors';
+import { Pool, totalReplicas, System } from '../../../support/model/system';
 
 /** The roles that store no data of clients, although they may have a volume. */
 const ROLES_WITHOUT_DATA = ['controller', 'master', 'config server', 'arbiter', 'proxy'];

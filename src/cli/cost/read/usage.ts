@@ -4,7 +4,6 @@
 
 import { relative } from 'path';
 import { destinationOf } from './clusters';
-import { claimUsage } from './pods';
 import { readSystemUsage } from './systems';
 import { WorkloadUsage, readWorkloadUsage } from './workloads';
 import { runsNoDataSystem } from '../../../catalogue/data-kinds';
@@ -16,18 +15,19 @@ import { groupByKeys } from '../../../core/manifests/lookups';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { CLOUD_ANNOTATION } from '../../../render/builtin/annotations/declared-cloud';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
+import { CostItem, DeclaredCloud, PodUsage, sum, UncountedObject, Usage } from '../../../support/cost/model';
+import { claimUsage } from '../../../support/cost/pods';
+import { Inventory } from '../../../support/model/read/inventory';
+import { claimTemplatesOf } from '../../../support/model/read/workload';
+import { System } from '../../../support/model/system';
+import { kindAndName } from '../../../support/model/words';
 import { readExternalSystems, formatExternalSystem } from '../../command/external';
 import { findSystems } from '../../model/read/find';
-import { Inventory } from '../../model/read/inventory';
 import { RELEASE_KINDS } from '../../model/read/not-judged';
-import { claimTemplatesOf } from '../../model/read/workload';
 import { summarizeSystem } from '../../model/survey';
-import { System } from '../../model/system';
-import { kindAndName } from '../../model/words';
 import { asOwner } from '../../repository/delivery/owner';
 import { Environment, Repository } from '../../repository/model';
 import { formatObstacle } from '../../repository/obstacle';
-import { CostItem, DeclaredCloud, PodUsage, sum, UncountedObject, Usage } from '../model';
 
 const [INSTANCE_LABEL, NAME_LABEL, COMPONENT_LABEL] = ['instance', 'name', 'component'].map(
   (name) => `app.kubernetes.io/${name}`,

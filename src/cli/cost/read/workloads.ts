@@ -3,15 +3,15 @@
  * batch jobs and training.
  */
 
-import { flinkPods } from './flink';
-import { AUTOSCALER_GAP, readPodUsage, uncountedPods } from './pods';
-import { executorsOfDriver, sparkApplicationPods } from './spark';
 import { groupKindOf, KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps } from '../../../core/manifests/value';
-import { podDemand, SpecField } from '../../model/operators/pools';
-import { Inventory } from '../../model/read/inventory';
-import { claimTemplatesOf, parseCount, podSpecOf, readMinReplicas } from '../../model/read/workload';
-import { Period, PodUsage } from '../model';
+import { Period, PodUsage } from '../../../support/cost/model';
+import { AUTOSCALER_GAP, readPodUsage, uncountedPods } from '../../../support/cost/pods';
+import { podDemand, SpecField } from '../../../support/model/operator-pools';
+import { Inventory } from '../../../support/model/read/inventory';
+import { claimTemplatesOf, parseCount, podSpecOf, readMinReplicas } from '../../../support/model/read/workload';
+import { flinkPods } from '../../../systems/flink/commands/cost';
+import { executorsOfDriver, sparkApplicationPods } from '../../../systems/spark/commands/cost';
 
 export interface WorkloadUsage {
   readonly period: Period;

@@ -2,6 +2,7 @@ import { RecordContents } from './layout';
 import { RecordedResult, resultMarkdown } from './result';
 import { OperationPlan } from '../../../core/plan';
 import { OnCall, Skill } from '../../../core/props/decision';
+import { DecisionRisk, itemsIf } from '../../../support/decide/profile';
 import { printableLine } from '../../command/printable';
 import { markdownTable } from '../../command/table';
 import { describeCost } from '../cost';
@@ -14,7 +15,6 @@ import { rankedOptions } from '../options';
 import { joinWithConjunction } from '../questions';
 import { AnswerOrigin, DecisionReport } from '../report';
 import { REACTION_SECONDS } from '../requirements';
-import { DecisionRisk, itemsIf } from '../system';
 import { shortVerdict } from '../text';
 import { capitalize, describeOperation, TERMS, describeSeconds } from '../words';
 

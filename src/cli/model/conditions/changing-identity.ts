@@ -1,5 +1,5 @@
+import { ServingCondition } from '../../../support/model/system';
 import { RecognizedServer } from '../read/recognize';
-import { ServingCondition } from '../system';
 
 /**
  * Returns a condition for a server that gets another name with each pod, and then refuses to start on its own volume.

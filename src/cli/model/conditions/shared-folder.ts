@@ -1,6 +1,6 @@
+import { ServingCondition } from '../../../support/model/system';
 import { RecognizedServer } from '../read/recognize';
 import { describeSharingEffect, FolderSharing } from '../read/sharing';
-import { ServingCondition } from '../system';
 
 /**
  * Returns the condition for a server that shares its data folder with another one, although it needs exclusive access.

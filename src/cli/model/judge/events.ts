@@ -10,19 +10,17 @@ import {
 import { toPlacement, PodPositions } from './placement';
 import { representativeNodes, representativeZones, FailureScenario, worstCaseScenarios } from './search';
 import { SystemState, withUnavailable } from './system-state';
-import { downInPools } from '../conditions/outcomes';
+import { downInPools } from '../../../support/model/conditions/outcomes';
 import {
-  IncidentResult,
-  EventName,
-  Finding,
-  Incident,
-  Judgement,
-  MemberState,
-  Placement,
-  Verdict,
-  VERDICT_LABELS,
-} from '../report';
-import { SystemDesign, DownPod, UncertainCondition, Outage, ServingCondition, Pool } from '../system';
+  SystemDesign,
+  DownPod,
+  UncertainCondition,
+  Outage,
+  ServingCondition,
+  Pool,
+} from '../../../support/model/system';
+import { Judgement, Verdict } from '../../../support/model/verdict';
+import { IncidentResult, EventName, Finding, Incident, MemberState, Placement, VERDICT_LABELS } from '../report';
 
 /** The verdict of a condition in one outage. Only the worst one is explained. */
 interface Evaluation {

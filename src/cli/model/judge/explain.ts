@@ -7,12 +7,20 @@ import { hasReliableReadiness } from './outages';
 import { TopologyLevel, DEFAULT_ZONE_COUNT } from './scheduling-rules';
 import { SystemState } from './system-state';
 import { at, Fields, asMap } from '../../../core/manifests/value';
-import { formatShortList } from '../../command/lines';
+import { USE_CLAIM_ADVICE } from '../../../support/model/read/storage';
+import {
+  DownPod,
+  Outage,
+  Outcome,
+  ServingCondition,
+  MemberPod,
+  Pool,
+  totalReplicas,
+} from '../../../support/model/system';
+import { DecidingField, Judgement, Verdict, VERDICTS } from '../../../support/model/verdict';
+import { commonRole, decidingField, formatShortList, isOrAre, plural } from '../../../support/model/words';
 import { RECREATE_ADVICE, SEPARATE_CLAIMS_ADVICE } from '../read/sharing';
-import { USE_CLAIM_ADVICE } from '../read/storage';
-import { DecidingField, EventName, Judgement, Verdict, VERDICTS } from '../report';
-import { DownPod, Outage, Outcome, ServingCondition, MemberPod, Pool, totalReplicas } from '../system';
-import { isOrAre, decidingField, plural, commonRole } from '../words';
+import { EventName } from '../report';
 
 export function isWorseVerdict(verdict: Verdict, other: Verdict): boolean {
   return VERDICTS.indexOf(verdict) > VERDICTS.indexOf(other);

@@ -6,8 +6,8 @@
 
 import { FailureScenario } from './search';
 import { podOrderings, podsInPools, SystemState } from './system-state';
-import { Judgement } from '../report';
-import { DisruptionBudget, DownPod, Outage, MemberPod, Pool } from '../system';
+import { DisruptionBudget, DownPod, Outage, MemberPod, Pool } from '../../../support/model/system';
+import { Judgement } from '../../../support/model/verdict';
 
 /** Returns the pods in the lost zones and on the lost nodes. */
 export function crashedPods(

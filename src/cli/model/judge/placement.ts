@@ -1,6 +1,6 @@
 import { TopologyLevel, DomainLimit, PoolRules, SchedulingRules } from './scheduling-rules';
+import { MemberPod, Pool } from '../../../support/model/system';
 import { Placement } from '../report';
-import { MemberPod, Pool } from '../system';
 
 /** The node and the zone of each pod. */
 export interface PodPositions {

@@ -6,10 +6,10 @@
 
 import { permittedLabelValues } from '../../../core/manifests/node-selection';
 import { at, Fields, isMap, asMap, asMaps, scalarText } from '../../../core/manifests/value';
-import { selectorMatches } from '../read/selectors';
-import { DecidingField } from '../report';
-import { Pool, totalReplicas, PodSet } from '../system';
-import { decidingField } from '../words';
+import { isZoneKey, selectorMatches } from '../../../support/model/read/selectors';
+import { Pool, totalReplicas, PodSet } from '../../../support/model/system';
+import { DecidingField } from '../../../support/model/verdict';
+import { decidingField } from '../../../support/model/words';
 
 export type TopologyLevel = 'node' | 'zone';
 
@@ -39,10 +39,6 @@ export type SelectPodSets = (selector: unknown) => readonly PodSet[];
 export const DEFAULT_ZONE_COUNT = 3;
 const REQUIRED_TERMS_KEY = 'requiredDuringSchedulingIgnoredDuringExecution';
 const HOSTNAME = 'kubernetes.io/hostname';
-
-export function isZoneKey(key: unknown): boolean {
-  return typeof key === 'string' && /zone$/i.test(key);
-}
 
 /**
  * Returns the scheduling rules of the pools. Zones that the manifests don't name get the names in `preferredZones`, or

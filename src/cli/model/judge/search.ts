@@ -2,8 +2,8 @@ import { PlacementBuilder, PodPositions, PlacementTarget } from './placement';
 import { PoolRules } from './scheduling-rules';
 import { podOrderings, podsInPools, SystemState } from './system-state';
 import { memoize } from '../../../core/manifests/lookups';
+import { MemberPod, Pool } from '../../../support/model/system';
 import { Incident } from '../report';
-import { MemberPod, Pool } from '../system';
 
 /** An incident in a placement. */
 export interface FailureScenario {

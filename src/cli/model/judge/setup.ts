@@ -1,9 +1,7 @@
 import { readSchedulingRules, SelectPodSets } from './scheduling-rules';
 import { SystemState } from './system-state';
-import { statelessCondition } from '../conditions/stateless';
-import { RunningPod } from '../live';
-import { hasKnownZones, runningPositions } from '../read/running';
-import { Judgement } from '../report';
+import { statelessCondition } from '../../../support/model/conditions/stateless';
+import { RunningPod } from '../../../support/model/live';
 import {
   DisruptionBudget,
   SystemDesign,
@@ -14,7 +12,9 @@ import {
   totalReplicas,
   System,
   PodSet,
-} from '../system';
+} from '../../../support/model/system';
+import { Judgement } from '../../../support/model/verdict';
+import { hasKnownZones, runningPositions } from '../read/running';
 
 /** Larger systems are not judged, because the search for the worst placement places each pod several times. */
 const MAX_JUDGED_PODS = 1000;

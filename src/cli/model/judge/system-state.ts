@@ -1,6 +1,6 @@
 import type { PodPositions } from './placement';
 import { SchedulingRules } from './scheduling-rules';
-import { DisruptionBudget, DownPod, MemberPod, Pool } from '../system';
+import { DisruptionBudget, DownPod, MemberPod, Pool } from '../../../support/model/system';
 
 /** The state of a system before an event: its pods, their scheduling rules and PDBs, and the members that are down. */
 export interface SystemState {

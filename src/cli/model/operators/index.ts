@@ -1,23 +1,23 @@
-import { ALTINITY } from './altinity';
-import { CASSANDRA_OPERATORS } from './cassandra';
-import { CLOUDNATIVE_PG } from './cloudnative-pg';
-import { CONFLUENT } from './confluent';
-import { CRUNCHY } from './crunchy';
-import { ECK } from './eck';
-import { ETCD_OPERATOR } from './etcd';
-import { MARIADB_OPERATOR } from './mariadb';
-import { MONGODB_COMMUNITY } from './mongodb-community';
-import { MYSQL_OPERATOR } from './mysql';
-import { OPENSEARCH_OPERATOR } from './opensearch';
-import { OPSTREE } from './opstree';
-import { PERCONA } from './percona';
-import { RABBITMQ_OPERATOR } from './rabbitmq';
-import { SPOTAHOME } from './spotahome';
-import { STRIMZI } from './strimzi';
-import { VALKEY_OPERATOR } from './valkey';
-import { ZALANDO } from './zalando';
-import { ZOOKEEPER_OPERATOR } from './zookeeper';
-import { OperatorDefinition } from '../definition';
+import { OperatorDefinition } from '../../../support/model/definition';
+import { CASSANDRA_OPERATORS } from '../../../systems/cassandra/commands/k8ssandra/model';
+import { CONFLUENT } from '../../../systems/kafka/commands/confluent/model';
+import { STRIMZI } from '../../../systems/kafka/commands/strimzi/model';
+import { ALTINITY } from '../../../systems/others/clickhouse/altinity';
+import { ECK } from '../../../systems/others/elasticsearch/eck';
+import { OPENSEARCH_OPERATOR } from '../../../systems/others/elasticsearch/opensearch-operator';
+import { ETCD_OPERATOR } from '../../../systems/others/etcd/operator';
+import { MONGODB_COMMUNITY } from '../../../systems/others/mongodb/operator';
+import { MARIADB_OPERATOR } from '../../../systems/others/mysql/mariadb-operator';
+import { MYSQL_OPERATOR } from '../../../systems/others/mysql/operator';
+import { PERCONA } from '../../../systems/others/percona';
+import { RABBITMQ_OPERATOR } from '../../../systems/others/rabbitmq/operator';
+import { ZOOKEEPER_OPERATOR } from '../../../systems/others/zookeeper/operator';
+import { CLOUDNATIVE_PG } from '../../../systems/postgresql/commands/cloudnative-pg/model';
+import { CRUNCHY } from '../../../systems/postgresql/commands/crunchy';
+import { ZALANDO } from '../../../systems/postgresql/commands/zalando';
+import { OPSTREE } from '../../../systems/valkey/commands/opstree';
+import { SPOTAHOME } from '../../../systems/valkey/commands/spotahome';
+import { VALKEY_OPERATOR } from '../../../systems/valkey/commands/valkey-operator';
 
 export const OPERATORS: readonly OperatorDefinition[] = [
   CLOUDNATIVE_PG,

@@ -3,12 +3,12 @@
  * missing.
  */
 
-import { Inventory } from './inventory';
-import { podSpecOf } from './workload';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
+import { Inventory } from '../../../support/model/read/inventory';
+import { podSpecOf } from '../../../support/model/read/workload';
 
 type SecretNamesReader = (object: KubeObject, inventory: Inventory) => unknown[];
 

@@ -4,17 +4,24 @@
  */
 
 import { posix } from 'path';
-import { PodNames } from './identity';
-import { findImageFamily, FoundFamily, Image, parseImage, serverVersionOf } from './image';
-import { Inventory } from './inventory';
-import { containerCommandLine } from './setting-sources';
-import { Settings } from './settings';
-import { isDurable, likelyDataMount, Mount, writableMounts, DataVolume, unboundVolume } from './storage';
 import { KubeObject } from '../../../core/manifests/kube-object';
 import { Fields } from '../../../core/manifests/value';
-import { DataDefinition, FolderSettings, ServerIdentity, ImageLayout } from '../data-definition';
-import { DecidingField } from '../report';
-import { decidingField } from '../words';
+import { DataDefinition, FolderSettings, ServerIdentity, ImageLayout } from '../../../support/model/data-definition';
+import { PodNames } from '../../../support/model/read/identity';
+import { findImageFamily, FoundFamily, Image, parseImage, serverVersionOf } from '../../../support/model/read/image';
+import { Inventory } from '../../../support/model/read/inventory';
+import { containerCommandLine } from '../../../support/model/read/setting-sources';
+import { Settings } from '../../../support/model/read/settings';
+import {
+  isDurable,
+  likelyDataMount,
+  Mount,
+  writableMounts,
+  DataVolume,
+  unboundVolume,
+} from '../../../support/model/read/storage';
+import { DecidingField } from '../../../support/model/verdict';
+import { decidingField } from '../../../support/model/words';
 
 /** A folder with data, as the container sees it. */
 export interface DataFolder {

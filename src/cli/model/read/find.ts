@@ -1,18 +1,18 @@
 import { groupIntoSystems, commonName } from './group';
-import { Inventory } from './inventory';
 import { UnjudgedObject, unjudgedObjects } from './not-judged';
 import { recognizeWorkload, RecognizedServer } from './recognize';
 import { FolderSharing, folderSharingByServer } from './sharing';
-import { readPodSet, REPLICATED_KINDS } from './workload';
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
+import { statelessCondition } from '../../../support/model/conditions/stateless';
+import { mergedSettings } from '../../../support/model/definition';
+import { Inventory } from '../../../support/model/read/inventory';
+import { readPodSet, REPLICATED_KINDS } from '../../../support/model/read/workload';
+import { System, PodSet } from '../../../support/model/system';
+import { findVersionNumber } from '../../../support/versions/feature';
 import { changingIdentityConditions } from '../conditions/changing-identity';
 import { sharedFolderCondition } from '../conditions/shared-folder';
-import { statelessCondition } from '../conditions/stateless';
-import { mergedSettings } from '../definition';
 import { OPERATORS } from '../operators';
-import { System, PodSet } from '../system';
-import { findVersionNumber } from '../versions/feature';
 import { originalVersion } from '../versions/features';
 
 export interface FoundSystems {

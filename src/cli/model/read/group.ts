@@ -1,10 +1,10 @@
-import { Inventory } from './inventory';
 import { RecognizedServer } from './recognize';
-import { selectorIndex } from './selectors';
 import { objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys } from '../../../core/manifests/lookups';
 import { at, asMap, scalarText } from '../../../core/manifests/value';
-import { PodSet } from '../system';
+import { Inventory } from '../../../support/model/read/inventory';
+import { selectorIndex } from '../../../support/model/read/selectors';
+import { PodSet } from '../../../support/model/system';
 
 /** The ends of names that only tell the workloads of one system apart. */
 const ROLE_SUFFIX = new RegExp(

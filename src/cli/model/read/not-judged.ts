@@ -2,17 +2,17 @@
  * Finds the objects that may hold data, but belong to no system.
  */
 
-import { parseImage } from './image';
-import { Inventory } from './inventory';
 import { findSimilarSystem } from './recognize';
-import { readClaimVolume } from './storage';
-import { claimTemplatesOf, podSpecOf, readPodSet, REPLICATED_KINDS } from './workload';
 import { holdsData, runsNoDataSystem } from '../../../catalogue/data-kinds';
 import { isStandardKind } from '../../../core/manifests/kinds';
 import { annotationOf, groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { RESTORES_STATE_ANNOTATION } from '../../../render/builtin/annotations/member-state';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
+import { parseImage } from '../../../support/model/read/image';
+import { Inventory } from '../../../support/model/read/inventory';
+import { readClaimVolume } from '../../../support/model/read/storage';
+import { claimTemplatesOf, podSpecOf, readPodSet, REPLICATED_KINDS } from '../../../support/model/read/workload';
 import { asOwner } from '../../repository/delivery/owner';
 import { releaseDataSign } from '../signs/releases';
 import { resourceDataSign } from '../signs/resources';

@@ -1,16 +1,22 @@
 import { readServerData, ServerData } from './data';
-import { parseImage } from './image';
-import { Inventory } from './inventory';
-import { containerCommandLine } from './setting-sources';
-import { Settings } from './settings';
-import { isDurable, likelyDataMount, writableMounts, unboundVolume, USE_CLAIM_ADVICE } from './storage';
-import { podSpecOf, readReadiness, readMinReplicas, readRestartBatchSize } from './workload';
+import { findOwnEngineDefinition } from './own-engine';
 import { objectNameOf } from '../../../core/manifests/kube-object';
 import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
-import { ServerContainer, ServerPool, SystemDefinition } from '../definition';
-import { PodSet, Pool } from '../system';
+import { ServerContainer, ServerPool, SystemDefinition } from '../../../support/model/definition';
+import { parseImage } from '../../../support/model/read/image';
+import { Inventory } from '../../../support/model/read/inventory';
+import { containerCommandLine } from '../../../support/model/read/setting-sources';
+import { Settings } from '../../../support/model/read/settings';
+import {
+  isDurable,
+  likelyDataMount,
+  writableMounts,
+  unboundVolume,
+  USE_CLAIM_ADVICE,
+} from '../../../support/model/read/storage';
+import { podSpecOf, readReadiness, readMinReplicas, readRestartBatchSize } from '../../../support/model/read/workload';
+import { PodSet, Pool } from '../../../support/model/system';
 import { SYSTEMS } from '../systems';
-import { findOwnEngineDefinition } from '../systems/own-engine';
 import { originalVersion } from '../versions/features';
 
 /** A workload that runs a system, or a proxy that may belong to one. */

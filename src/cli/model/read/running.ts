@@ -3,17 +3,29 @@
  */
 
 import { readDeclaredGuarantees } from './declared-guarantees';
-import { hasEnded, isBeingDeleted, isExported, isNodeLost, isConditionTrue, resourceHealth } from './health';
-import { Inventory } from './inventory';
-import { namespacedIndexKeys, toLabels, lookUpInNamespaceOf, selectorIndex } from './selectors';
 import { zoneOfNode } from './zones';
 import { KubeObject, labelOf, objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys, memoize } from '../../../core/manifests/lookups';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
 import { ZONE_LABEL } from '../../../core/platform/site';
+import { RunningPod } from '../../../support/model/live';
+import {
+  hasEnded,
+  isBeingDeleted,
+  isExported,
+  isNodeLost,
+  isConditionTrue,
+  resourceHealth,
+} from '../../../support/model/read/health';
+import { Inventory } from '../../../support/model/read/inventory';
+import {
+  namespacedIndexKeys,
+  toLabels,
+  lookUpInNamespaceOf,
+  selectorIndex,
+} from '../../../support/model/read/selectors';
+import { MemberPod, Pool, System } from '../../../support/model/system';
 import { PodPositions } from '../judge/placement';
-import { RunningPod } from '../live';
-import { MemberPod, Pool, System } from '../system';
 
 /** The zone of a node without a zone label. */
 const NO_ZONE = 'unknown';

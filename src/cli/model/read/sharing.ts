@@ -8,8 +8,8 @@ import { RecognizedServer } from './recognize';
 import { objectNameOf } from '../../../core/manifests/kube-object';
 import { groupByKeys } from '../../../core/manifests/lookups';
 import { at } from '../../../core/manifests/value';
-import { DecidingField } from '../report';
-import { kindAndName } from '../words';
+import { DecidingField } from '../../../support/model/verdict';
+import { kindAndName } from '../../../support/model/words';
 
 export interface FolderSharing {
   /** Whether the servers overlap only while a Deployment replaces its pod. */

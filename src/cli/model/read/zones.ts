@@ -2,10 +2,9 @@
  * Reads the zones of nodes.
  */
 
-import { toLabels } from './selectors';
 import { KubeObject, labelOf } from '../../../core/manifests/kube-object';
 import { ZONE_LABEL } from '../../../core/platform/site';
-import { isZoneKey } from '../judge/scheduling-rules';
+import { isZoneKey, toLabels } from '../../../support/model/read/selectors';
 
 /** All nodes of AKS have this label. */
 export const AKS_NODE_LABEL = 'kubernetes.azure.com/cluster';

@@ -1,21 +1,22 @@
-import { CASSANDRA_SETTINGS } from './cassandra';
-import { CLICKHOUSE_KEEPER_SETTINGS, CLICKHOUSE_SETTINGS } from './clickhouse';
-import { COCKROACHDB_SETTINGS } from './cockroachdb';
-import { ELASTICSEARCH_SETTINGS } from './elasticsearch';
-import { ETCD_SETTINGS } from './etcd';
-import { CONSUL_SETTINGS, VAULT_SETTINGS } from './hashicorp';
-import { KAFKA_SETTINGS } from './kafka';
-import { MINIO_SETTINGS } from './minio';
-import { MONGODB_SETTINGS } from './mongodb';
-import { MYSQL_SETTINGS } from './mysql';
-import { NATS_SETTINGS } from './nats';
-import { POSTGRESQL_SETTINGS } from './postgresql';
-import { PULSAR_SETTINGS } from './pulsar';
-import { RABBITMQ_SETTINGS } from './rabbitmq';
-import { REDIS_SETTINGS } from './redis';
-import { REDPANDA_SETTINGS } from './redpanda';
-import { SettingsTable } from './table';
-import { ZOOKEEPER_SETTINGS } from './zookeeper';
+import { SettingsTable } from '../../../support/settings/table';
+import { CASSANDRA_SETTINGS } from '../../../systems/cassandra/commands/settings';
+import { KAFKA_SETTINGS } from '../../../systems/kafka/commands/settings';
+import { CLICKHOUSE_KEEPER_SETTINGS, CLICKHOUSE_SETTINGS } from '../../../systems/others/clickhouse/settings';
+import { COCKROACHDB_SETTINGS } from '../../../systems/others/cockroachdb/settings';
+import { CONSUL_SETTINGS } from '../../../systems/others/consul/settings';
+import { ELASTICSEARCH_SETTINGS } from '../../../systems/others/elasticsearch/settings';
+import { ETCD_SETTINGS } from '../../../systems/others/etcd/settings';
+import { MINIO_SETTINGS } from '../../../systems/others/minio/settings';
+import { MONGODB_SETTINGS } from '../../../systems/others/mongodb/settings';
+import { MYSQL_SETTINGS } from '../../../systems/others/mysql/settings';
+import { NATS_SETTINGS } from '../../../systems/others/nats/settings';
+import { PULSAR_SETTINGS } from '../../../systems/others/pulsar/settings';
+import { RABBITMQ_SETTINGS } from '../../../systems/others/rabbitmq/settings';
+import { REDPANDA_SETTINGS } from '../../../systems/others/redpanda/settings';
+import { VAULT_SETTINGS } from '../../../systems/others/vault/settings';
+import { ZOOKEEPER_SETTINGS } from '../../../systems/others/zookeeper/settings';
+import { POSTGRESQL_SETTINGS } from '../../../systems/postgresql/commands/settings';
+import { REDIS_SETTINGS } from '../../../systems/valkey/commands/settings';
 
 /** The table of each system in ../systems, by its `engine`. */
 export const SETTINGS_TABLES: Readonly<Record<string, SettingsTable>> = {

@@ -2,15 +2,15 @@
  * Compares two lists of settings with the table of their system.
  */
 
-import { COMMON_HARMLESS, COMMON_RULES } from './common';
-import { canonicalValue } from './comparisons';
 import { findName, settingKey } from './names';
-import { Harm, needsReview, SettingRule, SettingsTable, ValueChange } from './table';
 import { Effect } from '../../../core/changes/known-kind';
 import { groupByKeys } from '../../../core/manifests/lookups';
 import { HIDDEN_VALUE, hideSecrets } from '../../../core/secrets/hide-secrets';
-import { ARGUMENT, isText, OTHER_TEXT } from '../read/command-syntax';
-import { WrittenSetting } from '../read/setting-list';
+import { ARGUMENT, isText, OTHER_TEXT } from '../../../support/model/read/command-syntax';
+import { WrittenSetting } from '../../../support/model/read/setting-list';
+import { COMMON_HARMLESS, COMMON_RULES } from '../../../support/settings/common';
+import { canonicalValue } from '../../../support/settings/comparisons';
+import { Harm, needsReview, SettingRule, SettingsTable, ValueChange } from '../../../support/settings/table';
 
 /** The settings of a server before or after a change, and the facts on which their meaning depends. */
 export interface ServerSettings {

@@ -2,7 +2,7 @@
  * Compares the names of settings. Arguments, variables and files spell the same name differently.
  */
 
-import { SettingsTable } from './table';
+import { SettingsTable } from '../../../support/settings/table';
 
 /** Returns a name in lower case, with dots between its words: `tickTime` and `TICK_TIME` become `tick.time`. */
 function dottedName(name: string): string {

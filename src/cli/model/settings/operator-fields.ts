@@ -6,7 +6,7 @@
 import { FieldPath } from '../../../core/changes/known-kind';
 import { groupKindOf, KubeObject } from '../../../core/manifests/kube-object';
 import { at, asMaps, scalarText } from '../../../core/manifests/value';
-import { readFieldSources, SettingSource } from '../read/setting-sources';
+import { readFieldSources, SettingSource } from '../../../support/model/read/setting-sources';
 
 /** Paths are below `spec`, and separated by white space. `*` stands for each item of a list. */
 interface OperatorFields {

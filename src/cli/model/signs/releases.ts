@@ -8,8 +8,8 @@ import { isChartWithoutData, suggestsData } from '../../../catalogue/data-names'
 import { groupKindOf, KubeObject, objectNameOf } from '../../../core/manifests/kube-object';
 import { readYaml } from '../../../core/manifests/read/yaml';
 import { at, Fields, asMap, asMaps, scalarText } from '../../../core/manifests/value';
+import { Inventory } from '../../../support/model/read/inventory';
 import { asOwner } from '../../repository/delivery/owner';
-import { Inventory } from '../read/inventory';
 
 /** A chart or a folder that a release deploys. */
 interface ReleaseSource {

@@ -4,7 +4,7 @@
 
 import { suggestsData } from '../../../catalogue/data-names';
 import { at, isMap } from '../../../core/manifests/value';
-import { parseImage } from '../read/image';
+import { parseImage } from '../../../support/model/read/image';
 import { SYSTEMS } from '../systems';
 
 const STORAGE_KEYS =

@@ -4,9 +4,9 @@
  * https://kubernetes.io/docs/setup/best-practices/multiple-zones/#storage-access-for-zones
  */
 
-import { PhasedSteps, Procedure, Situation } from './procedure';
+import { PhasedSteps, Procedure, Situation } from '../../../support/model/procedure';
+import { totalReplicas } from '../../../support/model/system';
 import { TopologyLevel } from '../judge/scheduling-rules';
-import { totalReplicas } from '../system';
 
 /** The clauses that keep pods apart, unless an operator has its own fields for that. */
 const PLACEMENT_CLAUSES: Readonly<Record<TopologyLevel, RegExp>> = {

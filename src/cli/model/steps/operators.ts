@@ -1,4 +1,4 @@
-import { moreOf, Procedure } from './procedure';
+import { moreOf, Procedure } from '../../../support/model/procedure';
 
 const FIXED_VOTERS = "the voters of a static quorum can't be changed";
 

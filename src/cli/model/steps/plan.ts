@@ -4,12 +4,19 @@
 
 import { KUBERNETES_PROCEDURES } from './kubernetes';
 import { OPERATOR_PROCEDURES } from './operators';
-import { isRunByOperator, PhasedSteps, PHASES, Procedure, Situation, SystemSteps } from './procedure';
 import { SYSTEM_STEPS } from './systems';
 import { isLibraryObject } from '../../../render/builtin/library-objects';
-import { Judgement } from '../report';
-import { Pool, System } from '../system';
-import { plural } from '../words';
+import {
+  isRunByOperator,
+  PhasedSteps,
+  PHASES,
+  Procedure,
+  Situation,
+  SystemSteps,
+} from '../../../support/model/procedure';
+import { Pool, System } from '../../../support/model/system';
+import { Judgement } from '../../../support/model/verdict';
+import { plural } from '../../../support/model/words';
 
 /** Clauses that change nothing in the system. */
 const WITHOUT_CHANGE = /^(accept this|check that|repair the|drain the node)|^add .* to the input/;

@@ -3,10 +3,14 @@
  * for one that is missing here.
  */
 
-import { Feature, SystemFeatures } from './feature';
+import { github, SystemFeatures } from '../../../support/versions/feature';
+import {
+  rabbitmq,
+  RABBITMQ_DEFAULT_TYPE,
+  RABBITMQ_IMPORTED_TYPE,
+  RABBITMQ_MIRRORING,
+} from '../../../systems/others/rabbitmq/versions';
 
-const github = (path: string) => `https://github.com/${path}`;
-const rabbitmq = (path: string) => github(`rabbitmq/rabbitmq-server/blob/${path}`);
 const cloudNativePg = (version: string) => ({
   program: 'CloudNativePG',
   since: version,
@@ -23,28 +27,6 @@ const mariadbOperator = (version: string, tag = `v${version}`) => ({
   source: github(`mariadb-operator/mariadb-operator/tree/${tag}/api/v1alpha1`),
 });
 const VAULT_CHANGELOG = github('hashicorp/vault/blob/v1.13.0/CHANGELOG.md');
-
-/** Before 4.0.5, a queue is classic unless its client or its virtual host names another type. */
-export const RABBITMQ_DEFAULT_TYPE: Feature = {
-  name: 'default_queue_type',
-  since: '4.0.5',
-  written: /^\s*default_queue_type\s*=/m,
-  accepted: { since: '3.13.3', backport: '3.12.14' },
-  source: rabbitmq('v4.0.5/deps/rabbit/src/rabbit_vhost.erl'),
-};
-
-export const RABBITMQ_IMPORTED_TYPE: Feature = {
-  name: 'the queue type of a virtual host in imported definitions',
-  since: '3.11.5',
-  source: rabbitmq('main/release-notes/3.11.5.md'),
-};
-
-export const RABBITMQ_MIRRORING: Feature = {
-  name: 'ha-mode',
-  aliases: ['ha-params'],
-  until: '4.0',
-  source: rabbitmq('main/release-notes/4.0.1.md'),
-};
 
 /** https://docs.confluent.io/platform/current/installation/versions-interoperability.html */
 function kafkaOfConfluent(version = ''): string | undefined {

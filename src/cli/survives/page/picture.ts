@@ -1,6 +1,7 @@
 import { Scenarios } from './scenarios';
+import { Storage } from '../../../support/model/verdict';
 import { Html, html } from '../../command/html';
-import { Incident, Member, PoolReport, PlacedNode, Placement, Storage } from '../../model/report';
+import { Incident, Member, PoolReport, PlacedNode, Placement } from '../../model/report';
 
 const STORAGE_LABELS: Readonly<Record<Storage, string>> = {
   region: 'data on a volume that all zones can mount',

@@ -1,6 +1,7 @@
+import { Judgement, Verdict } from '../../../support/model/verdict';
 import { incidentEvent } from '../../model/judge/events';
 import { isWorseVerdict } from '../../model/judge/explain';
-import { Incident, Judgement, MemberState, Placement, SystemReport, Verdict } from '../../model/report';
+import { Incident, MemberState, Placement, SystemReport } from '../../model/report';
 
 export interface ScenarioResult extends Judgement {
   /** The verdict of the same event in the worst case, if it is worse. */

@@ -1,6 +1,7 @@
 import { formatCount } from '../../../core/guarantees/words';
+import { DecidingField, Judgement, Verdict, VERDICTS } from '../../../support/model/verdict';
 import { Html, html } from '../../command/html';
-import { DecidingField, Judgement, Verdict, VERDICT_LABELS, VERDICTS } from '../../model/report';
+import { VERDICT_LABELS } from '../../model/report';
 import { STEPS_TITLE } from '../steps';
 
 /** Each verdict has a shape, so that it is recognizable without colour. The paths are drawn in a square of 16 units. */

@@ -5,9 +5,9 @@ import { memoize } from '../../../core/manifests/lookups';
 import { UpstreamPlan } from '../../../core/plan';
 import { MIB } from '../../../core/props/bytes';
 import { formatValue } from '../../../core/props/values';
-import { readMaxBatchBytes } from '../changes/record-size';
 import { IKafkaCluster } from '../kafka-interface';
 import { KafkaTopic, KafkaTopicOptions } from '../kafka-topic';
+import { readMaxBatchBytes } from '../settings/record-size';
 
 /**
  * The size of a record that captures and mirrors can write by default. One record above a limit stops all their topics.

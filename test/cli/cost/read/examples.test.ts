@@ -1,6 +1,6 @@
 import { Testing } from 'cdk8s';
-import { sum } from '../../../../src/cli/cost/model';
 import { readObjectsUsage } from '../../../../src/cli/cost/read/usage';
+import { sum } from '../../../../src/support/cost/model';
 import { appsOf } from '../../../examples/programs';
 
 function sizesOf(example: string, name: string): number[] {

@@ -1,23 +1,23 @@
-import { CASSANDRA_STEPS } from './cassandra';
-import { CLICKHOUSE_STEPS } from './clickhouse';
-import { CLICKHOUSE_KEEPER_STEPS } from './clickhouse-keeper';
-import { COCKROACHDB_STEPS } from './cockroachdb';
-import { CONSUL_STEPS } from './consul';
-import { ELASTICSEARCH_STEPS } from './elasticsearch';
-import { ETCD_STEPS } from './etcd';
-import { KAFKA_STEPS } from './kafka';
-import { MINIO_STEPS } from './minio';
-import { MONGODB_STEPS } from './mongodb';
-import { MYSQL_STEPS } from './mysql';
-import { NATS_STEPS } from './nats';
-import { POSTGRESQL_STEPS } from './postgresql';
-import { PULSAR_STEPS } from './pulsar';
-import { RABBITMQ_STEPS } from './rabbitmq';
-import { REDIS_STEPS } from './redis';
-import { REDPANDA_STEPS } from './redpanda';
-import { VAULT_STEPS } from './vault';
-import { ZOOKEEPER_STEPS } from './zookeeper';
-import { SystemSteps } from '../procedure';
+import { SystemSteps } from '../../../../support/model/procedure';
+import { CASSANDRA_STEPS } from '../../../../systems/cassandra/commands/steps';
+import { KAFKA_STEPS } from '../../../../systems/kafka/commands/steps';
+import { CLICKHOUSE_KEEPER_STEPS } from '../../../../systems/others/clickhouse/keeper-steps';
+import { CLICKHOUSE_STEPS } from '../../../../systems/others/clickhouse/steps';
+import { COCKROACHDB_STEPS } from '../../../../systems/others/cockroachdb/steps';
+import { CONSUL_STEPS } from '../../../../systems/others/consul/steps';
+import { ELASTICSEARCH_STEPS } from '../../../../systems/others/elasticsearch/steps';
+import { ETCD_STEPS } from '../../../../systems/others/etcd/steps';
+import { MINIO_STEPS } from '../../../../systems/others/minio/steps';
+import { MONGODB_STEPS } from '../../../../systems/others/mongodb/steps';
+import { MYSQL_STEPS } from '../../../../systems/others/mysql/steps';
+import { NATS_STEPS } from '../../../../systems/others/nats/steps';
+import { PULSAR_STEPS } from '../../../../systems/others/pulsar/steps';
+import { RABBITMQ_STEPS } from '../../../../systems/others/rabbitmq/steps';
+import { REDPANDA_STEPS } from '../../../../systems/others/redpanda/steps';
+import { VAULT_STEPS } from '../../../../systems/others/vault/steps';
+import { ZOOKEEPER_STEPS } from '../../../../systems/others/zookeeper/steps';
+import { POSTGRESQL_STEPS } from '../../../../systems/postgresql/commands/steps';
+import { REDIS_STEPS } from '../../../../systems/valkey/commands/steps';
 
 /** The procedures of each system, by the engine of its definition. */
 export const SYSTEM_STEPS: Readonly<Record<string, SystemSteps>> = {

@@ -13,8 +13,8 @@ import { findAcceptedNames, refuseUnlessAccepted } from '../../../../core/guaran
 import { Rule } from '../../../../core/guarantees/rule';
 import { GIB } from '../../../../core/props/bytes';
 import { formatValue, checkWholeSeconds, checkNamePart } from '../../../../core/props/values';
-import { BROKER_MAX_BATCH_KEY, TOPIC_MAX_BATCH_KEY } from '../../changes/record-size';
 import { KafkaTopic, KafkaTopicOptions } from '../../kafka-topic';
+import { BROKER_MAX_BATCH_KEY, TOPIC_MAX_BATCH_KEY } from '../../settings/record-size';
 import { ConnectorCall, effectiveConverters, hasJsonSchemas, withNullsPreserved } from '../formats';
 import {
   capturedTopicFormats,

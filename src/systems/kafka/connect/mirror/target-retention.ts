@@ -1,6 +1,6 @@
 import { refuse } from '../../../../core/guarantees/message';
-import { KafkaSettings, recordLosses, TopicAndBrokerSettings } from '../../changes/retention';
 import { IKafkaCluster } from '../../kafka-interface';
+import { KafkaSettings, recordLosses, TopicAndBrokerSettings } from '../../settings/retention';
 import { ConnectorCall } from '../formats';
 
 /* Copied records keep their timestamps, so a target with a shorter retention deletes the older ones at once. */

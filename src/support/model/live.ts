@@ -1,0 +1,148 @@
+/*
+ * The definitions that `cdk8s-data status` needs for a system that this library runs: its health checks, the command
+ * for a client, and its backups.
+ */
+
+import { join } from 'path';
+import type { Inventory } from './read/inventory';
+import type { MemberPod, System } from './system';
+import { KubeObject } from '../../core/manifests/kube-object';
+import { scriptReader } from '../../core/script/script-folder';
+
+/** A member in a cluster. */
+export interface RunningPod extends MemberPod {
+  /** Undefined if its controller has not created it. */
+  readonly object?: KubeObject;
+  readonly node?: string;
+  /** Undefined if it has no node, or if the input does not show the zone of that node. */
+  readonly zone?: string;
+  readonly isReady: boolean;
+}
+
+/** A read-only script that runs in a member. It prints facts, each as a line with a key, a space and a value. */
+export interface HealthCheck {
+  /** The members in which the script is tried in turn, until it succeeds in one. */
+  readonly candidates: readonly RunningPod[];
+  readonly script: string;
+  readonly args?: readonly string[];
+  /** The timeout. It must exceed the sum of the time limits in the script. */
+  readonly timeoutSeconds: number;
+}
+
+/** The facts that a health check has printed in one member. */
+export interface CheckOutput {
+  readonly member: RunningPod;
+  /** The values of each key. */
+  readonly facts: ReadonlyMap<string, readonly string[]>;
+}
+
+/** A fault that the servers report. */
+export interface Fault {
+  /** `blocked`: some or all writes fail. `impaired`: the member is of no use to the others. */
+  readonly effect: 'blocked' | 'impaired' | 'warning';
+  readonly member?: string;
+  /** With a member, it continues the sentence that begins with its name. */
+  readonly text: string;
+  /** A next step that is quicker than the runbook. */
+  readonly next?: string;
+  /** The runbook, as a path in the package. */
+  readonly runbook: string;
+}
+
+/** The results of the health checks in a system's Ready members. */
+export interface CheckResults {
+  readonly system: System;
+  readonly members: readonly RunningPod[];
+  readonly outputs: readonly CheckOutput[];
+  /** Whether all checks have an output. Otherwise the lack of a primary proves nothing. */
+  readonly isComplete: boolean;
+  readonly inventory: Inventory;
+}
+
+/** The health checks of `status --deep` for a system, and the evaluation of their results. */
+export interface DeepHealth {
+  checks(ready: readonly RunningPod[], system: System): HealthCheck[];
+  faults(results: CheckResults): Fault[];
+}
+
+/** A fault of a member that the log of another member shows, with the line that shows it. */
+export interface LoggedFault extends Fault {
+  readonly line?: string;
+}
+
+/** An object that the resource of an operator needs. */
+export interface NeededObject {
+  /** With its group: `postgresql.cnpg.io/Pooler`. */
+  readonly kind: string;
+  readonly name: string;
+  /** A clause that says what fails without it. */
+  readonly effect: string;
+}
+
+export interface BackupRun {
+  readonly name: string;
+  /** When it began, in the format of Kubernetes. */
+  readonly startedAt: string;
+  readonly state: 'complete' | 'failed' | 'running';
+  readonly error?: string;
+}
+
+export interface Backups {
+  /** The schedule with five fields, and the object that has it. */
+  readonly schedule: { readonly cron: string; readonly object: KubeObject };
+  readonly runs: readonly BackupRun[];
+  /** Set if the log is archived between the backups, so that their age does not decide the RPO. */
+  readonly archive?: { readonly error?: string };
+  /** The arguments of kubectl that start a backup. */
+  readonly startArguments?: readonly string[];
+}
+
+/** The health checks, backups, runbooks and client command that `status` uses for a running system. */
+export interface LiveDefinition {
+  readonly deepHealth?: DeepHealth;
+  /** The custom resources with the backups of an operator, and a function that reads them. */
+  readonly backups?: {
+    readonly kinds: readonly string[];
+    read(resource: KubeObject, inventory: Inventory): Backups | undefined;
+  };
+  /** The runbooks for a full volume, a failed setup Job and a missing backup. */
+  readonly runbooks: { readonly volume: string; readonly job: string; readonly backup?: string };
+  /** Returns the other resources that the resource of an operator needs. */
+  needs?(resource: KubeObject, inventory: Inventory): NeededObject[];
+  /** Returns the members whose restart the operator has left to a person, if the object is its resource. */
+  findPendingRestarts?(resource: KubeObject): string[];
+  /** Explains a member that runs but does not serve. `lines`: the log of another member since this one has started. */
+  findFaultInPeerLog?(member: RunningPod, peer: RunningPod, lines: readonly string[]): LoggedFault | undefined;
+  /** Returns the arguments of kubectl that open a client in a member, as an administrator. */
+  clientArguments(ready: readonly RunningPod[], system: System): string[];
+}
+
+const readScript = scriptReader(join(__dirname, 'scripts'));
+
+/** Returns the parts of a health check's script that all systems share, followed by the system's own part. */
+export function healthCheckScript(ownPart: string = ''): string {
+  return readScript('memory.sh') + readScript('volume.sh') + ownPart;
+}
+
+export function findFact({ facts }: CheckOutput, key: string): string | undefined {
+  return facts.get(key)?.[0];
+}
+
+/** The space that PostgreSQL needs for the next segment of its write-ahead log (WAL). */
+const MIN_FREE_KIB = 16 * 1024;
+
+/** Returns the fault that volume.sh has found. */
+export function findVolumeFault(output: CheckOutput): string | undefined {
+  const stalled = findFact(output, 'stalled-seconds');
+  if (stalled !== undefined) return `has waited for its volume for more than ${stalled} s`;
+  return Number(findFact(output, 'free-kib') || NaN) < MIN_FREE_KIB ? 'has a full volume' : undefined;
+}
+
+/** Returns the arguments of kubectl for an interactive command in the server's container, which is the first one. */
+export function execArguments({ name, object }: RunningPod, ...command: string[]): string[] {
+  return ['exec', '-it', name, '-c', serverContainerName(object), '--', ...command];
+}
+
+export function serverContainerName(pod: KubeObject | undefined): string {
+  return String(pod?.spec?.containers?.[0]?.name);
+}

@@ -1,0 +1,36 @@
+import { Failure } from '../../../core/plan';
+import { DataRole, Skill } from '../../../core/props/decision';
+import { BUILT_IN_MECHANISM, operatorMechanism, SystemProfile, itemsIf } from '../../../support/decide/profile';
+import { CONFLUENT_PROJECT, STRIMZI_PROJECT } from '../../../support/decide/projects';
+import { rolloutRisks } from '../../../support/decide/risks';
+import { OPERATIONS as ON_CONFLUENT } from '../confluent/operations';
+import { OPERATIONS } from '../operations';
+import { operations as onStrimzi } from '../strimzi/operations';
+
+export const KAFKA_PROFILE: SystemProfile = {
+  id: 'kafka',
+  existingSnippet:
+    "KafkaCluster.existing(chart, 'events', { bootstrapServers: '<host>:<port>', ca: ServerCa.publicRoots(), login: { secret } })",
+  title: 'Kafka',
+  kind: 'cluster',
+  skill: Skill.KAFKA,
+  defaultDataRole: DataRole.REBUILDABLE,
+  // A write that must survive a failure waits for two brokers. The controllers vote, so they always need three zones.
+  minimumSize: ({ keepsAcknowledgedWrites, survives }) => ({
+    replicas: keepsAcknowledgedWrites && survives !== Failure.NONE ? 3 : 2,
+    zones: 3,
+  }),
+  mechanisms: (answers) => [
+    { ...BUILT_IN_MECHANISM, operations: OPERATIONS, risks: rolloutRisks(answers, 'docs/kafka/changes.md') },
+    {
+      ...operatorMechanism(STRIMZI_PROJECT),
+      operations: onStrimzi(true),
+      risks: itemsIf(answers.servesDuringMaintenance, {
+        id: 'operator/add-on-needed',
+        text: 'the maintenance of a machine can interrupt it without an add-on (run the Drain Cleaner too)',
+        source: 'docs/kafka/strimzi.md',
+      }),
+    },
+    { ...operatorMechanism(CONFLUENT_PROJECT), operations: ON_CONFLUENT },
+  ],
+};

@@ -1,0 +1,151 @@
+import { KubeObject, objectNameOf } from '../../../../core/manifests/kube-object';
+import { asMaps, at } from '../../../../core/manifests/value';
+import { WAITING_FOR_SWITCHOVER } from '../../../../gitops/known-health';
+import {
+  BackupRun,
+  Backups,
+  execArguments,
+  findFact,
+  Fault,
+  CheckResults,
+  LiveDefinition,
+  healthCheckScript,
+  CheckOutput,
+  NeededObject,
+} from '../../../../support/model/live';
+import { findCondition } from '../../../../support/model/read/health';
+import { Inventory } from '../../../../support/model/read/inventory';
+import { readReferences } from '../../../../support/model/read/references';
+import { instanceFaults, instanceHealthCheck, POSTGRESQL_LIVE, readScript } from '../live';
+
+const PAGE = 'docs/postgresql/cloudnative-pg.md';
+const [BACKUP, SCHEDULED_BACKUP] = ['Backup', 'ScheduledBackup'].map((kind) => `postgresql.cnpg.io/${kind}`);
+const OBJECT_STORE = 'barmancloud.cnpg.io/ObjectStore';
+const LOOPBACK_ADDRESS = '127.0.0.1';
+
+export const CLOUDNATIVE_PG_LIVE: LiveDefinition = {
+  deepHealth: {
+    checks: (ready, { name }) =>
+      ready.map((member) =>
+        member.pool.role === 'proxy'
+          ? {
+              candidates: [member],
+              script: healthCheckScript(readScript('pooler.sh')),
+              args: [LOOPBACK_ADDRESS, `${name}-rw`],
+              timeoutSeconds: 40,
+            }
+          : instanceHealthCheck(member),
+      ),
+    faults: (results) => [...replicationFaults(results), ...results.outputs.flatMap(poolerFaults)],
+  },
+
+  clientArguments(ready, { objects: [cluster] }) {
+    const primary = ready.find(({ name }) => name === at(cluster, 'status', 'currentPrimary'));
+    return execArguments(primary ?? ready[0], 'psql');
+  },
+
+  backups: { kinds: [BACKUP, SCHEDULED_BACKUP, OBJECT_STORE], read: readBackups },
+  needs: readNeeds,
+  findPendingRestarts: ({ status }) => (status?.phase === WAITING_FOR_SWITCHOVER ? [status.currentPrimary] : []),
+  runbooks: {
+    ...POSTGRESQL_LIVE.runbooks,
+    volume: `${PAGE}#postgresvolumefilling`,
+    backup: `${PAGE}#postgresbackupold`,
+  },
+};
+
+function replicationFaults({ system, outputs, isComplete }: CheckResults): Fault[] {
+  const [cluster] = system.objects;
+  const instances = outputs.filter(({ member }) => member.pool.role !== 'proxy');
+  const primary = instances.find(({ member }) => member.name === at(cluster, 'status', 'currentPrimary'));
+  const runbook = `${PAGE}#postgresnoprimary`;
+  const faults = instances.flatMap((output) => instanceFaults(output, output === primary, runbook));
+  if (faults.some(({ effect }) => effect === 'blocked')) return faults;
+  if (!primary || (findFact(primary, 'role') !== 'primary' && !isReplicaSite(cluster))) {
+    return isComplete ? [...faults, { effect: 'blocked', text: 'no Ready instance is the primary', runbook }] : faults;
+  }
+  const streaming = primary.facts.get('streaming') ?? [];
+  const detached = instances
+    .filter((output) => output !== primary && !streaming.includes(output.member.name))
+    .map(({ member }): Fault => ({
+      effect: 'impaired',
+      member: member.name,
+      text: 'does not stream from the primary',
+      runbook: `${PAGE}#postgresstandbymissing`,
+    }));
+  return [...faults, ...detached];
+}
+
+/** Whether the Cluster follows another site. All its instances are then standbys. */
+function isReplicaSite(cluster: KubeObject): boolean {
+  const { enabled, primary, self = objectNameOf(cluster).name } = at(cluster, 'spec', 'replica') ?? {};
+  return enabled ?? (primary !== undefined && primary !== self);
+}
+
+function poolerFaults(output: CheckOutput): Fault[] {
+  const host = findFact(output, 'unreachable');
+  if (host === undefined) return [];
+  const text = host === LOOPBACK_ADDRESS ? 'answers no client' : `gets no answer from ${host}`;
+  return [
+    { effect: 'impaired', member: output.member.name, text, runbook: `${PAGE}#connection-pooling-with-pgbouncer` },
+  ];
+}
+
+function readNeeds(cluster: KubeObject, inventory: Inventory): NeededObject[] {
+  const { name } = objectNameOf(cluster);
+  const { plugins, externalClusters, replica } = cluster.spec;
+  const archive = at(
+    asMaps(plugins).find(({ isWALArchiver }) => isWALArchiver),
+    'parameters',
+    'barmanObjectName',
+  );
+  const source = asMaps(externalClusters).find((external) => external.name === replica?.source);
+  const otherSite = at(source, 'plugin', 'parameters', 'barmanObjectName');
+  const needs: NeededObject[] = [];
+  if (archive !== undefined) {
+    needs.push({ kind: OBJECT_STORE, name: archive, effect: 'the WAL is not archived' });
+    needs.push({ kind: SCHEDULED_BACKUP, name, effect: 'no backup starts' });
+  }
+  for (const reference of readReferences(cluster.spec?.projectedVolumeTemplate)) {
+    if (reference.name !== `${name}-archive-owner`) continue;
+    needs.push({ kind: 'ConfigMap', name: reference.name, effect: "new pods don't check who owns the WAL archive" });
+  }
+  if (otherSite !== undefined) {
+    needs.push({ kind: OBJECT_STORE, name: otherSite, effect: "the WAL of the other site can't be read" });
+  }
+  if (inventory.findByName('policy/PodDisruptionBudget', `${name}-pooler`, cluster)) {
+    needs.push({
+      kind: 'postgresql.cnpg.io/Pooler',
+      name: `${name}-pooler`,
+      effect: "clients can't connect to it; only its PDB remains",
+    });
+  }
+  return needs;
+}
+
+function readBackups(cluster: KubeObject, inventory: Inventory): Backups | undefined {
+  const related = (kind: string) => inventory.belongingTo(cluster, kind, (one) => at(one, 'spec', 'cluster', 'name'));
+  const [object] = related(SCHEDULED_BACKUP);
+  if (!object) return undefined;
+  const archiving = findCondition(cluster, 'ContinuousArchiving');
+  const plugin = `--plugin-name=${at(object, 'spec', 'pluginConfiguration', 'name')}`;
+  return {
+    // the first field of CloudNativePG's schedule is the seconds
+    schedule: { object, cron: String(object.spec?.schedule).replace(/^[^@\s]+ /, '') },
+    runs: related(BACKUP).map(readBackupRun),
+    archive: { error: archiving?.status === 'False' ? String(archiving.message) : undefined },
+    startArguments: ['cnpg', 'backup', objectNameOf(cluster).name, '--method=plugin', plugin],
+  };
+}
+
+const RUN_STATES: Readonly<Record<string, BackupRun['state']>> = {
+  completed: 'complete',
+  failed: 'failed',
+  walArchivingFailing: 'failed',
+};
+
+function readBackupRun(backup: KubeObject): BackupRun {
+  const { phase, startedAt, error } = backup.status ?? {};
+  const began = startedAt ?? backup.metadata.creationTimestamp;
+  return { name: objectNameOf(backup).name, startedAt: began, state: RUN_STATES[phase] ?? 'running', error };
+}

@@ -1,0 +1,45 @@
+/*
+ * Sources: https://www.postgresql.org/docs/current/warm-standby.html#SYNCHRONOUS-REPLICATION
+ * https://www.postgresql.org/docs/current/runtime-config-wal.html#GUC-FSYNC
+ * https://github.com/patroni/patroni/blob/master/docs/yaml_configuration.rst
+ */
+
+import { SystemSteps } from '../../../support/model/procedure';
+
+export const POSTGRESQL_STEPS: SystemSteps = {
+  copyTool: 'pg_dumpall',
+
+  procedures: [
+    {
+      clause: /^set fsync to on/,
+      steps: ({ clause }) => ({
+        settings: [clause, 'when the server runs with it, run sync in its pod, which flushes the earlier writes'],
+      }),
+    },
+  ],
+
+  withoutOperator: [
+    {
+      clause: /^run three instances with automatic failover/,
+      replacesBecause: 'more pods of this one have no failover: that needs an operator or Patroni',
+    },
+    {
+      clause: /^make any one standby synchronous/,
+      steps: ({ clause }) => ({
+        copies: [
+          'wait until pg_stat_replication shows each standby as streaming, because commits wait for a synchronous standby',
+        ],
+        settings: [clause],
+      }),
+    },
+    {
+      clause: /^set synchronous_mode/,
+      steps: ({ clause }) => ({
+        settings: [
+          'run patronictl edit-config --set synchronous_mode=true, because Patroni reads bootstrap.dcs only for a new cluster',
+          `${clause}'s manifests`,
+        ],
+      }),
+    },
+  ],
+};

@@ -1,0 +1,13 @@
+import { batchChanges, replacedRunChanges } from './batch';
+import { streamChanges, readStream } from './stream';
+import { CompareSystems, findSameSystem } from '../../../../core/changes/system-change';
+
+/** Reports how changed manifests affect the checkpoints of stream processors, and the runs of batch jobs. */
+export const sparkChanges: CompareSystems = (previous, next) => {
+  const added = next.filter((system) => !findSameSystem(system, previous));
+  return previous.flatMap((system) => {
+    const after = findSameSystem(system, next);
+    if (readStream(system)) return streamChanges(system, after, added);
+    return after ? batchChanges(system, after) : replacedRunChanges(system, added);
+  });
+};
