@@ -35,6 +35,7 @@ const project = new cdk8s.ConstructLibraryCdk8s({
     'cdk8s-plus-33@^2', // a later version, for tests; cdk8s-cli installs it too
     'cdk8s@^2.70.0',
     'constructs@^10.3.0',
+    'esbuild@^0.28', // the version of tsx
     'fast-check@^4',
     'kubernetes-models@^4', // only its types: src/core/manifests/k8s.ts
     'playwright-core@^1', // drives the Chromium of the machine, and downloads no browser
@@ -87,7 +88,8 @@ project.compileTask.reset('rm -rf lib');
 // missing-dev-dependency asks for the minimum versions of the peers; see peerDependencyOptions.
 project.compileTask.exec('jsii --silence-warnings reserved-word missing-dev-dependency');
 project.compileTask.exec('node build/copy-scripts.mjs');
-project.compileTask.exec('node build/entry.mjs');
+project.compileTask.exec('node build/shapes.mjs');
+project.compileTask.exec('node build/bundle.mjs');
 project.npmignore?.include('/lib/**/scripts/*');
 
 // An install from git clones the repository and packs it: npm after `prepare`, pnpm and yarn after `prepack`.

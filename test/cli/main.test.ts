@@ -7,6 +7,7 @@ import { ours } from './check/objects';
 import { NEWEST_RELEASES } from '../../src/catalogue/newest-releases';
 import { COMMAND_NAMES, run } from '../../src/cli/main';
 import { VENDORABLE_OPERATORS } from '../../src/cli/vendor/cli';
+import { loadedSources } from '../build/loaded-sources';
 
 const REPOSITORY = join(__dirname, '..', '..');
 const LAUNCHER = join(REPOSITORY, 'bin/cdk8s-data');
@@ -80,16 +81,14 @@ describe('bin/cdk8s-data as a process', () => {
     spawnSync(process.execPath, [LAUNCHER, ...words], { cwd: REPOSITORY, encoding: 'utf8', input });
   const launch = (...words: string[]) => launchWithInput('', ...words);
 
-  /** Returns the files that a call loads, by their paths below lib/, and those of dependencies. */
+  /** Returns the sources that a call loads, and the files of dependencies. */
   function loadedBy(...words: string[]): string[] {
     const list = write(
       'list.js',
       "process.on('exit', () => console.log(`\\n${JSON.stringify(Object.keys(require.cache))}`));",
     );
     const { stdout } = spawnSync(process.execPath, ['--require', list, LAUNCHER, ...words], { encoding: 'utf8' });
-    return JSON.parse(stdout.trimEnd().split('\n').at(-1)!)
-      .filter((file: string) => /\/(lib|node_modules)\//.test(file))
-      .map((file: string) => file.replace(`${REPOSITORY}/lib/`, ''));
+    return loadedSources(JSON.parse(stdout.trimEnd().split('\n').at(-1)!));
   }
 
   test.each(['--help', '--version', ...COMMAND_NAMES.map((name) => `${name} --help`)])(
@@ -97,16 +96,16 @@ describe('bin/cdk8s-data as a process', () => {
     (line) => {
       const files = loadedBy(...line.split(' '));
       const isForHelp =
-        /^cli\/(main|command\/[-\w]+|\w+\/usage)\.js$|\/(usage-error|message|warning-log|nearest|newest-releases|value|json-text)\.js$/;
-      expect(files).toContain('cli/main.js');
+        /^cli\/(main|command\/[-\w]+|\w+\/usage)\.ts$|\/(usage-error|message|warning-log|nearest|newest-releases|value|json-text|secret-names|hide-secrets)\.ts$/;
+      expect(files).toContain('cli/main.ts');
       expect(files.filter((file) => !isForHelp.test(file))).toEqual([]);
     },
   );
 
   test.each(COMMAND_NAMES)('%s loads neither another command nor the rules of check', (name) => {
     const files = loadedBy(name, '--unknown');
-    expect(files.filter((file) => /^cli\/\w+\/cli\.js$/.test(file))).toEqual([`cli/${name}/cli.js`]);
-    expect(files.includes('cli/check/rules/index.js')).toBe(name === 'check');
+    expect(files.filter((file) => /^cli\/\w+\/cli\.ts$/.test(file))).toEqual([`cli/${name}/cli.ts`]);
+    expect(files.includes('cli/check/rules/index.ts')).toBe(name === 'check');
   });
 
   test('reads standard input to its end, such as the output of kubectl or helm', () => {

@@ -1,5 +1,5 @@
 /**
- * The names that users write: props, constructors and methods. `build/entry.mjs` writes `shapes.json` from the
+ * The names that users write: props, constructors and methods. `build/shapes.mjs` writes `shapes.json` from the
  * jsii assembly.
  *
  * A type is `string`, `number`, `boolean`, `any`, or the name of a struct, enum, class or interface; `[]` after it is a

@@ -61,7 +61,7 @@ describe('exports', () => {
 
   test('are loaded when they are used', () => {
     const script = `
-      const loaded = () => Object.keys(require.cache).filter((file) => /lib.(core.plan.failure|systems.kafka.kafka-cluster).js/.test(file)).length;
+      const loaded = () => Object.keys(require.cache).filter((file) => /bundles.(core|systems-kafka).js/.test(file)).length;
       const library = require('./lib');
       console.log(JSON.stringify([loaded(), library.Failure.ZONE, loaded(), library.KafkaCluster.name, loaded()]));`;
     expect(run(script)).toEqual([0, 'zone', 1, 'KafkaCluster', 2]);

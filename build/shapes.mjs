@@ -1,7 +1,6 @@
-// Rewrites lib/index.js, which jsii compiles from src/index.ts, so that a file is loaded when one of its exports is first read,
-// and writes core/prop-check/shapes.json: the names and types of all props, against which each call of a program is checked.
+// Writes core/prop-check/shapes.json: the names and types of all props, against which each call of a program is checked.
 // The copy in src/ is committed, so that tests and examples get the same check without compiling.
-// The declarations for TypeScript (lib/index.d.ts) stay as compiled.
+// It reads the JavaScript that jsii has compiled, so it runs before bundle.mjs.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, relative, resolve } from 'node:path';
@@ -10,7 +9,7 @@ import ts from 'typescript';
 const require = createRequire(import.meta.url);
 const LIB = resolve('lib');
 
-// ---- the index
+// ---- the exports
 
 /** The files that define the exports of the compiled index. Files that re-export them do so by getters. */
 function definitions() {
@@ -31,18 +30,6 @@ function refuseLeakedInternals(exported) {
     `lib/index.js exports names that are not in the jsii assembly: ${leaked.join(', ')}. ` +
       'Move them to a file that src/index.ts does not re-export, or re-export only the public names.',
   );
-}
-
-function index(exported) {
-  return `"use strict";
-// Written by build/entry.mjs: a file is loaded when one of its exports is first read.
-Object.defineProperty(exports, "__esModule", { value: true });
-// Node.js finds the names of ES module imports in this line.
-${exported.map(({ name }) => `exports.${name} = `).join('')}void 0;
-require("./core/prop-check/exports").defineExports(exports, {
-${exported.map(({ name, path }) => `  ${name}: () => require("${path}").${name},`).join('\n')}
-}, () => require("./core/prop-check/shapes.json"));
-`;
 }
 
 // ---- the shapes
@@ -158,8 +145,6 @@ function formatShapes(value, path = []) {
   return `{\n${lines.join(',\n')}\n${indent}}`;
 }
 
-const exported = definitions();
-refuseLeakedInternals(exported);
+refuseLeakedInternals(definitions());
 const table = `${formatShapes(shapes())}\n`;
 for (const root of ['src', 'lib']) writeFileSync(`${root}/core/prop-check/shapes.json`, table);
-writeFileSync('lib/index.js', index(exported));
